@@ -218,7 +218,13 @@ public record AgentMetadata(
     }
     for (String name : new TreeSet<>(given)) {
       if (!known.contains(keys().currentName(name))) {
-        problems.add("agent '" + this.name + "' has no parameter '" + name + "'; it has " + known);
+        problems.add(
+            "agent '"
+                + this.name
+                + "' has no parameter '"
+                + name
+                + "'; its parameters are "
+                + known);
       }
     }
     return List.copyOf(problems);

@@ -70,7 +70,8 @@ public record RunAs(String user, Optional<String> numbers) {
     } catch (UserPrincipalNotFoundException e) {
       throw new WrongParameter("parameter 'user': this node has no user '" + user + "'");
     } catch (IOException e) {
-      throw new WrongParameter("parameter 'user': " + user + " cannot be looked up");
+      throw new WrongParameter(
+          "parameter 'user': " + user + " cannot be looked up in the user database");
     }
   }
 

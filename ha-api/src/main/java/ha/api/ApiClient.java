@@ -70,7 +70,7 @@ public final class ApiClient {
             ApiError.of(
                     Kind.DENIED,
                     RequestError.SOCKET_UNTRUSTED,
-                    "the socket is served by user '"
+                    "the process that listens on the socket runs as user '"
                         + ApiSocket.peer(channel).user().getName()
                         + "'",
                     otherSocket())

@@ -20,7 +20,7 @@ public final class Endpoints {
   private static final List<Endpoint<?, ?>> DECLARED = new ArrayList<>();
 
   public static final Endpoint<Queries.All, Here> HERE =
-      get("/v1/here", Here.class, VIEWER, "the name of the node that answers");
+      get("/v1/here", Here.class, VIEWER, "the name of the node that handles the request");
 
   public static final Endpoint<Queries.All, ClusterStatus> STATUS =
       get("/v1/status", ClusterStatus.class, VIEWER, "the current status of the cluster");
@@ -31,7 +31,8 @@ public final class Endpoints {
           Queries.OfProgress.class,
           ProgressPage.class,
           VIEWER,
-          "the progress events after a cursor; can wait for new ones");
+          "the progress events after a given position (cursor); the request can wait for new"
+              + " events");
 
   public static final Endpoint<Queries.OfResource, Explanation> EXPLAIN =
       get(
@@ -133,7 +134,7 @@ public final class Endpoints {
           "/v1/node-keys",
           NodeKeyList.class,
           VIEWER,
-          "the public keys of the nodes, as known to the node that answers");
+          "the public keys of the nodes, as known to the node that handles the request");
 
   public static final Endpoint<KeyAcceptance, NodeKeyList> ACCEPT_KEY =
       post(
@@ -179,7 +180,7 @@ public final class Endpoints {
           Mailboxes.class,
           ADMIN,
           SOCKET_ONLY,
-          "exchange sent and queued alerts; used between daemons");
+          "exchange the lists of sent and queued alerts; used between daemons");
 
   /** The node stands in the URL, {@code ?node=bob}. */
   public static final Endpoint<AlertRelay, Here> RELAY_ALERTS =
@@ -196,7 +197,7 @@ public final class Endpoints {
           "/v1/metric-facts",
           MetricFacts.class,
           VIEWER,
-          "the data for metrics that the status does not contain");
+          "additional data for metrics, not included in the cluster status");
 
   public static final Endpoint<Queries.All, NodeAttributes> ATTRIBUTES =
       get(

@@ -133,11 +133,11 @@ public final class ServerCertificate {
         throw new IOException(
             "no unencrypted private key was found; expected PEM with BEGIN "
                 + KEY
-                + ", as 'openssl pkey -in FILE' writes it");
+                + ", the format that 'openssl pkey -in FILE' writes");
       }
       return new ServerCertificate(keyOf(chain.getFirst(), keys.getFirst()), chain);
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw new IOException("it cannot be read as PEM: " + e.getMessage(), e);
+      throw new IOException("the certificate or key cannot be read as PEM: " + e.getMessage(), e);
     }
   }
 
@@ -153,7 +153,8 @@ public final class ServerCertificate {
   private static PrivateKey keyOf(X509Certificate certificate, byte[] encoded) throws IOException {
     String kind = certificate.getPublicKey().getAlgorithm();
     if (!kind.equals("EC") && !kind.equals("RSA")) {
-      throw new IOException("the certificate is for " + kind + "; browsers accept only EC or RSA");
+      throw new IOException(
+          "the certificate's key type is " + kind + "; browsers accept only EC or RSA");
     }
     IOException other = new IOException("the key does not match the first certificate");
     try {

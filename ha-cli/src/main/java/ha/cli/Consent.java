@@ -43,7 +43,7 @@ public record Consent(Context context, boolean given) {
       throw new CommandFailure(
           Kind.REFUSED,
           CommandError.CONFIRMATION_REQUIRED,
-          "this command needs a confirmation, but there is no terminal",
+          "this command needs a confirmation, but it is not running in a terminal",
           Fix.advice("review the consequences, then repeat the command with --yes"));
     }
     String answer = context.ask(question + " [y/N] ");

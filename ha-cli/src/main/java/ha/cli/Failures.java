@@ -87,7 +87,7 @@ record Failures(Context context) {
             .map(option -> String.join(" ", name, first, option, second))
             .map(line -> "if " + second + " is a node: " + line + "; else ")
             .orElse("");
-    return asNode + "run the command once for each: " + name + " " + second;
+    return asNode + "run the command separately for each argument: " + name + " " + second;
   }
 
   private static List<String> suggestions(UnmatchedArgumentException unmatched) {

@@ -38,8 +38,8 @@ final class GlobalOptions {
           .paramLabel("FORMAT")
           .completionCandidates(() -> Stream.of(Output.values()).map(Output::toString).iterator())
           .description(
-              "Output format: text, wide (more columns) or json. For import and report: the file to"
-                  + " write.")
+              "Output format: text, wide (more columns) or json. For the commands 'import' and"
+                  + " 'report', this option sets the file to write.")
           .scopeType(ScopeType.INHERIT)
           .build();
 

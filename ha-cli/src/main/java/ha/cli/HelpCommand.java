@@ -18,7 +18,7 @@ final class HelpCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..*",
       paramLabel = "COMMAND",
-      description = "The command, such as migrate or config diff (default: list all commands).")
+      description = "The command, such as 'migrate' or 'config diff' (default: list all commands).")
   private List<String> names = new ArrayList<>();
 
   @Spec private CommandSpec spec = CommandSpec.create();

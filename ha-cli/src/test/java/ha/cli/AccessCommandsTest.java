@@ -46,7 +46,8 @@ final class AccessCommandsTest extends CommandTest {
   void closeSaysIfThePortStaysOpen() {
     daemon().on(Endpoints.CLOSE_CONSOLE, _ -> new ConsoleClosed(Samples.ALICE, 2, true));
 
-    assertThat(run().hactl("console", "--close").out()).contains("stays open", "2 sessions ended");
+    assertThat(run().hactl("console", "--close").out())
+        .containsIgnoringWhitespaces("stays open", "2 sessions ended");
   }
 
   private static AuditPage auditOf(NodeName node) {

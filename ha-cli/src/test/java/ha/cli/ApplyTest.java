@@ -82,7 +82,7 @@ class ApplyTest extends CommandTest {
 
     assertThat(run.out())
         .containsPattern("warning: .*adress.*fence-device-invalid")
-        .contains("has no parameter 'migration-threshold'", "it is a resource option");
+        .contains("has no parameter 'migration-threshold'", "this key is a resource option");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
   }
 

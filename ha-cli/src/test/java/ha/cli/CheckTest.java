@@ -95,7 +95,7 @@ class CheckTest {
   @Test
   void cycleIsWarnedOf() throws IOException {
     assertThat(checkWith("{agent: fence_nowhere, method: cycle}").out())
-        .contains("warning: method: cycle is ignored");
+        .contains("warning: 'method: cycle' is ignored");
   }
 
   @Test
@@ -144,7 +144,7 @@ class CheckTest {
     assertThat(run.code()).isEqualTo(ExitCode.USAGE);
     assertThat(run.err())
         .contains("hactl check takes one FILE, and 'b.yaml' is one argument too many")
-        .contains("do:       run the command once for each: hactl check b.yaml");
+        .contains("do:       run the command separately for each argument: hactl check b.yaml");
   }
 
   @Test

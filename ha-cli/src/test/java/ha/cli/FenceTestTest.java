@@ -37,7 +37,7 @@ class FenceTestTest extends CommandTest {
   private Check check(int level, String device, NodeName by, CheckState state, Instant at) {
     String detail =
         state == CheckState.OK
-            ? "ON_CONFIRMED (power on, login as operator with suite 17)"
+            ? "ON_CONFIRMED (power on, logged in as operator with suite 17)"
             : "BAD_PASSWORD (the BMC does not share our password)";
     return new Check(
         level, new DeviceId(device), "ipmi", by, state, Optional.of(at), detail, identity);
@@ -94,8 +94,8 @@ class FenceTestTest extends CommandTest {
 
     assertThat(run().width(200).hactl("fence", "test", "alice").out())
         .contains(
-            "✔ alice-bmc belongs to alice according to its system GUID; never tested with a power"
-                + " cycle");
+            "✔ alice-bmc belongs to alice according to the system GUID that the device reports;"
+                + " the device was never tested with a power cycle");
   }
 
   @Test
@@ -124,7 +124,7 @@ class FenceTestTest extends CommandTest {
                 Optional.empty(),
                 "",
                 Optional.empty(),
-                "set fence-delay",
+                "set 'fence-delay",
                 Optional.empty(),
                 new TreeMap<>(),
                 List.of(),
@@ -183,7 +183,7 @@ class FenceTestTest extends CommandTest {
 
     assertThat(run.out())
         .contains("✔ bob was powered off by bob-bmc in 900 ms; the power-off was confirmed")
-        .contains("proved by a real fence; power-off latency 2.1 s")
+        .contains("proved by a real fencing operation; power-off latency 2.1 s")
         .contains("▲ fence-delay 2s is too short");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
     assertThat(daemon().received(OrderRequest.class))

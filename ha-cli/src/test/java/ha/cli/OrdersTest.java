@@ -224,7 +224,8 @@ class OrdersTest extends CommandTest {
     assertThat(run.err())
         .isEqualTo(
             """
-            error: this command needs a confirmation, but there is no terminal [confirmation-required]
+            error: this command needs a confirmation, but it is not running in a terminal
+                   [confirmation-required]
               do:       review the consequences, then repeat the command with --yes
             """);
   }
@@ -339,7 +340,7 @@ class OrdersTest extends CommandTest {
   void whatWasNotFencedIsNotCalledOff() {
     Run run = run().hactl("fence", "now", "alice", "--yes", "--reason", "smoke");
 
-    assertThat(run.out()).contains("✖ alice was not fenced and may be running");
+    assertThat(run.out()).contains("✖ alice was not fenced and may still be running");
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
   }
 

@@ -30,7 +30,7 @@ class SetupTest extends CommandTest {
     Run run = run().hactl((command + " --config " + config).split(" "));
     assertThat(run.err())
         .containsIgnoringWhitespaces("there is no cluster yet")
-        .contains("run systemctl stop had, then run this command again")
+        .contains("run 'systemctl stop had', then run this command again")
         .doesNotContain("config history");
     assertThat(run.code()).isNotZero();
   }

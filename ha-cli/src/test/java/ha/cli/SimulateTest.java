@@ -262,7 +262,7 @@ class SimulateTest {
       live = new Run.How(daemon.socket()).hactl("simulate", "--save", saved.toString());
     }
 
-    assertThat(live.err()).contains("has masked secrets");
+    assertThat(live.err()).contains("was saved with the secrets masked ");
     assertThat(saved).content().doesNotContain("CANARY").contains("\"password\" : \"<masked>\"");
     assertThat(Files.getPosixFilePermissions(saved)).hasSize(2);
     assertThat(simulate("--snapshot", saved.toString()).out().lines().skip(1))

@@ -23,20 +23,22 @@ class StatusIdentityTest extends CommandTest {
     assertThat(run.out())
         .doesNotContain("✔ fencing")
         .contains(
-            "not verified to control the right server; to verify, run: hactl fence test alice"
-                + " --power-cycle");
+            "not been verified that they control the right server; to verify, run: hactl fence test"
+                + " alice --power-cycle");
     assertThat(run.code()).isEqualTo(ExitCode.OK);
   }
 
   @Test
   void aNarrowTerminalKeepsTheHint() {
     assertThat(status("UNPROVEN", 50).out().replaceAll("\\s+", " "))
-        .contains("not verified to control the right server");
+        .contains("not been verified that they control the right server");
   }
 
   @Test
   void aMatchingGuidIsProofButNoRealTest() {
     assertThat(status("GUID", 160).out())
-        .contains("✔ fencing checked", "system GUID matches, but never tested with a power cycle");
+        .contains(
+            "✔ fencing checked",
+            "system GUID matches, but the devices have never been tested with a power cycle");
   }
 }

@@ -127,7 +127,7 @@ class UpgradeTest extends CommandTest {
 
     assertThat(run.err())
         .contains("bob's daemon is not back after 1 s", "until 12:15:00, when the node is fenced")
-        .contains("on bob, check journalctl -u had");
+        .contains("on bob, check the log with 'journalctl -u had");
     assertThat(maintenances(Samples.BOB)).containsExactly(true);
   }
 

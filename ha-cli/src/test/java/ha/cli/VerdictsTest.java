@@ -99,7 +99,9 @@ class VerdictsTest extends CommandTest {
     assertThat(away.out()).contains("✔ carol can run resources again when it is back online");
     assertThat(away.code()).isEqualTo(ExitCode.OK);
     assertThat(defined.out())
-        .contains("✖ carol is still in standby, because the configuration sets it");
+        .contains(
+            "✖ carol is still in standby, because standby is set for this node in the"
+                + " configuration");
     assertThat(defined.code()).isEqualTo(ExitCode.FAILED);
   }
 

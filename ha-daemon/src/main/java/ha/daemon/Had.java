@@ -33,12 +33,12 @@ public final class Had {
              had --rehearse
 
         --config FILE      node-local configuration (default /etc/had/had.yaml)
-        --witness          run as a witness; the configuration must list this node as one
+        --witness          run as a witness; the configuration must list this node as a witness
         --foreground       stay in the foreground and log to standard output (the default)
         --create-key FILE  create a new cluster key, which you then copy to every node
         --set-links LINKS  set the link addresses of the nodes while this daemon is stopped, each as
                            NODE=ADDRESS[,ADDRESS...]; without arguments, print the current addresses
-        --rehearse         run a temporary single-node cluster and exit; bin/had uses this to
+        --rehearse         run a temporary single-node cluster and exit; the script bin/had uses this option to
                            build its startup cache
 
       SIGTERM shuts down cleanly: resources are moved or stopped, then the node leaves the cluster.

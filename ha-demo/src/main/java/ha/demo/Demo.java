@@ -110,7 +110,10 @@ final class Demo {
     title(count + " nodes start, each with its own daemon, two links and a BMC");
     long began = System.nanoTime();
     cluster.start();
-    cluster.await("all nodes are members and web runs", FORMATION, DemoCluster::isHealthy);
+    cluster.await(
+        "all nodes are members and the resource 'web' is running",
+        FORMATION,
+        DemoCluster::isHealthy);
     await(client::isAnswering, "web is not responding");
     say("  up after " + Duration.ofNanos(System.nanoTime() - began).toMillis() + " ms");
     hactl(cluster, cluster.anyAnswering(), "status");
@@ -121,7 +124,7 @@ final class Demo {
     ClusterStatus status = status(cluster);
     NodeName from =
         DemoCluster.whereIs(status, DemoPlan.VM)
-            .orElseThrow(() -> new DemoFailed("vm is not running"));
+            .orElseThrow(() -> new DemoFailed("the resource 'vm' is not running"));
     NodeName to =
         cluster.plan().nodes().stream().filter(n -> !n.equals(from)).findFirst().orElseThrow();
     hactl(cluster, cluster.anyAnswering(), "migrate", "vm", "--to", to.value());
@@ -139,7 +142,7 @@ final class Demo {
     ClusterStatus empty =
         cluster.await("the cluster has settled", RECOVERY, ClusterStatus::settled);
     if (DemoCluster.whereIs(empty, DemoPlan.WEB).equals(Optional.of(node))) {
-      throw new DemoFailed("web still runs on " + node + ", which is in standby");
+      throw new DemoFailed("the resource 'web' still runs on " + node + ", which is in standby");
     }
     hactl(cluster, asked, "unstandby", node.value());
     cluster.await("the cluster is healthy again", RECOVERY, DemoCluster::isHealthy);
@@ -150,15 +153,15 @@ final class Demo {
     await(client::isAnswering, "web is not responding");
     NodeName victim =
         DemoCluster.whereIs(status(cluster), DemoPlan.WEB)
-            .orElseThrow(() -> new DemoFailed("web is not running"));
-    title(fault.title() + " on " + victim + ", which runs web");
+            .orElseThrow(() -> new DemoFailed("the resource 'web' is not running"));
+    title(fault.title() + " on " + victim + ", which runs the resource 'web'");
     Instant struck = Instant.now();
     DemoTimeline timeline = new DemoTimeline(struck);
     cluster.node(victim).strike(fault);
     timeline.add(struck, fault.event(), victim.value());
     ClusterStatus after =
         cluster.await(
-            "web runs on another node",
+            "the resource 'web' runs on another node",
             RECOVERY,
             s -> DemoCluster.whereIs(s, DemoPlan.WEB).filter(n -> !n.equals(victim)).isPresent());
     await(
@@ -176,7 +179,8 @@ final class Demo {
       throws InterruptedException, DemoFailed {
     ApiClient api = new ApiClient(cluster.directory().socket(asked), Duration.ofSeconds(5));
     await(
-        () -> endedOutage(api, since).isPresent(), "the cluster did not record the outage of web");
+        () -> endedOutage(api, since).isPresent(),
+        "the cluster did not record the outage of the resource 'web'");
     endedOutage(api, since)
         .ifPresent(outage -> {
           timeline.add(outage.detected(), "detected", outage.node().value());

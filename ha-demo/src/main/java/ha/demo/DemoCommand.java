@@ -54,7 +54,7 @@ final class DemoCommand implements Callable<Integer> {
           .println(
               "hactl demo: --nodes "
                   + nodes
-                  + " is not possible; choose "
+                  + " is out of range; choose a number from "
                   + FEWEST
                   + " to "
                   + MOST);

@@ -57,7 +57,7 @@ class NetworksTest {
       networks.firewall("bob", "");
       networks.await(
           "alice",
-          "both are members",
+          "both servers are cluster members",
           s -> s.quorum().held() && s.quorum().votes() == 2 && !hasProblem(s, "7805"));
     }
   }

@@ -76,7 +76,8 @@ class TwoNodesTest {
     FenceChecks after = checks(cluster, asked, target);
     assertThat(after.unableToFence()).as(after.toString()).isEmpty();
     assertThat(after.checks())
-        .allMatch(check -> check.detail().contains("power on, login as operator with suite 17"));
+        .allMatch(
+            check -> check.detail().contains("power on, logged in as operator with suite 17"));
     assertThat(cluster.fencings(target)).isEqualTo(fencings);
   }
 
@@ -295,7 +296,7 @@ class TwoNodesTest {
         .isEqualTo(fencings);
     assertThat(cluster.historyText(asked))
         .anySatisfy(
-            line -> assertThat(line).contains("monitor of tough", "timed out and is retried"))
+            line -> assertThat(line).contains("monitor of tough", "timed out and is being retried"))
         .anySatisfy(
             line -> assertThat(line).contains("stop of tough", "the forced stop succeeded"));
   }

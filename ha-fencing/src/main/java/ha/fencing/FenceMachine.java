@@ -104,7 +104,10 @@ public final class FenceMachine {
             OnPhase.NOT_ASKED,
             List.of(),
             Duration.ZERO,
-            request.target() + " was not fenced: incarnation " + newest + " is already known");
+            request.target()
+                + " was not fenced: its daemon has restarted, and the newer incarnation "
+                + newest
+                + " is already known");
     effects.add(new FenceEffect.Finished(List.of(requested.number()), outcome));
   }
 

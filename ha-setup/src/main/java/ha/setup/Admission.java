@@ -101,7 +101,7 @@ public final class Admission {
     String place = "This server replaces the previous " + there.name();
     return cluster.keys().isEmpty()
         ? place
-        : place + ": adding it replaces the previous server's key";
+        : place + ": adding the new server replaces the previous server's key";
   }
 
   /** What nobody needs to answer a question for. */
@@ -185,7 +185,9 @@ public final class Admission {
                   new SetupFailure(
                       SetupCode.NO_COMMON_NETWORK,
                       there.addresses().stream().anyMatch(other -> other.address().equals(own))
-                          ? "both servers have the address " + own + ", so it cannot be a link"
+                          ? "both servers have the address "
+                              + own
+                              + ", so that address cannot be used for a cluster link"
                           : there.name() + " has no address in the network of " + own,
                       "give "
                           + there.name()
@@ -193,7 +195,7 @@ public final class Admission {
                           + own
                           + " from the links in /etc/had/"
                           + FirstServer.DEFINITIONS
-                          + "; then: hactl init")));
+                          + "; then run: hactl init")));
     }
     return links;
   }
@@ -212,7 +214,7 @@ public final class Admission {
   private PreflightIssue linksUntried() {
     return PreflightIssue.unseen(
         SetupCode.CHECK_SKIPPED,
-        "the links were not tested, because the daemon is using their port on " + here.name(),
+        "the links were not tested, because the daemon is using the link port on " + here.name(),
         "once " + there.name() + " has joined, check its links: hactl status");
   }
 

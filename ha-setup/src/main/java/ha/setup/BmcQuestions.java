@@ -66,7 +66,7 @@ final class BmcQuestions {
         throw new SetupFailure(
             SetupCode.SETUP_FILE_ERROR,
             String.valueOf(e.getMessage()),
-            "fix it and run the command again");
+            "fix the problem and run the command again");
       }
     }
     String hint = former.isEmpty() ? "" : " [as before]";

@@ -25,7 +25,7 @@ record DaemonStart(Commands commands, InstantSource clock) {
       throw new SetupFailure(
           SetupCode.DAEMON_DID_NOT_START,
           "systemd cannot start the daemon: " + reason,
-          "start it manually with the command: had");
+          "start the daemon manually by running 'had'");
     }
     if (!(started instanceof CommandOutcome.Exited exited) || exited.code() != 0) {
       // By the process, for what systemd says about the unit is in the unit's log, too.

@@ -55,7 +55,7 @@ public record FirstServer(SetupQuestions questions, FutureNode machine, HostFact
       return text; // It was written by hand.
     }
     if (!questions.prepared()) {
-      questions.dialogue().say("Previous answers are shown. Press Enter to keep one:");
+      questions.dialogue().say("Previous answers are shown. Press Enter to keep an answer:");
     }
     String name = known.cluster().name();
     String cluster = questions.ask("cluster", name, FirstServer::nameObjection);
@@ -205,7 +205,8 @@ public record FirstServer(SetupQuestions questions, FutureNode machine, HostFact
     return words(answer).isEmpty()
         ? "an address is needed; this server has " + String.join(", ", own)
         : foreign
-            .map(a -> a + " is not an address of this server; it has " + String.join(", ", own))
+            .map(a ->
+                a + " is not an address of this server; this server has " + String.join(", ", own))
             .orElse("");
   }
 

@@ -110,7 +110,7 @@ public final class JoinConnection implements AutoCloseable {
     return new SetupFailure(
         SetupCode.SETUP_VERSION_MISMATCH,
         "the other server runs an incompatible version",
-        "install the same version on both");
+        "install the same version on both servers");
   }
 
   private static SetupFailure lost(Exception cause) {

@@ -195,7 +195,8 @@ public final class JoinListener implements AutoCloseable {
       if (!applicants.offer(applicant, 1, TimeUnit.SECONDS)) {
         connection.say(
             new Refused(
-                "another server is currently joining", "wait until that is done, and try again"));
+                "another server is currently joining",
+                "wait until that server has finished, and try again"));
         connection.close();
       }
     } catch (SetupFailure | IOException | IllegalArgumentException e) {

@@ -57,7 +57,10 @@ public final class JoiningServer {
       dialogue.well(host + " created this code for the cluster " + client.host().cluster());
       BmcQuestions bmc = BmcQuestions.of(questions, machine, here, client.host().account());
       BmcAccess told = bmc.ask();
-      dialogue.say(host + " is asking whether this server may join. Confirm it in that terminal");
+      dialogue.say(
+          host
+              + " is asking whether this server may join. Confirm the request in that server's"
+              + " terminal");
       JoinMessage wanted = connection.hear(PERSON);
       while (!(wanted instanceof Farewell)) {
         if (wanted instanceof AskBmc(String complaint) && !complaint.isEmpty()) {

@@ -52,7 +52,9 @@ public record LocalHost(Path config) implements FutureNode {
     }
     if (!Files.isWritable(there)) {
       throw new SetupFailure(
-          SetupCode.SETUP_FILE_ERROR, "no permission to write to " + directory, "run it as root");
+          SetupCode.SETUP_FILE_ERROR,
+          "no permission to write to " + directory,
+          "run the command as root");
     }
     return new LocalHost(config);
   }
@@ -76,7 +78,7 @@ public record LocalHost(Path config) implements FutureNode {
       throw new SetupFailure(
           SetupCode.SETUP_FILE_ERROR,
           "cannot read " + path(name) + ": " + e.getMessage(),
-          "run it as root");
+          "run the command as root");
     }
   }
 
@@ -96,7 +98,7 @@ public record LocalHost(Path config) implements FutureNode {
       throw new SetupFailure(
           SetupCode.SETUP_FILE_ERROR,
           "cannot write " + path + ": " + e.getMessage(),
-          "run it as root");
+          "run the command as root");
     }
   }
 
@@ -112,7 +114,7 @@ public record LocalHost(Path config) implements FutureNode {
       throw new SetupFailure(
           SetupCode.SETUP_FILE_ERROR,
           "cannot revert " + path(name) + ": " + e.getMessage(),
-          "delete it, because it may contain a secret");
+          "delete the file, because it may contain a secret");
     }
   }
 
@@ -124,7 +126,7 @@ public record LocalHost(Path config) implements FutureNode {
       }
     } catch (LinksException e) {
       throw new SetupFailure(
-          SetupCode.SETUP_FILE_ERROR, String.valueOf(e.getMessage()), "run it as root");
+          SetupCode.SETUP_FILE_ERROR, String.valueOf(e.getMessage()), "run the command as root");
     }
   }
 
@@ -139,7 +141,7 @@ public record LocalHost(Path config) implements FutureNode {
       throw new SetupFailure(
           SetupCode.SETUP_FILE_ERROR,
           "cannot create this server's key: " + e.getMessage(),
-          "run it as root");
+          "run the command as root");
     }
   }
 

@@ -50,7 +50,7 @@ final class NodeYaml {
             + "; "
             + node
             + " needs its own BMC address",
-        "if it belongs to "
+        "if this address belongs to "
             + node
             + ", correct the BMC address of "
             + owner

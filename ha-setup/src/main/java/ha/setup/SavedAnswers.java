@@ -42,7 +42,7 @@ final class SavedAnswers {
       throw new SetupFailure(
           SetupCode.SETUP_FILE_ERROR,
           "cannot write " + file + ": " + e.getMessage(),
-          "run it as root");
+          "run the command as root");
     }
   }
 
@@ -53,7 +53,7 @@ final class SavedAnswers {
       throw new SetupFailure(
           SetupCode.SETUP_FILE_ERROR,
           "cannot delete " + file + ": " + e.getMessage(),
-          "run it as root");
+          "run the command as root");
     }
   }
 }

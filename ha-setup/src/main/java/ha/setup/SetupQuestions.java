@@ -56,7 +56,7 @@ public final class SetupQuestions {
       throw new SetupFailure(
           SetupCode.ANSWER_INVALID,
           findings.getFirst().toString(),
-          "fix it and run the command again");
+          "fix the problem and run the command again");
     }
     return new SetupQuestions(table(table), dialogue, file, Optional.of(answers));
   }

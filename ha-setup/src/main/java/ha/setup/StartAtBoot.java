@@ -29,7 +29,7 @@ public final class StartAtBoot {
         case CommandOutcome.Exited exited when exited.code() == 0 -> Optional.empty();
         case CommandOutcome.NotStarted(String reason) -> Optional.of(reason);
         case CommandOutcome failed ->
-            Optional.of("systemctl enable had failed" + Tools.said(failed.output()));
+            Optional.of("the command 'systemctl enable had' failed" + Tools.said(failed.output()));
       };
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

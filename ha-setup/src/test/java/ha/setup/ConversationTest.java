@@ -162,7 +162,7 @@ class ConversationTest {
         .contains("replaces the previous bob", "the previous server's key");
     assertThat(atAlice.heard.get(1)).contains("to join?");
     String untried =
-        "UNSEEN: the links were not tested, because the daemon is using their port on alice";
+        "UNSEEN: the links were not tested, because the daemon is using the link port on alice";
     assertThat(atAlice.heard).contains(untried).noneMatch(s -> s.startsWith("well: Each link"));
     assertThat(atBob.heard).contains(untried);
   }

@@ -29,6 +29,6 @@ class StartAtBootTest {
   @Test
   void aFailureIsReportedWithItsCause() {
     assertThat(StartAtBoot.enable(systemctl(1, "Unit had.service is masked.\n")))
-        .contains("systemctl enable had failed: Unit had.service is masked.");
+        .contains("the command 'systemctl enable had' failed: Unit had.service is masked.");
   }
 }

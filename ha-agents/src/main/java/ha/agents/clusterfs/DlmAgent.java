@@ -103,7 +103,8 @@ public final class DlmAgent implements ResourceAgent {
                 + wanted
                 + "', but Corosync's cluster name is '"
                 + joined
-                + "'; change the name in corosync.conf, or see tunegfs2 -o locktable");
+                + "'; change the name in corosync.conf, or change it in the file system with"
+                + " 'tunegfs2 -o locktable'");
   }
 
   /** What {@code dlm_tool status} amounts to. */
@@ -161,9 +162,9 @@ public final class DlmAgent implements ResourceAgent {
           : new Failed(
               Kind.NOT_INSTALLED,
               "dlm_controld is not configured to wait for fencing; add this line to"
-                  + " /etc/dlm/dlm.conf: fence_all /usr/share/ha/dlm/had-fence-node (/opt/ha/dlm in"
-                  + " an installation without packages), and do not disable enable_fencing (-f) or"
-                  + " enable_startup_fencing (-s)");
+                  + " /etc/dlm/dlm.conf: 'fence_all /usr/share/ha/dlm/had-fence-node' (the"
+                  + " directory is /opt/ha/dlm in an installation without packages), and do not"
+                  + " disable enable_fencing (-f) or enable_startup_fencing (-s)");
     } catch (IOException e) {
       return AgentResult.failed("dlm.conf cannot be read: " + e.getMessage());
     }

@@ -37,7 +37,11 @@ record HeartbeatDisk(AgentCall call, O2cbKernel.Region region, Path device, Path
       byte[] block = Files.readAllBytes(file);
       if (block.length != region.blockBytes()) {
         throw new IOException(
-            device + " gave " + block.length + " bytes, not a block of " + region.blockBytes());
+            device
+                + " gave "
+                + block.length
+                + " bytes, but the block size is "
+                + region.blockBytes());
       }
       return new HeartbeatBlock(block);
     } finally {

@@ -157,9 +157,9 @@ public final class O2cbAgent implements ResourceAgent {
       List<String> regions = kernel.regions(cluster.get());
       if (!mounts.isEmpty() || !regions.isEmpty()) {
         return AgentResult.failed(
-            "in use: file systems are mounted on "
+            "O2CB is in use: file systems are mounted on "
                 + mounts
-                + ", heartbeat regions "
+                + ", and the active heartbeat regions are "
                 + regions
                 + "; stop the file systems first (order them after this resource)");
       }

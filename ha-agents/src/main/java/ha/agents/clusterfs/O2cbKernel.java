@@ -55,7 +55,7 @@ public record O2cbKernel(Path system) {
     List<String> registered = registered();
     if (registered.isEmpty()) {
       return Optional.of(
-          "no O2CB cluster is online; the file system needs '"
+          "no O2CB cluster is online; the file system needs the cluster '"
               + cluster.orElse("any")
               + "'; "
               + WAY_OUT);

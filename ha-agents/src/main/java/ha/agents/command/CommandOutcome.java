@@ -39,7 +39,9 @@ public sealed interface CommandOutcome {
           + timeout.toMillis()
           + " ms; processes killed: "
           + (running.isEmpty() ? "nothing" : String.join(", ", running))
-          + (survivors.isEmpty() ? "" : "; could not be killed: " + String.join(", ", survivors));
+          + (survivors.isEmpty()
+              ? ""
+              : "; processes that could not be killed: " + String.join(", ", survivors));
     }
   }
 

@@ -116,7 +116,7 @@ public final class Launcher {
           what
               + " contains characters that cannot be represented in the encoding "
               + encoding
-              + "; run it with LC_ALL=C.UTF-8");
+              + "; run the daemon with LC_ALL=C.UTF-8");
     }
     int bytes = value.getBytes(encoding).length;
     if (bytes > LONGEST_BYTES) {

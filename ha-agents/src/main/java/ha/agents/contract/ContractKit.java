@@ -56,8 +56,10 @@ public final class ContractKit {
         kit.check("provides metadata", kit::describesItself),
         kit.check("monitor reports a stopped resource as not running", kit::monitorOfStopped),
         kit.check("start and stop can be repeated", kit::startAndStopRepeated),
-        kit.check("starts again after a stop", kit::startsAgain),
-        kit.check("stops when its configuration is gone", kit::stopsWithoutConfiguration),
+        kit.check("the resource can be started again after a stop", kit::startsAgain),
+        kit.check(
+            "the resource can be stopped when its configuration is missing",
+            kit::stopsWithoutConfiguration),
         kit.check("an interrupted start can be stopped", kit::cutShort),
         kit.check(
             "a tool that cannot run is not reported as 'stopped'",
@@ -220,7 +222,9 @@ public final class ContractKit {
       try {
         Files.delete(canary);
       } catch (IOException e) {
-        throw new Violation("a shell ran a parameter's value, and " + e);
+        throw new Violation(
+            "a shell ran a parameter's value, and the file that it created cannot be removed: "
+                + e);
       }
       throw new Violation(
           operation.wireName() + " ran the value of '" + name + "' in a shell: " + value);

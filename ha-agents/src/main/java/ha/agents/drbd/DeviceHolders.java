@@ -20,7 +20,7 @@ record DeviceHolders(Path system) {
       mounts(volume.minor(), found);
       stacked(volume.minor(), found);
     }
-    return found.isEmpty() ? "" : "; it is in use: " + String.join(", ", found);
+    return found.isEmpty() ? "" : "; the device is in use: " + String.join(", ", found);
   }
 
   private void mounts(int minor, List<String> found) {

@@ -148,7 +148,8 @@ public final class DrbdAgent implements ResourceAgent {
       Found found = drbd.look();
       if (!(found instanceof Found.There(DrbdState state))) {
         return found.otherwise(
-            AgentResult.failed("drbdadm succeeded, but the kernel does not know the resource"));
+            AgentResult.failed(
+                "drbdadm succeeded, but the DRBD resource does not exist in the kernel"));
       }
       boolean wait =
           !state.isConnected()

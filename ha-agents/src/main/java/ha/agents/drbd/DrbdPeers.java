@@ -99,7 +99,7 @@ record DrbdPeers(
         apart.entrySet().stream()
             .map(e -> e.getKey() + " (" + e.getValue().name().toLowerCase(Locale.ROOT) + ")")
             .toList();
-    return String.join(", ", each) + " is neither connected nor confirmed off";
+    return String.join(", ", each) + " is neither connected nor confirmed to be powered off";
   }
 
   private static void addUnlessOff(

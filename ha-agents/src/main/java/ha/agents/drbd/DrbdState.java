@@ -154,7 +154,10 @@ record DrbdState(
     for (Connection c : connections) {
       String peer = c.peer().isEmpty() ? "the peer" : c.peer();
       if (c.isGivenUp()) {
-        all.add("connection to " + peer + " is StandAlone: split brain, or disconnected manually");
+        all.add(
+            "connection to "
+                + peer
+                + " is StandAlone: the cause is a split brain or a manual disconnect");
       } else if (!c.isConnected()) {
         all.add("not connected to " + peer + " (" + c.state() + ")");
       } else if (!c.isPeerUpToDate()) {

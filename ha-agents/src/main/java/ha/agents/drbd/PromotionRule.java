@@ -39,19 +39,20 @@ final class PromotionRule {
             state.resource()
                 + " is "
                 + state.disks()
-                + " here, not UpToDate; wait for the resynchronization, or see hactl drbd status");
+                + " on this node, not UpToDate; wait for the resynchronization, or see 'hactl drbd"
+                + " status'");
   }
 
   private static String wayOut(DrbdState state, DrbdPeers peers) {
     if (state.isGivenUp()) {
-      return "the connection is StandAlone (split brain, or disconnected manually); see hactl drbd"
-          + " status";
+      return "the connection is StandAlone (after a split brain or a manual disconnect); see hactl"
+          + " drbd status";
     }
     return peers.configuration().asksCluster()
-        ? "repair the replication link, or run hactl fence confirm NODE after that node is powered"
-            + " off"
+        ? "repair the replication link, or run 'hactl fence confirm NODE' after the peer node is"
+            + " powered off"
         : "reconnect the peer: it is unknown which node has the latest data, because drbd.conf does"
-            + " not call the cluster's fence handler (fencing resource-and-stonith; fence-peer"
-            + " had-fence-peer)";
+            + " not call the cluster's fence handler (this requires 'fencing"
+            + " resource-and-stonith' and 'fence-peer had-fence-peer')";
   }
 }

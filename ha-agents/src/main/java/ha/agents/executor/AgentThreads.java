@@ -38,8 +38,8 @@ final class AgentThreads {
       THREADS.execute(work);
     } catch (OutOfMemoryError noThread) {
       LOG.warn(
-          "An agent is waiting because no thread can be created ({}). Check for low memory or a"
-              + " reached task limit (systemctl status had)",
+          "An agent is waiting because no thread can be created ({}). Check whether memory is low"
+              + " or the daemon has reached its task limit (see 'systemctl status had')",
           noThread.getMessage());
       var _ = after(SHORT_OF_THREADS, () -> begin(work));
     }

@@ -346,7 +346,7 @@ public final class Executor implements AutoCloseable {
         return;
       }
       if (next.get() == Operation.FORCE_STOP) {
-        LOG.warn("{} of {}; forcing it to stop", escalation.failed(), stop.resource());
+        LOG.warn("{} of {}; forcing the resource to stop", escalation.failed(), stop.resource());
         tell(new Forcing(job.request(), escalation.failed()));
       }
       AgentCall call = stop.asking(next.get()).from(stop.clock().now());

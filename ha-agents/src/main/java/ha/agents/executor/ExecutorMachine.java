@@ -256,7 +256,8 @@ public final class ExecutorMachine {
         : Optional.of(
             new Refused(
                 request,
-                "this node currently has no membership lease, so it cannot run operations"));
+                "this node currently has no membership lease (a time-limited confirmation that it"
+                    + " belongs to the cluster), so it cannot run operations"));
   }
 
   /** Those that have not run yet were requested for the time after the operation. */

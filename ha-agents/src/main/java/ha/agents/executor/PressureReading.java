@@ -30,7 +30,7 @@ record PressureReading(Pressure before, MonoTime read) {
         ? result
         : new TimedOut(
             timedOut.reason()
-                + "; processes on this node spent this share of the time waiting: "
+                + "; share of time that processes on this node spent waiting: "
                 + shares);
   }
 }

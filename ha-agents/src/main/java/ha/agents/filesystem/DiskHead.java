@@ -50,7 +50,7 @@ record DiskHead(ByteBuffer all) {
     if (exited.code() != 0) {
       String hint =
           exited.output().contains("Wrong medium type")
-              ? "; a DRBD volume can be read only where it is promoted"
+              ? "; a DRBD volume can be read only on a node where it is promoted (Primary)"
               : "";
       return new Seen.Unclear<>(
           AgentResult.failed("the device cannot be read" + Tools.said(exited.output()) + hint));

@@ -78,7 +78,7 @@ final class ExclusiveOpen {
           OPEN.call(arena.allocateFrom(device.toString()), O_EXCL | O_NONBLOCK | O_CLOEXEC);
       int error = opened.value() < 0 ? opened.error() : CLOSE.call((int) opened.value()).error();
       if (error == EBUSY) {
-        return Optional.of("the kernel still has a file system on " + device);
+        return Optional.of("the kernel is still using a file system on " + device);
       }
       return error == 0 || NOBODY.contains(error)
           ? Optional.empty()

@@ -111,7 +111,7 @@ public final class FilesystemAgent implements ResourceAgent {
     return already.isEmpty() || p.shared()
         ? mountable(call, p, file.get().toString())
         : AgentResult.failed(
-            "the device is already mounted: " + already.getFirst() + "; unmount that first");
+            "the device is already mounted: " + already.getFirst() + "; unmount the device first");
   }
 
   private static AgentResult noDevice(FilesystemParameters p) {
@@ -238,11 +238,12 @@ public final class FilesystemAgent implements ResourceAgent {
       throws InterruptedException, IOException {
     boolean bind = FilesystemParameters.isBind(call);
     if (bind ? !isBound(p, mounts, mount) : !isDevice(call, p, mount)) {
-      return AgentResult.failed("something else is mounted there: " + mount);
+      return AgentResult.failed("something else is mounted on the directory: " + mount);
     }
     leftovers(call).saw(mount);
     if (!bind && !mount.isOf(p.type())) {
-      return AgentResult.failed("its type is " + mount.type() + ", not " + p.type());
+      return AgentResult.failed(
+          "the type of the mounted file system is " + mount.type() + ", not " + p.type());
     }
     if (mount.readOnly() && !p.wantsReadOnly()) {
       return AgentResult.failed(mount + " is read-only, probably after I/O errors; see dmesg");
@@ -250,8 +251,8 @@ public final class FilesystemAgent implements ResourceAgent {
     if (mount.isOf("gfs2") && Gfs2.hasWithdrawn(mount, system)) {
       return AgentResult.failed(
           mount
-              + " has withdrawn after an error, see dmesg; unmount it, then run fsck.gfs2 while"
-              + " no node has it mounted");
+              + " is in the GFS2 state 'withdrawn' after an error (see dmesg); unmount it, then run"
+              + " fsck.gfs2 while no node has it mounted");
     }
     MonoTime began = call.clock().now();
     AgentResult probed = new IoProbe(call, p, probing).run(mount);

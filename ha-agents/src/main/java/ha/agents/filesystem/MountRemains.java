@@ -140,7 +140,7 @@ final class MountRemains {
     notes.forget(call.resource());
     Optional<String> late = mounting.of(call.resource());
     return (late.isPresent() ? late : mountingNow())
-        .map(who -> "a process that could not be killed may still mount it: " + who);
+        .map(who -> "a process that could not be killed may still mount the file system: " + who);
   }
 
   /** A mount(8) that waits in the kernel outlives the daemon that began it. */
@@ -186,7 +186,7 @@ final class MountRemains {
     List<Long> processes = Mounts.elsewhere(proc, tree);
     if (!processes.isEmpty()) {
       return Optional.of(
-          "still mounted in the mount namespaces of processes "
+          "the file system is still mounted in the mount namespaces of processes "
               + words(processes)
               + " (for example a container); stop these processes");
     }

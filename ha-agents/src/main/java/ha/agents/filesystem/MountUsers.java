@@ -76,7 +76,7 @@ record MountUsers(Path proc, Mounts mounts, long mount, Set<String> devices, boo
       return Optional.of("the cluster daemon");
     }
     if (isAncestor(process.pid())) {
-      return Optional.of("a parent of the cluster daemon");
+      return Optional.of("a parent process of the cluster daemon");
     }
     return owner(directory)
         .filter(owner -> !force && !owner.equals(resource.value()))

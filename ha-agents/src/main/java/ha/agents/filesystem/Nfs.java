@@ -116,7 +116,7 @@ final class Nfs {
                 said.set(
                     Optional.of(
                         address.isUnresolved()
-                            ? "its name cannot be resolved"
+                            ? "the server's name cannot be resolved"
                             : String.valueOf(e.getMessage())));
               }
             });

@@ -162,7 +162,7 @@ record Unmounting(
     List<MountUsers.User> users = users(mounts, mount);
     end(users);
     if (!below.isEmpty()) {
-      return "other file systems are mounted below it: " + MountRemains.words(below);
+      return "other file systems are mounted below the mount point: " + MountRemains.words(below);
     }
     if (!users.isEmpty()) {
       return "used by " + MountRemains.words(users);

@@ -48,7 +48,7 @@ record IpParameters(
       throw new WrongParameter(
           old
               ? "parameter 'label': expected at most 15 characters, such as eth0:web"
-              : "parameter 'label': an IPv6 address has no label");
+              : "parameter 'label': an IPv6 address cannot have a label");
     }
     return new IpParameters(
         address,

@@ -174,7 +174,7 @@ final class PacketSocket implements AutoCloseable {
 
     private static String meaning(int number) {
       return switch (number) {
-        case 1 -> " (not permitted: it needs root or CAP_NET_RAW)";
+        case 1 -> " (not permitted: root or CAP_NET_RAW is required)";
         case 19 -> " (there is no such interface)";
         case 100 -> " (the interface is down)";
         default -> "";

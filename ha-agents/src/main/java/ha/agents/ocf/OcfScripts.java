@@ -58,7 +58,8 @@ record OcfScripts(Path root) {
         root.toRealPath().resolve("resource.d").resolve(directory.getFileName().toString());
     return directory.toRealPath().equals(expected)
         ? Optional.empty()
-        : Optional.of(directory + " is a symbolic link; agents are run from fixed places only");
+        : Optional.of(
+            directory + " is a symbolic link; agents are run only from fixed directories");
   }
 
   private static Optional<String> wrongFile(Path path) {

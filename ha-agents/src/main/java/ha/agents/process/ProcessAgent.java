@@ -98,7 +98,7 @@ public final class ProcessAgent implements ResourceAgent {
       }
       return ended(call, "the program has exited");
     } catch (IOException e) {
-      return AgentResult.failed("it could not be started: " + e.getMessage());
+      return AgentResult.failed("the program could not be started: " + e.getMessage());
     }
   }
 
@@ -155,7 +155,7 @@ public final class ProcessAgent implements ResourceAgent {
     }
     String left = killAll(record);
     return new TimedOut(
-        "not ready after "
+        "the program was not ready after "
             + Durations.rounded(call.timeout())
             + ": "
             + problem
@@ -246,7 +246,7 @@ public final class ProcessAgent implements ResourceAgent {
       }
       return left.isEmpty()
           ? forget(call.resource())
-          : new TimedOut("killed, but still running: " + left);
+          : new TimedOut("these processes were killed but are still running: " + left);
     } catch (IOException e) {
       return new Unknown("cannot list the processes of this host: " + e.getMessage());
     }
@@ -258,7 +258,8 @@ public final class ProcessAgent implements ResourceAgent {
       programs.forget(resource);
       return AgentResult.OK;
     } catch (IOException e) {
-      return AgentResult.failed("stopped, but its record cannot be removed: " + e.getMessage());
+      return AgentResult.failed(
+          "the program has stopped, but its state file cannot be removed: " + e.getMessage());
     }
   }
 

@@ -107,7 +107,7 @@ record Programs(Path directory, ProcFs processes) {
       }
     }
     return marked.isEmpty()
-        ? new State.Stopped("it was never started")
+        ? new State.Stopped("the program was never started")
         : new State.Remains(record, marked);
   }
 

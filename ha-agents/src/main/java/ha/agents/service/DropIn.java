@@ -18,7 +18,7 @@ record DropIn(Path directory) {
 
   private static final String TEXT =
       """
-      # Written by had while it runs this unit; removed when it stops it.
+      # Written by the cluster daemon (had) while it runs this unit; removed when the daemon stops the unit.
       [Unit]
       Before=had.service
       [Service]

@@ -120,8 +120,8 @@ record LsbAgent(AgentRef ref, Path script) implements ResourceAgent {
     String said = Tools.said(exited.output());
     return switch (exited.code()) {
       case 0 -> AgentResult.OK;
-      case 1 -> new NotRunning("not running, but its pid file exists" + said);
-      case 2 -> new NotRunning("not running, but its lock file exists" + said);
+      case 1 -> new NotRunning("the service is not running, but its pid file exists" + said);
+      case 2 -> new NotRunning("the service is not running, but its lock file exists" + said);
       case 3 -> new NotRunning("");
       case 4 -> new Unknown("the script reports an unknown status" + said);
       default -> AgentResult.failed(script + " status exited with code " + exited.code() + said);

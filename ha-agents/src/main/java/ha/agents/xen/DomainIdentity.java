@@ -73,7 +73,7 @@ record DomainIdentity(String name, Optional<String> uuid, Set<String> met) {
                 + d.sentence()
                 + " has the UUID of "
                 + ours.map(Domain::sentence).orElse("ours")
-                + "; destroy it, and give it a UUID of its own");
+                + "; destroy the conflicting domain, and give it a UUID of its own");
   }
 
   /** What a migration that did not end has left of our domain. */
@@ -95,6 +95,6 @@ record DomainIdentity(String name, Optional<String> uuid, Set<String> met) {
                 + d.sentence()
                 + " is not the managed domain, which has UUID "
                 + uuid.orElse("?")
-                + "; rename or destroy it");
+                + "; rename or destroy the conflicting domain");
   }
 }

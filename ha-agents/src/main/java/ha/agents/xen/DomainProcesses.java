@@ -63,7 +63,9 @@ final class DomainProcesses {
         Optional<String> why =
             !taken && watches(process)
                 ? Optional.of("the domain is rebooting, and xl has not re-created it yet")
-                : Optional.of("its device model is still running and may still write to its disks")
+                : Optional.of(
+                        "the domain's device model (QEMU) is still running and may still write to"
+                            + " the domain's disks")
                     .filter(w -> isDeviceModel(process, domains));
         if (why.isPresent()) {
           ProcessHandle.of(Long.parseLong(process.getFileName().toString()))

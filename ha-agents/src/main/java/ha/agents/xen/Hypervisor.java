@@ -87,7 +87,8 @@ final class Hypervisor {
     boolean byShell = !prefix.isEmpty() && exited.code() == SSH_FAILED;
     return exited.words(tool)
         + (byShell
-            ? "; this is an ssh error. Test it as root with: " + String.join(" ", command("true"))
+            ? "; this is an ssh error. Test the connection as root with: "
+                + String.join(" ", command("true"))
             : "");
   }
 

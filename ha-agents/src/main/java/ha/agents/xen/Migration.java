@@ -108,7 +108,7 @@ final class Migration {
         : new Unknown(
             "it is unknown whether the domain is running on "
                 + host
-                + ", so it is not resumed on this node: "
+                + ", so the domain is not resumed on this node: "
                 + why.reason()
                 + (words.isEmpty() ? "" : "; xl reported: " + words));
   }
@@ -133,7 +133,7 @@ final class Migration {
           : new Unknown(
               "the copy on "
                   + host
-                  + " is not running, and there is none on this node: "
+                  + " is not running, and there is no copy of the domain on this node: "
                   + arrived.sentence());
     }
     for (Domain half : sent) {
@@ -189,7 +189,7 @@ final class Migration {
             "migration failed, and the domain was resumed on this node: " + words);
       }
       if (!call.pause(POLL)) {
-        said = new TimedOut("it is not running");
+        said = new TimedOut("the domain is not running");
       }
     }
     return new TimedOut(

@@ -27,7 +27,7 @@ record MigrationPrecheck(Hypervisor source, Hypervisor target, String host) {
     version(source.info(), info).ifPresent(problems::add);
     for (String disk : disks) {
       if (target.has(disk).filter(present -> !present).isPresent()) {
-        problems.add("disk " + disk + " is not on " + host);
+        problems.add("disk " + disk + " does not exist on " + host);
       }
     }
     return problems;

@@ -200,7 +200,7 @@ public final class XenAgent implements ResourceAgent {
     return config.name().filter(n -> n.equals(name)).isPresent()
         ? AgentResult.OK
         : AgentResult.invalid(
-            "the configuration names the domain '"
+            "the domain name in the xl configuration is '"
                 + config.name().orElse("")
                 + "', but the cluster expects '"
                 + name
@@ -237,8 +237,8 @@ public final class XenAgent implements ResourceAgent {
     if (domain.filter(d -> d.state() == State.PAUSED).isPresent()) {
       return AgentResult.failed(
           domain.get().sentence()
-              + ": the reason is unknown, so the cluster does not unpause it; run xl unpause or xl"
-              + " destroy");
+              + ": the reason for the pause is unknown, so the cluster does not unpause the domain;"
+              + " run xl unpause or xl destroy");
     }
     return AgentResult.inOrder(
         () -> clear(call, xen, meet(call, identity, domains)),
@@ -351,7 +351,8 @@ public final class XenAgent implements ResourceAgent {
       Files.deleteIfExists(definitionFile(call));
       return AgentResult.OK;
     } catch (IOException e) {
-      return AgentResult.failed("stopped, but its record cannot be removed: " + e.getMessage());
+      return AgentResult.failed(
+          "the domain has stopped, but its state files cannot be removed: " + e.getMessage());
     }
   }
 
@@ -409,7 +410,7 @@ public final class XenAgent implements ResourceAgent {
       if (!coming || !call.pause(POLL)) {
         return AgentResult.failed(
             "the domain did not arrive on this node: "
-                + domain.map(Domain::sentence).orElse("there is no such domain here"));
+                + domain.map(Domain::sentence).orElse("there is no such domain on this node"));
       }
     }
   }

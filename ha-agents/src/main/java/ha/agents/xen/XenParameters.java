@@ -51,7 +51,9 @@ final class XenParameters {
     boolean file = call.parameter(CONFIG).isPresent();
     boolean text = call.parameter(DEFINITION).isPresent();
     if (file == text) {
-      problems.add("set either 'config' (an xl configuration file) or 'definition' (its text)");
+      problems.add(
+          "set either 'config' (an xl configuration file) or 'definition' (the contents of such a"
+              + " file)");
     }
     if (name(call).isEmpty()) {
       problems.add("parameter 'name': expected letters, digits and ._+:-, not starting with '-'");

@@ -136,7 +136,7 @@ class DlmAgentTest extends AgentContract {
       assertThat(perform(Operation.START))
           .isInstanceOfSatisfying(
               Failed.class,
-              f -> assertThat(f.reason()).contains("dlm.conf: fence_all /usr/share/ha/dlm"));
+              f -> assertThat(f.reason()).contains("dlm.conf: 'fence_all /usr/share/ha/dlm"));
     }
     assertThat(asked).noneMatch(c -> c.startsWith("dlm_controld"));
     configuration("device  pdu fence_pdu ip=10.0.9.1\nconnect pdu node=1 port=1\n");

@@ -182,7 +182,7 @@ class DrbdAgentTest extends AgentContract {
     assertThat(score()).isEqualTo("none");
     assertThat(perform(Operation.PROMOTE))
         .isInstanceOfSatisfying(
-            Failed.class, f -> assertThat(f.reason()).contains("is Inconsistent here"));
+            Failed.class, f -> assertThat(f.reason()).contains("is Inconsistent on this node"));
     assertThat(drbd.asked).doesNotContain("drbdadm primary r0");
     drbd.disk = "UpToDate";
     perform(Operation.MONITOR);

@@ -60,7 +60,7 @@ class FencePeerScriptTest {
 
   @Test
   void everythingElseKeepsTheWritesWaiting() throws Exception {
-    assertThat(handler("the peer may still write", 5)).isEqualTo(1);
+    assertThat(handler("the peer might still be able to write", 5)).isEqualTo(1);
     assertThat(handler("off", 5)).isEqualTo(1);
     assertThat(handler("", 0)).isEqualTo(1);
     assertThat(handler("offline", 0)).isEqualTo(1);

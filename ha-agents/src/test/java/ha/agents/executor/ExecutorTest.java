@@ -141,7 +141,8 @@ final class ExecutorTest extends ExecutorFixture {
     await().until(() -> results.size() == 2);
     assertThat(refusals())
         .containsExactly(
-            "this node currently has no membership lease, so it cannot run operations");
+            "this node currently has no membership lease (a time-limited confirmation that it"
+                + " belongs to the cluster), so it cannot run operations");
     lease.set(true);
     executor.run(stop);
     await().until(() -> agent.log.contains("/stop a"));
@@ -176,7 +177,7 @@ final class ExecutorTest extends ExecutorFixture {
     await().until(() -> finished().size() == 2);
     assertThat(finished().get(0).result()).isInstanceOf(TimedOut.class);
     if (java.nio.file.Files.isReadable(Path.of("/proc/pressure/cpu"))) {
-      assertThat(finished().get(0).result().reason()).contains("of the time waiting: cpu ");
+      assertThat(finished().get(0).result().reason()).contains("waiting: cpu ");
     }
     assertThat(finished().get(0).took()).isGreaterThanOrEqualTo(timeout);
     assertThat(finished().get(1).result()).isEqualTo(AgentResult.OK);

@@ -53,7 +53,8 @@ class BindTest extends AgentContract {
     calls.with(parameters("type", shown()));
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
     calls.with(parameters("type", Files.createDirectories(directory.resolve("other"))));
-    assertThat(perform(Operation.MONITOR).reason()).contains("something else is mounted there");
+    assertThat(perform(Operation.MONITOR).reason())
+        .contains("something else is mounted on the directory");
     calls.with(Map.of("type", "none", "fstype", "none", "device", "/", "directory", "/x"));
     assertThat(perform(Operation.START).reason()).contains("'type' and 'fstype'");
     calls.with(parameters("type", shown()));

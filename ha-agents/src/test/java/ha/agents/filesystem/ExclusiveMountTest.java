@@ -64,7 +64,7 @@ class ExclusiveMountTest extends MountContract {
   void whatMayYetBeMountedIsNotStopped() throws Exception {
     machine.stuck = true;
     assertThat(perform(Operation.START)).isInstanceOf(TimedOut.class);
-    String late = "may still mount it";
+    String late = "may still mount the file system";
     assertFailedSoon(Operation.STOP, late);
     assertFailedSoon(Operation.MONITOR, late);
     agent = agents().find(calls.of(Operation.MONITOR).agent()).orElseThrow();

@@ -188,7 +188,7 @@ abstract class FilesystemContract extends AgentContract {
     LoopDevice.run("mount", "-t", "tmpfs", "second", deeper.toString());
     Process inside = program(Map.of(), "sh", "-c", "cd 'by hand/deeper'; exec sleep 3600");
     assertThat(agent.perform(calls.of(Operation.STOP, A_FEW_LOOKS)).reason())
-        .contains("mounted below it", "first", "second");
+        .contains("mounted below the mount point", "first", "second");
     assertThat(perform(Operation.FORCE_STOP)).isEqualTo(AgentResult.OK);
     assertThat(inside.waitFor(5, TimeUnit.SECONDS)).isTrue();
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.NOT_RUNNING);
@@ -220,7 +220,7 @@ abstract class FilesystemContract extends AgentContract {
         .until(() ->
             Files.readSymbolicLink(Path.of("/proc/" + writer.pid() + "/cwd")).getNameCount() == 0);
     LoopDevice.run("umount", "--lazy", point().toString());
-    String held = "the kernel still has a file system on " + path();
+    String held = "the kernel is still using a file system on " + path();
     assertThat(perform(Operation.MONITOR).reason()).contains(held);
     assertThat(agent.perform(calls.of(Operation.STOP, Duration.ZERO)).reason())
         .contains(held, writer.pid() + " sleep", "of resource 'db'");

@@ -34,7 +34,8 @@ class Gfs2Test extends MountContract {
   void missingLockManagerIsNamed() throws Exception {
     machine.remove("proc/2000000012/stat");
     machine.remove("proc/2000000012");
-    assertFailed(Operation.START, "dlm_controld is not running", "agent dlm", "before this one");
+    assertFailed(
+        Operation.START, "dlm_controld is not running", "a dlm resource", "before this resource");
     assertThat(mountWasAsked()).isFalse();
     calls.with(parameters("noatime,lockproto=lock_nolock"));
     assertThat(perform(Operation.START)).as("for one machine").isEqualTo(AgentResult.OK);
@@ -62,6 +63,6 @@ class Gfs2Test extends MountContract {
     machine.write("sys/fs/gfs2/lab:g0/withdraw", "0\n");
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
     machine.write("sys/fs/gfs2/lab:g0/withdraw", "1\n");
-    assertFailed(Operation.MONITOR, "has withdrawn", "fsck.gfs2");
+    assertFailed(Operation.MONITOR, "is in the GFS2 state 'withdrawn", "fsck.gfs2");
   }
 }

@@ -37,7 +37,7 @@ class Ocfs2Test extends MountContract {
   @Test
   void missingStackIsNamed() throws Exception {
     machine.remove("sys/fs/ocfs2/cluster_stack");
-    assertFailed(Operation.START, "stack of OCFS2 is not loaded", "o2cb", "before this one");
+    assertFailed(Operation.START, "stack of OCFS2 is not loaded", "o2cb", "before this resource");
     machine.write("sys/fs/ocfs2/cluster_stack", "pcmk\n");
     assertFailed(Operation.START, "stack 'o2cb'", "uses 'pcmk'");
     assertThat(mountWasAsked()).isFalse();
@@ -65,7 +65,11 @@ class Ocfs2Test extends MountContract {
     machine.remove("sys/kernel/config/cluster/ocfs2/node");
     machine.remove("sys/kernel/config/cluster/ocfs2/heartbeat");
     machine.remove("sys/kernel/config/cluster/ocfs2");
-    assertFailed(Operation.START, "no O2CB cluster is online", "needs 'ocfs2'", "agent o2cb");
+    assertFailed(
+        Operation.START,
+        "no O2CB cluster is online",
+        "needs the cluster 'ocfs2'",
+        "an o2cb resource");
     machine.online("vm", "alice");
     assertFailed(
         Operation.START, "for the cluster 'ocfs2'", "online cluster is 'vm'", "tunefs.ocfs2");

@@ -283,7 +283,7 @@ class XenAgentTest extends AgentContract {
         "was not started, and the domain keeps running",
         "bob has 100 MiB of memory free, and the domain needs 512 MiB",
         "older",
-        "disk /srv/xen/web.img is not on bob",
+        "disk /srv/xen/web.img does not exist on bob",
         "name clash",
         "UUID clash on bob: domain 3 'copy'");
     assertThat(xen.asked).noneMatch(c -> c.startsWith("xl migrate"));

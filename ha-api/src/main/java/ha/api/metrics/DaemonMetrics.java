@@ -56,7 +56,7 @@ final class DaemonMetrics {
     MetricFamily success =
         families.gauge(
             "had_fence_check_success",
-            "1 if the member's latest check of the node's fence device succeeded.");
+            "1 if the node's fence device passed the latest check that the member ran.");
     MetricFamily times =
         families.gauge(
             "had_fence_check_timestamp_seconds",

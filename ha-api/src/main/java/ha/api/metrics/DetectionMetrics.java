@@ -28,12 +28,12 @@ final class DetectionMetrics {
     MetricFamily lengths =
         families.gauge(
             "had_silence_seconds",
-            "Heartbeat gap that caused the current detection timeout, or else the longest recorded"
-                + " gap.");
+            "Heartbeat gap on which the current detection timeout is based; if there is none, the"
+                + " longest recorded gap.");
     MetricFamily moments =
         families.gauge(
             "had_silence_timestamp_seconds",
-            "Time at which that heartbeat gap ended, in Unix seconds.");
+            "Time at which the heartbeat gap in had_silence_seconds ended, in Unix seconds.");
     detection
         .cause()
         .or(() -> detection.silences().stream().max(Comparator.comparing(Silence::length)))

@@ -39,7 +39,7 @@ public final class Metrics {
   private static void scrape(boolean known, Duration took, MetricFamilies families) {
     MetricFamily success =
         families.gauge(
-            "ha_cluster_scrape_success", "1 if the metrics of the collector are complete.");
+            "ha_cluster_scrape_success", "1 if the collector gathered all of its metrics.");
     MetricFamily duration =
         families.gauge(
             "ha_cluster_scrape_duration_seconds", "Time that was needed to collect the metrics.");

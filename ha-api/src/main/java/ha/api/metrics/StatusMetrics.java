@@ -30,10 +30,12 @@ final class StatusMetrics {
         .gauge("had_settled", "1 if no action is planned or in progress.")
         .add(status.settled());
     families
-        .gauge("had_actions_pending", "Number of operations and fences in progress.")
+        .gauge(
+            "had_actions_pending",
+            "Number of resource operations and fencing operations in progress.")
         .add(pending(status));
     MetricFamily problems =
-        families.gauge("had_problems", "Number of problems that hactl status shows.");
+        families.gauge("had_problems", "Number of problems that 'hactl status' shows.");
     for (Severity severity : Severity.values()) {
       problems.add(
           status.problems().stream().map(StatusProblem::severity).filter(severity::equals).count(),

@@ -138,13 +138,13 @@ public final class BuiltInCommands implements CommandCatalog {
           CommandGroup.of(
               "agent",
               "Run the agent of a resource manually.",
-              "use run RESOURCE OPERATION",
+              "use the subcommand 'run RESOURCE OPERATION'",
               new AgentRunCommand(context));
       case "drbd" ->
           CommandGroup.of(
               "drbd",
               "Show and repair DRBD volumes.",
-              "use status, resolve or fence-peer",
+              "use the subcommand 'status', 'resolve' or 'fence-peer'",
               new DrbdStatusCommand(context),
               new DrbdResolveCommand(context),
               new DrbdFencePeerCommand(context));

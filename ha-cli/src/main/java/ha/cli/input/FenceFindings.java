@@ -81,7 +81,7 @@ final class FenceFindings {
       warn(
           FindingCode.CONFIG_NO_EFFECT,
           device,
-          "method: cycle is ignored, because a power cycle cannot be verified",
+          "'method: cycle' is ignored, because a power cycle cannot be verified",
           "no 'method' parameter; the cluster always powers the node off, confirms this, and then"
               + " powers it on",
           "remove method");
@@ -152,8 +152,8 @@ final class FenceFindings {
               "every fence device of node '" + node.name() + "' loses power when the node does",
               "another fencing level that works when the node has no power: a switched PDU, a"
                   + " shared disk or a watchdog",
-              "add a level under fence; otherwise, after a power loss you must run: hactl fence"
-                  + " confirm "
+              "add a fencing level under the key 'fence'; otherwise, after a power loss you must"
+                  + " run: hactl fence confirm "
                   + node.name()));
     }
   }

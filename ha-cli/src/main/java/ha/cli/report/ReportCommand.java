@@ -30,8 +30,8 @@ import picocli.CommandLine.Command;
       "Collect troubleshooting information from all reachable nodes into one file: status,"
           + " configuration, plans, history, fence checks, logs, black boxes (records of each"
           + " node's last events) and host information.",
-      "Secrets are masked. --output FILE names the file; you can replay its situation.json with"
-          + " hactl simulate."
+      "Secrets are masked. Use --output FILE to set the file name. The report contains"
+          + " situation.json, which you can replay with hactl simulate."
     },
     footer = {"", "Example: hactl report --output incident.tar.gz"})
 public record ReportCommand(Context context) implements Callable<Integer> {

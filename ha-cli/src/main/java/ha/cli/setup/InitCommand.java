@@ -117,7 +117,9 @@ public final class InitCommand implements Callable<Integer> {
     try (JoinListener door = open(questions, here, cluster)) {
       dialogue.say("Type this on the other server, within " + OPEN.toMinutes() + " minutes:");
       dialogue.command("hactl join " + door.code());
-      dialogue.say("If that server has other users, omit the code and paste it at the prompt.");
+      dialogue.say(
+          "If that server has other users, omit the code from the command and paste the code at the"
+              + " prompt.");
       Optional<JoinRequest> applicant = door.next();
       while (applicant.isPresent()) {
         if (letIn(questions, machine, here, cluster, applicant.get())) {
@@ -179,7 +181,7 @@ public final class InitCommand implements Callable<Integer> {
       throw new SetupFailure(
           SetupCode.JOIN_PORT_IN_USE,
           "cannot listen on TCP port " + port + ": " + e.getMessage(),
-          "stop the program that uses the port, or set join-port in an answers file");
+          "stop the program that uses the port, or set 'join-port' in an answers file");
     }
   }
 }

@@ -32,8 +32,8 @@ public final class JoinCommand implements Callable<Integer> {
       paramLabel = "CODE",
       arity = "0..1",
       description =
-          "The code from hactl init. Omit it, or write -, to read it from standard input: other"
-              + " local users can see arguments.")
+          "The code from hactl init. To read the code from standard input, omit it or specify '-'."
+              + " This is safer, because other local users can see arguments.")
   private String code = FROM_INPUT;
 
   /** For one run. */

@@ -48,7 +48,7 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
           SetupCode.CLUSTER_NOT_FORMED,
           "the daemon is already running but is still waiting for the other servers, so there is no"
               + " cluster yet",
-          "run systemctl stop had, then run this command again");
+          "run 'systemctl stop had', then run this command again");
     }
     return Optional.of(new RunningCluster(context, session));
   }
@@ -64,11 +64,11 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
   private static String letsIn(Collection<NodeName> nodes) {
     String names = Phrases.all(nodes);
     return switch (nodes.size()) {
-      case 1 -> names + " is already a cluster; this adds a second server";
-      case 2 -> names + " are already a cluster; this adds a third server";
+      case 1 -> names + " is already a single-node cluster; this command adds a second server";
+      case 2 -> names + " already form a cluster; this command adds a third server";
       default ->
           names.replaceAll(" and (?=.* and )", ", ")
-              + " are already a cluster; this adds another server";
+              + " already form a cluster; this command adds another server";
     };
   }
 
@@ -126,8 +126,9 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
                       PreflightIssue.refuses(
                           SetupCode.ALREADY_A_NODE,
                           node + " is already a member",
-                          "run the command on the server that you want to add; if this is that"
-                              + " server, give it a unique name: hostnamectl set-hostname NAME"));
+                          "run the command on the server that you want to add; if you already ran"
+                              + " it on the correct server, give that server a unique name:"
+                              + " hostnamectl set-hostname NAME"));
               case LOST ->
                   Stream.of(
                       PreflightIssue.refuses(

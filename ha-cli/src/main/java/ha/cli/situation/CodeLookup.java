@@ -41,7 +41,8 @@ final class CodeLookup {
   private static CommandFailure unknown(String written, List<String> nearest) {
     Fix fix =
         nearest.isEmpty()
-            ? Fix.advice("check the spelling; the manual lists all codes on the page CODES")
+            ? Fix.advice(
+                "check the spelling; all codes are listed on the 'CODES' page of the manual")
             : Fix.hactl("explain", "--code", nearest.getFirst());
     String message = "there is no code '" + written + "'";
     return new CommandFailure(

@@ -85,7 +85,8 @@ public final class ExplainCommand implements Callable<Integer> {
     spec.usageMessage()
         .description(
             "Explain the placement of a resource, the state of a node, or a message code.",
-            "Shows the deciding reasons, their place in the configuration, and how to change them.",
+            "Shows the deciding reasons, where they are set in the configuration, and how to change"
+                + " them.",
             "Without -f, --cib or --snapshot, the command uses the current state of the cluster.")
         .footer(
             "%nExamples:",

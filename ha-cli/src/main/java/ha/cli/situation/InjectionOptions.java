@@ -47,7 +47,7 @@ final class InjectionOptions {
       OptionSpec.builder("--quorum")
           .type(String.class)
           .paramLabel("yes|no")
-          .description("Simulate that the cluster has quorum, or does not.")
+          .description("Simulate that the cluster has quorum (yes) or has no quorum (no).")
           .build();
   private final OptionSpec tickets =
       several(

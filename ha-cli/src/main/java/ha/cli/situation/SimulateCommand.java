@@ -103,7 +103,12 @@ public final class SimulateCommand implements Callable<Integer> {
       SavedSituation saved = new SavedSituation(facts.situation());
       saved.write(file);
       if (saved.isMasked()) {
-        context.err().println("note: " + file + " has masked secrets and no alert recipients");
+        context
+            .err()
+            .println(
+                "note: "
+                    + file
+                    + " was saved with the secrets masked and without the alert recipients");
       }
     } catch (IOException e) {
       throw new CommandFailure(

@@ -40,7 +40,8 @@ final class SituationOptions {
           .paramLabel("FILE")
           .description(
               "Read the cluster state from a file that simulate --save wrote.",
-              "If you give -f without --snapshot, the cluster is assumed to start, or to run",
+              "If you give -f without --snapshot, the cluster is assumed to be starting, or to be"
+                  + " running",
               "normally before the simulated events. The output lists all assumptions.")
           .build();
   private final OptionSpec date =

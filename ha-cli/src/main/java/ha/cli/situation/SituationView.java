@@ -192,7 +192,7 @@ record SituationView(SimulatedPlan situation, boolean everything) {
       page.remark(
           "  and "
               + Phrases.counted(watched, "monitor")
-              + " to schedule or cancel; -o wide lists them");
+              + " to schedule or cancel; use '-o wide' to list them");
     }
   }
 

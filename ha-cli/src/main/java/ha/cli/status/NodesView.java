@@ -44,11 +44,13 @@ record NodesView(ClusterStatus status, boolean wide) {
     untested(
         page,
         Proof.UNPROVEN,
-        "fence devices of %s: not verified to control the right server; to verify, run: ");
+        "fence devices of %s: it has not been verified that they control the right server; to"
+            + " verify, run: ");
     untested(
         page,
         Proof.GUID,
-        "fence devices of %s: system GUID matches, but never tested with a power cycle: ");
+        "fence devices of %s: the system GUID matches, but the devices have never been tested with"
+            + " a power cycle; to test them, run: ");
     if (wide) {
       attributes(page);
     }

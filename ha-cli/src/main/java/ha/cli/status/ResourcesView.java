@@ -55,7 +55,7 @@ final class ResourcesView {
     }
     return status.leader().isPresent()
         ? "none configured; to add some, run: hactl apply FILE"
-        : "shown when the cluster has formed and has loaded its configuration";
+        : "resources are shown when the cluster has formed and has loaded its configuration";
   }
 
   private List<ResourceStatus> shown(List<ResourceStatus> resources) {
@@ -195,7 +195,11 @@ final class ResourcesView {
       notes.add(
           Line.of(
               Tone.FAINT,
-              "monitor slow: timed out " + times + " on " + timeouts.node() + " and was retried"));
+              "the monitor is slow: it timed out "
+                  + times
+                  + " on "
+                  + timeouts.node()
+                  + " and was retried"));
     }
     return Line.join(" · ", notes);
   }

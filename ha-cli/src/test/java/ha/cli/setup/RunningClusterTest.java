@@ -22,8 +22,9 @@ class RunningClusterTest {
   @Test
   void itIsSaidWhomACodeIsFor() {
     assertThat(letsIn("alice", "bob"))
-        .isEqualTo("alice and bob are already a cluster; this adds a third server");
+        .isEqualTo("alice and bob already form a cluster; this command adds a third server");
     assertThat(letsIn("alice", "bob", "carol", "dave"))
-        .isEqualTo("alice, bob, carol and dave are already a cluster; this adds another server");
+        .isEqualTo(
+            "alice, bob, carol and dave already form a cluster; this command adds another server");
   }
 }

@@ -67,7 +67,7 @@ public interface AlertEvents {
     public List<Fix> fixes() {
       return List.of(
           Fix.run("journalctl", "-u", "had", "--grep", "dropped")
-              .after("to read them, run on " + sender));
+              .after("to read the dropped alerts, run on " + sender));
     }
   }
 }

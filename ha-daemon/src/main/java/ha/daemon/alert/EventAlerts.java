@@ -138,7 +138,8 @@ final class EventAlerts {
               .withAdvice(
                   now.standing() == Standing.FENCED
                       ? ""
-                      : "its resources fail over as soon as it is confirmed off",
+                      : "its resources fail over as soon as the node is confirmed to be powered"
+                          + " off",
                   List.of(
                       Fix.hactl("why-rebooted", node).after("when the node is online again, run")),
                   false));

@@ -83,7 +83,8 @@ final class Webhook implements Transport {
   static String formatHint(String url) {
     return SERVICE_URLS.entrySet().stream()
         .filter(service -> url.matches(service.getValue()))
-        .map(service -> " (this URL probably needs format: " + Spelling.of(service.getKey()) + ")")
+        .map(
+            service -> " (this URL probably needs 'format: " + Spelling.of(service.getKey()) + "')")
         .findFirst()
         .orElse("");
   }
@@ -179,7 +180,7 @@ final class Webhook implements Transport {
       if (tunnel.find()) {
         return target + ": the proxy returned HTTP status " + tunnel.group(1);
       } else if (e.getCause() instanceof CertificateException) {
-        return "%s: %s (trusted CAs: %s; set ca-file to trust others)"
+        return "%s: %s (trusted CAs: %s; set 'ca-file' to trust other CAs)"
             .formatted(
                 target,
                 e.getMessage(),

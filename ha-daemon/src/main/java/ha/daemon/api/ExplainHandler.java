@@ -118,7 +118,9 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
   private static Answer kept(Answer answer, NodeName node) {
     Cause cause =
         Cause.of(
-            "the cluster cannot monitor, start or stop it until " + node + " rejoins or is fenced",
+            "the cluster cannot monitor, start or stop the resource until "
+                + node
+                + " rejoins or is fenced",
             Remedy.of(Fix.run("systemctl", "start", "had").after("on " + node + ", run")),
             Remedy.of(Fix.hactl("fence", "now", node).after("if the daemon cannot be started")));
     List<Place> places =
@@ -169,7 +171,7 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
         : new Refusal(
             Kind.NOT_FOUND,
             ExplainError.NO_PLAN_YET,
-            "there is no plan yet: the cluster has just started and waits for "
+            "there is no plan yet: the cluster has just started and is waiting for "
                 + Phrases.list(awaited),
             Fix.hactl("status", "-w"));
   }

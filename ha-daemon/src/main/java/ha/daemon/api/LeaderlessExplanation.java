@@ -92,8 +92,8 @@ final class LeaderlessExplanation {
     if (othersMayLead && assessment == Assessment.WRONG) {
       causes.add(
           Cause.of(
-              "the unreachable nodes may have quorum and may be running the resource; check hactl"
-                  + " status there"));
+              "the unreachable nodes may have quorum and may be running the resource; run 'hactl"
+                  + " status' on those nodes"));
     }
     return new Answer(service.value(), assessment, service + " " + state, causes, List.of());
   }
@@ -101,10 +101,12 @@ final class LeaderlessExplanation {
   private String down(Outage outage) {
     NodeName node = outage.node();
     if (othersMayLead) {
-      return "last ran on " + node + (node.equals(view.self()) ? " and has stopped here" : "");
+      return "last ran on "
+          + node
+          + (node.equals(view.self()) ? " and has stopped on this node" : "");
     }
     return outage.awaitsFencing()
-        ? "is down: it ran on " + node + " and waits until " + node + " is confirmed off"
+        ? "is down: it ran on " + node + " and cannot start until " + node + " is confirmed off"
         : "is down and cannot start until the cluster has a leader";
   }
 
@@ -129,7 +131,7 @@ final class LeaderlessExplanation {
         node.equals(view.self())
             ? "is running, but has no leader"
             : switch (view.standing(node)) {
-              case LOST -> "is unreachable and not yet confirmed off";
+              case LOST -> "is unreachable and not yet confirmed to be powered off";
               case LEFT -> "has left the cluster";
               case FENCED -> "was fenced and has not rejoined";
               case UNSEEN -> "has never joined this cluster";

@@ -64,7 +64,7 @@ record SurvivingNodes(
     if (dead.isEmpty()) {
       return Optional.empty(); // Whoever leads now goes on, also by a person's order.
     } else if (living.stream().allMatch(electorate::isWitness)) {
-      return Optional.of("no node is left that can run resources");
+      return Optional.of("none of the remaining nodes can run resources");
     } else if (electorate.hasQuorum(living, node -> notAlone.apply(node).isEmpty())) {
       return Optional.empty();
     }

@@ -178,7 +178,9 @@ public final class BlackBox implements Recorder, AutoCloseable {
     try {
       return CompletableFuture.runAsync(() -> write(note), writer);
     } catch (RejectedExecutionException e) {
-      LOG.debug("writes to the black box (local event log) are too slow; dropped: {}", line);
+      LOG.debug(
+          "writes to the black box (local event log) are too slow; this entry was dropped: {}",
+          line);
       return CompletableFuture.failedFuture(e);
     }
   }

@@ -149,7 +149,7 @@ final class Calls {
         ? ApiReply.failed(
             Kind.NO_QUORUM,
             RequestError.LEADER_CHANGED,
-            "the leader was lost while it processed the request",
+            "the leader was lost while it was processing the request",
             remedy)
         : ApiReply.failed(
             Kind.TIMED_OUT,

@@ -117,7 +117,7 @@ final class Fencings {
           && keptOff.add(request)) {
         out.add(
             new CoreEffect.BreakOffFence(
-                request, "an administrator requested that it stay powered off"));
+                request, "an administrator requested that the node stay powered off"));
       }
     });
   }
@@ -174,7 +174,7 @@ final class Fencings {
     if (later || rules.withPending(e.pending()).staysOff(e.node())) {
       return Optional.of(new AgreementEvent.PowerRestored(e.node(), later));
     }
-    String reason = "this node may have powered it off before this daemon restarted";
+    String reason = "this node may have powered off the target node before this daemon restarted";
     start(
         CoreEffect.Fence.now(- ++requests, e.node(), e.incarnation(), FenceMode.ON, reason),
         rules,

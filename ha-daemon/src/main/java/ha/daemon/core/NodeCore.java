@@ -401,7 +401,7 @@ public final class NodeCore {
   private void fence(CoreEffect.Fence e) {
     Optional<String> needless =
         agreement.isComing(e.node())
-            ? Optional.of(e.node() + " is back, so it is not fenced")
+            ? Optional.of(e.node() + " is reachable again, so it will not be fenced")
             : fencings.isFulfilling(e);
     List<FenceProgress> known =
         needless.isPresent()

@@ -46,7 +46,7 @@ final class ConsoleHandler extends Handler.Abstract {
   private static final int MOST_UNDER_WAY = 800;
 
   private static final Fix NEW_LINK =
-      Fix.hactl("console").after("to get a new link, run on this node");
+      Fix.hactl("console").after("to get a new link, run this command on this node");
 
   /** Without Strict-Transport-Security: that would hold for every other port of the machine. */
   private static final HttpFields GUARDS =

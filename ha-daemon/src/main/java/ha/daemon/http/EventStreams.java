@@ -66,7 +66,8 @@ final class EventStreams implements AutoCloseable {
       Callback callback) {
     thread.execute(() -> {
       if (readers.stream().filter(reader -> reader.user().equals(user)).count() >= MOST) {
-        String message = user + " already has " + MOST + " event streams, the maximum";
+        String message =
+            user + " already has " + MOST + " open event streams, which is the maximum";
         ApiHttpHandler.send(
             ApiReply.failed(
                 ApiError.Kind.REFUSED,

@@ -78,7 +78,8 @@ final class LimitedConnector extends UnixDomainServerConnector {
   private Optional<String> limit(IntPredicate counted, int maximum, String who) {
     return uids.values().stream().filter(counted::test).count() < maximum
         ? Optional.empty()
-        : Optional.of(who + " " + maximum + " open connections to the daemon, the maximum");
+        : Optional.of(
+            who + " " + maximum + " open connections to the daemon, and no more are allowed");
   }
 
   private static void refuse(SocketChannel channel, String message) {

@@ -42,8 +42,8 @@ public record DeviceFault(Kind kind, NodeName other, Optional<FatalOrder> order)
           case OTHER_GUID -> "%1$s reports the system GUID of %3$s, not of %2$s" + fix;
           case MISSED_NODE -> "%1$s confirmed a power-off, but %2$s stayed online" + clear;
           case STOPPED_SENDER ->
-              "%1$s is probably the BMC of %3$s, which lost power right after it sent a power-off"
-                  + " command to that device"
+              "%1$s is probably the BMC of %3$s, because that node lost power right after sending a"
+                  + " power-off command to that device"
                   + clear;
           case SWAPPED ->
               "%1$s is probably the BMC of %3$s, because an attempt to fence %3$s powered off %2$s"

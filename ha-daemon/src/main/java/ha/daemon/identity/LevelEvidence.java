@@ -62,7 +62,7 @@ public record LevelEvidence(
       return fault.map(f -> f.text(level));
     }
     return Optional.of(
-        "%s is new or changed and has never reported that the power is on while %s was online, so the cluster does not trust its report that the power is off"
+        "%s is new or changed and has never reported 'power on' while %s was online. The cluster therefore does not trust its 'power off' report"
             .formatted(level.names(), level.node()));
   }
 

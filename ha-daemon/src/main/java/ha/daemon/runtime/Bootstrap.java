@@ -114,7 +114,7 @@ public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) 
       throw new CannotStart(
           "the configuration does not list "
               + node
-              + " as a witness; set kind: witness for that node, or start the daemon without"
+              + " as a witness; set 'kind: witness' for that node, or start the daemon without"
               + " --witness");
     }
   }

@@ -370,7 +370,11 @@ public final class Daemon implements AutoCloseable {
   /** What is wrong, and the likely cause: a file that was copied from that machine. */
   private static String takenName(NodeName node) {
     String taken =
-        "had.yaml sets node: " + node + ", but " + node + " is already running on another server";
+        "had.yaml sets the node name to "
+            + node
+            + ", but "
+            + node
+            + " is already running on another server";
     return HostName.read()
         .filter(machine -> !machine.isOf(node.value()))
         .map(machine ->
@@ -391,7 +395,7 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.TermBegan e -> {
         agents.tell(executor -> executor.termBegan(e.term()));
         fences.rounds().leads(e.leads());
-        systemd.status("in the cluster, leader term " + e.term());
+        systemd.status("member of the cluster; the current leader term is " + e.term());
       }
       case CoreEffect.RunAgent e -> agents.run(e.request());
       case CoreEffect.CancelRecurring e ->

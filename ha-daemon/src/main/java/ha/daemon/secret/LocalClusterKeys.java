@@ -53,7 +53,7 @@ public final class LocalClusterKeys {
           DaemonError.KEY_FILE_CONFLICT,
           "had.yaml keeps " + store.previous().get() + " accepted",
           Fix.advice(
-              "remove previous-key-file from had.yaml on that node, and restart the daemon"));
+              "remove 'previous-key-file' from had.yaml on that node, and restart the daemon"));
     }
     try {
       if (!used.names().contains(store.read().names().getFirst())) {

@@ -113,7 +113,7 @@ record LocalPasswords(FenceDevices devices) {
           "an earlier change of this password is unfinished, and the device is not responding: "
               + result.detail(),
           Fix.hactl("fence", "test", "NODE")
-              .after("retry when the device responds; to check it, run"));
+              .after("retry when the device responds; to check the device, run"));
     }
     change(device.files()::drop);
   }
@@ -169,7 +169,7 @@ record LocalPasswords(FenceDevices devices) {
             new Refusal(
                 Kind.REFUSED,
                 DaemonError.PASSWORD_CHANGE_UNSUPPORTED,
-                "the definition of " + id + " has no password-file"));
+                "the configuration of " + id + " has no 'password-file' key"));
   }
 
   private Optional<Known> known(FenceDeviceDefinition definition) {

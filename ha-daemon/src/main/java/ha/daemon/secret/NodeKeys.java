@@ -179,7 +179,7 @@ public final class NodeKeys {
           DaemonError.NODE_FILE_ERROR,
           "cannot write " + file + ": " + e.getMessage());
     }
-    LOG.info("{} accepts the key {} of {}", author, key, node);
+    LOG.info("{} accepted the key {} for node {}", author, key, node);
     use(next);
     return list();
   }

@@ -73,7 +73,7 @@ record NodeRequests(Function<ApiCall, CompletableFuture<ApiReply>> api, String a
         ? new Refusal(
             Kind.REFUSED,
             RequestError.UPGRADE_REQUIRED,
-            who + " runs an older version, which cannot do this",
+            who + " runs an older version, which does not support this request",
             Fix.advice("install the same version on all nodes, and restart their daemons"))
         : new Refusal(error.withMessage(who + ": " + error.message()));
   }
@@ -107,7 +107,8 @@ record NodeRequests(Function<ApiCall, CompletableFuture<ApiReply>> api, String a
             DaemonError.ALL_NODES_REQUIRED,
             node.name() + " is offline and would keep the old " + secret,
             Fix.advice(
-                "wait until hactl status shows it as a member, or add --without " + node.name()));
+                "wait until hactl status shows the node as a member, or add --without "
+                    + node.name()));
       } else if (!leftOut) {
         present.add(node.name());
       }

@@ -74,7 +74,7 @@ record PasswordChange(NodeName self, NodeRequests nodes) {
       throw new Refusal(
           Kind.NO_QUORUM,
           RequestError.NO_LEADER,
-          "the cluster has no quorum, so --at-device would lock the other nodes out",
+          "the cluster has no quorum, so --at-device would lock the other nodes out of the device",
           Fix.hactl("fence", "password", wanted.device())
               .after("set the password on the device yourself, then run"));
     }

@@ -72,7 +72,10 @@ public final class PasswordFallbackDevice implements FenceDevice {
           "{} accepts the new password, which is now stored in {}", definition.id(), files.file());
     } catch (IOException e) {
       LOG.warn(
-          "{} accepts only the password in {}: {}", definition.id(), files.next(), e.getMessage());
+          "{} accepts only the password that is stored in {}: {}",
+          definition.id(),
+          files.next(),
+          e.getMessage());
     }
     return second;
   }

@@ -170,7 +170,7 @@ public final class NodeWatchdog {
     try {
       begin(now);
     } catch (IOException e) {
-      complain(now, "this node is not guarded by its watchdog: " + e.getMessage());
+      complain(now, "the watchdog is not active on this node: " + e.getMessage());
     }
   }
 

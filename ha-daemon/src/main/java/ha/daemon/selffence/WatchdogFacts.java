@@ -43,7 +43,7 @@ public record WatchdogFacts(
     String disk = promise == WatchdogPromise.DISK ? ", cannot read the fence disk" : "";
     return lost
         ? Optional.of(
-            "this node has no lease"
+            "this node has no membership lease"
                 + disk
                 + " and still runs resources; the watchdog reset is canceled if the resources stop"
                 + " or the node rejoins")

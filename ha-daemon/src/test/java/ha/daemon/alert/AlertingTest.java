@@ -78,7 +78,7 @@ class AlertingTest {
               """
               night: bob lost: silent for 1 s
                 at TIME
-                next: its resources fail over as soon as it is confirmed off
+                next: its resources fail over as soon as the node is confirmed to be powered off
                 suggestion: when the node is online again, run: hactl why-rebooted bob
                 code: node-lost
 

@@ -96,7 +96,8 @@ class LegacyAlertsTest {
 
       assertThat(scene.told())
           .containsExactly(
-              "RESOLVED: alerts to asleep cannot be delivered: refused (from alice)",
+              "RESOLVED: alerts to asleep cannot be delivered: refused (delivery was attempted from"
+                  + " alice)",
               "WARNING: another warning");
     }
   }

@@ -469,7 +469,7 @@ final class ApiHandlerTest extends HandlerScene {
         .anySatisfy(finding -> {
           assertThat(finding.message()).contains("the new links of bob");
           assertThat(finding.fix())
-              .startsWith("run hactl maintenance on")
+              .startsWith("run 'hactl maintenance on")
               .contains("stop it last on the nodes that run no resources");
         });
   }

@@ -46,10 +46,10 @@ final class FailureBansTest extends HandlerScene {
         .singleElement()
         .asString()
         .startsWith(
-            "web is not running: it failed on alice, bob, and its failed stop required fencing:"
-                + " storage is away")
+            "web is not running: it failed on alice, bob, and its failed stop"
+                + " required fencing: storage is away")
         .endsWith("hactl cleanup web");
-    assertThat(explanation()).contains("required fencing the node", "hactl cleanup web --node bob");
+    assertThat(explanation()).contains("required fencing", "hactl cleanup web --node bob");
   }
 
   @Test
@@ -97,8 +97,8 @@ final class FailureBansTest extends HandlerScene {
             Optional.of(AT.plusSeconds(10)),
             Optional.of(3)));
 
-    assertThat(problems()).singleElement().asString().contains("migration-threshold is not set");
-    assertThat(explanation()).contains("migration-threshold is not set");
+    assertThat(problems()).singleElement().asString().contains("migration-threshold' is not set");
+    assertThat(explanation()).contains("migration-threshold' is not set");
   }
 
   @Test

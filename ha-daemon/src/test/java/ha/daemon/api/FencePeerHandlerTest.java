@@ -382,7 +382,7 @@ final class FencePeerHandlerTest {
     }
     assertThat(text())
         .contains("bob may still write")
-        .contains("'r7' is not used by exactly one cluster resource");
+        .contains("'r7' is used either by no cluster resource or by more than one");
   }
 
   @Test

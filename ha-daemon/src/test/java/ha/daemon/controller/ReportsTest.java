@@ -157,7 +157,8 @@ final class ReportsTest {
           assertThat(timeouts.reason()).isEqualTo("still pressed");
         });
     assertThat(alice.controller().record().history().getLast().text())
-        .isEqualTo("the monitor of web on bob timed out and is retried: still pressed");
+        .isEqualTo(
+            "the monitor operation of web on bob timed out and is being retried: still pressed");
   }
 
   @Test

@@ -63,7 +63,7 @@ final class LeaderlessExplainTest {
     Answer web = explain(bus, "web");
 
     assertThat(web.headline())
-        .isEqualTo("web is down: it ran on bob and waits until bob is confirmed off");
+        .isEqualTo("web is down: it ran on bob and cannot start until bob is confirmed off");
     assertThat(web.mood()).isEqualTo(Assessment.WRONG);
     assertThat(web.causes().getLast().remedies())
         .anyMatch(r -> r.fix().filter(fix -> fix.isHactl("fence", "confirm", "bob")).isPresent());
@@ -71,7 +71,7 @@ final class LeaderlessExplainTest {
     assertThat(explain(bus, "spare").headline())
         .isEqualTo("spare is not running on alice; its target-role is stopped");
     assertThat(explain(bus, "bob").headline())
-        .isEqualTo("bob is unreachable and not yet confirmed off");
+        .isEqualTo("bob is unreachable and not yet confirmed to be powered off");
     ApiError unknown = Json.read(ask(bus, "wbe"), ApiError.class);
     assertThat(unknown.is(RequestError.NO_SUCH_NAME)).isTrue();
     assertThat(unknown.expected()).contains("web");

@@ -202,7 +202,7 @@ final class OutageReportsTest {
         .extracting(HistoryEvent::text)
         .endsWith("bob is off: fenced by pdu", "bob was powered on again");
     assertThat(ask(Endpoints.WHY_REBOOTED, "node=bob").verdict())
-        .isEqualTo("bob was fenced by pdu: alice got no heartbeat from it for 1s");
+        .isEqualTo("bob was fenced by pdu: alice received no heartbeat from the node for 1s");
   }
 
   @Test

@@ -179,7 +179,8 @@ final class WebConsoleTest extends ConsoleScene {
     assertThat(ask(Endpoints.CONSOLE).body()).contains("own.pem does not exist");
 
     PrivateFiles.replace(own, pem.substring(cut));
-    assertThat(ask(Endpoints.CONSOLE).body()).contains("own.pem: there is no key", "openssl pkey");
+    assertThat(ask(Endpoints.CONSOLE).body())
+        .contains("own.pem: no unencrypted private key", "openssl pkey");
     PrivateFiles.replace(own, pem.substring(cut) + other);
     assertThat(ask(Endpoints.CONSOLE).body()).contains("the key does not match the first");
     PrivateFiles.replace(own, other);

@@ -227,11 +227,10 @@ class DeviceIdentityTest {
     spare.power.powerOff();
     Member member = start(ALICE, config(alice, bob));
     member.apply(config(alice, spare));
-    assertRefused(member.fence(BOB), "never reported that the power is on while bob was online");
+    assertRefused(member.fence(BOB), "never reported 'power on' while bob was online");
 
     member.close();
-    assertRefused(
-        start(ALICE, config(alice, spare)).fence(BOB), "never reported that the power is on");
+    assertRefused(start(ALICE, config(alice, spare)).fence(BOB), "never reported 'power on");
     assertThat(spare.powerOffs).hasValue(0);
   }
 

@@ -82,7 +82,7 @@ public final class AgentDeviceFactory implements DeviceFactory {
       in.takeRest();
       in.problem(
           program.isEmpty()
-              ? "no root-owned program "
+              ? "there is no root-owned program "
                   + definition.agent()
                   + " in /usr/sbin or /usr/bin; install package fence-agents"
               : definition.agent() + " does not respond to action=metadata");
@@ -113,7 +113,8 @@ public final class AgentDeviceFactory implements DeviceFactory {
       in.problem(
           "'host-map' is missing: "
               + definition.agent()
-              + " reports unknown plugs as powered off; expected NODE:PLUG;NODE:PLUG");
+              + " reports unknown plugs as powered off; set 'host-map' in the form"
+              + " NODE:PLUG;NODE:PLUG");
     }
     if (!in.problems().isEmpty()) {
       return new DeviceBuild.Rejected(in.problems());
@@ -155,8 +156,8 @@ public final class AgentDeviceFactory implements DeviceFactory {
       // A node that was never let in would be read as off, and one that was fenced be let in again.
       in.problem(
           agent
-              + " isolates a node instead of powering it off, so it must restore access when the"
-              + " node joins; set 'unfence: true'");
+              + " isolates a node instead of powering it off, so the agent must restore access when"
+              + " the node joins; set 'unfence: true'");
     }
   }
 
@@ -218,12 +219,12 @@ public final class AgentDeviceFactory implements DeviceFactory {
     List<String> warnings = new ArrayList<>();
     if ("cycle".equals(plain.get("method"))) {
       warnings.add(
-          "method=cycle is ignored, because it cannot be verified; nodes are powered off and then"
-              + " on");
+          "'method=cycle' is ignored, because a power cycle cannot be verified; nodes are powered"
+              + " off and then on");
     }
     if (plain.containsKey(MISSING_AS_OFF)) {
       warnings.add(
-          "missing-as-off is ignored, because a node that is unknown to the device may still be"
+          "'missing-as-off' is ignored, because a node that is unknown to the device may still be"
               + " running");
     }
     if (!verifiable) {

@@ -119,14 +119,16 @@ final class DiskDevice implements FenceDevice {
     if (!over.passed()) {
       return FenceResult.failed(
           Cause.TIMEOUT,
-          "the fence message is written; " + seconds(over.remaining()) + " s remaining");
+          "the fence message was written; waiting for the watchdog to reset the node, "
+              + seconds(over.remaining())
+              + " s remaining");
     }
     DiskMessage present = onDisk(Deadline.after(IO), disk -> disk.message(target.node()));
     return present.equals(sent.message())
         ? new FenceResult(
             Cause.OFF_CONFIRMED,
             PowerState.UNKNOWN,
-            "reset by its watchdog: the fence message has been in its slot for "
+            "reset by its watchdog: the fence message has been in the node's disk slot for "
                 + seconds(sent.obeyedWithin().plus(margin))
                 + " s")
         : FenceResult.failed(Cause.FAILED, "the fence message was overwritten");
@@ -174,14 +176,14 @@ final class DiskDevice implements FenceDevice {
       throw new Refused(
           Cause.BAD_CONFIGURATION,
           target.node()
-              + " does not monitor this disk; it needs 'watchdog' in its had.yaml and access to the"
-              + " disk");
+              + " does not monitor this disk; set 'watchdog' in had.yaml on that node, and give the"
+              + " node access to the disk");
     }
     boolean any = target.incarnation().equals(Incarnation.UNKNOWN);
     if (!any && !presence.get().covers(target.incarnation())) {
       throw new Refused(
           Cause.BAD_CONFIGURATION,
-          "a different run of the daemon on "
+          "a different incarnation (run) of the daemon on "
               + target.node()
               + " monitors this disk: "
               + presence.get().first()

@@ -76,7 +76,8 @@ public final class FenceDisk implements AutoCloseable {
     if (nodes.isEmpty()
         || nodes.size() > SLOTS
         || nodes.stream().distinct().count() < nodes.size()) {
-      throw new DiskUnusable("a disk has slots for 1 to " + SLOTS + " nodes, each named once");
+      throw new DiskUnusable(
+          "a disk has slots for 1 to " + SLOTS + " nodes, and each node may be listed only once");
     }
     if (lossTimeout.compareTo(SHORTEST_LOSS) < 0 || lossTimeout.compareTo(LONGEST_LOSS) > 0) {
       throw new DiskUnusable("the loss timeout must be from 3s to 2min");
@@ -114,7 +115,8 @@ public final class FenceDisk implements AutoCloseable {
   private int slot(NodeName node) throws DiskUnusable {
     int slot = header.nodes().indexOf(node);
     if (slot < 0) {
-      throw new DiskUnusable(path + " has no slot for " + node + ", only for " + header.nodes());
+      throw new DiskUnusable(
+          path + " has no slot for " + node + "; the disk has slots only for " + header.nodes());
     }
     return slot;
   }

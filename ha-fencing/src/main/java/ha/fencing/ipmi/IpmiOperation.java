@@ -87,7 +87,7 @@ final class IpmiOperation implements AutoCloseable {
           power,
           "power "
               + power.name().toLowerCase(Locale.ROOT)
-              + ", login as "
+              + ", logged in as "
               + rights
               + " with "
               + suite());

@@ -39,8 +39,8 @@ public interface Countdown {
     if (!Files.exists(path)) {
       throw new IOException(
           path
-              + " does not exist; load the driver of this server's watchdog, or softdog if it has"
-              + " none");
+              + " does not exist; load the driver of this server's watchdog, or load softdog if the"
+              + " server has none");
     }
     return isPipe(path) ? PipeCountdown.begin(path) : KernelCountdown.begin(path, timeout);
   }

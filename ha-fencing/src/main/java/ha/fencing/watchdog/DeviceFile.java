@@ -102,7 +102,7 @@ final class DeviceFile implements WatchdogFile {
 
     private static String meaning(int number) {
       return switch (number) {
-        case 1, 13 -> "not permitted; it needs root";
+        case 1, 13 -> "not permitted; root privileges are required";
         case 6 -> "the pipe has no reader";
         case 16 -> "in use, for example by systemd (RuntimeWatchdogSec) or sbd";
         case 19 -> "there is no such device; is its driver loaded?";

@@ -119,16 +119,16 @@ final class KernelCountdown implements Countdown {
           path
               + ": the timeout cannot be set to "
               + wanted
-              + " s, so the other nodes cannot rely on it: "
+              + " s, so the other nodes cannot rely on this watchdog: "
               + e.getMessage(),
           e);
     }
     if (got != wanted) {
       throw new IOException(
           path
-              + ": the device uses "
+              + ": the device uses a timeout of "
               + got
-              + " s for "
+              + " s instead of "
               + wanted
               + " s; configure the timeout that the device uses");
     }

@@ -113,7 +113,7 @@ public final class RealTimePriority {
     if (errno.isPresent()) {
       var _ = prefer();
       return Optional.of(
-          "no real-time priority (sched_setscheduler(2), error "
+          "the daemon has no real-time priority (sched_setscheduler(2), error "
               + errno.get()
               + "), so this node may be fenced when it is busy: "
               + (Files.exists(ROOT_GROUP.resolve(BUDGET)) ? GROUP_ADVICE : "")
@@ -147,7 +147,7 @@ public final class RealTimePriority {
     return schedule(0, SCHED_OTHER, 0)
         .or(() -> error(SystemCall.of("setpriority", INT, INT, INT).call(PRIO_PROCESS, 0, NICE)))
         .map(errno ->
-            "priority is not raised (setpriority(2), error "
+            "the daemon's priority could not be raised (setpriority(2), error "
                 + errno
                 + "): run as root, or set LimitNICE=-10 in the unit");
   }

@@ -76,13 +76,16 @@ final class WatchdogDevice implements FenceDevice {
         ? new FenceResult(
             Cause.OFF_CONFIRMED,
             PowerState.UNKNOWN,
-            "reset by its watchdog: "
+            "reset by its watchdog: the watchdog timeout of "
                 + words(reset.get())
                 + " and "
                 + words(margin)
-                + " have passed")
+                + " of safety margin have passed")
         : FenceResult.failed(
-            Cause.BUSY, "waiting for its watchdog: " + words(over.remaining()) + " remaining");
+            Cause.BUSY,
+            "waiting for the node's watchdog to reset it: "
+                + words(over.remaining())
+                + " remaining");
   }
 
   private static FenceResult notKnown(Target target) {

@@ -318,12 +318,12 @@ class AgentDeviceTest {
   /** Their word would let others take over from a node that may be alive. */
   @ParameterizedTest
   @CsvSource({
-    "fence_sbd, agent disk",
-    "fence_watchdog, agent watchdog",
+    "fence_sbd, agent 'disk'",
+    "fence_watchdog, agent 'watchdog'",
     "fence_ack_manual, hactl fence confirm",
     "fence_crosslink, hactl fence confirm",
     "fence_heuristics_ping, a witness",
-    "fence_legacy, agent ipmi",
+    "fence_legacy, agent 'ipmi'",
     "fence_rcd_serial, hactl fence confirm"
   })
   void agentsThatProveNothingAreRefusedWithAWayOut(String agent, String way) {
@@ -335,7 +335,8 @@ class AgentDeviceTest {
     assertThat(scripted("exit 0\n", Map.of()).id().value()).isEqualTo("bob-pdu");
     Path file = directory.resolve("fence_test");
     Files.writeString(file, Files.readString(file).replace("<action name=\"off\"/>", ""));
-    assertThat(problems(build("fence_test", Map.of())).toString()).contains("cannot power off");
+    assertThat(problems(build("fence_test", Map.of())).toString())
+        .contains("cannot power a node off");
   }
 
   /** A node whose kernel dumps its memory boots when it has done so. */

@@ -93,7 +93,7 @@ final class FenceDiskTest {
     FenceResult result = device.off(TARGET, Deadline.after(LONG));
 
     assertThat(result.cause()).isEqualTo(Cause.BAD_CONFIGURATION);
-    assertThat(result.detail()).contains("'watchdog' in its had.yaml");
+    assertThat(result.detail()).contains("'watchdog' in had.yaml on that node");
   }
 
   @Test

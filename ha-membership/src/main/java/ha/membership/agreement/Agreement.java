@@ -171,7 +171,7 @@ public final class Agreement {
     state.silences.stepsAfter(gap);
     if (gap.compareTo(state.settings.lease()) > 0) {
       state.say(
-          "The daemon was paused for %s, which is longer than its membership lease. It must rejoin the cluster."
+          "The daemon was paused for %s, which is longer than its membership lease. This node must rejoin the cluster."
               .formatted(Durations.text(gap)));
       state.role.leave("the daemon was paused for " + Durations.text(gap));
       state.listenAnew();

@@ -223,7 +223,7 @@ final class AgreementState {
 
   /** Why {@link #fit} is false. */
   String whyUnfit() {
-    return disk.trouble().orElse("it is shutting down, being fenced or was declared lost");
+    return disk.trouble().orElse("it is shutting down, is being fenced, or was declared lost");
   }
 
   boolean welcomes(MembershipRecord membership, NodeName node, Incarnation life) {

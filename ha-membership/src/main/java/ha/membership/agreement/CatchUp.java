@@ -125,7 +125,7 @@ final class CatchUp {
       state.journal.takeSnapshot(snapshot, () -> {});
     } else if (!taken) { // later it may be an old answer that was on its way
       state.say(
-          "Discarding committed log entries (up to %s) that the newer log of %s does not have. An administrator let one node continue without the other."
+          "Discarding committed log entries (up to %s) that are missing from the newer log of %s. The logs differ because an administrator let one node continue without the other."
               .formatted(state.journal.commitPosition(), source));
       state.journal.install(snapshot, () -> {});
     }

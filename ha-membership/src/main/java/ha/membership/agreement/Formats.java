@@ -47,7 +47,11 @@ final class Formats {
   }
 
   private static String tooOld(NodeName node, Build old) {
-    return old + " on " + node + " is too old: it supports cluster formats up to " + old.knows();
+    return old
+        + " on "
+        + node
+        + " is too old: it supports cluster state formats only up to "
+        + old.knows();
   }
 
   private static String worksIn(NodeName node, Build newer) {

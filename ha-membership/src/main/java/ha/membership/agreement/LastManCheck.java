@@ -65,7 +65,10 @@ final class LastManCheck {
       case OFF -> verified();
       case ON -> {
         if (isPending() && !seenOn && !state.peers.isHeard(answer.node())) {
-          state.say("Not continuing alone: " + answer.node() + " is powered on but unreachable.");
+          state.say(
+              "This node does not continue alone: "
+                  + answer.node()
+                  + " is powered on but unreachable.");
         }
         seenOn = true;
       }

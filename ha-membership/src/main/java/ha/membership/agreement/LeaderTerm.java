@@ -468,7 +468,7 @@ final class LeaderTerm {
           "fetching newer log entries" + (catchUp == null ? "" : " from " + catchUp.source());
       case WAITING -> "waiting for the membership leases of the missing nodes to expire";
       case BEGINNING -> "replicating the log to " + Phrases.all(replication.behind(beginning));
-      case CLEARING -> "recording on disk that this node is no longer alone";
+      case CLEARING -> "recording on disk that this node no longer runs the cluster alone";
       case OPEN -> "open";
     };
   }

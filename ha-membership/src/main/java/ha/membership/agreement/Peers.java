@@ -363,7 +363,7 @@ final class Peers {
       case NOTHING ->
           "no heartbeat for "
               + Durations.text(state.settings.detection())
-              + (of(node).portClosed ? ", and its port is closed" : "");
+              + (of(node).portClosed ? ", and its cluster port is closed" : "");
       case POWER -> "it sends no heartbeats and is powered off";
     };
   }

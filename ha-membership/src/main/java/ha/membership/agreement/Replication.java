@@ -57,7 +57,7 @@ final class Replication {
     progress.next = (progress.snapshot ? base : commit.index()) + 1;
     if (progress.reset) {
       state.say(
-          "Replacing committed log entries on %s (up to %s) that this node does not have. An administrator let one node continue without the other."
+          "Replacing committed log entries on %s (up to %s) that are missing from this node's log. The logs differ because an administrator let one node continue without the other."
               .formatted(member, commit));
     }
     send(member, progress);

@@ -101,11 +101,12 @@ final class TermOpening {
       case BAD_DISK -> Peers.BAD_DISK;
       case PORT_CLOSED ->
           state.self
-              + " found that the node's cluster port is closed, and received no heartbeat from it"
-              + " for "
+              + " found that the node's cluster port is closed, and received no heartbeat from the"
+              + " node for "
               + detection;
-      case NO_HEARTBEAT -> state.self + " got no heartbeat from it for " + detection;
-      case POWER_OFF -> "its fence device reported to " + state.self + " that its power is off";
+      case NO_HEARTBEAT -> state.self + " received no heartbeat from the node for " + detection;
+      case POWER_OFF ->
+          "its fence device reported to " + state.self + " that the node is powered off";
     };
   }
 }

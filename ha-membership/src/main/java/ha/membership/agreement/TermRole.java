@@ -266,7 +266,8 @@ final class TermRole {
     // lease.
     boolean heard = leads() || state.peers.leads(leader.node());
     if (open() && !candidate.equals(leader) && heard && authority(state.now)) {
-      return Optional.of("it is in term " + term + " with leader " + leader.node());
+      return Optional.of(
+          "it is already a member in term " + term + " with leader " + leader.node());
     }
     // Who leads already was told to go on alone as well, and does not wait for a proposal.
     boolean leads = state.peers.leads(candidate.node());

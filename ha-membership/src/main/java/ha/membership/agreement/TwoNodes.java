@@ -215,7 +215,7 @@ final class TwoNodes {
     }
     // Nobody could write the loss down, so history dates it now.
     if (lostAt != null && state.past(lostAt, WORTH_TELLING)) {
-      how += "; it had been lost for " + Durations.rounded(state.now.since(lostAt));
+      how += "; the node had been unreachable for " + Durations.rounded(state.now.since(lostAt));
     }
     if (byPerson) {
       state.power.vouched(node);
@@ -264,8 +264,8 @@ final class TwoNodes {
     Optional<NodeName> peer = other();
     if (peer.isEmpty()) {
       state.say(
-          "Cannot force quorum: that requires exactly two voting nodes. This cluster needs more"
-              + " than half of the votes.");
+          "Cannot force quorum: quorum can be forced only in a cluster with exactly two voting"
+              + " nodes. This cluster needs more than half of the votes.");
     } else if (state.role.open() || state.peers.alive(peer.get())) {
       state.say("Not forcing quorum, because " + peer.get() + " is online.");
     } else {

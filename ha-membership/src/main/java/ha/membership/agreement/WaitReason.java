@@ -69,7 +69,7 @@ public sealed interface WaitReason {
       return "waiting until "
           + peer
           + " is confirmed off or rejoins"
-          + (fencing ? "; this node is fencing it" : "")
+          + (fencing ? "; fencing by this node is in progress" : "")
           + failure.map(PeerUnconfirmed::text).orElse("");
     }
 

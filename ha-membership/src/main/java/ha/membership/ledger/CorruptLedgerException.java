@@ -26,6 +26,6 @@ public final class CorruptLedgerException extends IOException {
         where
             + " is intact, but this version of the daemon cannot read it ("
             + what
-            + "). A newer version wrote it. Install that version again.");
+            + "). The file was written by a newer version. Install the newer version again.");
   }
 }

@@ -53,7 +53,7 @@ public final class DirectoryDisk implements Disk {
           directory
               + " is accessible to other users ("
               + PosixFilePermissions.toString(permissions)
-              + "), expected rwx------: run chmod 700 "
+              + "); the permissions must be rwx------, so run chmod 700 "
               + Shell.word(directory));
     }
     FileChannel channel =

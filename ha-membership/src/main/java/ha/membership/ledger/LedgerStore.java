@@ -104,7 +104,7 @@ public final class LedgerStore implements AutoCloseable {
     for (String name : names) {
       if (name.endsWith(TEMPORARY)) {
         disk.delete(name);
-        notes.add("Removed " + name + ", which a crash left half written.");
+        notes.add("Removed " + name + ", which was only partly written because of a crash.");
       }
     }
     List<Long> generations =
@@ -193,7 +193,7 @@ public final class LedgerStore implements AutoCloseable {
             + tail.length
             + " bytes of "
             + name
-            + ", a write that a crash left unfinished.");
+            + ", because a crash interrupted the write.");
     disk.truncate(name, validLength);
     disk.sync(name);
   }

@@ -166,8 +166,8 @@ final class DuplicateDetector {
     }
     if (before == null || now - before.nanos > REPORT_NANOS) {
       LOG.error(
-          "node {} receives packets from two daemons named {} and refuses {}; a clone of a node"
-              + " must not run on the cluster's networks",
+          "node {} receives packets from two daemons named {} and rejects the packets from {}; a"
+              + " clone of a node must not run on the cluster's networks",
           peer.name,
           self.name(),
           refused ? "this one" : "the other one");

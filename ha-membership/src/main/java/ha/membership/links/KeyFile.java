@@ -115,7 +115,7 @@ public final class KeyFile {
               + file
               + " belongs to "
               + Files.getOwner(file).getName()
-              + ", who may read and change it; run: chown "
+              + ", so that user can read and change the key; run: chown "
               + FileOwner.processUser()
               + " "
               + Shell.word(file));
@@ -130,7 +130,7 @@ public final class KeyFile {
               + file
               + " has mode "
               + PosixFilePermissions.toString(mode)
-              + ", so others may read the cluster's key; run: chmod 600 "
+              + ", so other users can read the cluster's key; run: chmod 600 "
               + Shell.word(file));
     }
   }

@@ -125,7 +125,8 @@ public final class KeyRing {
         values.set(b & 0xff);
       }
       if (values.cardinality() < 8) {
-        throw new IllegalArgumentException("key is not random: it repeats a few byte values");
+        throw new IllegalArgumentException(
+            "the key is not random: it contains only a few different byte values");
       }
     }
 

@@ -103,7 +103,7 @@ public final class KeyStore {
     Optional<byte[]> unfinished = unfinished();
     byte[] newest = unfinished.isPresent() ? unfinished.get() : KeyFile.read(file);
     if (!KeyRing.of(newest).names().contains(name)) {
-      throw new LinksException("a rotation to a different key is in progress, not to " + name);
+      throw new LinksException("a key rotation is in progress, but its new key is not " + name);
     }
     return newest;
   }

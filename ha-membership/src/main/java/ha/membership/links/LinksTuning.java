@@ -23,7 +23,9 @@ public record LinksTuning(int bundleBytes, Duration linkTimeout, long queueBytes
     }
     if (queueBytes < Links.LONGEST_MESSAGE) {
       throw new IllegalArgumentException(
-          "queue limit is " + queueBytes + " bytes; it must hold one message of 16 MiB");
+          "queue limit is "
+              + queueBytes
+              + " bytes; it must be large enough for one message of 16 MiB");
     }
   }
 

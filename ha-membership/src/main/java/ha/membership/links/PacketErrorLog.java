@@ -23,20 +23,20 @@ final class PacketErrorLog {
         "packets from %s are encrypted with a key that this node does not have; copy the key file"
             + " from a working node to the affected one"),
     FORGED(
-        "a packet from %s failed authentication although its key is known; it was damaged or"
-            + " forged"),
+        "a packet from %s failed authentication although this node has the matching key; the packet"
+            + " was damaged or forged"),
     VERSION(
         "a packet from %s uses link protocol version %s, but this node uses version %s; run the"
             + " same release on both"),
     WRONG_CLUSTER(
         "node %2$s at %1$s belongs to cluster '%3$s', but this node belongs to '%4$s'; correct the"
-            + " cluster name or the addresses of one of them"),
+            + " cluster name or the addresses on one of the two nodes"),
     UNKNOWN_NODE(
-        "node %2$s at %1$s is not in this node's configuration; add it under nodes, or stop its"
-            + " daemon"),
+        "node %2$s at %1$s is not in this node's configuration; add the node under the key 'nodes',"
+            + " or stop its daemon"),
     DUPLICATE_NAME(
         "two running daemons use the name %2$s: incarnation %3$s sends from %1$s; give every node a"
-            + " unique name, and stop one of the two"),
+            + " unique name, and stop one of the two daemons"),
     NODE_KEY(
         "%s has the cluster key and claims to be %s, but %s; its packets are ignored. See hactl"
             + " status");

@@ -94,8 +94,8 @@ final class PeerKeys {
       troubles.put(peer.name, new Seen(new KeyMismatch.Refused(from, shown, heard), now));
       String but =
           shown
-              .map(key -> "its own key " + key + " does not match the recorded key of that node")
-              .orElse("presents no node key, although that node has one");
+              .map(key -> "its node key " + key + " does not match the recorded key of that node")
+              .orElse("it presents no node key, although a key is recorded for that node");
       var sentence = Cause.NODE_KEY.sentence(from, peer.name, but);
       complaints.say(Cause.NODE_KEY, peer.links.getFirst().getAddress(), now, sentence);
     }

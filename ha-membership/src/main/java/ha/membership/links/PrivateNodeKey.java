@@ -67,8 +67,8 @@ public final class PrivateNodeKey {
       throw new LinksException(
           "key file "
               + file
-              + " is damaged; delete it and start the daemon. Then hactl status on another node"
-              + " shows how to accept the new key",
+              + " is damaged; delete it and start the daemon. Then run hactl status on another"
+              + " node, which shows how to accept the new key",
           e);
     }
   }

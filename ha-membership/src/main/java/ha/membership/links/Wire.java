@@ -102,11 +102,11 @@ final class Wire implements AutoCloseable {
               + String.join(", ", missing)
               + whose()
                   .map(node ->
-                      "; it has the addresses of %1$s. If had.yaml was copied, set node: %1$s in it"
+                      "; this server has the addresses of node %1$s. If had.yaml was copied from another node, set 'node: %1$s' in that file"
                           .formatted(node))
                   .orElse(
-                      "; set up the network, or if the addresses have changed, run on every node:"
-                          + " had --set-links NODE=ADDRESS[,ADDRESS...] ..."));
+                      "; set up the network; or, if the addresses have changed, run this command on"
+                          + " every node: had --set-links NODE=ADDRESS[,ADDRESS...] ..."));
     }
     for (String address : missing) {
       LOG.warn(

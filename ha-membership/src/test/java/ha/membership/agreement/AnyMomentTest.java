@@ -50,7 +50,13 @@ final class AnyMomentTest {
       survivor.fencingWorks = true;
       assertThat(two.runUntil(() -> survivor.view().lastMan().isPresent(), Duration.ofMinutes(2)))
           .isPresent();
-      assertThat(survivor.view().lastMan().orElseThrow().how().contains("; it had been lost for "))
+      assertThat(
+              survivor
+                  .view()
+                  .lastMan()
+                  .orElseThrow()
+                  .how()
+                  .contains("; the node had been unreachable for "))
           .as("fencing failed for %d s", seconds)
           .isEqualTo(seconds > 0);
     }

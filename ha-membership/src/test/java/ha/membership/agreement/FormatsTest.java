@@ -96,7 +96,8 @@ final class FormatsTest {
     assertThat(alice.mayAct()).as(world.picture()).isTrue();
     assertThat(bob.mayAct()).isFalse();
     assertThat(alice.said())
-        .filteredOn(s -> s.contains("had 1 on bob is too old: it supports cluster formats up to 0"))
+        .filteredOn(s ->
+            s.contains("had 1 on bob is too old: it supports cluster state formats only up to 0"))
         .as("said once")
         .hasSize(1);
     assertThat(bob.view().waitsFor())
@@ -128,7 +129,7 @@ final class FormatsTest {
     world.run(Duration.ofSeconds(5));
 
     String why =
-        "had 2 on alice is too old: it supports cluster formats up to "
+        "had 2 on alice is too old: it supports cluster state formats only up to "
             + Build.NEWEST
             + ", but had 9 on bob uses format 7";
     assertThat(alice.view().waitsFor()).endsWith(why);

@@ -291,7 +291,7 @@ final class Scenario {
           case AgreementEffect.FencePeer fence ->
               "[fences " + fence.node() + " in " + seconds(fence.delay()) + "]";
           case AgreementEffect.ReadPower read when world.readingTime.isPresent() ->
-              "[reads the power of " + read.node() + ", for " + seconds(read.within()) + "]";
+              "[reads the power state of " + read.node() + ", for " + seconds(read.within()) + "]";
           case AgreementEffect.RestorePeer on -> "[switches " + on.node() + " on]";
           case AgreementEffect.CancelFence off -> "[calls the fence off: " + off.reason() + "]";
           case AgreementEffect.BreakOffFence off -> "[breaks the fence off: " + off.reason() + "]";

@@ -378,6 +378,6 @@ class LinksTest {
     assertThatThrownBy(() -> start("a"))
         .isInstanceOf(LinksException.class)
         .hasMessageContaining("none of the addresses of node a")
-        .hasMessageContaining("set node: b in it");
+        .hasMessageContaining("set 'node: b' in that file");
   }
 }

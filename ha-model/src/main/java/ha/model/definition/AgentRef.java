@@ -36,7 +36,9 @@ public record AgentRef(String standard, Optional<String> provider, String type) 
       case 3 -> new AgentRef(parts[0], Optional.of(parts[1]), parts[2]);
       default ->
           throw new IllegalArgumentException(
-              "agent '" + text + "' must be type, standard:type or standard:provider:type");
+              "agent '"
+                  + text
+                  + "' must have the form 'type', 'standard:type' or 'standard:provider:type'");
     };
   }
 

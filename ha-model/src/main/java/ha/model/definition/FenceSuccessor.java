@@ -15,13 +15,13 @@ import java.util.TreeMap;
  */
 public record FenceSuccessor(String agent, Map<String, String> parameters, String advice) {
   private static final String OUTLETS =
-      "map each node to its outlet with host-map: \"NODE:OUTLET;NODE:OUTLET\"";
+      "map each node to its outlet with 'host-map: \"NODE:OUTLET;NODE:OUTLET\"'";
   private static final String DISK =
-      "stop sbd on each node, add watchdog: /dev/watchdog to its had.yaml, and then run:"
+      "stop sbd on each node, add 'watchdog: /dev/watchdog' to each node's had.yaml, and then run:"
           + " hactl fence disk create DEVICE --node NAMES";
   private static final String PARTITIONS =
       "set the parameter 'managed' to the name of the managed system, and map each node to its"
-          + " partition with host-map: \"NODE:PARTITION;NODE:PARTITION\"";
+          + " partition with 'host-map: \"NODE:PARTITION;NODE:PARTITION\"'";
 
   /** Parameters are written {@code FORMER=PRESENT}, or once where the name stays. */
   private static FenceSuccessor of(String agent, String parameters, String advice) {
@@ -42,7 +42,8 @@ public record FenceSuccessor(String agent, Map<String, String> parameters, Strin
               of(
                   "watchdog",
                   "",
-                  "stop sbd on each node, and add watchdog: /dev/watchdog to its had.yaml");
+                  "stop sbd on each node, and add 'watchdog: /dev/watchdog' to each node's"
+                      + " had.yaml");
           case "external/ipmi" ->
               of(
                   "ipmi",
@@ -63,7 +64,8 @@ public record FenceSuccessor(String agent, Map<String, String> parameters, Strin
               of(
                   "fence_drac5",
                   "ipaddr=ip userid=username",
-                  "set ssh: true, and set identity-file to the SSH key that the old agent used");
+                  "set 'ssh: true', and set 'identity-file' to the SSH key that the old agent"
+                      + " used");
           case "external/hmchttp" ->
               of("fence_lpar", "hmc_ipaddr=ip user=username password", PARTITIONS);
           case "ibmhmc" -> of("fence_lpar", "ipaddr=ip password", "set username; " + PARTITIONS);
@@ -75,18 +77,19 @@ public record FenceSuccessor(String agent, Map<String, String> parameters, Strin
               of(
                   "fence_virsh",
                   "",
-                  "set ip, username and identity-file for the host that hypervisor_uri refers to");
+                  "set 'ip', 'username' and 'identity-file' for the host that 'hypervisor_uri'"
+                      + " refers to");
           case "external/vcenter" ->
               of(
                   "fence_vmware_soap",
                   "VI_SERVER=ip VI_PORTNUMBER=ipport",
-                  "set ssl: true, username and password-file");
+                  "set 'ssl: true', and set the parameters 'username' and 'password-file'");
           case "external/ec2" ->
               of(
                   "fence_aws",
                   "",
-                  "set region, and map each node to its instance with host-map:"
-                      + " \"NODE:i-…;NODE:i-…\"");
+                  "set 'region', and map each node to its instance with 'host-map:"
+                      + " \"NODE:i-…;NODE:i-…\"'");
           default -> null;
         });
   }

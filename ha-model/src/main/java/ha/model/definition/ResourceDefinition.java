@@ -141,7 +141,7 @@ public sealed interface ResourceDefinition {
       implements ResourceDefinition {
     public Clone {
       if (child instanceof Clone) {
-        throw new IllegalArgumentException("clone '" + id + "' must not hold another clone");
+        throw new IllegalArgumentException("clone '" + id + "' must not contain another clone");
       }
       parameters = List.copyOf(parameters);
       options = List.copyOf(options);

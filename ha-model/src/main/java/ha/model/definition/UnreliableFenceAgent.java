@@ -20,8 +20,8 @@ public record UnreliableFenceAgent(Use use, String why, String instead) {
   }
 
   private static final String SWITCH =
-      "use a device that powers the node off; without one, an administrator must"
-          + " check each lost node and run: hactl fence confirm NODE";
+      "use a device that powers the node off; without such a device, an administrator must check"
+          + " each lost node and run: hactl fence confirm NODE";
 
   private static UnreliableFenceAgent nothing(String why, String instead) {
     return new UnreliableFenceAgent(Use.NOTHING, why, instead);
@@ -37,7 +37,7 @@ public record UnreliableFenceAgent(Use use, String why, String instead) {
               new UnreliableFenceAgent(
                   Use.BESIDE_OTHERS,
                   "only reports the node as down to OpenStack and does not cut its power",
-                  "put it in the same fencing level as a device that powers the node off");
+                  "put this device in the same fencing level as a device that powers the node off");
           case "fence_crosslink" ->
               nothing("assumes that a node is powered off if it does not answer pings", SWITCH);
           case "fence_dummy" ->
@@ -46,23 +46,23 @@ public record UnreliableFenceAgent(Use use, String why, String instead) {
           case "fence_heuristics_ping" ->
               nothing(
                   "only sends pings and does not control any power",
-                  "remove it; use a witness or the nodes' preference to choose which node keeps"
-                      + " running");
+                  "remove this device; use a witness or the nodes' 'preference' setting to choose"
+                      + " which node keeps running");
           case "fence_legacy" ->
               nothing(
                   "cannot report the power state",
-                  "use the built-in agent ipmi, or the fence agent for that device");
+                  "use the built-in agent 'ipmi', or the fence agent for that device");
           case "fence_rcd_serial" -> nothing("can only press the reset button", SWITCH);
           case "fence_sbd" ->
               nothing(
                   "only reads back its own message, so it reports success even if no node monitors"
                       + " the disk",
-                  "use the built-in agent disk, which checks that the node monitors the disk: hactl"
-                      + " fence disk create DEVICE --node NAMES");
+                  "use the built-in agent 'disk', which checks that the node monitors the disk:"
+                      + " hactl fence disk create DEVICE --node NAMES");
           case "fence_watchdog" ->
               nothing(
-                  "does not fence a node without the sbd daemon",
-                  "use the built-in agent watchdog or disk");
+                  "does not fence a node unless the sbd daemon is running",
+                  "use the built-in agent 'watchdog' or 'disk'");
           default -> null;
         });
   }

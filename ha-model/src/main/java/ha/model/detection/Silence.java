@@ -42,7 +42,10 @@ public record Silence(Instant at, NodeName node, Duration length, Kind kind) {
       case LOSSY -> "heartbeats of " + node + " were lost repeatedly";
       case UNHEARD -> "no heartbeat from " + node + " for " + time;
       case PAUSED -> node + " was paused and sent no heartbeat for " + time;
-      case HUNG -> node + " was fenced while it was frozen, which has happened before";
+      case HUNG ->
+          node
+              + " was fenced while it was frozen, and this is not the first time that a frozen node"
+              + " was fenced";
       case LOST -> node + " was declared lost, but its heartbeats resumed after " + time;
     };
   }

@@ -50,7 +50,7 @@ public interface NodeEvents {
       return resources.isEmpty()
           ? node + " is leaving the cluster with no resource running"
           : node
-              + " is leaving the cluster; these resources keep running there: "
+              + " is leaving the cluster; these resources keep running on that node: "
               + resources.stream().map(ResourceId::value).collect(Collectors.joining(", "));
     }
   }
@@ -144,7 +144,7 @@ public interface NodeEvents {
           + node
           + " was aborted: "
           + confirmedBy
-          + " confirmed that it is powered off";
+          + " confirmed that the node is powered off";
     }
   }
 

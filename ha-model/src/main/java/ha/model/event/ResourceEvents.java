@@ -39,7 +39,7 @@ public interface ResourceEvents {
         case MIGRATE -> "migrates from " + source + " to " + target;
         case PROMOTE -> "is promoted on " + target;
         case DEMOTE -> "is demoted on " + target;
-        case RE_PROMOTE -> "is demoted and promoted again on " + target;
+        case RE_PROMOTE -> "is demoted and then promoted again on " + target;
         case RELOAD -> "reloads its parameters on " + target;
       };
     }
@@ -142,7 +142,7 @@ public interface ResourceEvents {
       implements Described {
     @Override
     public String text() {
-      return "%s is banned from %s until you run hactl cleanup: its %s operation failed, which requires fencing the node"
+      return "%s is banned from %s until you run 'hactl cleanup': the resource's %s operation failed, and this failure requires fencing the node"
           .formatted(resource, node, operation);
     }
   }
@@ -150,7 +150,7 @@ public interface ResourceEvents {
   record MonitorTimedOut(ResourceId resource, NodeName node, String reason) implements Described {
     @Override
     public String text() {
-      return "the monitor of %s on %s timed out and is retried%s"
+      return "the monitor operation of %s on %s timed out and is being retried%s"
           .formatted(resource, node, EventText.because(reason));
     }
   }

@@ -130,7 +130,7 @@ public sealed interface Kind {
 
     @Override
     public String expected() {
-      return "a whole number from 0, or INFINITY";
+      return "a whole number (0 or more), or INFINITY";
     }
   }
 

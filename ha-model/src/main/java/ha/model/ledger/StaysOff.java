@@ -31,7 +31,8 @@ public final class StaysOff {
 
   /** The log entries that keep a node off that is fenced already. */
   public static List<LedgerEntry> entries(LedgerEntry.FenceConfirmed byPerson) {
-    Optional<String> why = Optional.of(byPerson.author() + " confirmed that it is powered off");
+    Optional<String> why =
+        Optional.of(byPerson.author() + " confirmed that the node is powered off");
     return List.of(byPerson, OwedPower.ended(byPerson.at(), byPerson.node(), why));
   }
 

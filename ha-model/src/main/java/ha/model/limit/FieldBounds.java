@@ -80,7 +80,10 @@ public record FieldBounds(Bounds usual, Map<String, Bounds> byName) {
       }
       if (!Unicode.isWellFormed(text)) {
         if (refuses) {
-          throw exceeded(field, "contains half of a surrogate pair; it must be valid Unicode");
+          throw exceeded(
+              field,
+              "contains an incomplete character (half of a UTF-16 surrogate pair); the text must be"
+                  + " valid Unicode");
         }
         return text(Unicode.repaired(text), field, bounds);
       }

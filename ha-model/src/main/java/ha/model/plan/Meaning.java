@@ -25,7 +25,7 @@ public sealed interface Meaning {
       MUST_BE_FENCED("node ", " must be fenced"),
       /** It must be fenced because it became unreachable. */
       LOST("node ", " must be fenced"),
-      CANNOT_BE_FENCED("", " may still be running it and cannot be fenced"),
+      CANNOT_BE_FENCED("", " may still be running the resource and cannot be fenced"),
       HOST_CANNOT_BE_FENCED("the host of ", " cannot be fenced"),
       LOST_GUEST("guest ", " is in an unknown state"),
       NO_MEMBER("node ", " is offline"),
@@ -97,14 +97,15 @@ public sealed interface Meaning {
     /** How the other is, in words. */
     public String state() {
       return switch (bond) {
-        case WISHES -> other + " is colocated with it";
+        case WISHES -> other + " is colocated with this resource";
         case THERE -> other + " runs there";
         case ELSEWHERE -> other + " runs on " + detail;
         case NOWHERE -> other + " is not running";
-        case NOT_PROMOTED -> other + " is not promoted there";
+        case NOT_PROMOTED -> other + " is not promoted on that node";
         case NOT_IN_ROLE -> other + " is not " + detail + " there";
         case NO_COPY_THERE -> "no instance of " + other + " runs there";
-        case NO_COPY_TO_PAIR_WITH -> "no instance of " + other + " is available to run with it";
+        case NO_COPY_TO_PAIR_WITH ->
+            "no instance of " + other + " is available to run with this resource";
       };
     }
   }

@@ -19,7 +19,7 @@ public interface PlacementProblems {
   enum WaitsFor {
     NOTHING(""),
     QUORUM("the cluster continues when it has quorum again"),
-    DEPENDENCY("the cluster continues when the resource that it depends on is ready"),
+    DEPENDENCY("the cluster continues when the resource that this resource depends on is ready"),
     FENCING("the cluster continues when the node is confirmed to be powered off"),
     JOINING("the cluster continues when the node has joined");
 
@@ -116,7 +116,7 @@ public interface PlacementProblems {
 
     @Override
     public String next() {
-      return "the cluster starts it as soon as a node can run it";
+      return "the cluster starts the resource as soon as a node can run it";
     }
   }
 

@@ -84,14 +84,17 @@ public interface ResourceProblems {
 
     @Override
     public String next() {
-      return "it stays on " + node + ", with its dependencies, until the failure is cleared";
+      return "the resource stays on "
+          + node
+          + ", with its dependencies, until the failure is cleared";
     }
 
     @Override
     public List<Fix> fixes() {
       return List.of(
           cleanupAfterRepair(resource, Optional.empty()),
-          Fix.hactl("restart", resource.base()).after("move it by stopping and starting it"));
+          Fix.hactl("restart", resource.base())
+              .after("move the resource by stopping and starting it"));
     }
 
     @Override
@@ -111,7 +114,9 @@ public interface ResourceProblems {
     @Override
     public List<Fix> fixes() {
       return List.of(
-          cleanup(resource).after("check its state on " + node + " and fix it manually, then run"));
+          cleanup(resource)
+              .after(
+                  "check the state of the resource on " + node + " and fix it manually, then run"));
     }
   }
 
@@ -162,7 +167,8 @@ public interface ResourceProblems {
         case CRASH_LOOP ->
             "failed repeatedly "
                 + on
-                + " shortly after its start (default limit; migration-threshold is not set)";
+                + " shortly after it started (the default failure limit applies because"
+                + " 'migration-threshold' is not set)";
         case MIGRATION_THRESHOLD ->
             "failed %s %s (migration-threshold is %s)"
                 .formatted(Phrases.times(failures.value()), on, threshold);
@@ -173,12 +179,13 @@ public interface ResourceProblems {
     @Override
     public String next() {
       if (limit == FailureLimit.FENCING) {
-        return "to avoid fencing the node again, the cluster does not start it there until you run"
-            + " hactl cleanup";
+        return "to avoid fencing the node again, the cluster does not start the resource on that"
+            + " node until you run hactl cleanup";
       }
       return switch (retry) {
         case SCHEDULED -> "the cluster retries it there";
-        case IF_NO_OTHER_NODE -> "the cluster retries it there if no other node runs it";
+        case IF_NO_OTHER_NODE ->
+            "the cluster retries the resource on that node if no other node runs the resource";
         case NONE ->
             failureTimeout.isZero()
                 ? ""
@@ -216,8 +223,11 @@ public interface ResourceProblems {
     @Override
     public String next() {
       return switch (policy) {
-        case STOP_START -> "the cluster stops it on all nodes and starts it on one";
-        case STOP_UNEXPECTED -> "the cluster stops it on all nodes except the expected one";
+        case STOP_START ->
+            "the cluster stops the resource on all nodes and then starts it on one node";
+        case STOP_UNEXPECTED ->
+            "the cluster stops the resource on all nodes except the node where it is expected to"
+                + " run";
         case STOP_ONLY -> "the cluster stops it on all nodes";
         case BLOCK -> "";
       };
@@ -226,7 +236,8 @@ public interface ResourceProblems {
     @Override
     public List<Fix> fixes() {
       return policy == MultipleActive.BLOCK
-          ? List.of(cleanup(resource).after("stop it manually on all nodes but one, then run"))
+          ? List.of(
+              cleanup(resource).after("stop the resource manually on all nodes but one, then run"))
           : List.of();
     }
   }
@@ -240,7 +251,7 @@ public interface ResourceProblems {
 
     @Override
     public String next() {
-      return "the cluster manages it again when the ticket is granted";
+      return "the cluster manages the resource again when the ticket is granted";
     }
 
     @Override

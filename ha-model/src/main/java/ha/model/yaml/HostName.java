@@ -25,6 +25,6 @@ public record HostName(String value) {
 
   /** For who finds another name in this machine's {@code had.yaml}. */
   public String ifCopied() {
-    return "if the file was copied from another node, write node: " + value;
+    return "if the file was copied from another node, set the key 'node' to " + value;
   }
 }

@@ -88,7 +88,10 @@ public final class NodeConfigReader {
     if (node.isPresent() && machine.isPresent() && !machine.get().isOf(node.get())) {
       file.warnOfOtherHost(
           "node",
-          "node is " + node.get() + ", but this host is named " + machine.get().value(),
+          "the key 'node' is set to "
+              + node.get()
+              + ", but this host is named "
+              + machine.get().value(),
           machine.get().ifCopied());
     }
     return file.findings();
@@ -99,13 +102,13 @@ public final class NodeConfigReader {
     file.require(
         "node",
         NodeConfigReader::isName,
-        "1 to 63 letters, digits and ._-",
+        "1 to 63 characters: letters, digits, '.', '_' or '-'",
         "use the name that this node has in the cluster configuration");
     file.require(
         "watchdog",
         device -> !SWITCH.matcher(device).matches(),
         "the path of a device",
-        "write watchdog: /dev/watchdog, or remove the key to use no watchdog");
+        "set 'watchdog: /dev/watchdog', or remove the key to run without a watchdog");
     file.require(
         "metrics",
         at -> address(at).filter(known -> known.getPort() != 0).isPresent(),
@@ -121,7 +124,7 @@ public final class NodeConfigReader {
         "watchdog-timeout",
         _ -> file.value("watchdog").isPresent(),
         "the key 'watchdog' to be set as well",
-        "add watchdog: /dev/watchdog");
+        "add 'watchdog: /dev/watchdog'");
     file.require(
         "console-address",
         at -> address(at).isPresent(),
@@ -131,7 +134,7 @@ public final class NodeConfigReader {
         "console-key",
         _ -> file.value("console-certificate").isPresent(),
         "the key 'console-certificate' to be set as well",
-        "add console-certificate: FILE");
+        "add 'console-certificate: FILE'");
     return file;
   }
 

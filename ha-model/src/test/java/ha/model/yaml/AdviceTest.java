@@ -20,7 +20,7 @@ final class AdviceTest {
       Pattern.compile("- (order|together): \\[(\\S+), (\\S+)] instead of the reversed constraint");
   private static final Pattern ATTRIBUTE = Pattern.compile("write (\\S+) instead of (\\S+)");
   private static final Pattern MAPPING = Pattern.compile("write (.+) instead of (\\S+): \\{…}");
-  private static final Pattern OF_NODES = Pattern.compile("add attributes: \\{(\\S+): …}");
+  private static final Pattern OF_NODES = Pattern.compile("add 'attributes: \\{(\\S+): …}");
 
   @ParameterizedTest
   @ValueSource(

@@ -99,10 +99,11 @@ final class NodeConfigReaderTest {
         "node: a\\nwatchdog-timeout: 9s|:2:19: error: watchdog-timeout is '9s'; expected the key"
             + " 'watchdog' to be set as well",
         "node: a\\nwatchdog: yes|:2:11: error: watchdog is 'yes'; expected the path of a device;"
-            + " fix: write watchdog: /dev/watchdog",
+            + " fix: set 'watchdog: /dev/watchdog",
         "node: a\\nwatchdog: Off|:2:11: error: watchdog is 'Off'; expected the path of a device",
         "node: a\\nwatchdog: /w\\nwatchdog-timeout: 2500ms|expected whole seconds",
-        "node: 'Not A Name!'|:1:7: error: node is 'Not A Name!'; expected 1 to 63 letters",
+        "node: 'Not A Name!'|:1:7: error: node is 'Not A Name!'; expected 1 to 63 characters:"
+            + " letters",
         "node: 'alice|had.yaml:",
       })
   void mistakesAreNamedWithPlaceAndWayOut(String text, String expected) {
@@ -130,9 +131,9 @@ final class NodeConfigReaderTest {
     assertThat(NodeConfigReader.findings("had.yaml", "node: alice\n", bob))
         .singleElement()
         .hasToString(
-            "had.yaml:1:7: warning: node is alice, but this host is named bob.example.org;"
-                + " fix: if the file was copied from another node, write node: bob.example.org"
-                + " [hostname-mismatch]");
+            "had.yaml:1:7: warning: the key 'node' is set to alice, but this host is named"
+                + " bob.example.org; fix: if the file was copied from another node, set the key"
+                + " 'node' to bob.example.org [hostname-mismatch]");
   }
 
   @Test

@@ -84,7 +84,8 @@ final class CibLeftovers {
       return Optional.of(named(e) + ": access control lists are replaced by roles");
     }
     if (parent.name().equals("cib") && isResource(e)) {
-      return Optional.of(named(e) + ": the definition inside its parent's xml is used instead");
+      return Optional.of(
+          named(e) + ": the definition in the XML of the parent resource is used instead");
     }
     if (e.name().equals("lifetime")) {
       return Optional.of("lifetime of " + named(parent) + ": the constraint always applies");
@@ -111,13 +112,13 @@ final class CibLeftovers {
           case "rsc_location" ->
               hasAny(e, "rsc", "rsc-pattern") || e.first("resource_set").isPresent()
                   ? ""
-                  : "it names no resource";
+                  : "it does not refer to any resource";
           case "fencing-level" ->
               hasAny(e, "target", "target-pattern", "target-attribute")
                       && hasAny(e, "devices")
                       && CibGrammar.isValid(e, "index", e.attribute("index", ""))
                   ? ""
-                  : "it needs a target, devices and a number as its index";
+                  : "a fencing level needs a target, a list of devices and a numeric index";
           default -> "";
         };
     return why.isEmpty() ? passedOver(e) : Optional.of(why);
@@ -160,7 +161,13 @@ final class CibLeftovers {
         leave(
             pair, "'" + name + "' in " + named(set) + ": it has no value, so the default applies");
       } else if (!names.add(meant)) {
-        leave(pair, "'" + name + "' in " + named(set) + ": it is set twice, and one value is used");
+        leave(
+            pair,
+            "'"
+                + name
+                + "' in "
+                + named(set)
+                + ": it is set twice, and only one of the values is used");
       }
     }
   }

@@ -120,8 +120,8 @@ final class CrmLexer {
       ambiguous("a backslash outside quotes is removed, as crm shell does");
     } else if (next == '\\') {
       ambiguous(
-          "two backslashes in quotes are both kept, because crm configure show prints them that"
-              + " way");
+          "two consecutive backslashes inside quotes are both kept, because 'crm configure show'"
+              + " prints them that way");
     }
     boolean escapes = quote == 0 || next == '"';
     word.append(escapes ? next : '\\');

@@ -133,7 +133,7 @@ final class CrmSets {
       case "gt" -> date.set("start", words.take("a date"));
       case "in", "in_range" -> operation = "in_range";
       case "spec", "date_spec" -> operation = "date_spec";
-      default -> throw words.wrong("lt, gt, in or spec before this");
+      default -> throw words.wrong("'lt', 'gt', 'in' or 'spec' before this position");
     }
     date.set("operation", operation);
     XmlElement calendar =

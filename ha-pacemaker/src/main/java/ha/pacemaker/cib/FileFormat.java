@@ -60,7 +60,8 @@ public enum FileFormat {
       "\\h*+((resource\\h+\\S++|global|common)\\s*\\{|include\\h+\"[^\"\\n]*+\";)"),
   DRBD_REACTOR(
       "a drbd-reactor configuration file, which cannot be imported",
-      "write each promoter as a drbd resource and a group of its services: hactl agents show drbd",
+      "replace each promoter with a 'drbd' resource and a group that contains the promoter's"
+          + " services: hactl agents show drbd",
       "\\h*+\\[\\[?(promoter|umh|prometheus)[\\].]"),
   XEN_DOMAIN(
       "the configuration file of a Xen VM; it needs no import and stays where it is",

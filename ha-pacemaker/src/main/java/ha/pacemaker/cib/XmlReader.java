@@ -254,7 +254,7 @@ final class XmlReader {
       throw wrong("expected a name");
     }
     if (name < 0) {
-      throw wrong("too many different names");
+      throw wrong("the file has too many different element and attribute names");
     }
     for (int i = from; i < at && names.isForeign(name); i++) {
       lineStart += (text[i] & 0xC0) == 0x80 ? 1 : (text[i] & 0xF0) == 0xF0 ? -1 : 0;
@@ -317,7 +317,7 @@ final class XmlReader {
     value.write(text, from, at - from);
     for (byte b = present(); b != quote; b = present()) {
       if (b == '<') {
-        throw wrong("a < within a value; expected &lt;");
+        throw wrong("a value contains '<', which must be written as '&lt;'");
       }
       if (b == '&') {
         value.writeBytes(Character.toString(reference()).getBytes(StandardCharsets.UTF_8));

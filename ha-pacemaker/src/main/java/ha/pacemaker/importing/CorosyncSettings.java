@@ -81,8 +81,8 @@ final class CorosyncSettings {
         "the vote of the quorum device"
             + at
             + " is not imported; ha uses a witness (a third server) instead",
-        "install the had daemon on that server and add the server under 'nodes', with an address on"
-            + " each cluster network: NAME: {links: ["
+        "install the 'had' daemon on that server and add the server under 'nodes', with an address"
+            + " on each cluster network: NAME: {links: ["
             + String.join(", ", Collections.nCopies(links, "ADDRESS"))
             + "], kind: witness}; see docs/WITNESS.md");
   }

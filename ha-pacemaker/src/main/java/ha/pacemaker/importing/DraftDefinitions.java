@@ -167,7 +167,7 @@ final class DraftDefinitions {
           start,
           "these nodes have no fence device, so their resources cannot fail over: "
               + String.join(", ", without),
-          "add a fence device for each node, and remove fencing: false");
+          "add a fence device for each node, and remove 'fencing: false'");
     }
   }
 

@@ -105,7 +105,8 @@ final class FenceParameters {
   /** What tells Pacemaker, not the agent, how to fence. */
   private void ofPacemaker(String name, String value) {
     switch (name) {
-      case "action", "pcmk_host_argument" -> leftOut(name, value, "the cluster sets it", "");
+      case "action", "pcmk_host_argument" ->
+          leftOut(name, value, "the cluster sets this parameter automatically", "");
       case "pcmk_delay_base", "delay" ->
           notes.changed(
               positions.apply(name),
@@ -115,8 +116,8 @@ final class FenceParameters {
                   + " of fence device "
                   + device
                   + ": in a network split, ha always lets one of the two nodes fence first",
-              "set 'preference' on the nodes to choose which node survives when their resources"
-                  + " have equal priority");
+              "set 'preference' on the nodes to choose which node survives when the resources of"
+                  + " both nodes have equal priority");
       case "pcmk_delay_max" ->
           leftOut(name, value, "ha never lets two nodes fence each other at the same time", "");
       case "pcmk_off_timeout", "pcmk_reboot_timeout" -> timeout(name, value);
@@ -124,7 +125,7 @@ final class FenceParameters {
         if (value.equals("off")) {
           notes.toDo(
               positions.apply(name),
-              "nodes stay powered off after fence device "
+              "in Pacemaker, nodes stay powered off after fence device "
                   + device
                   + " fenced them ("
                   + name
@@ -139,7 +140,7 @@ final class FenceParameters {
               name,
               value,
               "it is specific to Pacemaker",
-              "use the device's timeout and the cluster's fence-delay instead");
+              "use the device's 'timeout' and the cluster's 'fence-delay' instead");
     }
   }
 
@@ -148,7 +149,11 @@ final class FenceParameters {
     Optional<String> time = Durations.readAny(value).flatMap(ImportedValues::duration);
     if (time.isEmpty() || taken.containsKey(TIMEOUT) || DeviceTrait.SELF_FENCING.appliesTo(agent)) {
       leftOut(
-          name, value, "ha powers nodes off and then on, and 'timeout' applies to each step", "");
+          name,
+          value,
+          "ha powers a node off and then powers it on again; 'timeout' applies to each of these"
+              + " steps",
+          "");
     } else {
       taken.put(TIMEOUT, time.get());
     }
@@ -178,7 +183,11 @@ final class FenceParameters {
     if (disks.size() > 1) {
       notes.toDo(
           positions.apply(""),
-          "fence device " + device + " had several disks; " + disks.getFirst() + " is imported",
+          "fence device "
+              + device
+              + " used several disks; only "
+              + disks.getFirst()
+              + " is imported",
           "add a device for each of the other disks, as additional fencing levels: "
               + String.join(", ", disks.subList(1, disks.size())));
     }

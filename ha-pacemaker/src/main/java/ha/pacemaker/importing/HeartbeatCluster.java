@@ -44,7 +44,9 @@ final class HeartbeatCluster {
         device(statement.at(), values);
       } else if (statement.keyword().equals("include")) {
         draft.statements.toDo(
-            statement, "the file is not read", "copy its lines into ha.cf, and import again");
+            statement,
+            "the included file is not read",
+            "copy its lines into ha.cf, and import again");
       }
     }
   }
@@ -78,7 +80,7 @@ final class HeartbeatCluster {
       draft.statements.valueHandled(statement);
     } else if (statement.value().matches("(?i)true|on|y(es)?|1|legacy")) {
       draft.statements.changed(
-          statement, "resources return to their preferred node, which is the default", "");
+          statement, "by default in ha, resources return to their preferred node", "");
     }
   }
 
@@ -102,18 +104,19 @@ final class HeartbeatCluster {
       case "udpport" -> "the equivalent is 'port' in the cluster section";
       case "watchdog" -> "set 'watchdog' in the had.yaml of each node";
       case "ping", "ping_group", "hbaping" ->
-          "use the ping agent and a location rule on its attribute";
+          "use the ping agent and a location rule that tests the node attribute set by that agent";
       case "stonith" -> deviceOf(statement.value());
-      case "respawn" -> "define it as a resource with 'agent: process' and 'clone: true'";
+      case "respawn" -> "define the program as a resource with 'agent: process' and 'clone: true'";
       case "crm", "pacemaker" ->
-          "if it was enabled, haresources was not used; run: hactl import pacemaker cib.xml";
-      default -> "ha has no equivalent or does not need it";
+          "if this setting was enabled, Heartbeat did not use haresources; run: hactl import"
+              + " pacemaker cib.xml";
+      default -> "this setting has no equivalent in ha or is not needed";
     };
   }
 
   private static String deviceOf(String plugin) {
     return FenceSuccessor.of(plugin)
-        .map(successor -> "add a fence device with agent: " + successor.agent())
+        .map(successor -> "add a fence device that uses the agent " + successor.agent())
         .orElse("choose a fence agent: hactl agents list");
   }
 
@@ -148,7 +151,8 @@ final class HeartbeatCluster {
             + " that every node can use",
         "");
     if (arguments.size() > OF_IPMI.size()) {
-      draft.notes.leftOut(at, "the arguments after the interface of fence device " + device);
+      draft.notes.leftOut(
+          at, "the arguments that follow the 'interface' argument of fence device " + device);
     }
     Map<String, String> parameters = new LinkedHashMap<>();
     for (int i = 1; i < Math.min(arguments.size(), OF_IPMI.size()); i++) {

@@ -44,7 +44,8 @@ public final class HeartbeatImport {
         "set the address on each network under 'links'"
             + (cluster.addresses().isEmpty()
                 ? ""
-                : "; ucast in ha.cf names " + String.join(", ", cluster.addresses())));
+                : "; the 'ucast' lines in ha.cf contain "
+                    + String.join(", ", cluster.addresses())));
     if (heartbeat.draft.nodes().size() < 2) {
       heartbeat.draft.notes.toDo(
           start,
@@ -90,7 +91,7 @@ public final class HeartbeatImport {
     if (line.arguments().isEmpty()) {
       draft.statements.toDo(
           line,
-          "this line names a node but no resources",
+          "this line contains a node name but no resources",
           "if it continues the previous line, end that line with a backslash");
       return;
     }
@@ -104,13 +105,14 @@ public final class HeartbeatImport {
       draft.notes.toDo(
           line.at(),
           "the preferred node " + line.keyword() + " is not in ha.cf, so no node is preferred",
-          "set prefers: {NODE: 100} on the group");
+          "set 'prefers: {NODE: 100}' on the group");
     }
     if (members.isEmpty()) {
       draft.notes.toDo(
           line.at(),
           "this line has no service, so its preference for " + line.keyword() + " is not imported",
-          "add location and colocation constraints for the promoted role of its volumes");
+          "add location and colocation constraints for the promoted role of the DRBD volumes in"
+              + " this line");
       return;
     }
     String group = draft.unused(preferred.orElse(line.keyword()) + "-services");
@@ -148,7 +150,7 @@ public final class HeartbeatImport {
     } else if (script.equals("drbddisk")) {
       draft.notes.toDo(
           line.at(),
-          "drbddisk names no volume, which means all volumes",
+          "'drbddisk' has no volume name, so it applies to all volumes",
           "list each volume in haresources as drbddisk::NAME, and import again");
     } else {
       service(line.at(), script, arguments, members);
@@ -182,7 +184,7 @@ public final class HeartbeatImport {
           line.at(),
           text,
           "if the volume depends on one of these resources, move that resource out of the group and"
-              + " order it before the volume");
+              + " add an order constraint that starts it before the volume");
     } else if (!members.isEmpty()) {
       draft.notes.changed(line.at(), text, "");
     }
@@ -224,7 +226,7 @@ public final class HeartbeatImport {
       String name = domain ? arguments.getFirst().replaceAll(".*/|\\.[^./]*$", "") : script;
       members.put(
           draft.unused(name), DraftDefinitions.resource(agent, known.get().named(arguments)));
-      draft.notes.changed(at, "the script " + script + " is agent " + agent + " now", "");
+      draft.notes.changed(at, "the script " + script + " is replaced by the agent " + agent, "");
       return;
     }
     String unit = "systemd:" + DraftDefinitions.named(script);

@@ -56,8 +56,8 @@ record ImportedAlerts(Notes notes) {
           "alert agents still run as "
               + USER
               + "; node and fencing events are sent by one node instead of by every node",
-          "keep that user and the agents when Pacemaker is removed; try them with hactl alerts"
-              + " test");
+          "keep that user account and the alert agents when you remove Pacemaker; to test the"
+              + " agents, run: hactl alerts test");
     }
     return taken;
   }

@@ -98,7 +98,7 @@ record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
       case Selector.Ids ids -> {
         List<ResourceId> here = ids.ids().stream().filter(id -> has(l, id)).toList();
         if (ids.ids().isEmpty()) {
-          leftOut(l, "it names no resource");
+          leftOut(l, "it does not refer to any resource");
         }
         List<ResourceId> suited = here.stream().filter(id -> suits(id, l.role())).toList();
         if (suited.size() < here.size()) {
@@ -142,7 +142,7 @@ record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
             notes.leftOut(
                 l.position(),
                 "constraint " + l.id() + ": Pacemaker ignores it for this role",
-                "to make it effective, remove the role and import again");
+                "to make the constraint take effect, remove its role and import again");
             if (l.discovery() != Constraint.Discovery.EXCLUSIVE) {
               continue;
             }
@@ -180,7 +180,9 @@ record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
     }
     if (c.score().value() == 0) {
       return leftOut(
-          c, "it has no effect in Pacemaker: its score is 0, or it is between tags or templates");
+          c,
+          "it has no effect in Pacemaker: its score is 0, or both of its sides are tags or"
+              + " templates");
     }
     return Optional.of(
         new Colocation(
@@ -216,7 +218,8 @@ record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
     }
     for (ActionReference end : List.of(o.first(), o.then())) {
       if (!Constraint.ACTIONS.contains(end.action())) {
-        return leftOut(o, "'" + end.action() + "' is not an action that can be ordered");
+        return leftOut(
+            o, "'" + end.action() + "' is not an action that an order constraint can use");
       }
       if (!suits(end.resource(), end.action())) {
         return leftOut(
@@ -269,7 +272,7 @@ record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
               set.listedOrder()));
     }
     if (taken.isEmpty()) {
-      leftOut(constraint, "it contains no more resources");
+      leftOut(constraint, "no resources remain in the constraint");
     }
     return taken;
   }

@@ -28,7 +28,9 @@ final class ImportedDetection {
             notes.changed(
                 at,
                 said + " is detection: " + text + " now",
-                "every failover waits this long; " + usual + " is the default in ha"),
+                "every failover waits for this failure detection timeout; "
+                    + usual
+                    + " is the default in ha"),
         () -> notes.leftOut(at, said + ": detection is " + usual));
     return longer;
   }

@@ -103,15 +103,16 @@ final class ImportedDevices {
     DeviceId id = new DeviceId(resource.id().value());
     notes.changed(
         position,
-        named + " was a resource and is now under fence-devices",
+        named + " was a resource in Pacemaker and is now defined under 'fence-devices'",
         resource.operations().isEmpty()
             ? ""
-            : "ha checks fence devices automatically, so its operations are dropped");
+            : "ha checks fence devices automatically, so the operations of this device are not"
+                + " imported");
     if (options.containsKey("provides")) {
       notes.toDo(
           position,
           named + " provides unfencing, which restores a node's access to a disk",
-          "set unfence: true on the device");
+          "set 'unfence: true' on the device");
     }
     Map<String, String> served = served(given, named, position);
     for (String node : served.keySet()) {
@@ -165,7 +166,7 @@ final class ImportedDevices {
                   "check the value in the result; if the value differs between nodes, use one"
                       + " device for each node");
             } else if (!value.equals(used.get(name))) {
-              notes.leftOut(at, text + ": a fence device does not use it");
+              notes.leftOut(at, text + ": fence devices do not use this setting");
             }
           });
     }
@@ -217,7 +218,7 @@ final class ImportedDevices {
       notes.changed(
           position,
           named + " does not list the nodes that it can fence; it is used for all nodes",
-          "remove it from the nodes that it does not control");
+          "remove the device from the 'fence' list of each node that it cannot fence");
     }
     return served;
   }
@@ -247,7 +248,7 @@ final class ImportedDevices {
     String agent =
         successor.map(FenceSuccessor::agent).orElse(type.replaceAll("[^A-Za-z0-9_.-]", "-"));
     if (successor.isPresent()) {
-      String text = type + " of fence device " + id + " is agent " + agent + " now";
+      String text = type + " of fence device " + id + " is replaced by the agent " + agent + " now";
       String advice = successor.get().advice();
       if (advice.isEmpty()) {
         notes.changed(position, text, "");

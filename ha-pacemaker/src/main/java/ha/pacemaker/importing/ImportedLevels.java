@@ -80,7 +80,10 @@ record ImportedLevels(Notes notes, ImportedDevices devices) {
     List<FencingLevel> levels = new ArrayList<>();
     for (List<DeviceId> devices : byIndex.values()) {
       if (levels.size() == MOST_LEVELS) {
-        notes.leftOut(place, "further fence devices of node " + node, "at most 9 levels are tried");
+        notes.leftOut(
+            place,
+            "the remaining fence devices of node " + node,
+            "ha tries at most 9 fencing levels");
         break;
       }
       levels.add(new FencingLevel(new Target.Node(node), levels.size() + 1, devices, place));

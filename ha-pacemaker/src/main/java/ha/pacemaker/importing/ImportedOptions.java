@@ -30,13 +30,14 @@ record ImportedOptions(Notes notes, CibPositions positions) {
           Map.entry("have-watchdog", OWN),
           Map.entry(
               "fencing-watchdog-timeout",
-              "use watchdog-timeout in each node's had.yaml and the fence device's margin instead"),
+              "use 'watchdog-timeout' in each node's had.yaml and 'margin' on the fence device"
+                  + " instead"),
           Map.entry("fencing-max-attempts", "a node is fenced at most ten times an hour"),
           Map.entry(
               OptionNames.Cluster.PRIORITY_FENCING_DELAY,
               "the node whose resources have the higher priority fences first; the other node waits"
-                  + " for fence-delay"),
-          Map.entry("enable-acl", "ha uses the roles in the access section instead"),
+                  + " for the time set in 'fence-delay'"),
+          Map.entry("enable-acl", "ha uses the roles in the 'access' section instead"),
           Map.entry(
               "dc-deadtime", "use 'startup-wait' and 'detection' in the cluster section instead"),
           Map.entry(
@@ -99,7 +100,8 @@ record ImportedOptions(Notes notes, CibPositions positions) {
         notes.leftOut(
             pair.position(),
             pair.of(owner) + ": operations have no parameters in ha",
-            "if the agent needs it, set it under 'with', where it applies to all operations");
+            "if the agent needs this parameter, set it under 'with'; parameters under that key"
+                + " apply to all operations");
       }
     };
   }
@@ -136,7 +138,7 @@ record ImportedOptions(Notes notes, CibPositions positions) {
     notes.changed(
         pair.position(),
         pair.of(owner) + " is not a known option",
-        "kept as " + here + " for the agent; remove it if it was a mistake");
+        "the option is kept as " + here + " for the agent; remove it if it was a mistake");
     into.put(here, pair.value());
   }
 

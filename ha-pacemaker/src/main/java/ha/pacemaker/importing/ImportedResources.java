@@ -207,7 +207,7 @@ final class ImportedResources {
               + p.id()
               + " uses the agent "
               + agent
-              + ", which does not exist; imported as "
+              + ", which does not exist; the agent is imported as "
               + here,
           "set the correct agent");
     }
@@ -220,14 +220,14 @@ final class ImportedResources {
       List<OperationDefinition> same = p.operations().stream().filter(o -> alike(o, op)).toList();
       String named = "operation " + op.name() + " of resource " + p.id();
       if (!OperationDefinition.NAMES.contains(op.name())) {
-        notes.leftOut(op.position(), named + ": the cluster never runs it");
+        notes.leftOut(op.position(), named + ": the cluster never runs this operation");
       } else if (same.size() > 1 && !op.interval().isZero()) {
         notes.toDo(
             op.position(),
             named + " is defined twice with the same interval, so Pacemaker runs neither",
-            "give each a different interval");
+            "give each of the two operations a different interval");
       } else if (!same.getFirst().equals(op)) {
-        notes.leftOut(op.position(), named + " is defined twice; the first is used");
+        notes.leftOut(op.position(), named + " is defined twice; the first definition is used");
       } else {
         taken.add(operation(p, op, named));
       }

@@ -105,7 +105,9 @@ record ImportedRules(Notes notes, Map<String, String> nodeIds) {
     String id = a.value().orElse("");
     String name = nodeIds.getOrDefault(id, id);
     notes.changed(
-        place, "a rule refers to the node with id " + id + "; it now uses the name " + name, "");
+        place,
+        "a rule refers to the node with id " + id + "; the rule now uses the node name " + name,
+        "");
     return new Expression.Attribute(
         "#uname", a.comparison(), Optional.of(name), a.type(), a.valueSource());
   }
@@ -153,7 +155,9 @@ record ImportedRules(Notes notes, Map<String, String> nodeIds) {
             known.put(field, range);
           } else {
             notes.leftOut(
-                place, "a rule's calendar has " + field + "=" + range, "write it as a range");
+                place,
+                "a rule's calendar has " + field + "=" + range,
+                "write the value as a range");
           }
         });
     if (known.isEmpty()) {

@@ -99,7 +99,8 @@ public final class KeepalivedImport {
       if (groups.keySet().containsAll(entry.words())) {
         statements.handled(entry);
       } else {
-        statements.leftOut(entry, "it names an instance that does not exist or has no address");
+        statements.leftOut(
+            entry, "this entry refers to an instance that does not exist or has no address");
       }
     }
   }
@@ -119,16 +120,20 @@ public final class KeepalivedImport {
           "track_script",
           "track_process",
           "track_file" ->
-          "define the checked service as a resource in the same group as the virtual IP";
+          "define the service that keepalived checks as a resource in the same group as the virtual"
+              + " IP";
       case "notify", "notify_master", "notify_backup", "notify_fault", "notify_stop" ->
-          "define the controlled service as a resource in the same group as the virtual IP";
+          "define the service that this script controls as a resource in the same group as the"
+              + " virtual IP";
       case "track_interface" -> "each virtual IP resource monitors its own interface";
-      case "virtual_routes" -> "add them to the 'routes' parameter of a virtual IP resource";
+      case "virtual_routes" ->
+          "add these routes to the 'routes' parameter of a virtual IP resource";
       case "virtual_server", "virtual_server_group" -> "load balancing is not imported";
       case "notification_email", "smtp_alert" -> "configure a mail recipient under 'alerts'";
       case "vrrp_instance" -> "it has no address that can be imported";
       case "priority", "state" ->
-          "the group's 'prefers' setting selects the node; check it or add it";
+          "the group's 'prefers' setting selects the node; check that setting, or add it if it is"
+              + " missing";
       case "virtual_router_id", "advert_int", "authentication" -> "the cluster does not use VRRP";
       default -> "";
     };

@@ -105,7 +105,8 @@ final class KeepalivedInstance {
       statements.toDo(
           entry,
           "this is not an IP address with a valid prefix, so it is not imported",
-          "correct the address or define its parameter, and import again");
+          "correct the address or define the keepalived parameter ($NAME) that it uses, and import"
+              + " again");
       return;
     }
     VirtualIp known = addresses.get(address.get());
@@ -148,7 +149,9 @@ final class KeepalivedInstance {
       VirtualIp known,
       Map<String, String> parameters) {
     String problem = node + " has " + parameters + ", but " + known.parameters() + " is imported";
-    String advice = "use the same settings on all nodes, or add a rule on #uname under 'with'";
+    String advice =
+        "use the same settings on all nodes, or add a rule under 'with' that tests the node name"
+            + " ('#uname')";
     statements.toDo(entry, problem, advice);
     if (!String.valueOf(parameters.get("interface")).equals(known.parameters().get("interface"))) {
       instance.last("interface").ifPresent(device -> statements.toDo(device, problem, advice));
@@ -196,8 +199,8 @@ final class KeepalivedInstance {
     }
     statements.toDo(
         header,
-        "the preferred node is not in this node's file",
-        "set prefers: {NODE: 100} on the group if it has a preferred node");
+        "the preferred node cannot be determined from this node's keepalived configuration file",
+        "set 'prefers: {NODE: 100}' on the group if the group has a preferred node");
     return Map.of();
   }
 
@@ -224,7 +227,10 @@ final class KeepalivedInstance {
             .ifPresent(p ->
                 statements.changed(
                     p,
-                    node + " has the score " + scores.getOrDefault(node, 0) + " in prefers",
+                    node
+                        + " has the score "
+                        + scores.getOrDefault(node, 0)
+                        + " in the group's 'prefers' setting",
                     "")));
     return scores;
   }
@@ -238,13 +244,15 @@ final class KeepalivedInstance {
         continue;
       }
       if (startsActive(entry.getValue())) {
-        statements.leftOut(nopreempt.get(), "keepalived ignores it when state is MASTER");
+        statements.leftOut(
+            nopreempt.get(), "keepalived ignores this setting when 'state' is MASTER");
       } else if (!scores.isEmpty() && !scores.containsKey(entry.getKey())) {
         statements.leftOut(
             nopreempt.get(), "it has no effect on the node with the lowest priority");
       } else {
         stays = true;
-        statements.changed(nopreempt.get(), "imported as stickiness of the group", "");
+        statements.changed(
+            nopreempt.get(), "this setting is imported as the group's 'stickiness'", "");
       }
     }
     return stays;

@@ -227,8 +227,11 @@ final class KeepalivedNodes {
     }
     draft.statements.toDo(
         statement,
-        address.isEmpty() ? "this is not an IP address" : "cannot tell which node has this address",
-        "add the address to the links of its node; every node needs one link on each network");
+        address.isEmpty()
+            ? "this is not an IP address"
+            : "the import cannot determine which node has this address",
+        "add the address to the 'links' list of its node; every node needs one link on each"
+            + " network");
     return false;
   }
 }

@@ -179,7 +179,10 @@ final class KeepalivedPreprocessor {
       hosts.add(substitute(at, name));
       if (hosts.size() > MAX_HOSTS || hosts.contains(ANY_HOST)) {
         throw new IllegalArgumentException(
-            at + ": conditions must name between 1 and " + MAX_HOSTS + " hosts");
+            at
+                + ": the conditions in the file must refer to between 1 and "
+                + MAX_HOSTS
+                + " hosts");
       }
       var statement =
           input.add(new InputStatement(at, "", List.of("@" + condition.group(1) + name)));

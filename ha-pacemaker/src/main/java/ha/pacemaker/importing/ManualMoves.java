@@ -29,7 +29,7 @@ final class ManualMoves {
         continue;
       }
       Optional<Instant> end = end(move);
-      String text = "constraint " + move.id() + " was left by a manual move or ban";
+      String text = "constraint " + move.id() + " was left behind by a manual move or ban";
       if (end.filter(e -> !e.isAfter(now)).isPresent()) {
         notes.leftOut(move.position(), text + " and expired at " + end.get());
         continue;

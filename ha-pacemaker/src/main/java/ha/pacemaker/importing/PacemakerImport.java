@@ -84,8 +84,9 @@ public final class PacemakerImport {
     document.leftovers().forEach(left -> notes.leftOut(left.position(), left.text()));
     document
         .ambiguities()
-        .forEach(
-            text -> notes.changed(text.position(), text.text(), "check the value in the result"));
+        .forEach(text ->
+            notes.changed(
+                text.position(), text.text(), "check the value in the imported configuration"));
     PacemakerLeftovers.note(written, notes);
     resources.take(written.resources().values());
     watchdogs();
@@ -177,7 +178,7 @@ public final class PacemakerImport {
         start,
         "some Pacemaker defaults differ from ha's defaults, so they are set explicitly in the"
             + " cluster section",
-        "remove them to use the defaults of ha");
+        "remove these settings to use ha's defaults");
     return all;
   }
 
@@ -319,7 +320,9 @@ public final class PacemakerImport {
             if (template) {
               notes.changed(
                   position,
-                  "constraints refer to the template " + tag + "; a tag with that name replaces it",
+                  "constraints refer to the template "
+                      + tag
+                      + "; a tag with the same name replaces the template",
                   "");
             }
           }

@@ -25,8 +25,8 @@ final class PacemakerLeftovers {
           "ocf:pacemaker:controld",
           new String[] {
             "the lock manager relies on Pacemaker for fencing",
-            "use the agent dlm, with Corosync started before it and with had-fence-node in"
-                + " dlm.conf; see docs/STORAGE.md"
+            "use the agent 'dlm', start Corosync before that agent, and configure 'had-fence-node'"
+                + " in dlm.conf; see docs/STORAGE.md"
           });
 
   private PacemakerLeftovers() {}
@@ -42,8 +42,10 @@ final class PacemakerLeftovers {
       if (constraint instanceof Constraint.Location l && l.id().startsWith(BY_HANDLER)) {
         notes.toDo(
             l.position(),
-            "Pacemaker's DRBD handler has left " + l.id() + ", which blocks promotion permanently",
-            "remove it once the replicas are in sync");
+            "Pacemaker's DRBD handler left behind the constraint "
+                + l.id()
+                + ", which blocks promotion permanently",
+            "remove the constraint once the replicas are in sync");
       }
     }
     written.nodes().values().forEach(node -> held(node, notes));

@@ -116,7 +116,8 @@ class XmlReaderTest {
     }
     byte[] bytes = xml.toString().getBytes(StandardCharsets.UTF_8);
 
-    assertThatThrownBy(() -> XmlReader.read("x", bytes)).hasMessageContaining("different names");
+    assertThatThrownBy(() -> XmlReader.read("x", bytes))
+        .hasMessageContaining("different element and attribute names");
   }
 
   @Test

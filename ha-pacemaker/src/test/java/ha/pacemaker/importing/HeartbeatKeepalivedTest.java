@@ -129,8 +129,8 @@ class HeartbeatKeepalivedTest {
         .contains("address: 10.0.9.2", "user: admin", "password-file: secrets/bob-bmc")
         .doesNotContain("fencing: false", "detection", "bob-bmc-2", "geheim");
     assertThat(imported.notes().toString())
-        .contains("ucast in ha.cf names 10.0.0.1 (eth1), 10.0.0.2 (eth1)")
-        .contains("deadtime 500ms: detection is 1s", "agent: fence_apc", "interface=lanplus")
+        .contains("ucast' lines in ha.cf contain 10.0.0.1 (eth1), 10.0.0.2 (eth1)")
+        .contains("deadtime 500ms: detection is 1s", "the agent fence_apc", "interface=lanplus")
         .doesNotContain("geheim", "these nodes have no fence device");
   }
 

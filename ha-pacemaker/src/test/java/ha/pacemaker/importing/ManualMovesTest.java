@@ -40,9 +40,9 @@ class ManualMovesTest {
     assertThat(imported.notes().stream().filter(n -> n.kind() == ImportNote.Kind.TO_DO))
         .extracting(ImportNote::text)
         .contains(
-            "constraint cli-ban-web-on-alice was left by a manual move or ban and applies"
+            "constraint cli-ban-web-on-alice was left behind by a manual move or ban and applies"
                 + " permanently",
-            "constraint cli-prefer-web was left by a manual move or ban and applies until"
+            "constraint cli-prefer-web was left behind by a manual move or ban and applies until"
                 + " 2026-03-01T12:00:00Z")
         .noneMatch(text -> text.contains("client-web"));
   }

@@ -35,7 +35,7 @@ final class Runnability {
           && r.managed
           && !node.unclean
           && graph.facts.options.fencing()) {
-        graph.facts.mustFence(node, r + " cannot be stopped there");
+        graph.facts.mustFence(node, r + " cannot be stopped on that node");
       }
       return Optional.of(Reason.of("offline", node.noMember()));
     }

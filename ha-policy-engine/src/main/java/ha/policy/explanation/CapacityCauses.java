@@ -45,7 +45,8 @@ final class CapacityCauses {
       return Cause.at(
           known.position(resource),
           reason.text(),
-          Remedy.act("move another resource away, or increase the utilization of the node"));
+          Remedy.act(
+              "move another resource away, or increase the capacity ('utilization') of the node"));
     }
     return Cause.at(
         known.position(resource),
@@ -54,7 +55,8 @@ final class CapacityCauses {
             + (taking.isEmpty() ? "" : " (" + String.join(", ", taking) + ")"),
         Remedy.act("move or stop another resource on that node"),
         Remedy.edit(
-            known.position(node), "or increase the utilization of " + node + " if possible"));
+            known.position(node),
+            "or increase the capacity ('utilization') of " + node + " if possible"));
   }
 
   private SortedMap<String, String> needs(ResourceId resource) {

@@ -98,8 +98,8 @@ final class DecisionCauses {
                   reason.position(),
                   reason.text() + ", but must run on only one node",
                   Remedy.wait(
-                      "the cluster stops it and recovers it as its multiple-active option"
-                          + " specifies")));
+                      "the cluster stops the resource and then recovers it in the way that the"
+                          + " option 'multiple-active' specifies")));
       case "no-fence-device" ->
           Optional.of(
               Cause.of(
@@ -208,7 +208,9 @@ final class DecisionCauses {
     Optional<NodeName> node = d.from().or(() -> d.activeOn().stream().findFirst());
     String how = node.flatMap(n -> failures.lastFailure(d.base(), n)).orElse(reason.text());
     return failures.blocked(
-        d.base(), node, how + "; it may still be running, so the cluster takes no action on it");
+        d.base(),
+        node,
+        how + "; the resource may still be running, so the cluster takes no action on it");
   }
 
   private Cause failed(Reason reason, Decision d) {
@@ -223,7 +225,7 @@ final class DecisionCauses {
 
   /** Maintenance or unmanaged: of the cluster, its node or itself. */
   private Cause unmanaged(Reason reason, Decision d) {
-    String text = "the resource is not started, stopped or monitored";
+    String text = "the cluster does not start, stop or monitor the resource";
     String maintenance = OptionNames.Cluster.MAINTENANCE;
     Optional<PlanFacts.Option> cluster =
         known.clusterOption(maintenance).filter(o -> o.value().equals("true"));
@@ -281,7 +283,7 @@ final class DecisionCauses {
 
   private Cause stopAll() {
     return Cause.of(
-        "all resources are stopped because stop-all-resources is set",
+        "all resources are stopped because 'stop-all-resources' is set",
         Remedy.edit(SourcePosition.NONE, "remove 'stop-all-resources: true' from 'cluster'"));
   }
 

@@ -44,12 +44,12 @@ final class FailureAnswers {
       text =
           "its "
               + fenced.get().operation()
-              + " failed there and required fencing the node, so it is banned there until you run"
-              + " hactl cleanup";
+              + " failed on that node and required fencing, so the resource is banned from the node"
+              + " until you run hactl cleanup";
     } else if (counts.stream().anyMatch(FailureCount::isCrashLoop) && !forGood) {
       text =
-          "it failed there repeatedly shortly after its start (default limit; migration-threshold"
-              + " is not set)"
+          "it repeatedly failed on that node shortly after starting (the default limit applies"
+              + " because 'migration-threshold' is not set)"
               + last;
     } else if (forGood) {
       text = "it failed there and is banned from the node" + last;
@@ -70,7 +70,7 @@ final class FailureAnswers {
     counts.stream()
         .flatMap(c -> c.retryAt().stream())
         .max(Comparator.naturalOrder())
-        .map(at -> "the cluster retries it there at " + RuleWords.moment(at))
+        .map(at -> "the cluster retries the resource on that node at " + RuleWords.moment(at))
         .ifPresent(when -> remedies.add(Remedy.wait(when + ", unless another node runs it")));
     expiry(resource, counts)
         .map(RuleWords::moment)

@@ -96,10 +96,11 @@ final class NodeObjections {
     if (id.startsWith("replica-behind/")) {
       return plain(
           reason,
-          "its replica there is outdated; another replica has newer data",
+          "its replica on that node is outdated; another replica has newer data",
           Remedy.wait(
               "the ban ends when the replica is in sync (see hactl drbd status); if the other"
-                  + " replica is permanently lost, hactl drbd resolve discards its newer data"));
+                  + " replica is permanently lost, hactl drbd resolve discards the newer data of"
+                  + " the lost replica"));
     }
     if (!(found instanceof Constraint.Location location)) {
       return plain(reason, reason.text());
@@ -187,7 +188,7 @@ final class NodeObjections {
         reason,
         "it must run with an instance of "
             + copied
-            + (elsewhere ? ", and none runs there" : ", and none is running")
+            + (elsewhere ? ", but no instance runs on that node" : ", but no instance is running")
             + cited(reason),
         elsewhere
             ? Remedy.hactl("explain", copied, "--on", node)
@@ -360,7 +361,7 @@ final class NodeObjections {
         failures.lastFailure(resource, node).map(w -> ": " + w).orElse(": " + reason.text());
     return plain(
         reason,
-        "its agent cannot run it" + how,
+        "the resource agent cannot run the resource" + how,
         FailureAnswers.findCause(resource),
         Remedy.hactl("cleanup", base));
   }
@@ -381,7 +382,8 @@ final class NodeObjections {
   private Cause asymmetric(ResourceId resource, NodeName node) {
     String top = known.top(resource).value();
     return Cause.of(
-        "no constraint allows it there, and an asymmetric cluster requires such a constraint",
+        "no constraint allows the resource on that node, and an asymmetric cluster requires such a"
+            + " constraint",
         Remedy.edit(known.position(resource), "add 'prefers: {" + node + ": 100}' to " + top));
   }
 

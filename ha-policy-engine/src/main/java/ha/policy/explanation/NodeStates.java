@@ -46,7 +46,7 @@ final class NodeStates {
                       "if "
                           + node
                           + " is powered off, power it on; if it is running, run 'systemctl start"
-                          + " had' there and open the cluster's UDP port")
+                          + " had' on that node and open the cluster's UDP port")
                   .onlyIfDown(node));
       case UNSEEN -> Cause.of("the node has never joined this cluster", start);
       case JOINING ->

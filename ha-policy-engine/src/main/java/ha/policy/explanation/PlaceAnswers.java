@@ -115,7 +115,7 @@ final class PlaceAnswers {
     Optional<Reason> reason = d.reasons().stream().findFirst();
     if (reason.filter(r -> r.meaning() instanceof NoPromotionScore).isPresent()) {
       return Cause.of(
-          "not promoted: its agent has not set a promotion score there",
+          "not promoted: its agent has not set a promotion score on that node",
           Remedy.of(
               Fix.hactl("history", d.base()).after("check the state of the resource on " + node)));
     }
@@ -154,7 +154,7 @@ final class PlaceAnswers {
               .option(d.base(), OptionNames.Resource.STICKINESS)
               .map(PlanFacts.Option::position)
               .orElse(SourcePosition.NONE),
-          "it already runs there: stickiness " + score);
+          "it already runs on that node, which adds a stickiness of " + score);
     }
     if (reason.rule().equals("promotion")) {
       return Cause.of("its agent reports a promotion score of " + score);
@@ -165,7 +165,7 @@ final class PlaceAnswers {
 
   private List<Cause> unwanted(Decision d, NodeVerdict verdict) {
     List<Cause> causes = new ArrayList<>();
-    causes.add(Cause.of("its total score there is negative (" + verdict.score() + ")"));
+    causes.add(Cause.of("its total score on that node is negative (" + verdict.score() + ")"));
     verdict.contributions().stream()
         .filter(c -> PlanFacts.score(c).value() < 0)
         .map(c -> objections.cause(c, d.base(), verdict.node()))
@@ -199,7 +199,7 @@ final class PlaceAnswers {
     boolean same = here.equals(there);
     String text =
         same
-            ? "same score as " + chosen.get() + ", which was chosen"
+            ? "the node has the same score as " + chosen.get() + ", which was chosen"
             : chosen.get()
                 + " has a higher score: "
                 + there
@@ -212,7 +212,7 @@ final class PlaceAnswers {
             known.position(d.base()),
             there.isInfinite()
                 ? "remove the preference for " + chosen.get() + " from " + top
-                : "to make it permanent, add 'prefers: {"
+                : "to prefer this node permanently, add 'prefers: {"
                     + verdict.node()
                     + ": "
                     + needed(verdict, there)

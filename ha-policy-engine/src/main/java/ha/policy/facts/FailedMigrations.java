@@ -89,7 +89,7 @@ final class FailedMigrations {
   private void hold(Resource needed, Resource dependent) {
     Node node = dependent.staysOn;
     if (node != null && needed.staysOn == null && needed.active.contains(node)) {
-      hold(needed, node, dependent + " depends on it and stays on " + node);
+      hold(needed, node, dependent + " depends on this resource and stays on " + node);
       held.add(needed);
     }
   }

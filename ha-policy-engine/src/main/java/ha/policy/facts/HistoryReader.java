@@ -212,7 +212,7 @@ public final class HistoryReader {
         if (guest) {
           r.failAndStop();
         }
-        facts.mustFence(node, r + " may still be running there");
+        facts.mustFence(node, r + " may still be running on that node");
       }
     }
     if (!active && reader.danglingMigration()) {

@@ -53,7 +53,12 @@ public final class LostTickets {
       case FENCE ->
           r.active.forEach(node ->
               facts.mustFence(
-                  node, "ticket " + ticket.ticket() + " was lost while " + r + " ran there"));
+                  node,
+                  "ticket "
+                      + ticket.ticket()
+                      + " was lost while "
+                      + r
+                      + " was running on that node"));
       case FREEZE -> {
         r.block("ticket " + ticket.ticket() + " was lost");
         facts.error(r, null, new ResourceFrozen(r.id, ticket.ticket()));

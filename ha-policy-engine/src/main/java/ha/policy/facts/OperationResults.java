@@ -234,10 +234,15 @@ final class OperationResults {
           Role.STOPPED,
           Reason.of(
               "on-fail",
-              op.operation() + " of " + r + " on " + node + " failed, and on-fail is stop"));
+              op.operation()
+                  + " of "
+                  + r
+                  + " on "
+                  + node
+                  + " failed, and 'on-fail' is set to 'stop'"));
       r.orAnonymousClone()
           .scores
-          .forbidAll(Reason.of("on-fail", r + " failed, and on-fail is stop"));
+          .forbidAll(Reason.of("on-fail", r + " failed, and 'on-fail' is set to 'stop'"));
     }
     String words =
         r + " cannot run: " + op.operation() + " on " + node + " failed with " + words(op);

@@ -139,7 +139,8 @@ public final class RemoteOrderings {
   private void stop(Action stop, Node node, Resource connection, ConnectionState state) {
     boolean goesDown = graph.nextRole(connection) == Role.STOPPED;
     if (state == ConnectionState.FAILED) {
-      graph.facts.mustFence(node, "its connection is lost while resources are active there");
+      graph.facts.mustFence(
+          node, "its connection was lost while resources were active on the node");
     } else if (state == ConnectionState.ALIVE || goesDown) {
       beforeStop(stop, connection);
     } else {

@@ -102,7 +102,10 @@ public final class NodeCriteria {
     }
     for (Node node : places.facts.nodes) {
       if (places.scores(r).discovery(node.index) != Discovery.EXCLUSIVE) {
-        String text = r.base() + " is limited to other nodes by exclusive discovery";
+        String text =
+            r.base()
+                + " may run only on other nodes, whose location constraints set 'discovery:"
+                + " exclusive'";
         places.ban(r, node, Reason.of("discovery", text));
       }
     }

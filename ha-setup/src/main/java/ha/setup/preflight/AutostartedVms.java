@@ -58,7 +58,7 @@ final class AutostartedVms {
                 PreflightIssue.warns(
                     SetupCode.OTHER_MANAGER_ACTIVE,
                     "Proxmox HA keeps " + guest + " running on one of its nodes",
-                    "ha-manager remove " + guest + " (if this cluster should manage it)")));
+                    "ha-manager remove " + guest + " (if this cluster should manage the guest)")));
     return found;
   }
 

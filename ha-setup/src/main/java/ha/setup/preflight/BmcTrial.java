@@ -69,7 +69,8 @@ public final class BmcTrial {
           case PRIVILEGE -> "give " + settings.user() + " operator privilege on the BMC";
           case CIPHER -> "allow cipher suite 17 or 3 on the BMC";
           case UNREACHABLE, TIMEOUT ->
-              "check the address, the cable, and that IPMI over LAN is enabled on the BMC";
+              "check the address and the cable, and make sure that IPMI over LAN is enabled on the"
+                  + " BMC";
           default -> "try again; hactl fence test shows details once the cluster is running";
         });
   }
@@ -85,9 +86,11 @@ public final class BmcTrial {
     PreflightIssue unproven =
         PreflightIssue.warns(
             SetupCode.BMC_IDENTITY_UNKNOWN,
-            "cannot tell whether %s belongs to %s: no system GUID proves it"
+            "cannot tell whether %s belongs to %s: there is no system GUID to confirm the match"
                 .formatted(bmc, owner.name()),
-            "compare the address with the server's firmware, then verify it with: " + test);
+            "compare the address with the BMC address in the server's firmware, then verify the BMC"
+                + " with: "
+                + test);
     if (is(told, owner)) {
       return real.map(_ -> unproven);
     }

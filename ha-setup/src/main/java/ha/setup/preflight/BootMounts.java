@@ -47,7 +47,7 @@ final class BootMounts {
             + line
             + " of /etc/fstab mounts "
             + managed.directory()
-            + " at boot, but the cluster manages it as "
+            + " at boot, but the cluster manages this mount as the resource "
             + managed.resource().id(),
         "sed -i '" + line + "s/^/#/' /etc/fstab && systemctl daemon-reload");
   }

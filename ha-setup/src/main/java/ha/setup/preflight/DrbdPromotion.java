@@ -49,7 +49,7 @@ final class DrbdPromotion {
           PreflightIssue.refuses(
               SetupCode.STARTED_AT_BOOT,
               "DRBD promotes " + volume + " at boot, but only the cluster may do that",
-              "remove become-primary-on from its configuration in /etc/drbd.d"));
+              "remove 'become-primary-on' from the DRBD resource's configuration in /etc/drbd.d"));
     }
     // The resource is printed after "common" and overrides it, so the last setting counts.
     String autoPromote =
@@ -61,8 +61,8 @@ final class DrbdPromotion {
                 "DRBD promotes "
                     + volume
                     + " automatically when any program opens it, bypassing the cluster",
-                "add options { auto-promote no; } to its resource in /etc/drbd.d, then run drbdadm"
-                    + " adjust "
+                "add 'options { auto-promote no; }' to the DRBD resource in /etc/drbd.d, then run"
+                    + " drbdadm adjust "
                     + volume))
         : Optional.empty();
   }

@@ -88,7 +88,7 @@ record FactSource(Path root, Commands commands) {
   String output(String program, String... words) throws ToolFailure {
     String line = program + " " + String.join(" ", words);
     String retry = "repeat the command when the host is less busy";
-    String byHand = "run it to see the error: " + line;
+    String byHand = "run this command to see the error: " + line;
     CommandOutcome outcome;
     try {
       outcome =

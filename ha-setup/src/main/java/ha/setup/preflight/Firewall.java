@@ -32,7 +32,7 @@ final class Firewall {
                 + chain
                 + " udp dport "
                 + port
-                + " accept # and the same in /etc/nftables.conf")
+                + " accept # also add this rule to /etc/nftables.conf")
         .orElse("let UDP port " + port + " through the firewall");
   }
 

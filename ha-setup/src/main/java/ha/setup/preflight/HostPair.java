@@ -78,7 +78,7 @@ public final class HostPair {
           PreflightIssue.refuses(
               SetupCode.HOST_NAME_NOT_UNIQUE,
               "both servers have the host name " + here.name(),
-              "on one of them, run: hostnamectl set-hostname NAME"));
+              "on one of the servers, run: hostnamectl set-hostname NAME"));
     }
     versions(here, there).ifPresent(concerns::add);
     if (strangers(here, there) && strangers(there, here)) {
@@ -86,7 +86,7 @@ public final class HostPair {
           PreflightIssue.refuses(
               SetupCode.ALREADY_A_NODE,
               here.name() + " and " + there.name() + " are both already members of a cluster",
-              "on the server that should join the other: systemctl stop had && rm -r"
+              "on the server that should join the other server, run: systemctl stop had && rm -r"
                   + " /var/lib/had"));
     }
     List<Pair> pairs = pairs(here, there);
@@ -152,7 +152,7 @@ public final class HostPair {
             + pair.here.address()
             + " and "
             + pair.there.address()
-            + " may have "
+            + " are limited to "
             + pair.here.mtu()
             + " bytes on "
             + here
@@ -167,7 +167,7 @@ public final class HostPair {
             + common
             + " on "
             + (first ? here : there)
-            + ", and make that permanent in its network settings");
+            + ", and make this MTU permanent in that server's network settings");
   }
 
   /**

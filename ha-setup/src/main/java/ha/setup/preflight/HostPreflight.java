@@ -147,7 +147,7 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
                     link.address()
                         + " on "
                         + link.port()
-                        + " is assigned by DHCP; the link fails if it changes",
+                        + " is assigned by DHCP; the link fails if the address changes",
                     "give " + link.port() + " a static address")));
     return concerns;
   }

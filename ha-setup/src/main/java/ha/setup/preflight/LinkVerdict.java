@@ -78,14 +78,14 @@ public final class LinkVerdict {
           PreflightIssue.unseen(
               SetupCode.CHECK_SKIPPED,
               way + " could not be tested, because the daemon or another program is using the port",
-              "hactl status shows all links once both are members"));
+              "hactl status shows all links once both servers are cluster members"));
     }
     if (!link.trouble().isEmpty()) {
       return Optional.of(
           PreflightIssue.refuses(
               SetupCode.LINK_TEST_FAILED,
               way + " no packets can be received: " + link.own() + ": " + link.trouble(),
-              "check that " + at.node() + " has this address: ip address"));
+              "check that " + at.node() + " has this address by running: ip address"));
     }
     return link.longest() > 0 && link.longest() < link.wanted()
         ? Optional.of(

@@ -47,7 +47,7 @@ public final class OtherManagers {
               true,
               ANY,
               "manages resources; hactl import converts its configuration",
-              "systemctl disable --now pacemaker (this stops its resources, unless it is in"
+              "systemctl disable --now pacemaker (this stops its resources, unless Pacemaker is in"
                   + " maintenance mode)"),
           new Manager(
               "heartbeat",
@@ -200,7 +200,7 @@ public final class OtherManagers {
         SetupCode.STARTED_AT_BOOT,
         "systemd starts "
             + unit
-            + " at boot, but the cluster manages it as "
+            + " at boot, but the cluster manages this unit as "
             + String.join(", ", resources),
         "systemctl disable " + String.join(" ", by));
   }

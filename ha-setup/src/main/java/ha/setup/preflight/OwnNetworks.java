@@ -62,7 +62,8 @@ final class OwnNetworks {
       return IpInterface.read(source.output("ip", "-json", "address", "show"));
     } catch (IllegalArgumentException e) {
       throw new ToolFailure(
-          "the output of ip is not the expected JSON", "check it: ip -json address show");
+          "the output of the 'ip' command is not the expected JSON",
+          "check the output of: ip -json address show");
     }
   }
 

@@ -98,7 +98,7 @@ record PreviousSetupCheck(
                   file
                       + " and the cluster state belong to "
                       + other.get()
-                      + ", but this is "
+                      + ", but this server is "
                       + machine,
                   "if the server was renamed, run hostnamectl set-hostname "
                       + other.get()
@@ -106,7 +106,7 @@ record PreviousSetupCheck(
                       + file)
               : PreflightIssue.refuses(
                   SetupCode.PREVIOUS_SETUP_FOUND,
-                  file + " was copied from " + other.get() + ", but this is " + machine,
+                  file + " was copied from " + other.get() + ", but this server is " + machine,
                   "rm " + file));
     }
     return setup.key() && setup.node().isEmpty() && !setup.ledger()

@@ -99,12 +99,13 @@ final class Watchdogs {
   private static String release(String user) {
     return switch (user) {
       case "systemd" ->
-          "set RuntimeWatchdogSec=0 in /etc/systemd/system.conf, then systemctl daemon-reexec";
+          "set RuntimeWatchdogSec=0 in /etc/systemd/system.conf, then run: systemctl daemon-reexec";
       case "watchdog", "wd_keepalive" -> "systemctl disable --now watchdog wd_keepalive";
       case "watchdog-mux" ->
-          "let Proxmox keep using it, or run: systemctl disable --now watchdog-mux";
+          "let Proxmox keep using the watchdog, or run: systemctl disable --now watchdog-mux";
       case "sbd" -> "systemctl disable --now sbd";
-      default -> "find the program with fuser -v /dev/watchdog*, or continue without a watchdog";
+      default ->
+          "run 'fuser -v /dev/watchdog*' to find the program, or continue without a watchdog";
     };
   }
 }

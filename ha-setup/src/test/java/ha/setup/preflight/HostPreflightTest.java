@@ -183,7 +183,7 @@ class HostPreflightTest {
             new PreflightIssue(
                 Optional.of(SetupCode.PREVIOUS_SETUP_FOUND.code()),
                 Severity.REFUSES,
-                "/etc/had/had.yaml was copied from bob, but this is alice",
+                "/etc/had/had.yaml was copied from bob, but this server is alice",
                 "rm /etc/had/had.yaml"));
   }
 

@@ -157,8 +157,8 @@ class OtherManagersTest {
     assertThat(found(NO_RESOURCES))
         .extracting(PreflightIssue::remedy)
         .containsExactly(
-            "ha-manager remove vm:501 (if this cluster should manage it)",
-            "ha-manager remove ct:102 (if this cluster should manage it)");
+            "ha-manager remove vm:501 (if this cluster should manage the guest)",
+            "ha-manager remove ct:102 (if this cluster should manage the guest)");
   }
 
   @Test
@@ -179,7 +179,7 @@ class OtherManagersTest {
         .extracting(PreflightIssue::remedy)
         .containsExactly(
             "sed -i '3s/^/#/' /etc/fstab && systemctl daemon-reload",
-            "remove become-primary-on from its configuration in /etc/drbd.d");
+            "remove 'become-primary-on' from the DRBD resource's configuration in /etc/drbd.d");
   }
 
   @Test

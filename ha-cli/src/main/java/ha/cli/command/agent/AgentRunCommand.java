@@ -49,7 +49,7 @@ import picocli.CommandLine.Parameters;
     name = "run",
     description = {
       "Run an operation of a resource's agent on this host, bypassing the cluster.",
-      "Operations that change the resource require it to be in maintenance mode.",
+      "The resource must be in maintenance mode for operations that change its state.",
       "Example: hactl agent run web monitor --trace"
     })
 public final class AgentRunCommand implements Callable<Integer> {
@@ -170,7 +170,8 @@ public final class AgentRunCommand implements Callable<Integer> {
       throw new CommandFailure(
           Kind.REFUSED,
           CommandError.CONFIRMATION_REQUIRED,
-          "there is no terminal to confirm this: " + question,
+          "this question needs a confirmation, but the command is not running in a terminal: "
+              + question,
           Fix.advice("repeat the command with --yes"));
     }
     String answer = context.ask(question + " [y/N] ");

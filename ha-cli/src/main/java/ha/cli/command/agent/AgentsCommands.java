@@ -49,7 +49,7 @@ public record AgentsCommands(Context context) {
     return CommandGroup.of(
         "agents",
         "List, describe and test the resource agents on this host.",
-        "use list, show or test",
+        "use the subcommand 'list', 'show' or 'test'",
         new ListAll(),
         new Show(),
         new Test());
@@ -208,7 +208,8 @@ public record AgentsCommands(Context context) {
       name = "test",
       description = {
         "Test an agent by starting and stopping a resource on this host.",
-        "The operations really run, several times. Never use a resource that the cluster manages.",
+        "This test is not a simulation: it starts and stops the resource several times. Never use a"
+            + " resource that the cluster manages.",
         "Example: hactl agents test dummy"
       })
   private final class Test implements Callable<Integer> {

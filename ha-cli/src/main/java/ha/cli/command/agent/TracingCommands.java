@@ -27,7 +27,8 @@ record TracingCommands(Commands commands, PrintStream out) implements Commands {
           "exit code " + exited.code() + " after " + Durations.rounded(exited.took());
       case CommandOutcome.Signalled signalled -> "killed by signal " + signalled.signal();
       case CommandOutcome.Expired expired ->
-          "killed at the timeout: " + String.join(", ", expired.running());
+          "killed when the timeout expired; these processes were still running: "
+              + String.join(", ", expired.running());
       case CommandOutcome.NotStarted not -> "not started: " + not.reason();
     };
   }

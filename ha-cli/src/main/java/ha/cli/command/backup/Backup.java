@@ -44,7 +44,7 @@ public record Backup(About about, SortedMap<String, byte[]> files) {
   private static final String ABOUT = "backup.json";
   private static final long MAX_BYTES = 256L << 20;
   private static final int MAX_ENTRIES = 10_000;
-  private static final String TOO_LARGE = "holds more than the maximum of 256 MiB";
+  private static final String TOO_LARGE = "contains more than the maximum of 256 MiB";
 
   /**
    * What a backup is of.
@@ -138,7 +138,7 @@ public record Backup(About about, SortedMap<String, byte[]> files) {
         String name = listed.getName();
         ZipEntry entry = zip.getNextEntry();
         if (entry == null || !entry.getName().equals(name)) {
-          throw new ZipException("its index does not match its entries");
+          throw new ZipException("the index of the archive does not match the entries");
         }
         if (listed.getSize() < 0 || listed.getSize() > left) {
           throw new IOException(from + " is damaged, or " + TOO_LARGE);
@@ -150,11 +150,11 @@ public record Backup(About about, SortedMap<String, byte[]> files) {
           throw new ZipException("entry " + Json.text(name) + " has the wrong size");
         }
         if (!listed.isDirectory() && files.put(name, content) != null) {
-          throw new ZipException("it has two entries named " + Json.text(name));
+          throw new ZipException("the archive has two entries named " + Json.text(name));
         }
       }
       if (zip.getNextEntry() != null) {
-        throw new ZipException("its index is incomplete");
+        throw new ZipException("the index of the archive is incomplete");
       }
     }
     return files;

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Back up this node to a file: /etc/had with the key and passwords, the configuration with all"
           + " its revisions, and the history.",
-      "The file contains secrets. Use hactl restore to restore it."
+      "The file contains secrets. To restore the backup, use 'hactl restore'."
     },
     footer = {"", "Example: hactl backup alice.zip"})
 public final class BackupCommand implements Callable<Integer> {
@@ -103,7 +103,7 @@ public final class BackupCommand implements Callable<Integer> {
     context.show(
         new Written(file.toString(), List.copyOf(files.keySet())),
         page ->
-            page.add(Line.GOOD, file + ": " + files.size() + " files of this node")
+            page.add(Line.GOOD, file + ": " + files.size() + " files of this node were backed up")
                 .add(
                     Line.WARNING,
                     "the backup contains the cluster key and passwords; store it where only you can"

@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
 public final class RestoreCommand implements Callable<Integer> {
   private final Context context;
 
-  @Parameters(paramLabel = "FILE", description = "A file that hactl backup wrote.")
+  @Parameters(paramLabel = "FILE", description = "A backup file created by 'hactl backup'.")
   private Path file = Path.of("backup.zip");
 
   @Option(
@@ -102,12 +102,13 @@ public final class RestoreCommand implements Callable<Integer> {
           "nothing was changed, because the backup has paths outside /etc/had: "
               + Phrases.list(unexpected),
           Fix.advice(
-              "if they belong to this node, repeat the command with --allow-path PATH for each"));
+              "if these paths belong to this node, repeat the command with '--allow-path PATH' for"
+                  + " each path"));
     }
   }
 
   private Backup read() {
-    String remedy = "use a file that hactl backup wrote";
+    String remedy = "use a backup file created by 'hactl backup'";
     if (Files.notExists(file)) {
       throw new CommandFailure(
           Kind.INVALID,

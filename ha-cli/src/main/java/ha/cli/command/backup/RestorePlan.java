@@ -89,7 +89,9 @@ final class RestorePlan {
           Kind.INVALID,
           CommandError.RESTORE_FAILED,
           file + " cannot be restored: a file and a directory have the same name",
-          Fix.advice("nothing was changed; move the existing one away, or use another backup"));
+          Fix.advice(
+              "nothing was changed; move the existing file or directory elsewhere, or use another"
+                  + " backup"));
     }
   }
 

@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Print a shell completion script for commands, options, and the names of nodes and"
           + " resources.",
-      "In bash, run: source <(hactl completion bash). In zsh, use zsh instead of bash.",
+      "In bash, run: source <(hactl completion bash). In zsh, run the same command with 'zsh'"
+          + " instead of 'bash'.",
       "In fish, run: hactl completion fish | source."
     })
 public final class CompletionCommand implements Callable<Integer> {
@@ -29,8 +30,8 @@ public final class CompletionCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "bash|zsh|fish|names",
       description =
-          "The shell. The scripts pass the special value 'names' to get the names of nodes and"
-              + " resources.")
+          "Name of the shell. The completion scripts pass the special value 'names' to get the"
+              + " names of nodes and resources.")
   private String what = "";
 
   public CompletionCommand(Context context) {

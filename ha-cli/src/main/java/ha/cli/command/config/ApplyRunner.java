@@ -134,7 +134,7 @@ final class ApplyRunner {
             new CommandFailure(
                 Kind.INTERNAL,
                 RequestError.INTERNAL_ERROR,
-                text + ", but the daemon does not report its progress",
+                text + ", but the daemon does not report the progress of the change",
                 Fix.hactl("status")));
   }
 

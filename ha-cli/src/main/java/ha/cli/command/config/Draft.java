@@ -57,8 +57,8 @@ final class Draft {
       throw new CommandFailure(
           Kind.USAGE,
           RequestError.EDITOR_FAILED,
-          "there is no terminal to run an editor on",
-          Fix.advice("with ssh, add the option -t"),
+          "cannot start an editor, because this command is not running in a terminal",
+          Fix.advice("if you use ssh, add the ssh option -t"),
           Fix.hactl("apply", "FILE").after("in a script, use"));
     }
     String editor = chosen.orElse(Files.isExecutable(Path.of("/usr/bin/editor")) ? "editor" : "vi");

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
       "  hactl import pacemaker cib.xml --corosync corosync.conf -o ha.yaml",
       "  hactl import heartbeat haresources --ha-cf ha.cf -o ha.yaml",
       "  hactl import keepalived keepalived.conf -o ha.yaml",
-      "%n--output names the file to write. An existing file is never overwritten.",
+      "%nThe option --output sets the output file. An existing file is never overwritten.",
       "Without --output, the configuration goes to standard output and the report to standard"
           + " error."
     })
@@ -49,8 +49,8 @@ public final class ImportCommand implements Callable<Integer> {
       paramLabel = "[TOOL] FILE",
       hideParamSyntax = true,
       description = {
-        "FILE is the output of cibadmin --query or crm configure show, a Pacemaker pe-input file,"
-            + " haresources or keepalived.conf. Use - for standard input.",
+        "FILE is the output of 'cibadmin --query' or 'crm configure show', a Pacemaker pe-input"
+            + " file, haresources or keepalived.conf. Use - for standard input.",
         "TOOL is pacemaker, heartbeat or keepalived (default: detected from the file)."
       })
   private List<String> words = List.of();
@@ -98,7 +98,7 @@ public final class ImportCommand implements Callable<Integer> {
             .filter(t -> words.size() < 2 || t.title.equalsIgnoreCase(words.getFirst()))
             .toList();
     if (words.isEmpty() || tools.isEmpty()) {
-      throw wrong("the file to import is missing, or the tool is unknown", "");
+      throw wrong("the file to import is missing, or the tool to import from is unknown", "");
     }
     InputFile file =
         InputFile.read(

@@ -88,7 +88,7 @@ record ImportResult(Context context, boolean json) {
                   RequestError.OUTPUT_FILE_EXISTS,
                   "the output file already exists",
                   Fix.advice("choose another name"),
-                  Fix.advice("move the file away"))
+                  Fix.advice("move or rename the existing file"))
               .at(to.toString(), ""));
     } catch (IOException e) {
       throw new CommandFailure(

@@ -75,8 +75,8 @@ public record ResourceEditCommands(Context context) {
         throw manualEdit(
             "cannot change '"
                 + e.getMessage()
-                + "' without changing other settings; it may be a list, or be shared through a YAML"
-                + " anchor");
+                + "' without changing other settings; this setting may be a list, or may be shared"
+                + " through a YAML anchor");
       }
       DefinitionsFile file = new DefinitionsFile(LABEL, edits.text());
       ApplyRunner runner =
@@ -160,7 +160,8 @@ public record ResourceEditCommands(Context context) {
     @Option(
         names = "--group",
         paramLabel = "GROUP",
-        description = "Add the resource at the end of this group. A missing group is created.")
+        description =
+            "Add the resource at the end of this group. The group is created if it does not exist.")
     private @Nullable ResourceId group;
 
     @Option(
@@ -177,7 +178,7 @@ public record ResourceEditCommands(Context context) {
     boolean change(ResourceEdits edits, String resource) throws UnsafeEdit {
       if (agent.contains("=")) {
         throw invalid(
-            "the agent is missing before '" + agent + "'",
+            "the agent name is missing before '" + agent + "'",
             "name the agent first, as in: hactl resource add vip ip address=10.0.0.101");
       }
       Map<String, Object> definition = new LinkedHashMap<>(Map.of("agent", agent));
@@ -198,8 +199,9 @@ public record ResourceEditCommands(Context context) {
       name = "set",
       aliases = "update",
       description = {
-        "Change the parameters or options of a resource. Asks first if this interrupts a service.",
-        "For nested settings, such as operations, use hactl config edit."
+        "Change the parameters or options of a resource. Asks for confirmation if the change"
+            + " interrupts a service.",
+        "For nested settings, such as 'operations', use 'hactl config edit'."
       },
       footer = {
         "%nExamples:",
@@ -211,7 +213,7 @@ public record ResourceEditCommands(Context context) {
     @Parameters(
         index = "1..*",
         paramLabel = "PARAMETER=VALUE",
-        description = "Parameters of the agent to set.")
+        description = "The agent parameters to set.")
     private List<String> parameters = new ArrayList<>();
 
     @Option(
@@ -258,9 +260,10 @@ public record ResourceEditCommands(Context context) {
       name = "remove",
       aliases = "delete",
       description = {
-        "Stop a resource and remove it from the configuration. Asks first.",
-        "The resource is also removed from all constraints and tags. A group is removed with its"
-            + " members, or with its last member. No data is deleted."
+        "Stop a resource and remove it from the configuration. Asks for confirmation first.",
+        "The resource is also removed from all constraints and tags. Removing a group also removes"
+            + " its members. Removing the last member of a group also removes the group. No data is"
+            + " deleted."
       })
   private final class Remove extends Edit {
     Remove() {

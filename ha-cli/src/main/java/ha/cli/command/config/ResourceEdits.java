@@ -95,7 +95,7 @@ final class ResourceEdits {
       String problem =
           with.isPresent()
               ? "' has both a parameter and an option '"
-              : "' itself sets no parameter or option '";
+              : "' does not directly set a parameter or option named '";
       throw new CommandFailure(
           Kind.USAGE,
           RequestError.INVALID_ARGUMENT,

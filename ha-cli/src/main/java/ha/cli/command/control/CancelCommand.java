@@ -39,7 +39,8 @@ public final class CancelCommand implements Callable<Integer> {
       paramLabel = "[REQUEST]",
       hideParamSyntax = true,
       description =
-          "restart/RESOURCE, move/RESOURCE or fence/NODE. Omit it to list the pending requests.")
+          "restart/RESOURCE, move/RESOURCE or fence/NODE. Omit this argument to list the pending"
+              + " requests.")
   private List<String> words = List.of();
 
   public CancelCommand(Context context) {

@@ -64,8 +64,8 @@ public record KeyCommands(Context context) {
       name = "accept",
       description = {
         "Accept the new key of a reinstalled node.",
-        "Any server with that key can then act as the node, so copy the key from hactl key show on"
-            + " the node itself. Works without quorum."
+        "Any server with that key can then act as the node, so copy the key from the output of"
+            + " 'hactl key show' on the node itself. Works without quorum."
       })
   private final class Accept implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "NODE", description = "The reinstalled node.")
@@ -128,8 +128,8 @@ public record KeyCommands(Context context) {
                   Line.of(
                           node
                               + " still has the old key and cannot rejoin. Before you start the"
-                              + " daemon there,")
-                      .plus(" copy /etc/had/key to it from another node"));
+                              + " daemon on that node,")
+                      .plus(" copy /etc/had/key from another node to that node"));
             }
           });
       return ExitCode.OK;

@@ -59,7 +59,7 @@ public final class MaintenanceCommand implements Callable<Integer> {
       throw new CommandFailure(
           Kind.USAGE,
           RequestError.INVALID_ARGUMENT,
-          "expected on or off, but got '" + onOrOff + "'",
+          "expected 'on' or 'off', but got '" + onOrOff + "'",
           meant());
     }
     boolean on = onOrOff.equalsIgnoreCase("on");

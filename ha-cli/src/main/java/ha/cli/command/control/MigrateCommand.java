@@ -45,8 +45,8 @@ public final class MigrateCommand implements Callable<Integer> {
         .description(
             "Move a resource to another node.",
             "Uses live migration if the resource supports it. Otherwise the resource is stopped and"
-                + " started, and the command asks first if it runs on a terminal. No constraint is"
-                + " left behind.");
+                + " started, and in an interactive session the command asks for confirmation first."
+                + " No constraint is left behind.");
     options.addTo(spec);
     return spec.addPositional(what).addOption(to);
   }

@@ -35,7 +35,8 @@ public record QuorumCommands(Context context) {
   /** {@code hactl quorum}. */
   @Command(
       name = "quorum",
-      description = "Show whether the cluster has quorum. Exits with 4 if it does not.")
+      description =
+          "Show whether the cluster has quorum. Exits with code 4 if the cluster has no quorum.")
   private final class Show implements Callable<Integer> {
     @Override
     public Integer call() {

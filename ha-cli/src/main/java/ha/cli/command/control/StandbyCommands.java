@@ -21,7 +21,9 @@ public record StandbyCommands(Context context) {
   /** {@code hactl standby}. */
   @Command(
       name = "standby",
-      description = "Put a node in standby: move all resources off it until you run unstandby.")
+      description =
+          "Put a node in standby: its resources move to other nodes, and it runs no resources until"
+              + " you run 'hactl unstandby'.")
   public final class Standby implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 
@@ -59,7 +61,11 @@ public record StandbyCommands(Context context) {
     private Verdict back(ClusterStatus status) {
       Optional<NodeStatus> found = status.node(node);
       if (found.filter(NodeStatus::standby).isPresent()) {
-        return new Verdict(false, node + " is still in standby, because the configuration sets it");
+        return new Verdict(
+            false,
+            node
+                + " is still in standby, because standby is set for this node in the"
+                + " configuration");
       }
       return found.filter(n -> n.standing() == Standing.MEMBER).isPresent()
           ? new Verdict(true, node + " can run resources again")

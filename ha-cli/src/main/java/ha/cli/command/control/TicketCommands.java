@@ -73,7 +73,8 @@ public final class TicketCommands implements Callable<Integer> {
               case STANDBY ->
                   "Keep a ticket, but cleanly stop or demote the resources that need it.";
               case REVOKED ->
-                  "Revoke a ticket. Its loss-policy decides what happens to the resources.";
+                  "Revoke a ticket. The 'loss-policy' setting decides what happens to the"
+                      + " resources.";
             });
     return line;
   }
@@ -84,7 +85,8 @@ public final class TicketCommands implements Callable<Integer> {
       throw new CommandFailure(
           ApiError.Kind.USAGE,
           RequestError.INVALID_ARGUMENT,
-          "--until limits how long a ticket is granted, so it does not apply to revoke",
+          "--until limits how long a ticket is granted, so this option cannot be used with"
+              + " 'revoke'",
           Fix.hactl("ticket", "revoke", ticket),
           Fix.hactl("ticket", "grant", ticket, "--until", "TIME"));
     }

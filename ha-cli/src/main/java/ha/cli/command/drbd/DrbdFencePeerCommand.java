@@ -42,7 +42,7 @@ public final class DrbdFencePeerCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "DEVICE",
-      description = "The DRBD resource name, such as r0. The DLM handler omits it.")
+      description = "The DRBD resource name, such as r0. The DLM handler omits this argument.")
   private Optional<String> device = Optional.empty();
 
   @Option(
@@ -102,7 +102,7 @@ public final class DrbdFencePeerCommand implements Callable<Integer> {
     throw new CommandFailure(
         Kind.REFUSED,
         RequestError.FENCE_PEER_REFUSED,
-        "the peer may still write: " + last,
+        "the peer might still be able to write data: " + last,
         Fix.hactl("status"),
         Fix.hactl("fence", "confirm", peer)
             .after("if you are sure that " + peer + " is powered off, run"));

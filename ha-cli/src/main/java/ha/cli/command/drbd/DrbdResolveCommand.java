@@ -69,16 +69,16 @@ public final class DrbdResolveCommand implements Callable<Integer> {
     if (own.isPrimary()) {
       throw refused(
           "the replica on this node is promoted. First stop the resources that use it (hactl stop)."
-              + " Do not migrate a VM live, because it would continue to run on the other node's"
-              + " data and corrupt it",
-          "run hactl standby %s and hactl unstandby %s, so that the replica restarts without being promoted; then repeat this command"
+              + " Do not live-migrate a VM, because the VM would continue to run on the other"
+              + " node's data and corrupt that data",
+          "run 'hactl standby %s' and then 'hactl unstandby %s', so that the replica restarts without being promoted; then repeat this command"
               .formatted(here, here));
     }
     String reason = runner.requiredReason("why the data of " + here + " is discarded");
     runner.confirm(
         List.of(
             "All changes made on " + here + " since the split brain will be lost.",
-            "The data of " + keep + " will overwrite them (" + reason + ")."),
+            "The data of " + keep + " will overwrite these changes (" + reason + ")."),
         "Discard the changes on " + here + "?");
     Drbdadm drbdadm = new Drbdadm(context);
     drbdadm.run("disconnect", own.device());

@@ -98,13 +98,18 @@ public record DrbdStatusCommand(Context context) implements Callable<Integer> {
       page.add(
           Line.of("    do: "),
           Line.of(Tone.COMMAND, "hactl drbd resolve " + resource + " --keep NODE")
-              .plus(", where NODE has the data to keep; the other side's changes are lost"));
+              .plus(
+                  ", where NODE is the node whose data you want to keep; the other node's changes"
+                      + " will be lost"));
     }
     if (sides.size() == 1 && sides.getFirst().isOutdated()) {
       NodeName node = sides.getFirst().node();
       page.add(
           Line.of(Tone.WARNING, "  ▲ "),
-          "the data on " + node + " is outdated, because another node kept writing without it");
+          "the data on "
+              + node
+              + " is outdated, because another node kept writing while the two nodes were"
+              + " disconnected");
       page.add(
           Line.of("    do: "),
           Line.of("start the other node; if it is permanently lost, run: ")

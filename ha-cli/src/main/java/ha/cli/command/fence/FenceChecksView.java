@@ -79,7 +79,8 @@ record FenceChecksView(FenceChecks checks) {
     NodeName node = checks.node();
     List<NodeName> unable = checks.unableToFence();
     if (checks.checks().isEmpty()) {
-      page.add(Line.BAD, node + " has no fence device, or no other member is online to use it");
+      page.add(
+          Line.BAD, node + " has no fence device, or no other member is online to fence that node");
     } else if (unable.isEmpty()) {
       boolean all = checks.checks().stream().allMatch(c -> c.state() == CheckState.OK);
       boolean proven = checks.checks().stream().noneMatch(c -> c.proof() == Proof.UNPROVEN);
@@ -87,7 +88,7 @@ record FenceChecksView(FenceChecks checks) {
           (all && proven ? Line.GOOD : Line.WARNING)
               .plus(node + " can be fenced by every other member")
               .plus(proven ? "" : " if the devices belong to " + node)
-              .plus(all ? "" : ", but not by every device"));
+              .plus(all ? "" : ", but some device checks did not succeed"));
     } else {
       page.add(Line.BAD, node + " cannot be fenced by " + Phrases.list(unable));
     }
@@ -103,7 +104,7 @@ record FenceChecksView(FenceChecks checks) {
   private void identity(Page page, Check device) {
     String belongs = device.device() + " belongs to " + checks.node();
     String test =
-        "never tested with a power cycle; to test it, run: hactl fence test "
+        "the device was never tested with a power cycle; to test it, run: hactl fence test "
             + checks.node()
             + " --power-cycle";
     Optional<Duration> latency = device.identity().flatMap(FenceIdentity::latency);
@@ -112,8 +113,15 @@ record FenceChecksView(FenceChecks checks) {
       case UNPROVEN ->
           page.add(Line.WARNING, "cannot tell whether " + belongs + took + "; " + test);
       case GUID ->
-          page.add(Line.GOOD, belongs + " according to its system GUID" + took + "; " + test);
-      case REAL_FENCE -> page.add(Line.GOOD, belongs + ", proved by a real fence" + took);
+          page.add(
+              Line.GOOD,
+              belongs
+                  + " according to the system GUID that the device reports"
+                  + took
+                  + "; "
+                  + test);
+      case REAL_FENCE ->
+          page.add(Line.GOOD, belongs + ", as proved by a real fencing operation" + took);
       case NOT_NEEDED -> {}
     }
   }

@@ -40,7 +40,7 @@ public record FenceCommands(Context context) {
     return CommandGroup.of(
         "fence",
         "Show, test and control fencing.",
-        "use history, test, confirm, now, clear, password or disk",
+        "use the subcommand 'history', 'test', 'confirm', 'now', 'clear', 'password' or 'disk'",
         new History(),
         new Confirm(),
         new FenceTestCommand(context),
@@ -183,8 +183,8 @@ public record FenceCommands(Context context) {
   @Command(
       name = "clear",
       description =
-          "Allow a node's fence devices again after they were suspected of controlling another"
-              + " server.")
+          "Allow the cluster to use a node's fence devices again after they were suspected of"
+              + " controlling another server.")
   private final class Clear implements Callable<Integer> {
     @Mixin private final RequestOptions options = new RequestOptions();
 
@@ -196,7 +196,9 @@ public record FenceCommands(Context context) {
       RequestRunner runner = new RequestRunner(context, options);
       String reason = runner.requiredReason("how you verified the fence devices of " + node);
       runner.confirm(
-          List.of("If a device controls another server, the next fence powers that server off."),
+          List.of(
+              "If a device controls another server, the next fencing operation will power off that"
+                  + " server."),
           "Do these fence devices belong to " + node + "?");
       OrderAccepted accepted = runner.session().order(new Order.FenceClearOrder(node, reason));
       return runner.finish(

@@ -34,8 +34,8 @@ record FenceDiskCommands(Context context) {
   CommandLine group() {
     return CommandGroup.of(
         "disk",
-        "Manage the shared disks that the disk fence agent uses.",
-        "use create, list or clear",
+        "Manage the shared disks that the fence agent 'disk' uses.",
+        "use the subcommand 'create', 'list' or 'clear'",
         new Create(),
         new ListSlots(),
         new Clear());
@@ -130,7 +130,7 @@ record FenceDiskCommands(Context context) {
                     + (header.cluster().isEmpty() ? "" : " of cluster " + header.cluster())
                     + ", initialized "
                     + Times.moment(header.created(), context.zone())
-                    + ", considered lost after "
+                    + ", considered lost if it cannot be read for "
                     + Times.precise(header.lossTimeout()));
             Table table = Table.of(3);
             for (Slot slot : listing.slots()) {
@@ -190,8 +190,8 @@ record FenceDiskCommands(Context context) {
       description = {
         "Clear the fence message in a node's slot, or repair a damaged slot. This is rarely needed,"
             + " because a",
-        "message expires when the node's daemon restarts. A fence that is in progress will not be"
-            + " confirmed."
+        "message expires when the node's daemon restarts. If you clear the slot while the node is"
+            + " being fenced, the fencing will not be confirmed."
       })
   private final class Clear implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "DEVICE", description = "The disk.")

@@ -34,8 +34,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Change the password of a fence device on all nodes. The nodes keep the old password until"
           + " the new one works.",
-      "The password is read from a prompt or from standard input. Without quorum, it is changed"
-          + " only on this node."
+      "The password is read from a prompt or from standard input. If the cluster has no quorum, the"
+          + " password is changed only on this node."
     })
 final class FencePasswordCommand implements Callable<Integer> {
   private final Context context;
@@ -90,7 +90,8 @@ final class FencePasswordCommand implements Callable<Integer> {
     }
     for (NodeName node : without.nodes()) {
       page.add(
-          Line.WARNING, node + " still has the old password; repeat this command when it is back");
+          Line.WARNING,
+          node + " still has the old password; repeat this command when that node is back online");
     }
   }
 
@@ -134,7 +135,7 @@ final class FencePasswordCommand implements Callable<Integer> {
           Kind.USAGE,
           RequestError.INVALID_ARGUMENT,
           "no password was given",
-          Fix.advice("type it, or write it to standard input"));
+          Fix.advice("type the password at the prompt, or pass it on standard input"));
     }
     return password;
   }

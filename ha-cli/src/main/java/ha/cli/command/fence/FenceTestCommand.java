@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
     name = "test",
     description = {
       "Check that every other member can use each fence device of a node.",
-      "The power is not changed, unless you add --power-cycle.",
+      "The node is not powered off unless you add --power-cycle.",
       "A power cycle proves that the devices belong to the node, and measures their power-off"
           + " latency."
     })
@@ -55,7 +55,8 @@ final class FenceTestCommand implements Callable<Integer> {
 
   @Option(
       names = {"--power-cycle", "--really"},
-      description = "Power the node off and on again, after showing the effect on its resources.")
+      description =
+          "Power the node off and on again, after showing how this affects the node's resources.")
   private boolean powerCycle;
 
   FenceTestCommand(Context context) {

@@ -110,8 +110,8 @@ public record AlertsCommands(Context context) {
   @Command(
       name = "test",
       description = {
-        "Send a test alert from every node to every recipient. Any node may have to send the real"
-            + " alerts.",
+        "Send a test alert from every node to every recipient. All nodes are tested, because any"
+            + " node may have to send real alerts.",
         "Exits with code 1 if a test alert is not delivered."
       })
   private final class Test implements Callable<Integer> {

@@ -32,7 +32,7 @@ public final class ConsoleCommand implements Callable<Integer> {
 
   @Option(
       names = "--close",
-      description = "End all links and sessions on this node, and close the port.")
+      description = "Revoke all login links, end all sessions on this node, and close the port.")
   private boolean close;
 
   public ConsoleCommand(Context context) {
@@ -63,7 +63,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         link,
         page -> {
           page.add(
-              "Web console of %s, for %s with the role %s. The link works once, until %s:"
+              "Web console of %s, for %s with the role %s. The link can be used once and is valid until %s:"
                   .formatted(
                       link.node(),
                       link.user(),
@@ -88,7 +88,7 @@ public final class ConsoleCommand implements Callable<Integer> {
     String ended = Phrases.counted(closed.sessions(), "session");
     String port =
         closed.listening()
-            ? " stays open, because its had.yaml sets console: always"
+            ? " stays open, because 'console: always' is set in had.yaml on that node"
             : " is closed";
     Page page = context.page();
     page.add(Line.GOOD, "the console of " + closed.node() + port + "; " + ended + " ended");

@@ -45,7 +45,7 @@ public final class StatusCommand implements Callable<Integer> {
   private final OptionSpec problems =
       OptionSpec.builder("--problems")
           .type(boolean.class)
-          .description("Show only the services that are down and the problems.")
+          .description("Show only the problems and the services that are down.")
           .build();
 
   public StatusCommand(Context context) {

@@ -15,7 +15,9 @@ public final class UntilOption {
   @Option(
       names = "--until",
       paramLabel = "TIME",
-      description = "End automatically after a duration or at a time: 2h, 14:00, 2026-01-31T14:00.")
+      description =
+          "End this override automatically after a duration or at a given time, such as 2h, 14:00,"
+              + " 2026-01-31T14:00.")
   private @Nullable String text;
 
   public boolean isGiven() {

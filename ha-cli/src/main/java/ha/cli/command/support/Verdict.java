@@ -133,7 +133,7 @@ public record Verdict(boolean ok, String text, List<StatusProblem> causes) {
       String why = status.maintenance() ? ": the cluster is in maintenance mode" : "";
       return over
           ? new Verdict(true, node + " was fenced")
-          : new Verdict(false, node + " was not fenced and may be running" + why);
+          : new Verdict(false, node + " was not fenced and may still be running" + why);
     };
   }
 

@@ -171,10 +171,14 @@ final class NodeUpgrade {
           ApiError.of(
               Kind.REFUSED,
               CommandError.UPGRADE_STEP_FAILED,
-              node + " is back, but runs " + version + " and not " + outdated.installed(),
+              node
+                  + " is online again, but runs version "
+                  + version
+                  + " and not "
+                  + outdated.installed(),
               Fix.advice(
-                  "install the new version on that node; systemctl cat had shows which program is"
-                      + " started")));
+                  "install the new version on that node; the command 'systemctl cat had' shows"
+                      + " which program is started")));
     }
     if (!seen) {
       Set<ResourceId> lost = new TreeSet<>(runs);
@@ -183,7 +187,7 @@ final class NodeUpgrade {
           ApiError.of(
               Kind.REFUSED,
               CommandError.UPGRADE_STEP_FAILED,
-              node + " is back, and " + lost + " not running there",
+              node + " is online again, but " + lost + " not running there",
               Fix.hactl("status")));
     }
     if (!await(status -> status.settled() && doubt().isEmpty())) {
@@ -193,7 +197,7 @@ final class NodeUpgrade {
                   ApiError.of(
                       Kind.TIMED_OUT,
                       CommandError.UPGRADE_STEP_FAILED,
-                      "the cluster has not settled",
+                      "the cluster has not reached a stable state",
                       Fix.hactl("status"))));
     }
   }
@@ -210,7 +214,10 @@ final class NodeUpgrade {
                     t -> ", until " + Times.clock(t, context.zone()) + ", when the node is fenced")
                 .orElse(""),
         Fix.hactl("upgrade")
-            .after("on " + node + ", check journalctl -u had and start the daemon, then run"));
+            .after(
+                "on "
+                    + node
+                    + ", check the log with 'journalctl -u had' and start the daemon, then run"));
   }
 
   private static void stop(ApiError why) {

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
     description = {
       "Restart the daemons with the installed version, one node at a time and the leader last."
           + " Resources keep running.",
-      "Stops at the first problem and shows what to do. You can then run it again."
+      "Stops at the first problem and shows what to do. You can then run the command again."
     })
 public final class UpgradeCommand implements Callable<Integer> {
   private static final List<String> CONSEQUENCES =

@@ -197,7 +197,7 @@ public final class ApplyHandler {
               + name
               + " to "
               + next.cluster().name()
-              + ": a node that restarts could not rejoin",
+              + ": a node would be unable to rejoin the cluster after a restart",
           Fix.advice("write cluster: {name: " + name + "}"));
     }
     new OutdatedReplicas(s, now).requireRememberedBy(next);

@@ -18,9 +18,9 @@ public final class LinkChanges {
    * still runs there.
    */
   public static final String RESTART =
-      "run hactl maintenance on; stop the daemon on all nodes (with three or more nodes, stop it"
-          + " last on the nodes that run no resources); start the daemon on all nodes; run hactl"
-          + " maintenance off";
+      "run 'hactl maintenance on'; stop the daemon on all nodes (with three or more nodes, stop it"
+          + " last on the nodes that run no resources); start the daemon on all nodes; run 'hactl"
+          + " maintenance off'";
 
   private LinkChanges() {}
 

@@ -57,8 +57,8 @@ public record NodeChanges(ApiView situation, Definitions now, Definitions next) 
           RequestError.REMOVED_NODE_NOT_OFF,
           "cannot remove "
               + node
-              + ": it may still run resources, and the cluster could not fence it after the"
-              + " removal",
+              + ": it may still run resources, and the cluster would be unable to fence it after"
+              + " the removal",
           off.isEmpty() ? fixFor(node) : offFirst(off));
     }
   }
@@ -113,7 +113,7 @@ public record NodeChanges(ApiView situation, Definitions now, Definitions next) 
     throw new Refusal(
         Kind.REFUSED,
         RequestError.CHANGE_LOSES_QUORUM,
-        "this change would lose quorum: "
+        "the cluster would lose quorum with this change: "
             + after.votesOf(here)
             + " of "
             + after.votesOf(after.voters())

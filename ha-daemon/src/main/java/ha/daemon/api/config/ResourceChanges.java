@@ -84,7 +84,7 @@ final class ResourceChanges {
                   + kept
                   + " still runs on "
                   + node.getKey()
-                  + ", where the daemon is stopped: a second copy could start",
+                  + ", where the daemon is stopped: a second instance of the resource could start",
               Fix.advice("start the daemon on " + node.getKey() + " and apply again"),
               Fix.hactl("fence", "confirm", node.getKey()).after("power the node off and run"));
         }
@@ -213,7 +213,7 @@ final class ResourceChanges {
                             + id
                             + " is stopped on "
                             + node
-                            + ", which is in maintenance"));
+                            + ", which is in maintenance mode"));
           });
     }
     return warnings;

@@ -72,7 +72,7 @@ final class LocksHandler {
 
   private static Considered left(NodeName peer, NodeFact fact) {
     return fact.keeps().isEmpty()
-        ? known(Word.OFF, peer + " stopped all its resources before it left")
+        ? known(Word.OFF, peer + " stopped all its resources before it left the cluster")
         : known(Word.WAIT, peer + " left the cluster but still runs " + fact.keeps());
   }
 

@@ -78,7 +78,7 @@ public record OutdatedReplicas(ApiView situation, Definitions definitions) {
                 + ": its replica on "
                 + behind.node()
                 + " is outdated, and could be promoted under the new name",
-            Fix.hactl("drbd", "status").after("wait until the replica is in sync, as shown by"));
+            Fix.hactl("drbd", "status").after("wait until the replica is in sync; to check, run"));
       }
     }
   }

@@ -41,7 +41,7 @@ public record PeerFencing(Optional<Definitions> definitions, ClusterRecord recor
     boolean ordered =
         record.override("maintenance").filter(f -> f.override().isInForce(at)).isPresent();
     return ordered || option(OptionNames.Cluster.MAINTENANCE).equals("true")
-        ? Optional.of("the cluster is in maintenance")
+        ? Optional.of("the cluster is in maintenance mode")
         : Optional.empty();
   }
 

@@ -76,9 +76,12 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
       throw new Refusal(
           Kind.NOT_FOUND,
           RequestError.FENCE_PEER_UNKNOWN,
-          "the DRBD resource '" + device + "' is not used by exactly one cluster resource",
+          "the DRBD resource '"
+              + device
+              + "' is used either by no cluster resource or by more than one",
           Fix.advice(
-              "configure exactly one resource with the agent drbd and the parameter resource: "
+              "configure exactly one resource with the agent 'drbd' and the parameter 'resource'"
+                  + " set to "
                   + device));
     }
     ResourceId resource = found.getFirst().id();
@@ -147,8 +150,8 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
       throw new Refusal(
           Kind.REFUSED,
           RequestError.FENCE_PEER_REFUSED,
-          "the replica on " + node + " is outdated, so it must not continue alone",
-          Fix.advice("wait until it is in sync"),
+          "the replica on " + node + " is outdated, so it must not continue without its peer",
+          Fix.advice("wait until the replica is in sync"),
           Fix.hactl("drbd", "resolve", resource));
     }
     if (situation.isToBeFenced(node)) {
@@ -201,7 +204,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
           Kind.REFUSED,
           RequestError.FENCE_PEER_REFUSED,
           "both replicas are promoted and may still reconnect",
-          Fix.advice("retry; if they do not reconnect, " + peer + " will be fenced"));
+          Fix.advice("retry; if the replicas do not reconnect, " + peer + " will be fenced"));
     }
     OperatorOverride fence = situation.fence(peer, FenceMode.REBOOT);
     return new Considered.ToRecord(

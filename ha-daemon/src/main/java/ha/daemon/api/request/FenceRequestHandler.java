@@ -78,7 +78,9 @@ record FenceRequestHandler(ApiView situation, Definitions definitions, String au
             ? List.of()
             : StaysOff.entries(
                 new LedgerEntry.FenceConfirmed(situation.at(), node, life, "", author, reason)),
-        node + " is already fenced; the cluster will not power it on, but it may be booting");
+        node
+            + " is already fenced; the cluster will not power it on, but the node may already be"
+            + " booting");
   }
 
   ToRecord confirm(NodeName node, String reason) throws Refusal {
@@ -87,7 +89,7 @@ record FenceRequestHandler(ApiView situation, Definitions definitions, String au
       throw new Refusal(
           Kind.REFUSED,
           RequestError.NODE_NOT_OFF,
-          node + " is not powered off: it is online and responds",
+          node + " is not powered off: it is online and responding",
           Fix.hactl("standby", node),
           Fix.hactl("fence", "now", node));
     }

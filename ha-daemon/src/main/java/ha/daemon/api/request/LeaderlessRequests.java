@@ -75,7 +75,8 @@ public record LeaderlessRequests(ApiView situation, String author) {
       throw new Refusal(
           Kind.REFUSED,
           RequestError.OFF_NODES_REQUIRED,
-          Phrases.list(left) + " may still be running: --off must name every missing node",
+          Phrases.list(left)
+              + " may still be running: every missing node must be specified with --off",
           Fix.advice(
               "make sure that "
                   + left.getFirst()
@@ -96,7 +97,7 @@ public record LeaderlessRequests(ApiView situation, String author) {
           Kind.REFUSED,
           RequestError.NODE_NOT_OFF,
           node + " is the node that you are connected to, so it is not powered off",
-          Fix.advice("name the other node"));
+          Fix.advice("specify the other node"));
     }
     if (!known.contains(node)) {
       throw OperatorRequestHandler.noSuchNode(node, known);

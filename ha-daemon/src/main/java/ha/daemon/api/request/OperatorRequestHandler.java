@@ -231,8 +231,8 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
   /** The end of the maintenance would also have been that of the absence; now there is none. */
   private String stillAway(NodeName node) {
     return DaemonAbsence.is(situation.record().node(node))
-        ? "; its daemon is still stopped, and the cluster waits indefinitely for its resources."
-            + " Start the daemon on "
+        ? "; its daemon is still stopped, and the cluster waits indefinitely before it recovers the"
+            + " resources of that node. Start the daemon on "
             + node
             + ", or run: hactl fence now "
             + node

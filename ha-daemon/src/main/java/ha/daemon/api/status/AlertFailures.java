@@ -27,7 +27,7 @@ public final class AlertFailures {
       implements ProblemKind {
     @Override
     public String text() {
-      return "alerts to %s cannot be delivered: %s (from %s)"
+      return "alerts to %s cannot be delivered: %s (delivery was attempted from %s)"
           .formatted(recipient, cause, Phrases.list(nodes));
     }
 

@@ -26,7 +26,7 @@ public interface DeviceProblems {
 
     @Override
     public String next() {
-      return fencing ? "fencing is retried" : "the device is checked again";
+      return fencing ? "fencing is retried" : "the cluster will check the device again";
     }
 
     @Override
@@ -64,7 +64,7 @@ public interface DeviceProblems {
       return List.of(
           Fix.hactl("config", "edit")
               .after(
-                  "set fence-delay to at least %s in the cluster section"
+                  "set 'fence-delay' to at least %s in the cluster section"
                       .formatted(Durations.text(needed))));
     }
 
@@ -78,7 +78,7 @@ public interface DeviceProblems {
   record FenceDeviceAmbiguous(DeviceId device, String agent, NodeName node) implements ProblemKind {
     @Override
     public String text() {
-      return "%s has no systems-uri, so %s may control a system other than %s"
+      return "%s has no 'systems-uri' parameter, so %s may control a system other than %s"
           .formatted(device, agent, node);
     }
 
@@ -109,7 +109,7 @@ public interface DeviceProblems {
     public List<Fix> fixes() {
       return List.of(
           Fix.advice(
-              "set watchdog-timeout to at least %s in had.yaml on %s, then restart the daemon there"
+              "set 'watchdog-timeout' to at least %s in had.yaml on %s, then restart the daemon there"
                   .formatted(Durations.text(needed), node)));
     }
   }

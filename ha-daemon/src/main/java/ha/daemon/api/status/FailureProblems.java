@@ -129,8 +129,8 @@ public interface FailureProblems {
 
     @Override
     public String next() {
-      return "the cluster restarts it there; with a lower migration-threshold, the cluster would"
-          + " move it to another node";
+      return "the cluster restarts the resource on the same node; with a lower"
+          + " 'migration-threshold', the cluster would move it to another node";
     }
 
     @Override

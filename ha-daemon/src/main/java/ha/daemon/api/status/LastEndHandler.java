@@ -86,7 +86,7 @@ public final class LastEndHandler {
       return answer(
           Cause.UNKNOWN,
           Optional.of(fatal.get().at()),
-          "%s lost power right after it sent a power-off command to %s: that device is probably the BMC of %1$s"
+          "%s lost power right after it sent a power-off command to the fence device %s: that device is probably the BMC of %1$s"
               .formatted(node, fatal.get().text()));
     }
     if (fence.isPresent() && !fence.get().wasOffBefore()) {
@@ -165,9 +165,9 @@ public final class LastEndHandler {
 
   private String offBefore(FenceFact f) {
     return f.isConfirmedByPerson()
-        ? "%s was confirmed off by %s (%s); the cluster did not power it off"
+        ? "%s was manually confirmed as powered off by %s (%s); the cluster did not power it off"
             .formatted(node, f.by(), f.detail())
-        : "%s was already off when %s checked it: it lost power or was powered off manually"
+        : "%s was already powered off when %s checked its power state: the node lost power or was powered off manually"
             .formatted(node, f.by());
   }
 
@@ -215,7 +215,7 @@ public final class LastEndHandler {
     return answer(
         Cause.LOST,
         Optional.of(since),
-        "%s is lost and not confirmed off: %s. When the node is back, its black box (local event log) will show the cause"
+        "%s is unreachable and not confirmed as powered off: %s. When the node is back, its black box (local event log) will show the cause"
             .formatted(node, fact.detail()));
   }
 

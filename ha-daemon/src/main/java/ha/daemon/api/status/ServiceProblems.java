@@ -94,14 +94,16 @@ public interface ServiceProblems {
 
     @Override
     public String next() {
-      return "other nodes are preferred; " + node + " checks again every 30 s";
+      return "the cluster prefers other nodes for this resource; "
+          + node
+          + " checks again every 30 s";
     }
 
     @Override
     public List<Fix> fixes() {
       return List.of(
           Fix.advice("fix this on " + node),
-          Fix.advice("add avoids: {%s: never} to the resource".formatted(node)));
+          Fix.advice("add 'avoids: {%s: never}' to the resource".formatted(node)));
     }
 
     @Override

@@ -166,7 +166,7 @@ public interface LinkProblems {
     public String next() {
       return "the second daemon is refused; this message stays for "
           + Durations.text(Links.DUPLICATE_REPORTED_FOR)
-          + " after its last packet";
+          + " after the last packet from that daemon";
     }
 
     @Override

@@ -49,7 +49,7 @@ public interface QuorumProblems {
     @Override
     public String text() {
       return "waiting for %s, which %smay have a newer configuration and newer data"
-          .formatted(peer, confirmedOff ? "is confirmed off but " : "");
+          .formatted(peer, confirmedOff ? "is confirmed as powered off but " : "");
     }
   }
 

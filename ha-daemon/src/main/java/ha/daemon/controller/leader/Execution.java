@@ -297,7 +297,7 @@ final class Execution {
         : Optional.of(
             new DeferredAction(
                 action,
-                where + " has no access to its disks yet (unfencing)",
+                where + " has no access to its disks yet, because it has not been unfenced",
                 Fix.hactl("fence", "test", where)));
   }
 
@@ -331,8 +331,8 @@ final class Execution {
       if (waits && !transition.awaits(node) && isOwnedUp(node, view, step)) {
         step.say(
             node
-                + " may leave; resources keep running there if stopping them is not allowed or has"
-                + " failed");
+                + " is allowed to leave the cluster; resources keep running on that node if"
+                + " stopping them is not allowed or has failed");
         release(node, step);
       }
     });
@@ -491,7 +491,7 @@ final class Execution {
     }
     transition.running(index);
     if (members.size() == 1) {
-      step.say("this node is not fenced, because no other member could power it on again");
+      step.say("this node will not be fenced, because no other member could power it on again");
     } else {
       step.add(new ControllerEffect.ForAgreement(new AgreementEvent.Condemned(reason)));
     }

@@ -434,7 +434,11 @@ public final class Leadership {
       for (IncomingMigration arrival : member.arrivals().list()) {
         boolean begun = !member.prepared().contains(arrival.resource());
         if (begun && !canSourceTell(arrival, node, record)) {
-          step.say(arrival.resource() + " may have migrated to " + node + " and is probed there");
+          step.say(
+              arrival.resource()
+                  + " may have migrated to "
+                  + node
+                  + " and will be probed on that node");
           member.forget(arrival.resource(), step);
         }
       }

@@ -151,7 +151,7 @@ public final class OverrideExpiry {
   private static String arrived(OperatorOverride.Move move, Plan plan) {
     if (plan.placement().stream().noneMatch(p -> isOf(move.resource(), p))) {
       return move.resource()
-          + " stays in place without the override"; // A group has no place of its own.
+          + " stays where it is, even without the override"; // A group has no place of its own.
     }
     return plan.placement().stream()
         .filter(p -> isOf(move.resource(), p) && p.role().isActive())

@@ -57,7 +57,7 @@ final class RemovedResources {
         .map(orphan ->
             new DeferredAction(
                 action,
-                "it may be a new name for "
+                "this resource may be a renamed version of "
                     + orphan.resource()
                     + (isDefined(orphan)
                         ? ", which was redefined"
@@ -150,8 +150,12 @@ final class RemovedResources {
       return Fix.hactl("cleanup", orphan.resource().base())
           .after("fix the cause of the failed stop, then run");
     }
-    String first = stopsOrphans() ? "end the maintenance" : "set stop-orphan-resources: true";
+    String first = stopsOrphans() ? "end the maintenance" : "set 'stop-orphan-resources: true'";
     return Fix.hactl("config", "rollback")
-        .after(first + " so that " + orphan.resource() + " is stopped, or restore its name");
+        .after(
+            first
+                + " so that "
+                + orphan.resource()
+                + " is stopped, or restore the old resource name");
   }
 }

@@ -60,7 +60,7 @@ public final class StartupHold {
               + view.definitions().cluster().startupWait().toSeconds()
               + " s after boot for "
               + missing
-              + ", which may be booting or may already run resources");
+              + ", which may be booting or may already be running resources");
     }
     return missing.isEmpty();
   }

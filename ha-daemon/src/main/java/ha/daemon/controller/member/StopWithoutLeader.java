@@ -106,7 +106,7 @@ public final class StopWithoutLeader {
     nextLook = step.mono().plus(PAUSE);
     if (keeps(local).isEmpty() && local.isLeaving()) {
       left = true;
-      step.say("no resource runs here, and this node has no quorum: exiting");
+      step.say("no resource runs here, and this node has no quorum, so the daemon is exiting");
       step.add(new ControllerEffect.Leave());
     }
   }

@@ -40,7 +40,7 @@ public final class UncleanExit {
     if (since.isEmpty()) {
       since = Optional.of(step.mono());
       step.say(
-          "cannot leave yet: "
+          "this node cannot leave the cluster yet: "
               + stuck
               + " cannot be stopped, is in maintenance mode, or may still be migrating to this"
               + " node. Unless that changes, this daemon exits without a clean shutdown in "

@@ -99,7 +99,7 @@ public final class EffectiveConfig {
                             new OperatorOverride.Unmanaged(kept, Optional.empty()),
                             fact.since(),
                             "cluster",
-                            node + " left the cluster with this resource running")));
+                            node + " was still running this resource when it left the cluster")));
           }
         });
     return all;

@@ -42,7 +42,7 @@ public final class ResultText {
       case OcfExitCode.NOT_RUNNING -> "not running";
       case OcfExitCode.RUNNING_PROMOTED -> "running promoted";
       case OcfExitCode.DEGRADED -> "ok, but degraded";
-      case OcfExitCode.DEGRADED_PROMOTED -> "running promoted, but degraded";
+      case OcfExitCode.DEGRADED_PROMOTED -> "running in the promoted role, but degraded";
       case OcfExitCode.FAILED_PROMOTED -> "failed promoted";
       case OcfExitCode.NOT_INSTALLED -> "not installed";
       case OcfExitCode.NOT_CONFIGURED -> "not configured";

@@ -96,7 +96,7 @@ final class StartParameters {
                 OperationRecord.Status.DONE,
                 OcfExitCode.GENERIC_ERROR,
                 result.expectedExitCode(),
-                "it was started with other parameters and has not been stopped"))
+                "the resource was started with different parameters and has not been stopped"))
         : result;
   }
 

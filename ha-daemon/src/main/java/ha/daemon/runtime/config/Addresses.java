@@ -109,8 +109,8 @@ public record Addresses(
                 + node
                 + ", is "
                 + address.getHostAddress()
-                + " on this node, which other nodes cannot reach; use an IP address in the"
-                + " configuration");
+                + " on this node, and other nodes cannot reach that address; use an IP address in"
+                + " the configuration");
       }
       return new InetSocketAddress(address, port);
     } catch (UnknownHostException e) {

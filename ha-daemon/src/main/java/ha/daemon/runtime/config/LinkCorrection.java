@@ -85,7 +85,7 @@ public final class LinkCorrection {
             rejected = current.number();
             LOG.warn(
                 "cannot write the addresses set with 'had --set-links' into the configuration: {}."
-                    + " They stay in use; correct the links with hactl config edit",
+                    + " These addresses stay in use; correct the links with 'hactl config edit'",
                 reason);
           });
     }
@@ -109,7 +109,7 @@ public final class LinkCorrection {
       return Optional.of("it has errors " + answer.findings());
     }
     return answer.diff().isEmpty()
-        ? Optional.of("the links are not written directly under the node")
+        ? Optional.of("the key 'links' is not directly under the node's entry in the configuration")
         : Optional.empty();
   }
 
@@ -117,7 +117,9 @@ public final class LinkCorrection {
     done = true;
     try {
       LinkOverrides.NONE.write(stateDirectory);
-      LOG.info("the configuration no longer has the old link addresses; overrides removed");
+      LOG.info(
+          "the configuration no longer has the old link addresses, so the overrides set with 'had"
+              + " --set-links' were removed");
     } catch (IOException e) {
       LOG.warn("cannot remove the link overrides in {}: {}", stateDirectory, e.getMessage());
     }

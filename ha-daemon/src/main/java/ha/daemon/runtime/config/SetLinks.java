@@ -59,7 +59,8 @@ public final class SetLinks {
         yaml = LedgerStore.look(ledger).definitions();
       } catch (IOException e) {
         throw new IOException(
-            "cannot open the cluster state; run this as root, after systemctl stop had ("
+            "cannot open the cluster state; stop the daemon with 'systemctl stop had', then run"
+                + " this command as root ("
                 + e.getMessage()
                 + ")",
             e);

@@ -372,10 +372,10 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
       FenceDevice device = present.built().get(id);
       FenceResult result =
           device == null
-              ? FenceResult.failed(Cause.BAD_CONFIGURATION, "it cannot be used")
+              ? FenceResult.failed(Cause.BAD_CONFIGURATION, "the fence device cannot be used")
               : device.on(new Target(self, life), Deadline.after(device.timeout()));
       if (result.cause() != Cause.ON_CONFIRMED) {
-        LOG.warn("no resource starts on this node until {} has unfenced it: {}", id, result);
+        LOG.warn("no resource starts on this node until {} has unfenced the node: {}", id, result);
         return false;
       }
     }

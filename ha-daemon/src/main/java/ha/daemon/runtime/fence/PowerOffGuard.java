@@ -170,7 +170,7 @@ final class PowerOffGuard {
         .name("restore-power")
         .start(() ->
             LOG.warn(
-                "{} powered off a server other than {}; powering it on again: {}",
+                "{} powered off a server other than {}; powering that server on again: {}",
                 device.id(),
                 target.node(),
                 device.on(target, Deadline.after(device.timeout()))));

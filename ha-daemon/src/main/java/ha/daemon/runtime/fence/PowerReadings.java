@@ -236,7 +236,7 @@ final class PowerReadings {
     }
     PowerState power =
         Fencer.readSustained(target, devices, sustained, Deadline.after(within)).power();
-    LOG.info("heartbeats from {} are missing; its power is {}", target.node(), power);
+    LOG.info("heartbeats from {} are missing; its power state is {}", target.node(), power);
     return power == PowerState.OFF;
   }
 
@@ -271,7 +271,7 @@ final class PowerReadings {
       if (result.power() != PowerState.UNKNOWN) {
         return result.off() ? Power.OFF : Power.ON;
       }
-      LOG.info("the power of {} cannot be read: {}", node, result);
+      LOG.info("the power state of {} cannot be read: {}", node, result);
       found = result.cause().lasting() || result.cause() == Cause.BUSY ? Power.REFUSED : found;
     }
     return found;

@@ -19,7 +19,7 @@ record BootCheck(Path root) {
   private static final HostProblem NOT_ENABLED =
       new HostProblem(
           UNIT + " is not enabled",
-          "the node will not rejoin the cluster after a reboot or a fence",
+          "the node will not rejoin the cluster after it is rebooted or fenced",
           "run on that node: systemctl enable had");
 
   boolean runsAsService() {

@@ -33,7 +33,11 @@ final class DescriptorCheck implements AutoCloseable {
         close();
       }
       if (used * 100 >= limit * WARNING_PERCENT || used + RESERVE > limit) {
-        return Optional.of(problem("it uses nearly all of the " + limit + " that it may open"));
+        return Optional.of(
+            problem(
+                "it uses nearly all of the "
+                    + limit
+                    + " file descriptors that it is allowed to open"));
       }
       while (reserve.size() < RESERVE) {
         reserve.add(new FileInputStream("/dev/null"));

@@ -44,7 +44,7 @@ public final class LogBuffer extends OutputStream {
     LoggerFactory.getLogger("had")
         .warn(
             "{} log lines were dropped because the log was not read fast enough; check"
-                + " systemd-journald. hactl report includes the most recent lines",
+                + " systemd-journald. The output of 'hactl report' includes the most recent lines",
             lines);
   }
 

@@ -92,7 +92,7 @@ final class IdentityViewTest extends HandlerScene {
         .singleElement()
         .satisfies(problem -> {
           assertThat(problem.text()).startsWith("fence-delay 5s is too short for bob-bmc");
-          assertThat(problem.remedy()).startsWith("set fence-delay to at least 7s");
+          assertThat(problem.remedy()).startsWith("set 'fence-delay' to at least 7s");
         });
 
     inForce =
@@ -106,7 +106,7 @@ final class IdentityViewTest extends HandlerScene {
     String yaml =
         TWO.replaceFirst("bob-bmc: .*", "bob-bmc: {agent: fence_redfish, ip: 127.0.0.12}");
     assertThat(new YamlReader().read("test", yaml).findings().toString())
-        .contains("warning", "'bob-bmc' has no systems-uri");
+        .contains("warning", "'bob-bmc' has no 'systems-uri");
     inForce = read(yaml);
     assertThat(new StatusBuilder(leading()).problems())
         .singleElement()

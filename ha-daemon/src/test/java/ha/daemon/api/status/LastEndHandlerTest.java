@@ -57,7 +57,9 @@ final class LastEndHandlerTest extends HandlerScene {
     LastEnd end = backWith(new FormerEnd(FORMER, LAST, false, BACK, List.of(), Optional.of(sent)));
 
     assertThat(end.verdict())
-        .contains("power-off command to pdu (to fence alice)", "probably the BMC of bob");
+        .contains(
+            "power-off command to the fence device pdu (to fence alice)",
+            "probably the BMC of bob");
   }
 
   private LastEnd ask(ApiView s, String node) {
@@ -89,7 +91,7 @@ final class LastEndHandlerTest extends HandlerScene {
 
     assertThat(last.cause()).isEqualTo(Cause.UNKNOWN);
     assertThat(last.at()).contains(LAST);
-    assertThat(last.verdict()).contains("was already off when pdu checked it");
+    assertThat(last.verdict()).contains("was already powered off when pdu checked it");
   }
 
   @Test
@@ -100,7 +102,8 @@ final class LastEndHandlerTest extends HandlerScene {
     LastEnd last = ask(leading(), "bob");
 
     assertThat(last.cause()).isEqualTo(Cause.UNKNOWN);
-    assertThat(last.verdict()).contains("confirmed off by root@alice (the plug was out)");
+    assertThat(last.verdict())
+        .contains("confirmed as powered off by root@alice (the plug was out)");
   }
 
   @Test

@@ -105,7 +105,7 @@ class LinkDiagnosisTest extends HandlerScene {
         new LedgerEntry.FenceConfirmed(AT, CAROL, new Incarnation(1), "pdu", "cluster", "fenced"));
     assertThat(whatHelpsCarol())
         .singleElement(as(STRING))
-        .contains("if it is running, run 'systemctl start had' there");
+        .contains("if it is running, run 'systemctl start had' on that node");
 
     links.put(CAROL, List.of(link(0, OneWay.ONLY_FROM_IT)));
 

@@ -81,7 +81,7 @@ class FenceAdapterTest {
   void theBmcOfAnotherMachineConfirmsNoFence() {
     power.powerOff();
     edge.hearBy(_ -> true);
-    checkUntil("bob is off, but bob is online");
+    checkUntil("bob is powered off, but bob is online");
 
     edge.fence(CoreEffect.Fence.now(1, BOB, LIFE, FenceMode.REBOOT, "lost"));
 

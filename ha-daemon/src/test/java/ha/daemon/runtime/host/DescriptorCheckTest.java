@@ -81,8 +81,8 @@ class DescriptorCheckTest {
             "fine",
             "processes are unknown",
             "the daemon is running out of file descriptors: Too many open files",
-            "the daemon is running out of file descriptors: it uses nearly all of the 512 that it"
-                + " may open",
+            "the daemon is running out of file descriptors: it uses nearly all of the 512 file"
+                + " descriptors that it is allowed to open",
             "fine");
     assertThat(process.waitFor()).isZero();
   }

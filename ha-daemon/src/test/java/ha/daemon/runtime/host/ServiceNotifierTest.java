@@ -32,11 +32,12 @@ final class ServiceNotifierTest {
     try (DatagramSocket systemd = new DatagramSocket(path)) {
       ServiceNotifier notifier = notifier(Map.of("NOTIFY_SOCKET", path.toString()));
       notifier.ready("waiting for the cluster");
-      notifier.status("in the cluster, leader term 3");
+      notifier.status("member of the cluster; the current leader term is 3");
       notifier.stopping("leaving");
 
       assertThat(systemd.receive()).isEqualTo("READY=1\nSTATUS=waiting for the cluster");
-      assertThat(systemd.receive()).isEqualTo("STATUS=in the cluster, leader term 3");
+      assertThat(systemd.receive())
+          .isEqualTo("STATUS=member of the cluster; the current leader term is 3");
       assertThat(systemd.receive()).isEqualTo("STOPPING=1\nSTATUS=leaving");
       assertThat(systemd.receive()).isEmpty();
     }

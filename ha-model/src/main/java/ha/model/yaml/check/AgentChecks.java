@@ -56,7 +56,7 @@ final class AgentChecks {
         notRun(
             primitive.position(),
             "'" + primitive.id() + "' runs inside the containers of '" + resource.id() + "'",
-            "let the image start the service, and remove the key 'run'");
+            "let the container image start the service, and remove the key 'run'");
       } else {
         remoteNodes(primitive);
       }
@@ -174,7 +174,7 @@ final class AgentChecks {
               + primitive.agent()
               + "' does not support promotion",
           "an agent that supports promote and demote",
-          "write clone instead of promotable if you do not need a promoted instance");
+          "use the key 'clone' instead of 'promotable' if you do not need a promoted instance");
     }
   }
 
@@ -183,7 +183,7 @@ final class AgentChecks {
       notRun(
           primitive.position(),
           "'" + primitive.id() + "' is a connection to a remote node",
-          "run the had daemon on that node, and add the node to the cluster as a member");
+          "run the cluster daemon 'had' on that node, and add the node to the cluster as a member");
     } else if (AttributeSet.withoutRule(primitive.options(), OptionNames.Resource.REMOTE_NODE)
         .isPresent()) {
       notRun(
@@ -191,7 +191,7 @@ final class AgentChecks {
           "'" + primitive.id() + "' defines a guest node",
           "monitor the guest's services with the agent of '"
               + primitive.id()
-              + "', and remove remote-node");
+              + "', and remove the option 'remote-node'");
     }
   }
 
@@ -203,7 +203,7 @@ final class AgentChecks {
     context.findings.warning(
         FindingCode.CONFIG_SIMULATION_ONLY,
         position,
-        what + "; this can be simulated, but the cluster cannot run resources there",
+        what + "; such a node can be simulated, but the cluster cannot run resources on it",
         "resources that run on cluster members",
         fix);
   }

@@ -86,7 +86,10 @@ final class AttributeChecks {
           "the attribute '" + name + "' is used here, but no node or agent sets it",
           "an attribute that is set" + (set.isEmpty() ? "" : ": " + String.join(", ", set)),
           near.map(meant -> "write " + meant + " instead of " + name)
-              .orElse("add attributes: {" + name + ": …} to the nodes that should have it"));
+              .orElse(
+                  "add 'attributes: {"
+                      + name
+                      + ": …}' to the nodes that should have this attribute"));
     }
   }
 

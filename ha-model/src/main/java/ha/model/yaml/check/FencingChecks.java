@@ -81,9 +81,9 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
             "fencing enabled, with a fence device for each node",
             bare.isEmpty()
                 ? "remove fencing: false"
-                : "define a device for each node under fence-devices, add fence: [NAME] to "
+                : "define a device for each node under 'fence-devices', add 'fence: [NAME]' to "
                     + bare
-                    + ", and remove fencing: false"));
+                    + ", and remove 'fencing: false'"));
   }
 
   private void nodes() {
@@ -91,8 +91,8 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
     for (NodeDefinition node : unfenced()) {
       String message = "node '" + node.name() + "' has no fence device";
       String fix =
-          "define a device under fence-devices and add fence: [NAME] to this node"
-              + (needed ? ", or set requires: quorum on resources that share no data" : "");
+          "define a device under 'fence-devices' and add 'fence: [NAME]' to this node"
+              + (needed ? ", or set 'requires: quorum' on resources that share no data" : "");
       String why =
           needed
               ? ", because resources fail over only after a lost node is confirmed to be powered"
@@ -161,8 +161,8 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
             "three or more nodes, a witness, or a power fencing device (ipmi, fence_…)",
             "remove '"
                 + device.id()
-                + "' from fence; you can keep 'watchdog' in had.yaml, where it resets a node"
-                + " whose daemon hangs");
+                + "' from the 'fence' list; you can keep 'watchdog' in had.yaml, so that the"
+                + " watchdog resets a node whose daemon hangs");
       }
     }
   }
@@ -196,11 +196,12 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
         findings.warning(
             FindingCode.CONFIG_AMBIGUOUS_BMC,
             device.position(),
-            "fence device '%s' has no systems-uri: fence_redfish then uses the last system that"
+            "fence device '%s' has no 'systems-uri' parameter, so fence_redfish uses the last system that"
                     .formatted(device.id())
                 + " the BMC lists, which may be another server",
             "the URI of this node's system",
-            "add systems-uri: /redfish/v1/Systems/ID, as listed under /redfish/v1/Systems");
+            "add 'systems-uri: /redfish/v1/Systems/ID', with the ID that the BMC lists under"
+                + " /redfish/v1/Systems");
       }
     }
   }
@@ -222,9 +223,9 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
             FindingCode.CONFIG_NO_EFFECT,
             definitions.fenceDevices().get(device).position(),
             "fence device '" + device + "' is not used by any node",
-            "a node that lists it under fence",
+            "a node that lists this device under the key 'fence'",
             near.map(node -> "add fence: [" + device + "] to node '" + node + "'")
-                .orElse("add it to a node's fence list, or remove it"));
+                .orElse("add the device to the 'fence' list of a node, or remove the device"));
       }
     }
   }
@@ -258,11 +259,11 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
             + "' fences a virtual machine; a live migration or snapshot can pause the VM for"
             + " longer than the failure detection timeout ("
             + Durations.text(detection)
-            + ") and cause it to be fenced",
+            + ") and cause the VM to be fenced",
         "a failure detection timeout of at least "
             + Durations.text(ENOUGH)
             + " if nodes are virtual machines",
-        "write detection: 10s under cluster");
+        "set 'detection: 10s' under 'cluster'");
   }
 
   /** Who fences one node through the controller of another switches off the wrong one. */
@@ -336,10 +337,11 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
               + Durations.text(delay)
               + ", fence-timeout "
               + Durations.text(fencing)
-              + "), and longer if an administrator must confirm it",
+              + "), and longer if an administrator must confirm that the peer is powered off",
           "a long "
               + key
-              + ", which does not delay recovery after a node is confirmed to be powered off",
+              + "; a long value does not delay recovery after a node is confirmed to be powered"
+              + " off",
           "set " + key + ": 24h in this resource's parameters");
     }
   }

@@ -54,7 +54,7 @@ final class FoundationChecks {
         tell(
             foundation,
             provider,
-            "starts before it in their group",
+            "starts before that resource because of the order in their group",
             "'" + provider + "' to start first",
             "move '" + provider + "' above '" + resource + "'");
       }
@@ -133,7 +133,7 @@ final class FoundationChecks {
             + "]";
     return Optional.of(
         free.isPresent()
-            ? new Gap("may start before it" + (promoted ? " is promoted" : ""), line)
+            ? new Gap("may start before that resource" + (promoted ? " is promoted" : ""), line)
             : new Gap("starts before it", line + REVERSED));
   }
 
@@ -157,7 +157,7 @@ final class FoundationChecks {
         new Gap(
             isBeside(resource, anyCopy)
                 ? "may run with an unpromoted instance"
-                : "may run on another node",
+                : "may run on a different node than that resource",
             line));
   }
 

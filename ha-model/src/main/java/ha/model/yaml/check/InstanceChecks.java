@@ -55,7 +55,7 @@ final class InstanceChecks {
             resource.position(),
             excess.get(),
             "",
-            "lower clone-max or replicas, or divide the resources among several clusters");
+            "reduce 'clone-max' or 'replicas', or divide the resources among several clusters");
         return;
       }
     }
@@ -77,7 +77,7 @@ final class InstanceChecks {
     if (resource instanceof Bundle bundle && bundle.child().isPresent()) {
       nodes += copies; // Each such replica is a node.
     }
-    String prefix = "this resource and the resources before it have more than ";
+    String prefix = "this resource and the resources defined before it together have more than ";
     if (instances > MAX_INSTANCES) {
       return Optional.of(prefix + MAX_INSTANCES + " instances");
     }
@@ -85,7 +85,7 @@ final class InstanceChecks {
       return Optional.of(prefix + MAX_SCORES + " combinations of an instance and a node");
     }
     return options > MAX_OPTIONS
-        ? Optional.of(prefix + MAX_OPTIONS + " options, counted for each instance")
+        ? Optional.of(prefix + MAX_OPTIONS + " options (each option is counted once per instance)")
         : Optional.empty();
   }
 

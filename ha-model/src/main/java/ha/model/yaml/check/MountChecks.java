@@ -125,12 +125,12 @@ final class MountChecks {
             + "' are both mounted on "
             + mount.directory()
             + ", so they cannot run on the same node",
-        "a separate mount point for each",
-        "write directory: "
+        "a separate mount point for each resource",
+        "set the key 'directory' to "
             + mount.directory()
             + "-"
             + mount.resource().id()
-            + ", or keep them on different nodes with the constraint - apart: ["
+            + ", or keep the resources on different nodes with this constraint: - apart: ["
             + other.resource().id()
             + ", "
             + mount.resource().id()
@@ -152,7 +152,7 @@ final class MountChecks {
             + other.resource().id()
             + "' both mount "
             + mount.device()
-            + "; mounting it on two nodes at the same time destroys its data",
+            + "; mounting this device on two nodes at the same time destroys its data",
         "one resource for each device",
         "correct the device, or remove one of the resources; '"
             + other.resource().id()

@@ -107,7 +107,7 @@ record NodeChecks(
           members.getFirst().position(),
           "no node has a vote, so the cluster can never have quorum",
           "at least one node with a vote",
-          "remove votes: 0");
+          "remove 'votes: 0'");
     }
   }
 
@@ -141,7 +141,7 @@ record NodeChecks(
           witness.position(),
           "a witness needs at least two other nodes",
           "",
-          "remove kind: witness, or add a node");
+          "remove 'kind: witness', or add a node");
     }
   }
 
@@ -162,14 +162,14 @@ record NodeChecks(
           clusterPlaces.getOrDefault("fence-delay", place),
           "without a fence-delay, two nodes can power each other off at the same time",
           "a fence-delay that is well above the time that a BMC needs to cut the power",
-          "remove fence-delay to use the default");
+          "remove the key 'fence-delay' to use the default");
     }
     String policy = definitions.clusterOptionWithoutRule(OptionNames.Cluster.NO_QUORUM_POLICY);
     if (policy.equals("ignore")) {
       findings.warning(
           FindingCode.CONFIG_UNSAFE_TWO_NODES,
           clusterPlaces.getOrDefault(OptionNames.Cluster.NO_QUORUM_POLICY, place),
-          "no-quorum-policy: ignore is not needed with two nodes, and it disables a" + " safeguard",
+          "'no-quorum-policy: ignore' is not needed with two nodes, and it disables a safeguard",
           "the default value 'stop'; the surviving node has quorum once its peer is confirmed to be"
               + " powered off",
           "remove no-quorum-policy");

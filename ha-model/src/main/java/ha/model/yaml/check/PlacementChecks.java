@@ -99,9 +99,10 @@ final class PlacementChecks {
           guilty.size() == 1
               ? guilty.getFirst() + " cannot run: it is banned from every node"
               : String.join(" and ", guilty)
-                  + " must run on the same node, but every node is banned for one of them",
+                  + " must run on the same node, but on every node at least one of these resources"
+                  + " is banned",
           "at least one allowed node",
-          "replace 'never' with a number for one of the nodes");
+          "replace 'never' with a numeric score for one of the nodes");
     }
   }
 
@@ -117,9 +118,12 @@ final class PlacementChecks {
       context.findings.error(
           FindingCode.CONFIG_NO_ALLOWED_NODE,
           resource.position(),
-          "'" + name + "' cannot run: symmetric is false, and no constraint allows a node for it",
+          "'"
+              + name
+              + "' cannot run: 'symmetric: false' is set, and no constraint allows this resource on"
+              + " any node",
           "the key 'prefers', or a location constraint",
-          "write prefers: {NODE: 100}, or remove symmetric: false");
+          "set 'prefers: {NODE: 100}', or remove 'symmetric: false'");
     }
   }
 
@@ -207,7 +211,8 @@ final class PlacementChecks {
                 + a.resource()
                 + "' and '"
                 + b.resource()
-                + "' must run both on the same node and on different nodes",
+                + "' have conflicting constraints: they must run on the same node and also on"
+                + " different nodes",
             "either 'together' or 'apart'",
             "remove this constraint, or the group or constraint that keeps them together");
       }

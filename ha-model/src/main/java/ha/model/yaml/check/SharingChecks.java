@@ -59,9 +59,10 @@ record SharingChecks(Definitions definitions, Findings findings) {
           primitive.position(),
           "virtual machine '"
               + primitive.id()
-              + "' is cloned; if its instances share a disk, they will destroy the data on it",
+              + "' is cloned; if its instances share a disk, they will destroy the data on that"
+              + " disk",
           "a resource that runs on one node",
-          "remove clone, unless each node has a separate disk for the VM");
+          "remove the key 'clone', unless each node has a separate disk for the VM");
     }
     if (primitive.agent().has(AgentTrait.EXCLUSIVE_IP)) {
       address(primitive);
@@ -81,7 +82,8 @@ record SharingChecks(Definitions definitions, Findings findings) {
               + "' is cloned, so several nodes will answer for the address "
               + AgentTrait.VIRTUAL_IP.parameter(primitive).orElse(""),
           "a virtual IP that is on one node at a time",
-          "remove clone, or set interface: lo if a load balancer sends traffic to all" + " nodes");
+          "remove the key 'clone', or set 'interface: lo' if a load balancer sends traffic to all"
+              + " nodes");
     }
   }
 
@@ -98,7 +100,8 @@ record SharingChecks(Definitions definitions, Findings findings) {
               + " destroys a file system of type "
               + type,
           "a cluster file system",
-          "remove clone, or set type: ocfs2 or gfs2 if the device has that file system");
+          "remove the key 'clone'; or, if the device has an OCFS2 or GFS2 file system, set 'type:"
+              + " ocfs2' or 'type: gfs2'");
     }
   }
 

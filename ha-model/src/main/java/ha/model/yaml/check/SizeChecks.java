@@ -57,7 +57,7 @@ final class SizeChecks {
           FindingCode.CONFIG_INVALID_NAME,
           resource.position(),
           "the name of this resource has " + length + " characters",
-          "at most " + longest + ", because files on the nodes are named after it",
+          "at most " + longest + "characters, because the name is used in file names on the nodes",
           "shorten it");
     }
   }

@@ -54,7 +54,9 @@ record AgentReader(ReadContext context) {
       return refused(
           value,
           name,
-          ocf ? "it needs a provider and a type" : "only ocf agents have a provider",
+          ocf
+              ? "the name of an OCF agent needs a provider and a type"
+              : "only ocf agents have a provider",
           ocf ? "use a name such as ocf:heartbeat:" + parts[parts.length - 1] : "");
     }
     return parts.length > 1 || builtIn(name, value);
@@ -73,7 +75,7 @@ record AgentReader(ReadContext context) {
                 .map(known -> Spelling.meant(name, known.resourceAgents()))
                 .filter(fix -> !fix.isEmpty())
                 .orElse(
-                    "write systemd:%s for a systemd unit, or ocf:heartbeat:%1$s for an OCF agent"
+                    "write 'systemd:%s' for a systemd unit, or 'ocf:heartbeat:%1$s' for an OCF agent"
                         .formatted(name)));
   }
 
@@ -98,7 +100,8 @@ record AgentReader(ReadContext context) {
           "parameter name '"
               + entry.key()
               + "' is not valid as part of an environment variable name",
-          "letters, digits, _ . and -, not starting with a digit",
+          "a name that consists of letters, digits, '_', '.' and '-' and does not start with a"
+              + " digit",
           PARAMETER.matcher(repaired).matches() ? "write " + repaired : "rename it");
     }
     return good;
@@ -114,8 +117,8 @@ record AgentReader(ReadContext context) {
           FindingCode.CONFIG_CONTAINS_SECRET,
           entry.position(),
           "'" + entry.key() + "' is a secret, and anyone who can read the configuration can see it",
-          "the path of a file on each node that contains the secret and that only root"
-              + " can read",
+          "the path of a file that exists on each node, that contains the secret, and that only"
+              + " root can read",
           "write " + entry.key() + "-file: secrets/NAME");
     }
     return context.text(entry.value(), entry.key());
@@ -161,7 +164,8 @@ record AgentReader(ReadContext context) {
         "agent '" + agent + "' has no parameter '" + entry.key() + "'",
         all,
         DefinitionKeys.RESOURCE_OPTIONS.find(entry.key()).isPresent()
-            ? "it is a resource option: move it out of 'with', or use --option with hactl resource"
+            ? "this key is a resource option: move it out of the 'with' section, or pass it to"
+                + " 'hactl resource' with --option"
             : Spelling.meant(entry.key(), names, "remove it"));
   }
 }

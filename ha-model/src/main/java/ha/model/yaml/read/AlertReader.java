@@ -78,9 +78,9 @@ record AlertReader(ReadContext context) {
       fields.refuse(
           FindingCode.CONFIG_CONFLICTING_KEYS,
           "attributes",
-          owner + " lists attributes, but its kinds do not include attribute",
+          owner + " has the key 'attributes', but its 'kinds' list does not include 'attribute'",
           "",
-          "add attribute to kinds, for example kinds: [error, attribute]");
+          "add 'attribute' to the 'kinds' list, for example 'kinds: [error, attribute]'");
     }
     return Optional.of(
         new AlertDefinition(
@@ -117,7 +117,8 @@ record AlertReader(ReadContext context) {
             FindingCode.CONFIG_INVALID_NAME,
             entry.position(),
             "'" + entry.key() + "' is not a valid variable name for an alert agent",
-            "letters, digits, _ and -, not starting with CRM_alert_",
+            "a name that consists of letters, digits, '_' and '-' and does not start with"
+                + " 'CRM_alert_'",
             "use the name that the agent documents");
       }
     }

@@ -36,7 +36,7 @@ public record BundleReader(ReadContext context, Function<Yaml.Entry, Optional<Pr
       Kind.Form.of(
           LinkAddresses::good,
           "an IPv4 or IPv6 address",
-          "192.168.9.10, and set netmask separately");
+          "192.168.9.10, and set the key 'netmask' separately");
   private static final Kind PORT =
       Kind.Form.of(
           text -> text.matches("\\d{1,5}(-\\d{1,5})?(:\\d{1,5}(-\\d{1,5})?)?"),
@@ -51,7 +51,7 @@ public record BundleReader(ReadContext context, Function<Yaml.Entry, Optional<Pr
           key,
           "a bundle cannot have '" + key + "'",
           HAS,
-          "move it to the resource under 'run'");
+          "move this key to the resource under 'run'");
     }
     for (String key : List.of("clone", CloneReader.PROMOTABLE)) {
       fields.refuse(
@@ -59,7 +59,7 @@ public record BundleReader(ReadContext context, Function<Yaml.Entry, Optional<Pr
           key,
           "a bundle cannot have '" + key + "'",
           HAS,
-          "write replicas or promoted-max under containers");
+          "set 'replicas' or 'promoted-max' under 'containers'");
     }
     Optional<Fields> inside = fields.inside(CONTAINERS, "containers of '" + name + "'", INSIDE);
     Optional<Primitive> child = fields.mapping(RUN).flatMap(run -> child(name, run));
@@ -80,8 +80,8 @@ public record BundleReader(ReadContext context, Function<Yaml.Entry, Optional<Pr
                   + name
                   + "'",
               "first-address or control-port",
-              "add first-address: 192.168.9.10; the containers get consecutive addresses"
-                  + " from there");
+              "add 'first-address: 192.168.9.10'; the containers get consecutive addresses starting"
+                  + " at that address");
     }
     return Optional.of(
         new Bundle(new ResourceId(name), container, network, mounts, child, options, position));

@@ -44,9 +44,9 @@ public record CloneReader(ReadContext context) {
       fields.refuse(
           FindingCode.CONFIG_CONFLICTING_KEYS,
           PROMOTABLE,
-          fields.owner() + " has both clone and promotable",
-          "only one of them; promotable already implies clone",
-          "move the options from clone to promotable, and remove clone");
+          fields.owner() + " has both the keys 'clone' and 'promotable'",
+          "only one of these keys; 'promotable' already implies 'clone'",
+          "move the options from 'clone' to 'promotable', and remove the key 'clone'");
     }
     SortedMap<String, String> beside = OptionReader.beside(fields, BESIDE);
     Optional<Yaml.Entry> entry = fields.entry(PROMOTABLE).or(() -> fields.entry("clone"));
@@ -128,7 +128,7 @@ public record CloneReader(ReadContext context) {
             fields.entry(option).map(Yaml.Entry::position).orElse(entry.position()),
             "'" + option + "' is set on a clone that is not promotable",
             "a promotable clone",
-            "write promotable instead of clone, or remove " + option);
+            "use the key 'promotable' instead of 'clone', or remove the option " + option);
       }
     }
   }

@@ -69,7 +69,7 @@ public final class ClusterReader {
     if (name.isPresent() && !DefinedNames.good(name.get(), LONGEST_NAME)) {
       fields.wrong(
           "name",
-          "1 to " + LONGEST_NAME + " letters, digits or ._-:@",
+          "1 to " + LONGEST_NAME + " characters: letters, digits, '.', '_', '-', ':' or '@'",
           "write " + DefinedNames.repaired(name.get()));
       return NAMELESS;
     }
@@ -90,9 +90,10 @@ public final class ClusterReader {
           "heartbeat",
           "detection ("
               + detection
-              + ") is shorter than five heartbeats of "
+              + ") is shorter than five heartbeat intervals of "
               + Durations.text(settings.heartbeat()),
-          "at least five heartbeats, so that a lost packet does not cause a node to be fenced",
+          "at least five heartbeat intervals, so that a lost packet does not cause a node to be"
+              + " fenced",
           "write detection: " + Durations.text(least));
     }
     bounds(settings, fields);
@@ -100,7 +101,7 @@ public final class ClusterReader {
         && settings.detection().compareTo(ClusterSettings.LEASE_IN_FORMAT_4) <= 0) {
       fields.context.findings.needsUpgrade(
           position(fields, "detection"),
-          "a failure detection timeout of " + detection + " without a lease",
+          "a failure detection timeout of " + detection + " without the key 'lease'",
           "add lease: " + Durations.text(settings.lease()));
     }
     if (settings.lease().compareTo(settings.detection()) >= 0) {
@@ -109,10 +110,11 @@ public final class ClusterReader {
           "lease",
           "lease ("
               + Durations.text(settings.lease())
-              + ") is not shorter than detection ("
+              + ") is not shorter than the failure detection timeout ("
               + detection
               + ")",
-          "a shorter lease, so that a disconnected node stops acting before the others take over",
+          "a shorter 'lease' time, so that a disconnected node stops acting before the other nodes"
+              + " take over",
           "write lease: " + Durations.text(settings.detection().multipliedBy(4).dividedBy(5)));
     } else if (settings.detection().compareTo(least) >= 0) {
       shortLease(settings, fields);
@@ -127,9 +129,9 @@ public final class ClusterReader {
       fields.context.findings.warning(
           FindingCode.CONFIG_INVALID_TIMING,
           key.map(Yaml::position).orElse(fields.position()),
-          "lease (%s) is too short for a heartbeat of %s, so healthy nodes will keep losing quorum"
+          "'lease' (%s) is too short for a heartbeat interval of %s, so healthy nodes will keep losing quorum"
               .formatted(Durations.text(settings.lease()), Durations.text(settings.heartbeat())),
-          "a lease of more than 4.5 heartbeats",
+          "a 'lease' time of more than 4.5 heartbeat intervals",
           "write heartbeat: " + Durations.text(settings.lease().dividedBy(8)));
     }
   }
@@ -157,8 +159,9 @@ public final class ClusterReader {
       error(
           fields,
           "lease",
-          "lease cannot be set when the cluster adjusts detection automatically",
-          "either lease, or detection-min and detection-max",
+          "the key 'lease' cannot be set when the cluster adjusts the failure detection timeout"
+              + " automatically",
+          "either the key 'lease', or the keys 'detection-min' and 'detection-max'",
           "remove lease");
     }
   }

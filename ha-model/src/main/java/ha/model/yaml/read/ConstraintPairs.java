@@ -37,7 +37,7 @@ public final class ConstraintPairs {
         findings.error(
             FindingCode.CONFIG_TOO_LARGE,
             constraint.position(),
-            "this constraint and the constraints before it relate more than "
+            "this constraint and the constraints defined before it together apply to more than "
                 + MAX_PAIRS
                 + " pairs of resources",
             "",

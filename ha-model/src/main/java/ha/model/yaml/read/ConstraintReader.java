@@ -132,7 +132,7 @@ public record ConstraintReader(ReadContext context, List<Constraint> constraints
       context.findings.error(
           FindingCode.CONFIG_INVALID_VALUE,
           second.position(),
-          "the constraint relates '" + second.resource() + "' to itself",
+          "the constraint links '" + second.resource() + "' to itself",
           "two different resources",
           "remove one of them");
     }
@@ -181,7 +181,10 @@ public record ConstraintReader(ReadContext context, List<Constraint> constraints
     Score score = fields.score("score");
     if (score.compareTo(Score.ZERO) <= 0) {
       fields.wrong(
-          "score", "a score greater than 0; a higher score separates them more strongly", "");
+          "score",
+          "a score greater than 0; a higher score is a stronger preference for running the"
+              + " resources on different nodes",
+          "");
     }
     crowded(fields, all);
     pairs(fields, "apart", pairs, score.negated());
@@ -196,9 +199,9 @@ public record ConstraintReader(ReadContext context, List<Constraint> constraints
           all.size()
               + " resources must run on different nodes, but there are only "
               + nodes
-              + " nodes, so at least one can never run",
+              + " nodes, so at least one resource can never run",
           "no more resources than nodes",
-          "add score: 1000 to keep them apart only when possible");
+          "add 'score: 1000' to keep the resources on different nodes only when possible");
     }
   }
 

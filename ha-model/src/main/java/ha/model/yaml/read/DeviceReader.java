@@ -70,7 +70,7 @@ record DeviceReader(ReadContext context) {
       context.wrong(
           value,
           "agent",
-          "ipmi, or the name of a fence agent",
+          "'ipmi', or the name of a fence agent",
           successor(name, parameters).orElse("use a name such as fence_xvm"));
       return false;
     }
@@ -113,7 +113,7 @@ record DeviceReader(ReadContext context) {
           entry.position(),
           "'" + entry.key() + "' is a secret, and anyone who can read the configuration can see it",
           "the path of a file that contains the secret and that only root can read",
-          "put the secret in a file, and write password-file: secrets/NAME");
+          "put the secret in a file, and set 'password-file: secrets/NAME'");
       return Optional.empty();
     }
     return new AgentReader(context).isParameterName(entry)
@@ -177,7 +177,7 @@ record DeviceReader(ReadContext context) {
           FindingCode.CONFIG_CONFLICTING_KEYS,
           "a fencing level must select its nodes in exactly one way",
           "one of the keys 'node', 'nodes-matching', or 'node-attribute' together with 'value'",
-          "use the form node: alice");
+          "use the form 'node: alice'");
       return Optional.empty();
     }
     if (node.isPresent()) {

@@ -215,7 +215,7 @@ public final class Fields {
             && !unknown.key().startsWith(Keys.OWN_PREFIX);
     return belongs && unknown.value() instanceof Yaml.Scalar value
         ? Optional.of(
-            "set it on an operation, for example operations: {monitor: {"
+            "set this key on an operation, as in this example: operations: {monitor: {"
                 + unknown.key()
                 + ": "
                 + value.text()

@@ -63,8 +63,8 @@ public record LocationReader(ReadContext context) {
       context.wrong(
           mapping,
           "location",
-          "a resource, a list of resources, {matching: …} or {not-matching: …}",
-          "use the form location: web");
+          "a resource, a list of resources, '{matching: …}' or '{not-matching: …}'",
+          "use the form 'location: web'");
       return Optional.empty();
     }
     return fields
@@ -84,7 +84,7 @@ public record LocationReader(ReadContext context) {
               ? "a location constraint selects no nodes"
               : "a location constraint has more than one of the keys 'node', 'rule' and 'rules'",
           "one of the keys 'node', 'rule' or 'rules'",
-          "use the form {location: web, node: alice, score: 50}");
+          "use the form '{location: web, node: alice, score: 50}'");
       return Optional.empty();
     }
     if (node.isPresent()) {
@@ -124,7 +124,7 @@ public record LocationReader(ReadContext context) {
           FindingCode.CONFIG_MISSING_KEY,
           fields.owner() + " is missing the required key 'score'",
           "",
-          "add score: 100");
+          "add 'score: 100'");
     }
     return fields.given("score").map(Score::parse);
   }

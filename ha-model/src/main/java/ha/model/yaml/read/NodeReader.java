@@ -89,7 +89,7 @@ public final class NodeReader {
           FindingCode.CONFIG_INVALID_NAME,
           entry.position(),
           "node name '" + name + "' is too long or contains invalid characters",
-          "1 to 63 letters, digits or ._-",
+          "1 to 63 characters: letters, digits, '.', '_' or '-'",
           "write " + DefinedNames.repaired(name).replace(':', '-').replace('@', '-'));
     }
     return good;
@@ -132,7 +132,7 @@ public final class NodeReader {
           value.position(),
           "'"
               + address
-              + "' is a host name, so the daemon cannot start while name resolution fails",
+              + "' is a host name, so the daemon cannot start when name resolution is not working",
           "an IP address",
           "use the IP address, such as 10.0.0.1");
     }

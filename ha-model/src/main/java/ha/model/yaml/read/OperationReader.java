@@ -50,7 +50,7 @@ public record OperationReader(ReadContext context) {
           case Yaml.Sequence list -> listed(list, owner);
           case Yaml.Scalar scalar -> {
             context.wrong(
-                scalar, "operations", "a mapping", "use the form {monitor: {interval: 10s}}");
+                scalar, "operations", "a mapping", "use the form '{monitor: {interval: 10s}}'");
             yield List.of();
           }
         };
@@ -133,7 +133,7 @@ public record OperationReader(ReadContext context) {
         position,
         "'" + name + "' is not a standard operation, so it runs only if it has an interval",
         "one of " + String.join(", ", NAMES),
-        "remove it, unless the agent supports it and you want it to recur");
+        "remove this operation, unless the agent supports it and you want a recurring operation");
     return true;
   }
 
@@ -168,7 +168,7 @@ public record OperationReader(ReadContext context) {
           position,
           "this operation is for the role " + role + ", but the resource is not promotable",
           "the role 'started' or 'stopped', or no role",
-          "remove role, or make the resource promotable");
+          "remove the key 'role', or make the resource promotable");
     }
   }
 
@@ -177,9 +177,9 @@ public record OperationReader(ReadContext context) {
       context.findings.error(
           FindingCode.CONFIG_INVALID_VALUE,
           position,
-          "on-fail: stay is valid only for the operation migrate_to",
-          "ignore, block, stop, restart, standby or fence for " + name,
-          "use one of these values, or remove on-fail");
+          "'on-fail: stay' is valid only for the operation 'migrate_to'",
+          "'ignore', 'block', 'stop', 'restart', 'standby' or 'fence' for the operation " + name,
+          "use one of these values, or remove the key 'on-fail'");
     }
   }
 
@@ -228,12 +228,12 @@ public record OperationReader(ReadContext context) {
                 + Durations.text(operation.interval())
                 + "; the first is on line "
                 + earlier.line(),
-            "a different interval for each, even if their roles differ",
+            "a different interval for each operation, even if their roles differ",
             operation.interval().isZero()
                 ? "remove one"
-                : "write interval: "
+                : "set 'interval' to "
                     + Durations.text(operation.interval().plusSeconds(1))
-                    + " for one of them");
+                    + " for one of these operations");
       }
     }
   }

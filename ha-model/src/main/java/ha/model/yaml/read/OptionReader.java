@@ -63,7 +63,8 @@ public final class OptionReader {
     if (advice.isPresent()) {
       fields.wrong(
           "options",
-          "a list of rule-based sets; other options go next to this key, not under it",
+          "a list of rule-based sets; write other options at the same level as the key 'options',"
+              + " not under it",
           advice.get());
       return List.of();
     }

@@ -113,7 +113,7 @@ public final class ReadContext {
           FindingCode.CONFIG_INVALID_NAME,
           position,
           kind + " name '" + name + "' is too long or contains invalid characters",
-          "1 to 255 letters, digits or ._-:@",
+          "1 to 255 characters: letters, digits or any of '._-:@'",
           "write " + DefinedNames.repaired(name));
       return false;
     }

@@ -181,8 +181,8 @@ record References(ReadContext context) {
           FindingCode.CONFIG_UNDEFINED_NAME,
           position,
           "resource '" + name + "' is not defined",
-          "a name that is defined under resources or tags",
-          Spelling.meant(name, context.names.targets, "define it under resources"));
+          "a name that is defined under 'resources' or 'tags'",
+          Spelling.meant(name, context.names.targets, "define it under 'resources'"));
     }
     return known && DefinedNames.good(name, 255);
   }

@@ -116,7 +116,7 @@ public final class ResourceReader {
           key,
           "a group cannot have '" + key + "'",
           "",
-          "move it to the group's members");
+          "move this key to the group's members");
     }
     List<Primitive> read = new ArrayList<>();
     boolean promotable = mayBePromoted(name);
@@ -170,8 +170,8 @@ public final class ResourceReader {
       fields.error(
           FindingCode.CONFIG_MISSING_KEY,
           fields.owner() + (template.isEmpty() ? " has" : " and its template have") + " no 'agent'",
-          "the key agent or group",
-          "add an agent, such as agent: process or agent: ocf:heartbeat:IPaddr2");
+          "the key 'agent' or 'group'",
+          "add an agent, such as 'agent: process' or 'agent: ocf:heartbeat:IPaddr2'");
     }
     return parts(name, fields, promotable, position);
   }

@@ -116,7 +116,7 @@ public record RuleReader(ReadContext context) {
           mapping.position(),
           "a condition has both '" + kinds.get(0) + "' and '" + kinds.get(1) + "'",
           "one type of condition",
-          "list several conditions under all: [ … ] or any: [ … ]");
+          "list several conditions under 'all: [ … ]' or 'any: [ … ]'");
       return Optional.empty();
     }
     if (kinds.isEmpty()) {
@@ -168,8 +168,9 @@ public record RuleReader(ReadContext context) {
       fields.error(
           FindingCode.CONFIG_INVALID_VALUE,
           "an attribute condition has " + comparisons.size() + " comparisons",
-          "exactly one of is, is-not, less, at-most, more, at-least, defined",
-          "use the form {attribute: rack, is: a}");
+          "exactly one of the keys 'is', 'is-not', 'less', 'at-most', 'more', 'at-least' or"
+              + " 'defined'",
+          "use the form '{attribute: rack, is: a}'");
       return Optional.empty();
     }
     Map.Entry<Comparison, String> only = comparisons.entrySet().iterator().next();
@@ -195,7 +196,7 @@ public record RuleReader(ReadContext context) {
               ? "the date range ends before it starts"
               : "the start or end of the date range is missing or ambiguous",
           "'from', 'until' or both; or 'from' together with 'for'",
-          "use the form {from: 2026-03-01T00:00:00Z, for: {months: 1}}");
+          "use the form '{from: 2026-03-01T00:00:00Z, for: {months: 1}}'");
       return Optional.empty();
     }
     return Optional.of(
@@ -238,8 +239,8 @@ public record RuleReader(ReadContext context) {
             FindingCode.CONFIG_INVALID_VALUE,
             window.take("cron").orElseThrow().position(),
             "cron expression '" + written + "' is not valid: " + why,
-            "second minute hour day-of-month month day-of-week [year], with ? in one of"
-                + " the two day fields",
+            "the fields 'second minute hour day-of-month month day-of-week [year]', with '?' in one"
+                + " of the two day fields",
             "use a value such as \"0 0 2 ? * SUN\" (Sundays at 02:00)"));
     return problem.isEmpty();
   }

@@ -33,9 +33,9 @@ public record SetReader(ReadContext context) {
       fields.error(
           sets.isPresent() ? FindingCode.CONFIG_CONFLICTING_KEYS : FindingCode.CONFIG_MISSING_KEY,
           "a ticket constraint has "
-              + (sets.isPresent() ? "both sets and resources" : "no resources"),
-          "either resources or sets",
-          "use the form resources: [web, db]");
+              + (sets.isPresent() ? "both 'sets' and 'resources'" : "no resources"),
+          "either 'resources' or 'sets'",
+          "use the form 'resources: [web, db]'");
       return List.of();
     }
     return sets.isPresent()

@@ -51,9 +51,10 @@ record WebhookReader(Fields fields) {
     if (webhook.placesToken() && webhook.tokenFile().isEmpty()) {
       fields.error(
           FindingCode.CONFIG_MISSING_KEY,
-          fields.owner() + " needs a token, but has no token-file",
-          "token-file if the webhook uses format: pagerduty or {{token}}",
-          "write the token or integration key into a file, and add token-file: secrets/NAME");
+          fields.owner() + " needs a token, but has no 'token-file'",
+          "the key 'token-file' if the webhook uses 'format: pagerduty' or the placeholder"
+              + " {{token}}",
+          "write the token or integration key into a file, and add 'token-file: secrets/NAME'");
     }
     return webhook;
   }
@@ -66,11 +67,11 @@ record WebhookReader(Fields fields) {
         fields.context.findings.error(
             FindingCode.CONFIG_INVALID_VALUE,
             position,
-            "webhook is not an HTTP URL, or it contains a user name or password",
+            "the value of 'webhook' is not an HTTP URL, or it contains a user name or password",
             "http:// or https://, a host, and an optional port and path",
             "use a URL such as "
                 + DefinitionKeys.of("webhook").get("webhook").example()
-                + ", and put any token in token-file");
+                + ", and put any token in the file that is set in 'token-file'");
       } else if (KEY_IN_URL.matcher(url.get()).matches()) {
         fields.context.findings.warning(
             FindingCode.CONFIG_CONTAINS_SECRET,
@@ -78,7 +79,7 @@ record WebhookReader(Fields fields) {
             "the URL seems to contain a secret, and anyone who can read the configuration"
                 + " can see it",
             "the path of a file that contains the URL and that only root can read",
-            "put the URL in a file, and write webhook-file: secrets/NAME");
+            "put the URL in a file, and set 'webhook-file: secrets/NAME'");
       }
     }
     return url;
@@ -91,7 +92,7 @@ record WebhookReader(Fields fields) {
       fields.refuse(
           FindingCode.CONFIG_CONFLICTING_KEYS,
           "template",
-          fields.owner() + " has both format and template",
+          fields.owner() + " has both 'format' and 'template'",
           "only one of them",
           "remove one");
     } else if (template.text().isBlank() || template.text().length() > MAX_TEMPLATE_LENGTH) {
@@ -114,8 +115,8 @@ record WebhookReader(Fields fields) {
           "template",
           "the template is not valid JSON",
           "JSON with each placeholder inside double quotes",
-          "correct it, or set another content type, such as headers: {Content-Type:"
-              + " text/plain}");
+          "correct the template, or set another content type, such as 'headers: {Content-Type:"
+              + " text/plain}'");
     }
   }
 
@@ -159,7 +160,8 @@ record WebhookReader(Fields fields) {
           FindingCode.CONFIG_INVALID_NAME,
           entry.position(),
           "the header '" + name + "' cannot be set",
-          "a name of letters, digits, _ and - that does not control the connection",
+          "a name that consists of letters, digits, '_' and '-' and is not a reserved header such"
+              + " as Host or Connection",
           "correct or remove it");
     } else if (!value.text().matches("[ -~]*")
         || !List.of(Spelling.of(Placeholder.TOKEN)).containsAll(value.names())) {
@@ -177,7 +179,7 @@ record WebhookReader(Fields fields) {
               + name
               + "' contains a secret, and anyone who can read the configuration can see it",
           "{{token}} instead of the secret",
-          "write the secret into a file, and add token-file: secrets/NAME");
+          "write the secret into a file, and add 'token-file: secrets/NAME'");
     }
   }
 }

@@ -30,11 +30,11 @@ final class SyntaxErrors {
           new Meaning(
               "mapping values are not allowed here",
               "an unquoted value contains a colon followed by a space",
-              "one key: value pair per line",
+              "one 'key: value' pair per line",
               "quote the value, or correct the indentation"),
           new Meaning(
               "could not find expected ':'",
-              "this line is not a key: value pair and does not continue the previous value",
+              "this line is not a 'key: value' pair and does not continue the previous value",
               "key: value",
               "add the missing colon, or correct the indentation"),
           new Meaning(

@@ -118,7 +118,7 @@ public final class YamlParser {
         FindingCode.CONFIG_MISSING_KEY,
         position,
         "the file is empty",
-        "a mapping with cluster:, nodes: and resources:",
+        "a mapping with the keys 'cluster', 'nodes' and 'resources'",
         "start from a file in config-examples/");
   }
 
@@ -170,7 +170,8 @@ public final class YamlParser {
       findings.warning(
           FindingCode.CONFIG_ENCODING,
           position,
-          "an escape sequence is half of a surrogate pair and is read as U+FFFD",
+          "an escape sequence is an incomplete Unicode character (half of a surrogate pair) and is"
+              + " read as U+FFFD",
           "valid Unicode",
           "write the character itself");
     }
@@ -253,7 +254,7 @@ public final class YamlParser {
           FindingCode.CONFIG_SYNTAX,
           source.position(),
           "the merge key << cannot merge " + source.kind(),
-          "an alias of a mapping, such as <<: *common",
+          "an alias of a mapping, such as '<<: *common'",
           "");
     }
     return source.entries();
