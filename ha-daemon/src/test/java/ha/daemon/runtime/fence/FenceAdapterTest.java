@@ -91,6 +91,6 @@ class FenceAdapterTest {
         .singleElement()
         .isInstanceOfSatisfying(
             FenceProgress.Failed.class,
-            failed -> assertThat(failed.cause()).contains("bob is off, but bob is online"));
+            failed -> assertThat(failed.cause()).contains("bob is powered off, but bob is online"));
   }
 }
