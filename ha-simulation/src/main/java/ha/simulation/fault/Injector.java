@@ -21,6 +21,7 @@ public final class Injector {
   private final Operators operators;
   private final Map<Integer, MemoryDisk> backups = new TreeMap<>();
   private int repairs;
+  private boolean restoring;
 
   public Injector(World world, Operators operators) {
     this.world = world;
@@ -210,9 +211,16 @@ public final class Injector {
       machine.powerOff("taken out for repair");
       machine.restore(old);
       backups.remove(machine.index());
-      // With the disk goes the note of whom this node has switched off. Who changed it sees to
-      // that.
-      after(span, () -> world.machines().forEach(Machine::powerOn));
+      restoring = true;
+      after(span, this::finishRestore);
+    }
+  }
+
+  /** The old disk lacks the pending power-ons (docs/LIMITS.md), so the administrator does them. */
+  private void finishRestore() {
+    if (restoring) {
+      restoring = false;
+      world.machines().forEach(Machine::powerOn);
     }
   }
 
@@ -360,5 +368,6 @@ public final class Injector {
         machine.powerOn();
       }
     }
+    finishRestore();
   }
 }
