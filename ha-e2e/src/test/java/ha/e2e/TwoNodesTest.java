@@ -93,7 +93,8 @@ class TwoNodesTest {
     Tool.Result mended = cluster.hactl(asked, "fence", "test", target.name());
 
     assertThat(wrong.exitCode()).as(wrong.said()).isNotZero();
-    assertThat(wrong.said()).contains("is off, but " + target.name() + " is online");
+    assertThat(wrong.said())
+        .containsIgnoringWhitespaces("is powered off, but " + target.name() + " is online");
     assertThat(mended.exitCode()).as(mended.said()).isZero();
   }
 
@@ -295,8 +296,8 @@ class TwoNodesTest {
     assertThat(cluster.nodes().stream().mapToLong(n -> cluster.fencings(n.name())).sum())
         .isEqualTo(fencings);
     assertThat(cluster.historyText(asked))
-        .anySatisfy(
-            line -> assertThat(line).contains("monitor of tough", "timed out and is being retried"))
+        .anySatisfy(line ->
+            assertThat(line).contains("operation of tough", "timed out and is being retried"))
         .anySatisfy(
             line -> assertThat(line).contains("stop of tough", "the forced stop succeeded"));
   }

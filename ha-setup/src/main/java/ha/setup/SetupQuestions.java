@@ -180,7 +180,7 @@ public final class SetupQuestions {
     if (!dialogue.canAsk()) {
       throw new SetupFailure(
           SetupCode.ANSWER_INVALID,
-          "'" + name + "' has no answer, and there is no terminal to ask for it",
+          "'" + name + "' was not answered, and hactl cannot prompt for it without a terminal",
           "put the answers in a file and pass it with --answers");
     }
   }

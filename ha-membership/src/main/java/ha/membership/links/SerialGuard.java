@@ -19,7 +19,7 @@ final class SerialGuard {
     try {
       ObjectInputFilter.Config.setSerialFilter(info -> ObjectInputFilter.Status.REJECTED);
     } catch (IllegalStateException e) {
-      LOG.warn("object deserialization could not be forbidden: {}", e.getMessage());
+      LOG.warn("cannot disable Java object deserialization: {}", e.getMessage());
     }
   }
 }

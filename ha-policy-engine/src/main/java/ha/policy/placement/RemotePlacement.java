@@ -11,10 +11,10 @@ public final class RemotePlacement {
   public static void apply(Placements places) {
     for (Resource r : places.facts.primitives) {
       if (r.isConnection()) {
-        keepOffRemoteNodes(places, r, "a remote connection must run on a full cluster node");
+        keepOffRemoteNodes(places, r, "a remote connection must run on a regular cluster node");
       }
       if (r.guest().isPresent() && !r.anyHost) {
-        keepOffRemoteNodes(places, r, "a guest's container must run on a full cluster node");
+        keepOffRemoteNodes(places, r, "a guest's container must run on a regular cluster node");
       }
       r.container
           .filter(container -> !r.isConnection())

@@ -71,7 +71,8 @@ public final class TicketCommands implements Callable<Integer> {
             switch (state) {
               case GRANTED -> "Grant a ticket to this site. Make sure that no other site has it.";
               case STANDBY ->
-                  "Keep a ticket, but cleanly stop or demote the resources that need it.";
+                  "Cleanly stop or demote the resources that need a ticket, without revoking the"
+                      + " ticket.";
               case REVOKED ->
                   "Revoke a ticket. The 'loss-policy' setting decides what happens to the"
                       + " resources.";

@@ -104,7 +104,7 @@ public final class MetricServer implements AutoCloseable {
       opening.join();
       server.stop();
     } catch (Exception e) {
-      LOG.debug("closing the port of the metrics", e);
+      LOG.debug("closing the metrics port", e);
     }
   }
 

@@ -77,7 +77,7 @@ final class InstanceChecks {
     if (resource instanceof Bundle bundle && bundle.child().isPresent()) {
       nodes += copies; // Each such replica is a node.
     }
-    String prefix = "this resource and the resources defined before it together have more than ";
+    String prefix = "with this resource, the configuration has more than ";
     if (instances > MAX_INSTANCES) {
       return Optional.of(prefix + MAX_INSTANCES + " instances");
     }
