@@ -107,12 +107,17 @@ final class OutageRun {
 
   /** Detection + fence delay + fence time + start times + a margin. */
   private Duration takeoverTime() {
+    return takeoverTime(true);
+  }
+
+  private Duration takeoverTime(boolean bmcWorks) {
     Blueprint blueprint = world.blueprint();
     Hardware hardware = blueprint.hardware();
     ClusterSettings settings = world.settings();
     Duration delay = blueprint.hasDefaultFenceDelay() ? DEFAULT_FENCE_DELAY : settings.fenceDelay();
+    boolean hasOtherLevel = blueprint.fencesBy("disk") || blueprint.fencesBy("watchdog");
     Duration fence =
-        blueprint.fencesBy("ipmi")
+        blueprint.fencesBy("ipmi") && (bmcWorks || !hasOtherLevel)
             ? hardware.bmcLatency()
             : hardware
                 .watchdog()
@@ -328,7 +333,7 @@ final class OutageRun {
                 ? Optional.empty()
                 : Optional.of("no daemon has paused"));
     health.hosts().forEach(host -> host.pauseMidway(Duration.ZERO));
-    pacer.require(takeoverTime().plus(pause), outage.toString(), this::running);
+    pacer.require(takeoverTime(false).plus(pause), outage.toString(), this::running);
     observe(1);
   }
 
