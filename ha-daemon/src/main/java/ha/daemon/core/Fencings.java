@@ -34,6 +34,10 @@ final class Fencings {
   private final TreeMap<Long, Fenced> open = new TreeMap<>();
   private SortedSet<NodeName> told = new TreeSet<>();
   private final Set<Long> keptOff = new HashSet<>();
+
+  /** A canceled fence powers its node on again if the power-off was already sent. */
+  private final Set<Long> canceled = new HashSet<>();
+
   private Optional<MonoTime> mayGoOffUntil = Optional.empty();
   private long requests;
 
@@ -103,6 +107,7 @@ final class Fencings {
     Incarnation back = StaysOff.byAdministrator(record, e.node()) ? Incarnation.UNKNOWN : e.back();
     open.forEach((request, fenced) -> {
       if (fenced.node().equals(e.node()) && !fenced.off()) {
+        canceled.add(request);
         out.add(new CoreEffect.CancelFence(request, back, e.reason()));
       }
     });
@@ -111,7 +116,8 @@ final class Fencings {
   /** Stops the power-on of nodes that an administrator has meanwhile declared off. */
   void keepOff(ClusterRecord record, UnrecordedConfirmations unrecorded, List<CoreEffect> out) {
     open.forEach((request, fenced) -> {
-      boolean returns = fenced.off() && fenced.mode() != FenceMode.OFF;
+      boolean returns =
+          (fenced.off() || canceled.contains(request)) && fenced.mode() != FenceMode.OFF;
       if (returns
           && (unrecorded.contains(fenced.node()) || StaysOff.byAdministrator(record, fenced.node()))
           && keptOff.add(request)) {
@@ -200,6 +206,7 @@ final class Fencings {
             ? open.computeIfPresent(e.request(), (request, known) -> known.isOff())
             : open.remove(e.request());
     keptOff.retainAll(open.keySet());
+    canceled.retainAll(open.keySet());
     if (fenced != null && isOfLeader(e.request())) {
       if (e.progress() instanceof FenceProgress.OffConfirmed off) {
         // Otherwise the survivor of two nodes would fence its peer a second time.

@@ -216,6 +216,26 @@ final class PowerControlTest {
     assertThat(StaysOff.byAdministrator(bus.core(ALICE).controller().record(), BOB)).isTrue();
   }
 
+  /** A fence that is canceled too late would power its node on again. */
+  @Test
+  void aConfirmationStopsAFenceThatWasCanceled() {
+    Bus bus = cluster(ALICE, BOB);
+    bus.silent.add(BOB);
+    bus.pass(A_WHILE);
+    long request =
+        bus.fenced.stream().filter(f -> f.node().equals(BOB)).findFirst().orElseThrow().request();
+    bus.silent.clear();
+    bus.pass(Duration.ofSeconds(1));
+    assertThat(bus.calledOff).contains(request);
+    bus.silent.add(BOB);
+    bus.pass(A_WHILE);
+    bus.brokenOff.clear();
+
+    order(bus, new Order.FenceConfirmOrder(BOB, "I am working on it"));
+
+    assertThat(bus.brokenOff).contains(request);
+  }
+
   @Test
   void aLaterRequestForARebootDoesNotReplaceOneToStayOff() {
     Bus bus = cluster(ALICE, BOB, CAROL);
