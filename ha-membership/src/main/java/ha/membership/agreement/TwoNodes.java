@@ -58,6 +58,7 @@ final class TwoNodes {
 
   private final AgreementState state;
   private final FenceRace race;
+  private final LastContact contact;
 
   /** Nodes that this life was in an open term with. */
   private final TreeSet<NodeName> companions = new TreeSet<>();
@@ -102,6 +103,7 @@ final class TwoNodes {
   TwoNodes(AgreementState state) {
     this.state = state;
     this.race = new FenceRace(state);
+    this.contact = new LastContact(state);
     this.nextAttempt = state.now;
   }
 
@@ -309,6 +311,7 @@ final class TwoNodes {
     if (state.role.isOpenWith(node, life) && !race.pairedWith(life)) {
       race.opened(node, life);
     }
+    contact.upkeep(node);
     considerRecord(node, life);
     considerFence(node, life);
   }
@@ -383,8 +386,8 @@ final class TwoNodes {
    * heartbeats, so it is the same even if one node notices the loss late.
    */
   private MonoTime lossTime(NodeName node) {
-    MonoTime anchor = state.peers.of(node).lastAnchor;
-    MonoTime lost = anchor == null ? state.now : anchor.plus(state.settings.detection());
+    MonoTime lost =
+        contact.with(node).map(at -> at.plus(state.settings.detection())).orElse(state.now);
     return lost.plus(state.detectionChange.doubt(node));
   }
 
