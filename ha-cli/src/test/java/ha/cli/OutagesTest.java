@@ -128,7 +128,6 @@ class OutagesTest extends CommandTest {
         .contains("alice joined the cluster")
         .doesNotContain("term");
     assertThat(run().width(120).hactl("history", "-o", "wide").out())
-        .contains(
-            "leader term 1 began; the leader is alice, and the members are alice  [term-began]");
+        .contains("term 1 began, leader alice, members alice  [term-began]");
   }
 }

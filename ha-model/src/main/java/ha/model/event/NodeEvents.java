@@ -17,7 +17,7 @@ public interface NodeEvents {
   record TermBegan(Term term, NodeName leader, List<NodeName> members) implements Described {
     @Override
     public String text() {
-      return "leader term %s began; the leader is %s, and the members are %s"
+      return "term %s began, leader %s, members %s"
           .formatted(
               term, leader, members.stream().map(NodeName::value).collect(Collectors.joining(" ")));
     }

@@ -2,10 +2,14 @@ package ha.model.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.model.Incarnation;
+import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.event.ClusterEvents;
 import ha.model.json.Json;
 import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** An upgrade does not change the text of events that a released version has shown. */
@@ -33,6 +37,17 @@ final class LegacyHistoryTest {
     assertThat(applied(old).is(ClusterEvents.ConfigurationApplied.class)).isTrue();
     assertThat(applied(inFormat(old, 5)).text())
         .isEqualTo(new ClusterEvents.ConfigurationApplied(1, "why").text());
+  }
+
+  /** The first term begins before any entry states the format. */
+  @Test
+  void theFirstEventOfAReleasedLogKeepsItsWording() {
+    NodeName alice = new NodeName("alice");
+    var members = new TreeMap<>(Map.of(alice, new Incarnation(1)));
+    LedgerEntry began = new LedgerEntry.TermBegan(Instant.EPOCH, new Term(1), alice, members);
+
+    assertThat(after(ClusterRecord.EMPTY, began).history().getFirst().text())
+        .isEqualTo("term 1 began, leader alice, members alice");
   }
 
   @Test
