@@ -162,7 +162,7 @@ final class PeerPower {
   private boolean othersMayHaveQuorum() {
     SortedSet<NodeName> others = state.electorate().voters();
     others.remove(state.self);
-    left.forEach(peer -> others.remove(peer.node()));
+    others.removeIf(node -> isLeft(node) && !state.peers.isHeard(node));
     return state.electorate().hasQuorum(others, _ -> false);
   }
 
