@@ -39,6 +39,7 @@ final class Fencings {
   private final Set<Long> canceled = new HashSet<>();
 
   private Optional<MonoTime> mayGoOffUntil = Optional.empty();
+  private boolean excluded;
   private long requests;
 
   /**
@@ -263,8 +264,16 @@ final class Fencings {
    * The cluster had excluded this node, so an earlier leader may have sent a power-off for it. If
    * this node fenced that leader before it takes effect, both would go off.
    */
-  void wasExcluded(MonoTime now) {
-    mayGoOffUntil = Optional.of(now.plus(Turns.LATENESS));
+  void wasExcluded() {
+    excluded = true;
+  }
+
+  /** The earlier leader can have sent that power-off until this node's next term began. */
+  void termBegan(MonoTime now) {
+    if (excluded) {
+      excluded = false;
+      mayGoOffUntil = Optional.of(now.plus(Turns.LATENESS));
+    }
   }
 
   void begin(CoreEffect.Fence e, PeerFencing rules, MonoTime now, List<CoreEffect> out) {

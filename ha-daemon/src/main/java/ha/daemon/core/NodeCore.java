@@ -271,7 +271,7 @@ public final class NodeCore {
                 + ": "
                 + e.reason());
         life = e.incarnation();
-        fencings.wasExcluded(now);
+        fencings.wasExcluded();
       }
       case AgreementEffect.Disowned e -> out.add(new CoreEffect.EndEverything(e.reason()));
       case AgreementEffect.Committed e -> counters.committed(e.entry());
@@ -289,6 +289,7 @@ public final class NodeCore {
 
   private void leading(AgreementEffect.Leading e) {
     fencings.callOff(out);
+    fencings.termBegan(now);
     losses.clear();
     handler.feed().termBegan(e.term());
     out.add(new CoreEffect.TermBegan(e.term(), true));
@@ -297,6 +298,7 @@ public final class NodeCore {
 
   private void following(AgreementEffect.Following e) {
     endLeadership();
+    fencings.termBegan(now);
     losses
         .handOver(agreement.format())
         .forEach(n -> controller(new CoreEvent.OperationRemarked(n)));

@@ -56,6 +56,21 @@ final class FencingsTest {
     assertThat(staysOff()).contains(new AgreementEvent.PowerRestored(BOB, false));
   }
 
+  @Test
+  void aLeaderThatWasExcludedWaitsForALatePowerOffFromTheStartOfItsTerm() {
+    MonoTime began = new MonoTime(Duration.ofMinutes(1).toNanos());
+    fencings.wasExcluded();
+    fencings.termBegan(began);
+
+    fencings.begin(
+        CoreEffect.Fence.now(3, BOB, LIFE, FenceMode.REBOOT, "lost"),
+        rules,
+        began.plus(Duration.ofSeconds(2)),
+        out);
+
+    assertThat(((CoreEffect.Fence) out.getFirst()).delay()).isEqualTo(Duration.ofSeconds(10));
+  }
+
   /** This one goes on alone, and its record says that a person has to see to the other. */
   @Test
   void whomThisLifeHasFencedItTriesToSwitchOnOnce() {
