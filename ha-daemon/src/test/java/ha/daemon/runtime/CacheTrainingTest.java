@@ -1,11 +1,13 @@
 package ha.daemon.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -17,7 +19,10 @@ class CacheTrainingTest {
   void succeedsAndLeavesNothing() throws Exception {
     List<Path> before = stages();
     assertThat(CacheTraining.run()).isZero();
-    assertThat(stages()).isEqualTo(before);
+    // Another process may be training its own cache meanwhile.
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(() -> assertThat(stages()).isSubsetOf(before));
     assertThat(((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).getAppender("recent"))
         .as("what keeps the newest lines of the log")
         .isNull();
