@@ -1,5 +1,7 @@
 package ha.api;
 
+import ha.model.outage.Elapsed;
+import java.time.Duration;
 import ha.model.NodeName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,6 +18,7 @@ import java.util.TreeMap;
  * @param peers how this side sees each other one
  * @param current generation of the data, empty if unknown
  * @param bitmap generation since which changes are noted for the peer; empty if none are
+ * @param resync present during a resynchronization
  */
 public record Replica(
     NodeName node,
@@ -25,12 +28,25 @@ public record Replica(
     String suspended,
     List<Peer> peers,
     String current,
-    String bitmap) {
+    String bitmap,
+    Optional<Resync> resync) {
   private static final String PREFIX = "drbd-";
   private static final String NONE = "0000000000000000";
 
   public Replica {
     peers = List.copyOf(peers);
+  }
+
+  /**
+   * The progress of a resynchronization at the last monitor.
+   *
+   * @param percent the share of the volume that is in sync
+   * @param remaining an estimate; absent until the speed is known
+   */
+  public record Resync(int percent, Optional<Duration> remaining) {
+    public String text() {
+      return "resync " + percent + "%" + remaining.map(time -> ", about " + Elapsed.text(time) + " left").orElse("");
+    }
   }
 
   /** The way to another side. */
@@ -82,7 +98,24 @@ public record Replica(
         values.getOrDefault("suspended", ""),
         peers,
         generation[0],
-        generation[1].equals(NONE) ? "" : generation[1]);
+        generation[1].equals(NONE) ? "" : generation[1],
+        number(values, "resync")
+            .map(percent -> new Resync(percent, number(values, "resync-seconds").map(Duration::ofSeconds))));
+  }
+
+  private static Optional<Integer> number(Map<String, String> values, String key) {
+    return Optional.ofNullable(values.get(key)).filter(text -> text.matches("[0-9]{1,9}")).map(Integer::valueOf);
+  }
+
+  public boolean isUpToDate() {
+    return disk.equals("UpToDate");
+  }
+
+  /** True if this replica and all its peers are connected and up to date. */
+  public boolean isInSync() {
+    return isUpToDate()
+        && !peers.isEmpty()
+        && peers.stream().allMatch(peer -> peer.isConnected() && peer.disk().equals("UpToDate"));
   }
 
   /** Whether it may be written. */

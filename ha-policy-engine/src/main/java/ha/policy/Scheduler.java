@@ -1,5 +1,6 @@
 package ha.policy;
 
+import ha.policy.ordering.HandoverOrderings;
 import ha.model.definition.Definitions;
 import ha.model.plan.Plan;
 import ha.model.snapshot.CannotRun;
@@ -122,9 +123,11 @@ public final class Scheduler {
     ProbeOrderings.apply(graph);
     Migrations.mark(graph);
     Propagation.run(graph);
+    HandoverOrderings.excludeRestarts(graph);
     PendingStarts.mark(graph);
     Reloads.drop(graph);
     Migrations.apply(graph);
+    HandoverOrderings.apply(graph);
     LoadOrderings.apply(graph);
     Notifications.create(graph);
     ContainerOrderings.untangle(graph);

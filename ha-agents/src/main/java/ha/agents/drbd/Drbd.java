@@ -20,6 +20,7 @@ final class Drbd {
   private static final Duration LOOK = Duration.ofSeconds(15);
   private static final Duration GENERATION = Duration.ofSeconds(3);
   private static final Duration DUMP = Duration.ofSeconds(5);
+  private static final Pattern TWO_PRIMARIES = Pattern.compile("allow-two-primaries\\s+yes");
   private static final Pattern UUID = Pattern.compile("\\b[0-9A-Fa-f]{16}\\b");
 
   private final String resource;
@@ -92,6 +93,24 @@ final class Drbd {
   /** Runs {@code drbdadm COMMAND RESOURCE}. */
   AgentResult admin(String command) throws InterruptedException {
     return result("drbdadm " + command, tools.change("drbdadm", command, resource));
+  }
+
+  AgentResult allowTwoPrimaries(boolean allowed) throws InterruptedException {
+    String option = "--allow-two-primaries=" + (allowed ? "yes" : "no");
+    return result("drbdadm net-options", tools.change("drbdadm", "net-options", option, resource));
+  }
+
+  /** The kernel's setting, which may differ from {@code drbd.conf}. */
+  boolean allowsTwoPrimaries() throws InterruptedException {
+    Answer answer = tools.readWithin(DUMP, List.of("drbdsetup", "show", resource));
+    return TWO_PRIMARIES.matcher(answer.written().orElse("")).find();
+  }
+
+  Optional<DrbdStatistics> statistics() throws InterruptedException {
+    return tools
+        .readWithin(DUMP, DrbdStatistics.command(resource))
+        .written()
+        .flatMap(output -> DrbdStatistics.parse(resource, output));
   }
 
   /** Removes the resource from the kernel; needs no configuration. */

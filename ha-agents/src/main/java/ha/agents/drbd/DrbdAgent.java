@@ -34,6 +34,7 @@ public final class DrbdAgent implements ResourceAgent {
   private final AgentSettings settings;
   private final Path system;
   private final DisconnectedPrimary writingAlone;
+  private final ResyncProgress resyncs = new ResyncProgress();
 
   public DrbdAgent(AgentSettings settings, Path system) {
     this.settings = settings;
@@ -78,7 +79,9 @@ public final class DrbdAgent implements ResourceAgent {
         yield AgentResult.NOT_RUNNING;
       }
       case Found.There there -> {
-        new ReplicaAttributes(call, drbd, facts).publish(there.state());
+        String resync = resyncs.words(drbd, there.state(), call.clock().now());
+        new ReplicaAttributes(call, drbd, facts).publish(there.state(), resync);
+        new TwoPrimaries(call, drbd).disallowIfUnused(there.state());
         writingAlone.see(call, drbd, facts, there.state());
         yield role(there.state());
       }
@@ -157,7 +160,7 @@ public final class DrbdAgent implements ResourceAgent {
               && expected(call, drbd, state)
               && call.clock().now().before(end);
       if (!wait || !call.pause(POLL)) {
-        new ReplicaAttributes(call, drbd, settings.cluster().facts()).publish(state);
+        new ReplicaAttributes(call, drbd, settings.cluster().facts()).publish(state, "");
         return state.isInSync() ? AgentResult.OK : new Ok(true, state.ailments());
       }
     }
@@ -223,7 +226,10 @@ public final class DrbdAgent implements ResourceAgent {
       Optional<String> rule =
           PromotionRule.refusal(state, peers).or(() -> left.refusal(peers.idle(state)));
       if (rule.isEmpty()) {
-        AgentResult said = drbd.admin("primary");
+        AgentResult said =
+            AgentResult.inOrder(
+                () -> new TwoPrimaries(call, drbd).allowForMigration(state),
+                () -> drbd.admin("primary"));
         if (isUnanswered(said)) {
           return said;
         }

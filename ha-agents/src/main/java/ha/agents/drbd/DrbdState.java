@@ -80,6 +80,10 @@ record DrbdState(
     return role.equals(PRIMARY);
   }
 
+  boolean hasPrimaryPeer() {
+    return connections.stream().anyMatch(c -> c.isConnected() && c.isPeerPrimary());
+  }
+
   boolean isSuspended() {
     return !suspended.equals("no");
   }

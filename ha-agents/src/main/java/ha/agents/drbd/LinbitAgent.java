@@ -55,7 +55,7 @@ public record LinbitAgent(ResourceAgent agent, AgentSettings settings, Path syst
       Drbd drbd = new Drbd(call, resource.get(), system);
       switch (drbd.look()) {
         case Found.There there ->
-            new ReplicaAttributes(call, drbd, before).publishState(there.state());
+            new ReplicaAttributes(call, drbd, before).publishState(there.state(), "");
         case Found.Absent absent -> ReplicaAttributes.forgetState(call);
         case Found.Unclear unclear -> {}
       }

@@ -16,19 +16,20 @@ record ReplicaAttributes(AgentCall call, Drbd drbd, Facts facts) {
   private static final String STATE = "drbd-";
   private static final String CAUGHT_UP = "replica-";
 
-  void publish(DrbdState state) throws InterruptedException {
+  /** {@code resync} is from {@link ResyncProgress#words}. */
+  void publish(DrbdState state, String resync) throws InterruptedException {
     DrbdPeers peers = DrbdPeers.of(facts, call, drbd.configuration(state));
     if (state.isConnected() || peers.areKnown()) {
       call.attributes().promotionScore(call.resource(), ReplicaScore.of(state, peers));
     }
-    publishState(state);
+    publishState(state, resync);
   }
 
   /** Without the score. */
-  void publishState(DrbdState state) throws InterruptedException {
+  void publishState(DrbdState state, String resync) throws InterruptedException {
     String generation = drbd.generation().map(g -> " generation=" + g).orElse("");
     String base = call.resource().base();
-    call.attributes().set(STATE + base, Optional.of(state.words() + generation));
+    call.attributes().set(STATE + base, Optional.of(state.words() + generation + resync));
     OptionalLong declared = facts.behind(base);
     if (declared.isPresent() && state.hasCaughtUp()) {
       call.attributes().set(CAUGHT_UP + base, Optional.of(Long.toString(declared.getAsLong())));

@@ -75,6 +75,7 @@ public final class OptionNames {
     public static final String PROMOTABLE = "promotable";
     public static final String PROMOTED_MAX = "promoted-max";
     public static final String PROMOTED_NODE_MAX = "promoted-node-max";
+    public static final String PROMOTE_FOR_MIGRATION = "promote-for-migration";
 
     private Resource() {}
   }

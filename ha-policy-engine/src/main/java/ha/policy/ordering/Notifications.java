@@ -62,7 +62,11 @@ public final class Notifications {
   private void create() {
     lists();
     List<String> operations =
-        clone.promotable ? List.of("demote", "stop", "start", "promote") : List.of("stop", "start");
+        HandoverOrderings.happens(graph, clone)
+            ? List.of("start", "promote", "demote", "stop")
+            : clone.promotable
+                ? List.of("demote", "stop", "start", "promote")
+                : List.of("stop", "start");
     for (String operation : operations) {
       Action begin = graph.milestone(clone, operation);
       boolean happens =

@@ -137,7 +137,7 @@ public final class Propagation {
 
   /**
    * An instance of a clone that only stops does not hinder what stood on it from moving live; nor
-   * does one that is demoted, unless another is promoted in its place.
+   * does one that is demoted, unless another is promoted in its place afterwards.
    */
   private boolean goesAway(Action down, Action before) {
     Resource r = down.resource;
@@ -152,7 +152,8 @@ public final class Propagation {
     return switch (down.operation) {
       case "stop" -> !r.isClone() && !isRequired(r, "start");
       case "demote" ->
-          clone.get().primitives().stream().noneMatch(copy -> isRequired(copy, "promote"));
+          graph.places.handovers.of(clone.get()).filter(h -> h.vm() == other).isPresent()
+              || clone.get().primitives().stream().noneMatch(copy -> isRequired(copy, "promote"));
       default -> false;
     };
   }

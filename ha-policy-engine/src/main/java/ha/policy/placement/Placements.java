@@ -29,6 +29,8 @@ public final class Placements {
   /** What nodes need not remember any longer, now that it was looked at. */
   public final List<DecisionFacts.Obsolete> obsolete = new ArrayList<>();
 
+  public final Handovers handovers;
+
   private final List<Place> places;
   private final List<NodeCapacity> rooms;
 
@@ -36,6 +38,7 @@ public final class Placements {
     this.facts = facts;
     this.resources = new ArrayList<>(facts.resources);
     this.places = facts.all.stream().map(Place::new).toList();
+    this.handovers = new Handovers(this);
     this.rooms = facts.nodes.stream().map(NodeCapacity::new).toList();
   }
 

@@ -1,5 +1,6 @@
 package ha.policy.placement;
 
+import java.util.Comparator;
 import ha.model.Role;
 import ha.model.Score;
 import ha.model.ledger.OperatorOverride.Move;
@@ -78,6 +79,10 @@ final class Promotion {
     Map<Resource, Integer> rank = rank(clone, wanted);
     List<Resource> order = new ArrayList<>(clone.children);
     order.sort(new PromotionComparator(places, clone, rank));
+    Node arrival = places.handovers.arrivingAt(clone);
+    if (arrival != null) {
+      order.sort(Comparator.comparing(instance -> places.placeOf(instance) != arrival));
+    }
     int[] promotedOn = new int[places.facts.nodes.size()];
     int promoted = 0;
     for (Resource instance : order) {

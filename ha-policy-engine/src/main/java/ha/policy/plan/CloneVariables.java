@@ -1,5 +1,8 @@
 package ha.policy.plan;
 
+import ha.model.definition.MigrationVolumes;
+import ha.model.definition.OptionNames;
+import ha.policy.options.OptionValues;
 import ha.policy.facts.Resource;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -42,6 +45,9 @@ final class CloneVariables {
       String nodeMax = Integer.toString(clone.limits.promotedPerNode());
       variables.put(PREFIX + "promoted_max", max);
       variables.put(PREFIX + "promoted_node_max", nodeMax);
+      if (OptionValues.flag(clone.options, OptionNames.Resource.PROMOTE_FOR_MIGRATION, false)) {
+        variables.put(MigrationVolumes.ENABLED, "true");
+      }
       // By the name of old, which released scripts still read.
       variables.put(PREFIX + "master_max", max);
       variables.put(PREFIX + "master_node_max", nodeMax);

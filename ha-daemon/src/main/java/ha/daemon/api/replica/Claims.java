@@ -1,5 +1,8 @@
 package ha.daemon.api.replica;
 
+import ha.model.Role;
+import ha.model.definition.MigrationVolumes;
+import ha.model.history.InstanceState;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.InstanceStates;
 import ha.daemon.controller.state.NodeReport;
@@ -14,6 +17,33 @@ import ha.model.definition.NodeDefinition;
  * same for both, whoever asks.
  */
 record Claims(ApiView situation, Definitions definitions) {
+
+  /** If the volume has two primaries because of a migration, the node that runs the VM wins. */
+  boolean keepsVolume(ResourceId volume, NodeName node, NodeName peer) {
+    ResourceId vm = MigrationVolumes.of(definitions).get(volume);
+    if (vm != null) {
+      int order = Integer.compare(hold(vm, node, peer), hold(vm, peer, node));
+      if (order != 0) {
+        return order > 0;
+      }
+    }
+    return goesOn(node, peer);
+  }
+
+  /** 2 if the node has reported the VM as running, 1 if the other node has sent it there, else 0. */
+  private int hold(ResourceId vm, NodeName node, NodeName other) {
+    if (state(vm, node).role().filter(Role::isActive).isPresent()) {
+      return 2;
+    }
+    return state(vm, other).isSent() ? 1 : 0;
+  }
+
+  private InstanceState state(ResourceId vm, NodeName node) {
+    return InstanceState.of(
+        situation.reports().getOrDefault(node, NodeReport.EMPTY).history().stream()
+            .filter(result -> result.resource().equals(vm))
+            .toList());
+  }
 
   /** What runs there counts first, then the preference, then the name. */
   boolean goesOn(NodeName node, NodeName peer) {

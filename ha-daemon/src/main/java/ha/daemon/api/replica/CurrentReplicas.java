@@ -28,7 +28,7 @@ public record CurrentReplicas(ApiView situation) {
         resource,
         sides.stream().map(Replica::node).toList(),
         heard.stream()
-            .filter(side -> side.disk().equals("UpToDate") && Replica.splitBrain(sides).isEmpty())
+            .filter(side -> side.isUpToDate() && Replica.splitBrain(sides).isEmpty())
             .filter(side -> !isBehind(resource, side) && getsAllWrites(side, heard))
             .map(Replica::node)
             .toList());

@@ -191,7 +191,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
           Fix.advice("reconnect the replicas"),
           Fix.hactl("maintenance", "off"));
     }
-    if (!new Claims(situation, definitions).goesOn(node, peer)) {
+    if (!new Claims(situation, definitions).keepsVolume(resource, node, peer)) {
       throw new Refusal(
           Kind.REFUSED,
           RequestError.FENCE_PEER_REFUSED,

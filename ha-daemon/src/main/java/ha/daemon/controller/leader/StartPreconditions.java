@@ -1,5 +1,6 @@
 package ha.daemon.controller.leader;
 
+import ha.model.definition.MigrationVolumes;
 import ha.daemon.controller.plan.Transition;
 import ha.daemon.controller.plan.Transition.Progress;
 import ha.daemon.controller.state.ControllerView;
@@ -47,9 +48,9 @@ final class StartPreconditions {
 
   /** Why it must not begin yet; empty if it may. */
   Optional<DeferredAction> objection(PlannedAction.Operation action) {
-    // A stop only waits for a live migration, which a cleanup would not end.
+    // A stop or a demotion only waits for a live migration, which a cleanup would not end.
     Fix remedy =
-        action.operation().equals("stop")
+        action.operation().equals("stop") || action.operation().equals("demote")
             ? Fix.hactl("status")
             : Fix.hactl("cleanup", action.base().base());
     return why(action)
@@ -65,6 +66,7 @@ final class StartPreconditions {
       case "promote" -> unplanned().or(() -> unseen(action)).or(() -> tooMany(action));
       case "migrate_to" -> unplanned();
       case "stop" -> stillArriving(action);
+      case "demote" -> carriesMigration(action);
       case "monitor" ->
           isStill(action)
               ? Optional.empty()
@@ -129,6 +131,14 @@ final class StartPreconditions {
     return source == null
         ? record.node(arrival.source()).standing() == Standing.LOST
         : source.isSending(arrival.resource());
+  }
+
+  /** A plan that no longer wants a migration does not wait for it, but the VM needs its disk. */
+  private Optional<String> carriesMigration(PlannedAction.Operation action) {
+    return indexed
+        .vmOf(action.resource())
+        .filter(vm -> members.values().stream().anyMatch(member -> member.isSending(vm)))
+        .map(vm -> "the live migration of " + vm + " is still running");
   }
 
   // ---- start ---------------------------------------------------------------------------------
@@ -201,7 +211,8 @@ final class StartPreconditions {
             .filter(e -> isPromoted(action, e.getValue()))
             .map(e -> e.getKey().value())
             .toList();
-    return promoted.size() < indexed.promotedMax(action.base().base())
+    int forMigration = action.environment().containsKey(MigrationVolumes.BESIDE_SOURCE) ? 1 : 0;
+    return promoted.size() < indexed.promotedMax(action.base().base()) + forMigration
         ? Optional.empty()
         : Optional.of("it may still be promoted on " + String.join(", ", promoted));
   }

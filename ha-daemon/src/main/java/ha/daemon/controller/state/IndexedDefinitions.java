@@ -1,5 +1,6 @@
 package ha.daemon.controller.state;
 
+import ha.model.definition.MigrationVolumes;
 import ha.model.ResourceId;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
@@ -30,6 +31,7 @@ public final class IndexedDefinitions {
   private final Map<ResourceId, ResourceDefinition> topLevel = new HashMap<>();
   private final Map<String, Integer> promotedMax = new HashMap<>();
   private final Priorities priorities;
+  private final Map<ResourceId, ResourceId> vmOfVolume;
 
   /** By primitive: the options of itself, its group and its clone that set migration-threshold. */
   private final Map<String, List<AttributeSet>> thresholds = new HashMap<>();
@@ -37,6 +39,7 @@ public final class IndexedDefinitions {
   public IndexedDefinitions(Definitions definitions) {
     this.definitions = definitions;
     this.priorities = Priorities.in(definitions);
+    this.vmOfVolume = MigrationVolumes.of(definitions);
     definitions.primitives().forEach(p -> primitives.putIfAbsent(p.id().value(), p));
     for (ResourceDefinition resource : definitions.resources().values()) {
       resource.withParts().forEach(part -> primitivesOf.put(part.id(), part.primitives()));
@@ -97,6 +100,11 @@ public final class IndexedDefinitions {
   /** What a resource is made of; a primitive, of itself. */
   public List<Primitive> primitivesOf(ResourceId resource) {
     return primitivesOf.getOrDefault(resource, List.of());
+  }
+
+  /** The resource for whose live migration this one is promoted on two nodes. */
+  public Optional<ResourceId> vmOf(ResourceId volume) {
+    return Optional.ofNullable(vmOfVolume.get(new ResourceId(volume.base())));
   }
 
   /** How many of a primitive may be promoted, by the most generous rule; 1 if nothing is said. */

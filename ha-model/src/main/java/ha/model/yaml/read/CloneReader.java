@@ -28,7 +28,7 @@ public record CloneReader(ReadContext context) {
   private static final Keys BESIDE = DefinitionKeys.CLONE_OPTIONS.without(PROMOTABLE);
 
   private static final List<String> PROMOTING =
-      List.of(OptionNames.Resource.PROMOTED_MAX, OptionNames.Resource.PROMOTED_NODE_MAX);
+      List.of(OptionNames.Resource.PROMOTED_MAX, OptionNames.Resource.PROMOTED_NODE_MAX, OptionNames.Resource.PROMOTE_FOR_MIGRATION);
 
   /**
    * How a resource says that it is a clone.
@@ -112,6 +112,10 @@ public record CloneReader(ReadContext context) {
       return Optional.empty();
     }
     List<AttributeSet> sets = OptionReader.joined(id + "-options", Score.ZERO, plain, listed);
+    String handover = OptionNames.Resource.PROMOTE_FOR_MIGRATION;
+    if (AttributeSet.first(sets, handover).isPresent()) {
+      context.findings.needsUpgrade(entry.position(), "the option '" + handover + "'", "remove it");
+    }
     return Optional.of(new Clone(new ResourceId(id), child, parameters, sets, entry.position()));
   }
 

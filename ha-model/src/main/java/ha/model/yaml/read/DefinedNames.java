@@ -134,6 +134,10 @@ public final class DefinedNames {
     }
   }
 
+  boolean isPromotable(String name) {
+    return promotable.contains(name);
+  }
+
   /** Whether a role or promotion makes sense for it; unknown for tags and templates, so yes. */
   boolean mayBePromoted(String name) {
     return promotable.contains(name) || !resources.containsKey(name);

@@ -44,7 +44,7 @@ public final class ResourceReader {
   private final Map<ResourceId, ResourceDefinition> resources = new LinkedHashMap<>();
   private final List<Constraint> locations;
 
-  /** {@code locations}: gets what {@code prefers} and {@code avoids} say. */
+  /** {@code locations}: gets the constraints that keys such as {@code prefers} stand for. */
   ResourceReader(ReadContext context, List<Constraint> locations) {
     this.context = context;
     this.locations = locations;
@@ -148,7 +148,7 @@ public final class ResourceReader {
   private Optional<Primitive> part(
       Yaml.Entry entry, String owner, String whole, boolean promotable) {
     Optional<Fields> fields = fields(entry, owner, PART);
-    for (String key : List.of("clone", PROMOTABLE, "group", "prefers", "avoids")) {
+    for (String key : List.of("clone", PROMOTABLE, "group", "prefers", "avoids", ConstraintKeys.ONLY_ON, ConstraintKeys.DEPENDS_ON)) {
       fields.ifPresent(found ->
           found.refuse(
               FindingCode.CONFIG_MISPLACED_KEY,
@@ -217,6 +217,7 @@ public final class ResourceReader {
   private void wishes(Fields fields, String resource) {
     wishes(fields, resource, "prefers", score -> score);
     wishes(fields, resource, "avoids", Score::negated);
+    locations.addAll(new ConstraintKeys(context, new ResourceId(resource)).read(fields));
   }
 
   private void wishes(Fields fields, String resource, String key, UnaryOperator<Score> signed) {

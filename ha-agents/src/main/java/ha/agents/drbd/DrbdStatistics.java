@@ -1,0 +1,93 @@
+package ha.agents.drbd;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The state and the counters of a DRBD resource. Counters are summed over its volumes; the states
+ * are those of the last volume and peer.
+ *
+ * @param replication such as {@code Established}, {@code SyncTarget} or {@code VerifyS}
+ */
+public record DrbdStatistics(
+    String role,
+    String disk,
+    String connection,
+    String peerRole,
+    String peerDisk,
+    String replication,
+    long sizeKib,
+    long outOfSyncKib,
+    long readKib) {
+
+  /** The command whose output {@link #parse} reads. */
+  public static List<String> command(String resource) {
+    return List.of("drbdsetup", "events2", "--now", "--statistics", resource);
+  }
+
+  /** Empty if the resource does not exist in the kernel. */
+  public static Optional<DrbdStatistics> parse(String resource, String output) {
+    Map<String, String> states = new HashMap<>();
+    Map<String, Long> counters = new HashMap<>();
+    for (String line : output.lines().toList()) {
+      List<String> words = Events2.words(line);
+      Map<String, String> values = Events2.values(words);
+      if (words.size() > 2 && resource.equals(values.get("name"))) {
+        values.forEach((key, value) -> {
+          states.put(words.get(1) + " " + key, value);
+          if (value.matches("[0-9]{1,15}")) {
+            counters.merge(key, Long.parseLong(value), Long::sum);
+          }
+        });
+      }
+    }
+    return Optional.ofNullable(states.get("resource role"))
+        .map(role ->
+            new DrbdStatistics(
+                role,
+                states.getOrDefault("device disk", "Diskless"),
+                states.getOrDefault("connection connection", "StandAlone"),
+                states.getOrDefault("connection role", "Unknown"),
+                states.getOrDefault("peer-device peer-disk", "DUnknown"),
+                states.getOrDefault("peer-device replication", "Off"),
+                counters.getOrDefault("size", 0L),
+                counters.getOrDefault("out-of-sync", 0L),
+                counters.getOrDefault("read", 0L)));
+  }
+
+  public boolean isPrimary() {
+    return role.equals("Primary");
+  }
+
+  public boolean isConnected() {
+    return connection.equals("Connected");
+  }
+
+  public boolean isDiskless() {
+    return disk.equals("Diskless");
+  }
+
+  public boolean isPeerUpToDate() {
+    return isConnected() && peerDisk.equals(DrbdState.UP_TO_DATE);
+  }
+
+  /** True if both replicas are up to date, and no resynchronization or verification is running. */
+  public boolean isInSync() {
+    return disk.equals(DrbdState.UP_TO_DATE) && isPeerUpToDate() && replication.equals("Established");
+  }
+
+  public boolean isResyncing() {
+    return replication.startsWith("Sync") || replication.startsWith("PausedSync");
+  }
+
+  public boolean isVerifying() {
+    return replication.startsWith("Verify");
+  }
+
+  /** The share of the volume that is in sync, rounded down. */
+  public int percentInSync() {
+    return sizeKib == 0 ? 0 : Math.clamp(100 * (sizeKib - outOfSyncKib) / sizeKib, 0, 100);
+  }
+}
