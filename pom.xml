@@ -25,6 +25,7 @@
     <module>ha-agents</module>
     <module>ha-fencing</module>
     <module>ha-api</module>
+    <module>ha-storage</module>
     <module>ha-setup</module>
     <module>ha-console</module>
     <module>ha-daemon</module>
@@ -87,6 +88,7 @@
       <dependency><groupId>ha</groupId><artifactId>ha-membership</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-agents</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-fencing</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>ha</groupId><artifactId>ha-storage</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-setup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-console</artifactId><version>${project.version}</version></dependency>

@@ -14,6 +14,7 @@ type ClusterStatus = {
   cluster: string;
   answeredBy: string;
   leader: string | null;
+  failover?: { verdict: "READY" | "UNKNOWN" | "AT_RISK"; summary: string } | null;
   quorum: {
     held: boolean;
     votes: number;
@@ -178,6 +179,7 @@ type PlanSummary = {
   }[];
   downtime: { resource: string; estimate: string }[];
   risks: string[];
+  warnings?: string[];
 };
 
 type ProgressLine = {

@@ -29,6 +29,7 @@ import java.util.Optional;
  * @param problems most serious first
  * @param detection absent without definitions, and from older daemons
  * @param down the services that should run and do not; empty from older daemons
+ * @param failover absent without a leader, in a one-node cluster, and just after a leader election
  */
 public record ClusterStatus(
     Instant at,
@@ -47,7 +48,8 @@ public record ClusterStatus(
     List<OverrideFact> overrides,
     List<StatusProblem> problems,
     Optional<DetectionStatus> detection,
-    List<DownService> down) {
+    List<DownService> down,
+    Optional<FailoverReadiness> failover) {
   public ClusterStatus {
     nodes = List.copyOf(nodes);
     witnesses = List.copyOf(witnesses);
@@ -92,7 +94,8 @@ public record ClusterStatus(
         overrides,
         problems,
         detection,
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   /** Every resource of the tree, parents before children. */

@@ -9,7 +9,17 @@ import static ha.model.definition.AccessRole.OPERATOR;
 import static ha.model.definition.AccessRole.VIEWER;
 
 import ha.api.Endpoint.Reach;
+import ha.api.job.HostInventory;
+import ha.api.job.JobMessages.JobAnswer;
+import ha.api.job.JobMessages.JobCancel;
+import ha.api.job.JobMessages.JobList;
+import ha.api.job.JobMessages.JobRequest;
+import ha.api.job.JobMessages.JobSubmission;
+import ha.api.job.JobMessages.ManagedVolumeList;
+import ha.api.job.JobMessages.StepReply;
+import ha.api.job.JobMessages.StepReport;
 import ha.model.definition.AccessRole;
+import ha.model.job.Job;
 import ha.model.ledger.Revision;
 import java.util.ArrayList;
 import java.util.List;
@@ -212,6 +222,56 @@ public final class Endpoints {
           ReplicatedVolumes.class,
           VIEWER,
           "the members that have an up-to-date replica of each volume");
+
+  public static final Endpoint<Queries.All, ManagedVolumeList> MANAGED_VOLUMES =
+      get(
+          "/v1/managed-volumes",
+          ManagedVolumeList.class,
+          VIEWER,
+          "the volumes that the cluster has created");
+
+  public static final Endpoint<Queries.All, JobList> JOBS =
+      get("/v1/jobs", JobList.class, VIEWER, "the active jobs and the latest finished jobs");
+
+  public static final Endpoint<JobRequest, JobAnswer> START_JOB =
+      post(
+          "/v1/jobs/start",
+          JobRequest.class,
+          JobAnswer.class,
+          ADMIN,
+          ANY_DOOR,
+          "check the nodes, plan a job for a volume, and start it unless this is a dry run");
+
+  public static final Endpoint<JobCancel, Job> CANCEL_JOB =
+      post("/v1/jobs/cancel", JobCancel.class, Job.class, ADMIN, ANY_DOOR, "cancel a job");
+
+  public static final Endpoint<JobSubmission, JobAnswer> SUBMIT_JOB =
+      post(
+          "/v1/jobs/submit",
+          JobSubmission.class,
+          JobAnswer.class,
+          ADMIN,
+          SOCKET_ONLY,
+          "plan a job from the nodes' inventories; used between daemons");
+
+  public static final Endpoint<StepReport, StepReply> REPORT_STEP =
+      post(
+          "/v1/jobs/report",
+          StepReport.class,
+          StepReply.class,
+          ADMIN,
+          SOCKET_ONLY,
+          "report the state of a job's step to the leader; used between daemons");
+
+  /** The node is named in the URL, {@code ?node=bob}. */
+  public static final Endpoint<HostInventory.InventoryQuery, HostInventory> NODE_STORAGE =
+      post(
+          "/v1/node-storage",
+          HostInventory.InventoryQuery.class,
+          HostInventory.class,
+          ADMIN,
+          SOCKET_ONLY,
+          "a node's volume groups, DRBD resources and ports; used between daemons");
 
   public static final Endpoint<Queries.All, Dependencies> DEPENDENCIES =
       get("/v1/dependencies", Dependencies.class, VIEWER, "the dependencies between resources");

@@ -15,9 +15,15 @@ import java.util.stream.Stream;
  * @param downtime estimate for each resource that will not answer for a while, longest first
  * @param risks what may go wrong or be lost, most serious first; empty: none known
  * @param failures resources that are predicted not to run, each with the reason; empty: none
+ * @param warnings node failures that the services would no longer survive; they need no
+ *     confirmation
  */
 public record PlanSummary(
-    List<Step> steps, List<Downtime> downtime, List<String> risks, List<String> failures) {
+    List<Step> steps,
+    List<Downtime> downtime,
+    List<String> risks,
+    List<String> failures,
+    List<String> warnings) {
   public static final PlanSummary EMPTY = new PlanSummary(List.of(), List.of(), List.of());
 
   public PlanSummary {
@@ -25,6 +31,17 @@ public record PlanSummary(
     downtime = List.copyOf(downtime);
     risks = List.copyOf(risks);
     failures = List.copyOf(failures);
+    warnings = List.copyOf(warnings);
+  }
+
+  /** A summary without warnings. */
+  public PlanSummary(
+      List<Step> steps, List<Downtime> downtime, List<String> risks, List<String> failures) {
+    this(steps, downtime, risks, failures, List.of());
+  }
+
+  public PlanSummary withWarnings(List<String> texts) {
+    return new PlanSummary(steps, downtime, risks, failures, texts);
   }
 
   /** A summary that predicts no failure. */
@@ -35,7 +52,7 @@ public record PlanSummary(
   /** The same with further risks, before the others. */
   public PlanSummary with(List<String> more) {
     return new PlanSummary(
-        steps, downtime, Stream.concat(more.stream(), risks.stream()).toList(), failures);
+        steps, downtime, Stream.concat(more.stream(), risks.stream()).toList(), failures, warnings);
   }
 
   /** The same without risks that are told as findings already. */
@@ -45,7 +62,8 @@ public record PlanSummary(
         steps,
         downtime,
         risks.stream().filter(risk -> !messages.contains(risk)).toList(),
-        failures);
+        failures,
+        warnings);
   }
 
   /**

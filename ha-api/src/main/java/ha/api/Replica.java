@@ -1,8 +1,9 @@
 package ha.api;
 
+import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.outage.Elapsed;
 import java.time.Duration;
-import ha.model.NodeName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +46,10 @@ public record Replica(
    */
   public record Resync(int percent, Optional<Duration> remaining) {
     public String text() {
-      return "resync " + percent + "%" + remaining.map(time -> ", about " + Elapsed.text(time) + " left").orElse("");
+      return "resync "
+          + percent
+          + "%"
+          + remaining.map(time -> ", about " + Elapsed.text(time) + " left").orElse("");
     }
   }
 
@@ -77,6 +81,14 @@ public record Replica(
     return all;
   }
 
+  /** The replica of one resource on one node, from the attributes of all nodes. */
+  public static Optional<Replica> of(
+      Map<NodeName, SortedMap<String, String>> attributes, ResourceId resource, NodeName node) {
+    return Optional.ofNullable(attributes.get(node))
+        .map(values -> values.get(PREFIX + resource))
+        .map(words -> read(node, words));
+  }
+
   private static Replica read(NodeName node, String words) {
     Map<String, String> values = new LinkedHashMap<>();
     List<Peer> peers = new ArrayList<>();
@@ -100,11 +112,14 @@ public record Replica(
         generation[0],
         generation[1].equals(NONE) ? "" : generation[1],
         number(values, "resync")
-            .map(percent -> new Resync(percent, number(values, "resync-seconds").map(Duration::ofSeconds))));
+            .map(percent ->
+                new Resync(percent, number(values, "resync-seconds").map(Duration::ofSeconds))));
   }
 
   private static Optional<Integer> number(Map<String, String> values, String key) {
-    return Optional.ofNullable(values.get(key)).filter(text -> text.matches("[0-9]{1,9}")).map(Integer::valueOf);
+    return Optional.ofNullable(values.get(key))
+        .filter(text -> text.matches("[0-9]{1,9}"))
+        .map(Integer::valueOf);
   }
 
   public boolean isUpToDate() {

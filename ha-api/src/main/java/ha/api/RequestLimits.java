@@ -24,7 +24,11 @@ public final class RequestLimits {
 
   private static final List<Endpoint<?, ?>> LARGE =
       List.of(
-          Endpoints.APPLY, Endpoints.NODE_LACKS, Endpoints.SHARE_ALERTS, Endpoints.RELAY_ALERTS);
+          Endpoints.APPLY,
+          Endpoints.SUBMIT_JOB,
+          Endpoints.NODE_LACKS,
+          Endpoints.SHARE_ALERTS,
+          Endpoints.RELAY_ALERTS);
 
   /** For data that daemons derive from the configuration and send to each other. */
   private static final Bounds DERIVED =

@@ -100,7 +100,7 @@ class RecordsTest {
     assertThat(Json.text(answer))
         .isEqualTo(
             "{\"base\":3,\"findings\":[],\"diff\":\"\","
-                + "\"plan\":{\"steps\":[],\"downtime\":[],\"risks\":[],\"failures\":[]},"
+                + "\"plan\":{\"steps\":[],\"downtime\":[],\"risks\":[],\"failures\":[],\"warnings\":[]},"
                 + "\"revision\":null,\"cursor\":null}");
   }
 

@@ -29,6 +29,7 @@ public final class Session {
           Endpoints.EXPLAIN,
           Endpoints.SITUATION,
           Endpoints.CONSOLE,
+          Endpoints.START_JOB,
           Endpoints.RENEW_KEY,
           Endpoints.FENCE_PASSWORD);
 

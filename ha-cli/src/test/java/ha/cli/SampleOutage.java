@@ -46,7 +46,8 @@ final class SampleOutage {
         s.detection(),
         List.of(
             new DownService(new ResourceId("web-ip"), since, Optional.of(alice), true),
-            new DownService(new ResourceId("web-server"), since, Optional.of(alice), false)));
+            new DownService(new ResourceId("web-server"), since, Optional.of(alice), false)),
+        Optional.empty());
   }
 
   private static NodeStatus node(NodeStatus n, Standing standing, Map<String, String> attributes) {

@@ -102,6 +102,7 @@ class ConsolePagesTest {
     Browser browser = loggedIn(cluster, "alice");
     String[][] pages = {
       {"", "started on " + cluster.webNode()},
+      {"", "Failover is ready"},
       {"timeline", "was applied: test"},
       {"dependencies", "site runs where cache runs"},
       {"fencing", "Every other member can fence this node"},

@@ -1,11 +1,18 @@
 package ha.model;
 
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 
 /** The digest SHA-256. */
 public final class Sha256 {
   private Sha256() {}
+
+  /** The digest of a text in UTF-8, as 64 hexadecimal digits. */
+  public static String hex(String text) {
+    return HexFormat.of().formatHex(of(text.getBytes(StandardCharsets.UTF_8)));
+  }
 
   /** The 32 bytes that stand for {@code content}. */
   public static byte[] of(byte[] content) {

@@ -70,6 +70,17 @@ public final class Sizes {
     return Long.toString(number);
   }
 
+  /** A number of bytes for people, with at most one decimal: {@code 1.5 GiB}. */
+  public static String rounded(long bytes) {
+    for (Unit unit : UNITS.subList(0, 4)) {
+      if (bytes >= unit.bytes()) {
+        String number = String.format(Locale.ROOT, "%.1f", (double) bytes / unit.bytes());
+        return number.replaceFirst("\\.0$", "") + " " + unit.name();
+      }
+    }
+    return bytes + " bytes";
+  }
+
   private static Optional<Long> number(String digits) {
     boolean plain = !digits.isEmpty() && digits.chars().allMatch(c -> c >= '0' && c <= '9');
     return plain && digits.length() <= 18 ? Optional.of(Long.valueOf(digits)) : Optional.empty();

@@ -1,6 +1,5 @@
 package ha.policy;
 
-import ha.policy.ordering.HandoverOrderings;
 import ha.model.definition.Definitions;
 import ha.model.plan.Plan;
 import ha.model.snapshot.CannotRun;
@@ -25,6 +24,7 @@ import ha.policy.ordering.Circles;
 import ha.policy.ordering.ColocationOrderings;
 import ha.policy.ordering.ConstraintOrderings;
 import ha.policy.ordering.ContainerOrderings;
+import ha.policy.ordering.HandoverOrderings;
 import ha.policy.ordering.LoadOrderings;
 import ha.policy.ordering.Migrations;
 import ha.policy.ordering.Notifications;

@@ -139,11 +139,16 @@ record ServiceCheck(World world) {
         members.stream().map(machine -> machine.instance(Blueprint.service(duty.id()))).toList();
     long up = instances.stream().filter(Instance::isUp).count();
     long promoted = instances.stream().filter(Instance::isUpPromoted).count();
-    long wanted = duty.spread() == Spread.ONCE ? 1 : members.size();
+    long wanted =
+        switch (duty.spread()) {
+          case ONCE -> 1;
+          case PAIR -> 2;
+          case EVERYWHERE, ONE_PROMOTED -> members.size();
+        };
     if (up != wanted) {
       return Optional.of(duty.id() + " runs " + up + " times, not " + wanted);
     }
-    return duty.spread() == Spread.ONE_PROMOTED && promoted != 1
+    return (duty.spread() == Spread.ONE_PROMOTED || duty.spread() == Spread.PAIR) && promoted != 1
         ? Optional.of(duty.id() + " is promoted " + promoted + " times")
         : Optional.empty();
   }

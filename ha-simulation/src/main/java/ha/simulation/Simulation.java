@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** One run: a cluster boots, has one lasting outage, then random faults, and must recover. */
@@ -67,12 +68,18 @@ final class Simulation {
   }
 
   Simulation(Order order) {
+    this(order, UnaryOperator.identity());
+  }
+
+  /** {@code changed} adapts the random cluster. */
+  Simulation(Order order, UnaryOperator<Blueprint> changed) {
     this.seed = order.seed();
     Dice all = new Dice(order.seed());
     Blueprint blueprint =
-        order.witness()
-            ? BlueprintWriter.withWitness(all.split())
-            : BlueprintWriter.write(all.split(), order.nodes());
+        changed.apply(
+            order.witness()
+                ? BlueprintWriter.withWitness(all.split())
+                : BlueprintWriter.write(all.split(), order.nodes()));
     Dice faultDice = all.split();
     World.Setup setup =
         new World.Setup(

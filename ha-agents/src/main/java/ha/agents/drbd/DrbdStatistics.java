@@ -75,7 +75,9 @@ public record DrbdStatistics(
 
   /** True if both replicas are up to date, and no resynchronization or verification is running. */
   public boolean isInSync() {
-    return disk.equals(DrbdState.UP_TO_DATE) && isPeerUpToDate() && replication.equals("Established");
+    return disk.equals(DrbdState.UP_TO_DATE)
+        && isPeerUpToDate()
+        && replication.equals("Established");
   }
 
   public boolean isResyncing() {

@@ -41,7 +41,10 @@ final class ResyncProgress {
         Optional.ofNullable(last)
             .filter(before -> before.outOfSyncKib() > outOfSyncKib)
             .map(before ->
-                now.since(before.at()).toMillis() * outOfSyncKib / (before.outOfSyncKib() - outOfSyncKib) / 1000);
+                now.since(before.at()).toMillis()
+                    * outOfSyncKib
+                    / (before.outOfSyncKib() - outOfSyncKib)
+                    / 1000);
     samples.put(resource, new Sample(now, outOfSyncKib, remaining));
     return remaining;
   }

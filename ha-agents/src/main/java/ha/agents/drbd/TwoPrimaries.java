@@ -33,7 +33,10 @@ record TwoPrimaries(AgentCall call, Drbd drbd) {
     if (temporary && !probe && !inUse && drbd.allowsTwoPrimaries()) {
       AgentResult result = drbd.allowTwoPrimaries(false);
       if (!(result instanceof AgentResult.Ok)) {
-        LOG.warn("{} still allows two primaries; the next monitor retries: {}", state.resource(), result.reason());
+        LOG.warn(
+            "{} still allows two primaries; the next monitor retries: {}",
+            state.resource(),
+            result.reason());
       }
     }
   }

@@ -133,11 +133,11 @@ public final class Executor implements AutoCloseable {
     return step(event, this::begin);
   }
 
-  private synchronized List<ExecutorEffect> step(ExecutorEvent event, Consumer<Job> run) {
+  private synchronized List<ExecutorEffect> step(ExecutorEvent event, Consumer<ExecutorJob> run) {
     List<ExecutorEffect> effects = machine.step(event, now(), Instant.now());
     for (ExecutorEffect effect : effects) {
       switch (effect) {
-        case ExecutorEffect.Run(Job job) -> run.accept(job);
+        case ExecutorEffect.Run(ExecutorJob job) -> run.accept(job);
         case ExecutorEffect.EndWatch(ResourceId resource) -> watches.end(resource);
         case ExecutorEffect.WakeAt(MonoTime moment) -> wakeAt(moment);
         case ExecutorEffect.Begin _, ExecutorEffect.Tell _ -> {}
@@ -189,9 +189,9 @@ public final class Executor implements AutoCloseable {
 
   // ---- agents ----------------------------------------------------------------------------------
 
-  private void begin(Job job) {
+  private void begin(ExecutorJob job) {
     AgentThreads.begin(() -> {
-      Queue<Job> own = new ArrayDeque<>(List.of(job));
+      Queue<ExecutorJob> own = new ArrayDeque<>(List.of(job));
       try {
         while (!own.isEmpty()) {
           new JobRun(own.remove(), own).begin();
@@ -203,7 +203,7 @@ public final class Executor implements AutoCloseable {
   }
 
   /** A repeat goes on in the term that there is, whoever requested it. */
-  private synchronized Term term(Job job) {
+  private synchronized Term term(ExecutorJob job) {
     Term term = job.request().term();
     return job.repeat() && machine.newestTerm().newerThan(term) ? machine.newestTerm() : term;
   }
@@ -244,7 +244,7 @@ public final class Executor implements AutoCloseable {
   }
 
   /** The last gate before the agent. */
-  private boolean isAdmitted(Job job) {
+  private boolean isAdmitted(ExecutorJob job) {
     boolean permitted = job.repeat() || settings.permitted().test(job.request());
     List<ExecutorEffect> effects = step(new ExecutorEvent.AboutToBegin(job, permitted));
     tell(effects);
@@ -257,9 +257,9 @@ public final class Executor implements AutoCloseable {
 
   /** One job from its turn to its release. Where its agent hangs, another thread ends it. */
   private final class JobRun {
-    private final Job job;
+    private final ExecutorJob job;
     private final PlannedAction.Operation action;
-    private final Queue<Job> own;
+    private final Queue<ExecutorJob> own;
     private final MonoTime began = now();
     private final Instant wall = Instant.now();
     private final PressureReading before = pressure.updateAndGet(last -> last.at(began));
@@ -270,7 +270,7 @@ public final class Executor implements AutoCloseable {
     /**
      * @param own takes a job that this thread is to do next, which spares waking another
      */
-    JobRun(Job job, Queue<Job> own) {
+    JobRun(ExecutorJob job, Queue<ExecutorJob> own) {
       this.job = job;
       this.action = job.request().action();
       this.own = own;
@@ -377,7 +377,7 @@ public final class Executor implements AutoCloseable {
       });
     }
 
-    private void next(Job next) {
+    private void next(ExecutorJob next) {
       if (hanging.isEmpty() && own.isEmpty()) {
         own.add(next);
       } else {

@@ -9,10 +9,10 @@ public sealed interface ExecutorEffect {
    * Call the agent: {@link ExecutorEvent.AboutToBegin}, {@link ExecutorEvent.Ended} and {@link
    * ExecutorEvent.Released} follow.
    */
-  record Run(Job job) implements ExecutorEffect {}
+  record Run(ExecutorJob job) implements ExecutorEffect {}
 
   /** The answer to {@link ExecutorEvent.AboutToBegin}, if the agent may be called. */
-  record Begin(Job job) implements ExecutorEffect {}
+  record Begin(ExecutorJob job) implements ExecutorEffect {}
 
   /** Tell whoever makes the requests. */
   record Tell(OperationResult result) implements ExecutorEffect {}

@@ -30,17 +30,17 @@ public sealed interface ExecutorEvent {
    *
    * @param permitted whether this node may act now
    */
-  record AboutToBegin(Job job, boolean permitted) implements ExecutorEvent {}
+  record AboutToBegin(ExecutorJob job, boolean permitted) implements ExecutorEvent {}
 
   /** The agent has answered. */
-  record Ended(Job job, Finished result) implements ExecutorEvent {}
+  record Ended(ExecutorJob job, Finished result) implements ExecutorEvent {}
 
   /**
    * Whoever asked has heard of the end, and the next operation of the resource may begin.
    *
    * @param hanging name of the operation in which the agent hangs all the same
    */
-  record Released(Job job, Optional<String> hanging) implements ExecutorEvent {}
+  record Released(ExecutorJob job, Optional<String> hanging) implements ExecutorEvent {}
 
   /** The agent that hung has returned. */
   record HangingEnded(ResourceId resource) implements ExecutorEvent {}

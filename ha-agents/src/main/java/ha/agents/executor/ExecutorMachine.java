@@ -124,7 +124,7 @@ public final class ExecutorMachine {
     return queue;
   }
 
-  private ResourceQueue queue(Job job) {
+  private ResourceQueue queue(ExecutorJob job) {
     return queue(job.request().resource());
   }
 
@@ -147,7 +147,7 @@ public final class ExecutorMachine {
       queue.recurring(key).ifPresent(queue::cancel);
       queue.recurring.add(recurring.get());
     }
-    queue.waiting.add(new Job(request, jobs++, now, recurring, false));
+    queue.waiting.add(new ExecutorJob(request, jobs++, now, recurring, false));
   }
 
   private void cancel(ResourceQueue queue, Recurring recurring) {
@@ -162,7 +162,7 @@ public final class ExecutorMachine {
   private void cancelQueued(String reason) {
     touched.putAll(queues);
     for (ResourceQueue queue : queues.values()) {
-      for (Job job : List.copyOf(queue.waiting)) {
+      for (ExecutorJob job : List.copyOf(queue.waiting)) {
         if (!job.repeat()) {
           job.recurring().ifPresent(queue::cancel);
           drop(queue, job, reason);
@@ -171,7 +171,7 @@ public final class ExecutorMachine {
     }
   }
 
-  private void drop(ResourceQueue queue, Job job, String reason) {
+  private void drop(ResourceQueue queue, ExecutorJob job, String reason) {
     queue.waiting.remove(job);
     tell(new Refused(job.request(), reason));
   }
@@ -189,7 +189,7 @@ public final class ExecutorMachine {
 
   /** An agent hangs before these requests: they must not run beside it, nor wait for ever. */
   private void giveUpWaiting(ResourceQueue queue) {
-    for (Job job : List.copyOf(queue.waiting)) {
+    for (ExecutorJob job : List.copyOf(queue.waiting)) {
       if (queue.hanging.isEmpty() || job.repeat() || now.before(queue.hanging.get().end(job))) {
         continue;
       }
@@ -209,16 +209,17 @@ public final class ExecutorMachine {
     for (Recurring recurring : queue.recurring) {
       if (recurring.next().filter(next -> !now.before(next)).isPresent()) {
         recurring.comesNow();
-        queue.waiting.add(new Job(recurring.request, jobs++, now, Optional.of(recurring), true));
+        queue.waiting.add(
+            new ExecutorJob(recurring.request, jobs++, now, Optional.of(recurring), true));
       }
     }
   }
 
   /** Begins what can begin. */
   private void dispatch() {
-    Optional<Job> next = turns.next();
+    Optional<ExecutorJob> next = turns.next();
     while (next.isPresent()) {
-      Job job = next.get();
+      ExecutorJob job = next.get();
       queue(job).waiting.remove(job);
       queue(job).running = next;
       effects.add(new ExecutorEffect.Run(job));
@@ -228,7 +229,7 @@ public final class ExecutorMachine {
   }
 
   /** The last gate before the agent. A repeat only looks and needs no leave. */
-  private void begin(ResourceQueue queue, Job job, boolean permitted) {
+  private void begin(ResourceQueue queue, ExecutorJob job, boolean permitted) {
     Optional<Refused> refused = job.repeat() ? Optional.empty() : refusal(job.request(), permitted);
     if (refused.isPresent() && queue.begun) {
       return; // It may have happened: what the agent said last is told as its end.
@@ -266,7 +267,7 @@ public final class ExecutorMachine {
     effects.add(new ExecutorEffect.EndWatch(queue.resource));
   }
 
-  private void release(ResourceQueue queue, Job job, Optional<String> hanging) {
+  private void release(ResourceQueue queue, ExecutorJob job, Optional<String> hanging) {
     queue.running = Optional.empty();
     queue.begun = false;
     queue.hanging = hanging.map(operation -> new ResourceQueue.Hanging(operation, now));
@@ -290,7 +291,7 @@ public final class ExecutorMachine {
 
   // ---- results ---------------------------------------------------------------------------------
 
-  private void ended(ResourceQueue queue, Job job, Finished finished) {
+  private void ended(ResourceQueue queue, ExecutorJob job, Finished finished) {
     AgentResult result = finished.result();
     boolean sent = job.request().action().operation().equals(Operation.MIGRATE_TO.wireName());
     if (sent && result instanceof Ok) {
@@ -315,7 +316,7 @@ public final class ExecutorMachine {
   /** An agent says that a resource has ended by itself. */
   private void noticed(ResourceQueue queue, ExecutorEvent.Noticed end) {
     AgentResult result = end.result();
-    boolean ending = queue.running.filter(Job::ends).isPresent();
+    boolean ending = queue.running.filter(ExecutorJob::ends).isPresent();
     if (closed || ending || result instanceof Ok || result instanceof Promoted) {
       return;
     }

@@ -11,11 +11,11 @@ import java.util.Optional;
 /** What waits, runs and recurs of one resource. */
 final class ResourceQueue {
   final ResourceId resource;
-  final List<Job> waiting = new ArrayList<>();
+  final List<ExecutorJob> waiting = new ArrayList<>();
   final List<Recurring> recurring = new ArrayList<>();
 
   /** The one whose agent runs now. */
-  Optional<Job> running = Optional.empty();
+  Optional<ExecutorJob> running = Optional.empty();
 
   /** Whether that agent was called already; a start that cannot be told asks for leave again. */
   boolean begun;
@@ -26,7 +26,7 @@ final class ResourceQueue {
   /** What hangs, and since when it is known to. */
   record Hanging(String operation, MonoTime since) {
     /** A request must not wait for it for ever. */
-    MonoTime end(Job job) {
+    MonoTime end(ExecutorJob job) {
       return since.max(job.requested()).plus(job.request().action().timeout());
     }
   }
@@ -40,7 +40,7 @@ final class ResourceQueue {
   }
 
   /** What is to run next: requests as they came, repeats only when there is nothing else. */
-  Optional<Job> next() {
+  Optional<ExecutorJob> next() {
     return waiting.stream()
         .filter(j -> !j.repeat())
         .findFirst()

@@ -11,14 +11,15 @@ import java.util.TreeSet;
 /** Whose turn it is; found without looking at the queues that have not changed. */
 final class ResourceTurns {
   private final int limit;
-  private final Map<ResourceId, Job> running = new TreeMap<>();
+  private final Map<ResourceId, ExecutorJob> running = new TreeMap<>();
 
   /** Of each free queue what it would run next. */
-  private final Map<ResourceId, Job> offered = new HashMap<>();
+  private final Map<ResourceId, ExecutorJob> offered = new HashMap<>();
 
   /** The same jobs: changes before looks, then in order of arrival. */
-  private final TreeSet<Job> inOrder =
-      new TreeSet<>(Comparator.comparing(Job::looks).thenComparingLong(Job::number));
+  private final TreeSet<ExecutorJob> inOrder =
+      new TreeSet<>(
+          Comparator.comparing(ExecutorJob::looks).thenComparingLong(ExecutorJob::number));
 
   /**
    * @param limit most that may run at once
@@ -45,11 +46,11 @@ final class ResourceTurns {
    * What to run next. Looks leave a quarter of the places free, so that monitors that hang never
    * keep a stop from running.
    */
-  Optional<Job> next() {
+  Optional<ExecutorJob> next() {
     if (inOrder.isEmpty() || running.size() >= limit) {
       return Optional.empty();
     }
-    long looking = running.values().stream().filter(Job::looks).count();
+    long looking = running.values().stream().filter(ExecutorJob::looks).count();
     int lookLimit = limit - Math.max(1, limit / 4);
     return Optional.of(inOrder.first()).filter(job -> !job.looks() || looking < lookLimit);
   }

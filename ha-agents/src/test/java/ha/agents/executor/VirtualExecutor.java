@@ -28,7 +28,7 @@ final class VirtualExecutor {
   private final PriorityQueue<Entry> queue =
       new PriorityQueue<>(Comparator.comparing(Entry::at).thenComparingLong(Entry::sequence));
   private final Map<String, AgentResult> answers = new HashMap<>();
-  private final Map<String, Job> begun = new HashMap<>();
+  private final Map<String, ExecutorJob> begun = new HashMap<>();
   private final List<String> diary = new ArrayList<>();
   private MonoTime now = new MonoTime(0);
   private long sequence;
@@ -41,7 +41,7 @@ final class VirtualExecutor {
 
   /** An agent that cannot tell asks for leave to try the same once more. */
   boolean asksAgain(String operation) {
-    Job job = Objects.requireNonNull(begun.get(operation));
+    ExecutorJob job = Objects.requireNonNull(begun.get(operation));
     return step(new ExecutorEvent.AboutToBegin(job, true)).contains(new ExecutorEffect.Begin(job));
   }
 
@@ -109,7 +109,7 @@ final class VirtualExecutor {
 
   private void carryOut(ExecutorEffect effect) {
     switch (effect) {
-      case ExecutorEffect.Run(Job job) -> later(Duration.ZERO, () -> begin(job));
+      case ExecutorEffect.Run(ExecutorJob job) -> later(Duration.ZERO, () -> begin(job));
       case ExecutorEffect.Tell(OperationResult result) -> told(result);
       case ExecutorEffect.WakeAt(MonoTime moment) ->
           later(moment.since(now), () -> step(new ExecutorEvent.Woken()));
@@ -118,7 +118,7 @@ final class VirtualExecutor {
     }
   }
 
-  private void begin(Job job) {
+  private void begin(ExecutorJob job) {
     if (!step(new ExecutorEvent.AboutToBegin(job, true)).contains(new ExecutorEffect.Begin(job))) {
       step(new ExecutorEvent.Released(job, Optional.empty()));
       return;

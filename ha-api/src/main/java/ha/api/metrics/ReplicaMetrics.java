@@ -25,21 +25,25 @@ final class ReplicaMetrics {
             "1 if the DRBD resource has a split brain; absent otherwise.");
     MetricFamily inSync =
         families.gauge(
-            "ha_volume_resync_ratio",
+            "had_volume_resync_ratio",
             "The share of the volume that is in sync; present only during a resynchronization.");
     MetricFamily remaining =
         families.gauge(
-            "ha_volume_resync_remaining_seconds", "The estimated time until a resynchronization ends.");
+            "had_volume_resync_remaining_seconds",
+            "The estimated time until a resynchronization ends.");
     Replica.all(new NodeAttributes(facts.attributes()))
         .values()
         .forEach(sides -> {
           for (Replica side : sides) {
             if (side.node().equals(facts.node())) {
               side(side, resources, connections);
-              side.resync().ifPresent(resync -> inSync.add(resync.percent() / 100.0, "resource", side.device()));
+              side.resync()
+                  .ifPresent(
+                      resync -> inSync.add(resync.percent() / 100.0, "resource", side.device()));
               side.resync()
                   .flatMap(Replica.Resync::remaining)
-                  .ifPresent(time -> remaining.add(MetricFamilies.seconds(time), "resource", side.device()));
+                  .ifPresent(time ->
+                      remaining.add(MetricFamilies.seconds(time), "resource", side.device()));
               if (Replica.splitBrain(sides).isPresent()) {
                 splitBrain.add(1, "resource", side.device(), "volume", "0");
               }

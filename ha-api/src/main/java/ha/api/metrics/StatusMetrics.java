@@ -1,6 +1,7 @@
 package ha.api.metrics;
 
 import ha.api.ClusterStatus;
+import ha.api.FailoverReadiness;
 import ha.api.ResourceStatus;
 import ha.api.StatusProblem;
 import ha.model.Role;
@@ -49,6 +50,14 @@ final class StatusMetrics {
     status.allResources().stream()
         .filter(resource -> !resource.instances().isEmpty())
         .forEach(resource -> down.add(isDown(resource), "resource", name(resource)));
+    MetricFamily failover =
+        families.gauge(
+            "had_failover_at_risk", "1 if a resource would stay down after the loss of this node.");
+    status.failover().stream()
+        .flatMap(readiness -> readiness.losses().stream())
+        .forEach(loss ->
+            failover.add(
+                loss.verdict() == FailoverReadiness.Survival.AT_RISK, "node", loss.node().value()));
     MetricFamily overrides =
         families.gauge(
             "had_override_set_timestamp_seconds",

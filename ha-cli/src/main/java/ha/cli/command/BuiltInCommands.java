@@ -35,6 +35,8 @@ import ha.cli.command.inspect.StatusCommand;
 import ha.cli.command.inspect.WhyRebootedCommand;
 import ha.cli.command.support.CommandGroup;
 import ha.cli.command.upgrade.UpgradeCommand;
+import ha.cli.command.volume.JobsCommand;
+import ha.cli.command.volume.VolumeCommands;
 import ha.cli.report.ReportCommand;
 import ha.cli.setup.InitCommand;
 import ha.cli.setup.JoinCommand;
@@ -64,6 +66,8 @@ public final class BuiltInCommands implements CommandCatalog {
           "apply",
           "config",
           "resource",
+          "volume",
+          "jobs",
           "migrate",
           "start",
           "stop",
@@ -117,6 +121,8 @@ public final class BuiltInCommands implements CommandCatalog {
       case "apply" -> new ApplyCommand(context);
       case "config" -> new ConfigCommands(context).group();
       case "resource" -> new ResourceEditCommands(context).group();
+      case "volume" -> new VolumeCommands(context).group();
+      case "jobs" -> new JobsCommand(context).group();
       case "migrate" -> new MigrateCommand(context).spec();
       case "start" -> new ResourceCommands(context).new Start();
       case "stop" -> new ResourceCommands(context).new Stop();

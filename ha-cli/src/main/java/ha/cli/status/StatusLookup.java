@@ -98,7 +98,8 @@ public final class StatusLookup {
                 p -> p.node().isEmpty() || p.node().equals(Optional.of(node)) || isWait(status, p))
             .toList(),
         status.detection(),
-        status.down().stream().filter(down -> down.node().map(node::equals).orElse(true)).toList());
+        status.down().stream().filter(down -> down.node().map(node::equals).orElse(true)).toList(),
+        status.failover());
   }
 
   /** The missing quorum concerns every node, whichever one is waited for. */

@@ -3,6 +3,7 @@ package ha.cli.status;
 import ha.api.ClusterStatus;
 import ha.api.ClusterStatus.DownService;
 import ha.api.ClusterStatus.QuorumStatus;
+import ha.api.FailoverReadiness;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Table;
@@ -115,12 +116,19 @@ public final class StatusView {
                         + " by "
                         + change.author()
                         + (change.reason().isEmpty() ? "" : ": " + change.reason()))));
+    status
+        .failover()
+        .ifPresent(failover -> page.add(rest, rest, Line.of(tone(failover), failover.summary())));
     status.detection().stream()
         .flatMap(detection -> DetectionLines.of(detection, status.at(), wide).stream())
         .forEach(line -> page.add(rest, rest, line));
     if (!status.leader().equals(Optional.of(status.answeredBy()))) {
       page.add(rest, rest, Line.of(Tone.FAINT, "as seen from " + status.answeredBy()));
     }
+  }
+
+  private static Tone tone(FailoverReadiness failover) {
+    return failover.verdict() == FailoverReadiness.Survival.AT_RISK ? Tone.WARNING : Tone.FAINT;
   }
 
   private Line summary() {

@@ -2,7 +2,7 @@
 
 import { useAnswer } from "../base/answer.js";
 import { get } from "../base/api.js";
-import { counted, el, h, useState } from "../base/dom.js";
+import { capital, counted, el, h, useState } from "../base/dom.js";
 import { silentSince } from "../base/live.js";
 import {
   allResources,
@@ -23,6 +23,9 @@ import { Alone, answered, choice, nothing, panel, search } from "../parts/panel.
 import { Problems } from "../parts/problems.js";
 import { sign, signed } from "../parts/signs.js";
 import { useWhatIf, verdict } from "../parts/what-if.js";
+
+/** @type {Record<string, Sign>} */
+const FAILOVER = { READY: "ok", UNKNOWN: "off", AT_RISK: "doubtful" };
 
 /** @param {{ status: ClusterStatus }} props */
 export function Overview({ status }) {
@@ -73,6 +76,8 @@ function Verdict({ status }) {
           !status.quorum.held && down.length > 0 && "No quorum · ",
           status.revision ? counts : "No configuration yet. Run hactl apply FILE.",
         ),
+        status.failover &&
+          el("p", signed(FAILOVER[status.failover.verdict], capital(status.failover.summary))),
       ),
     ),
     h(DownServices, { down }),

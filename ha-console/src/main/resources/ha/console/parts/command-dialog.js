@@ -135,6 +135,7 @@ function effect(plan) {
   });
   return [
     plan.risks.map((risk) => el("p", signed("doubtful", el("strong", risk)))),
+    plan.warnings?.map((warning) => el("p", signed("doubtful", warning))),
     away.length > 0 && el("p", el("strong", "Expected downtime: "), some(away)),
     el(
       "h3",

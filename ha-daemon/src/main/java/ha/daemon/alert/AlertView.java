@@ -1,6 +1,7 @@
 package ha.daemon.alert;
 
 import ha.api.ClusterStatus.DownService;
+import ha.api.FailoverReadiness;
 import ha.api.StatusProblem;
 import ha.daemon.api.status.AlertFailures;
 import ha.daemon.api.status.StatusBuilder;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The cluster at one moment, as far as alerts depend on it.
@@ -35,7 +37,9 @@ record AlertView(
     List<StatusProblem> problems,
     List<DownService> down) {
 
-  static AlertView of(ApiView api, MonoTime now) {
+  /** While {@code checkPending}, an open alert of the failover check must not count as resolved. */
+  static AlertView of(
+      ApiView api, Optional<FailoverReadiness> failover, boolean checkPending, MonoTime now) {
     Set<NodeName> witnesses = api.definitions().map(Definitions::witnesses).orElse(Set.of());
     List<NodeName> missing = api.quorum().waiting().map(w -> w.nodes()).orElse(List.of());
     List<NodeName> heard =
@@ -52,10 +56,13 @@ record AlertView(
         api.self(),
         api.term(),
         api.leader(),
-        api.isSettled(),
+        api.isSettled() && !checkPending,
         heard.stream().filter(node -> !node.equals(api.self())).toList(),
         heard.getFirst().equals(api.self()),
-        problems,
+        Stream.concat(
+                problems.stream(),
+                failover.stream().flatMap(f -> FailoverAtRisk.of(api, f).stream()))
+            .toList(),
         follows ? List.of() : status.down(problems));
   }
 

@@ -10,6 +10,7 @@ import ha.api.AlertRelay;
 import ha.api.AlertTest;
 import ha.api.ApiError;
 import ha.api.Endpoints;
+import ha.api.FailoverReadiness;
 import ha.api.Here;
 import ha.api.Mailboxes;
 import ha.api.NodeAlerts;
@@ -168,8 +169,8 @@ public final class Alerting {
   }
 
   /** Goes on from how the cluster stands now. */
-  public void look(ApiView view) {
-    look(AlertView.of(view, context.clock().now()));
+  public void look(ApiView view, Optional<FailoverReadiness> failover, boolean checkPending) {
+    look(AlertView.of(view, failover, checkPending, context.clock().now()));
   }
 
   void look(AlertView view) {

@@ -4,6 +4,7 @@ import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
+import ha.api.FailoverReadiness;
 import ha.api.OrderAccepted;
 import ha.api.ProgressPage.ProgressEvent;
 import ha.api.Queries;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -54,6 +56,7 @@ public final class ApiHandler {
       List.of(
           Endpoints.NODE_FACTS,
           Endpoints.NODE_LACKS,
+          Endpoints.NODE_STORAGE,
           Endpoints.RESTART_DAEMON,
           Endpoints.NODE_SECRETS,
           Endpoints.AUDIT,
@@ -65,6 +68,7 @@ public final class ApiHandler {
   /** What takes long, and is seen to by whichever node was asked, beside its core. */
   private static final List<Endpoint<?, ?>> AT_THE_NODE_ASKED =
       List.of(
+          Endpoints.START_JOB,
           Endpoints.RENEW_KEY,
           Endpoints.FENCE_PASSWORD,
           Endpoints.NODE_KEYS,
@@ -84,7 +88,15 @@ public final class ApiHandler {
   private long tokens;
 
   public ApiHandler(Decider decider, ApplyHandler applyHandler) {
-    this.answers = new RequestDispatcher(decider, applyHandler);
+    this(decider, applyHandler, _ -> Optional.empty());
+  }
+
+  /** {@code failover} gives the latest result of the failover check, for the status. */
+  public ApiHandler(
+      Decider decider,
+      ApplyHandler applyHandler,
+      Function<ApiView, Optional<FailoverReadiness>> failover) {
+    this.answers = new RequestDispatcher(decider, applyHandler, failover);
   }
 
   /** A call for progress that waits. */
@@ -278,6 +290,13 @@ public final class ApiHandler {
           answer(
               number,
               ApiReply.failed(Kind.CONFLICT, RequestError.CONFIGURATION_CONFLICT, message, compare),
+              out);
+        } else if (r.changesJobs()
+            && recording.values().stream().anyMatch(o -> o.what().changesJobs())) {
+          String message = "another change of a job or volume is being recorded";
+          answer(
+              number,
+              ApiReply.failed(Kind.CONFLICT, RequestError.CLUSTER_STATE_CHANGED, message, RETRY),
               out);
         } else if (r.entries().isEmpty()) {
           write(number, lane, r.answer().apply(feed.cursor(), record), out);

@@ -7,6 +7,7 @@ import ha.api.ClusterSituation;
 import ha.api.ConfigRevisions;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
+import ha.api.FailoverReadiness;
 import ha.api.FencePeerRequest;
 import ha.api.Here;
 import ha.api.LastEnd;
@@ -21,6 +22,8 @@ import ha.api.QueryString;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.api.WhatIfRequest;
+import ha.api.job.JobMessages.JobList;
+import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.daemon.api.config.ApplyHandler;
 import ha.daemon.api.config.MissingPrerequisites;
 import ha.daemon.api.config.OperatorDryRun;
@@ -38,6 +41,8 @@ import ha.daemon.api.status.MetricFactsBuilder;
 import ha.daemon.api.status.StatusBuilder;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.PlanSummaries;
+import ha.daemon.api.whatif.FailoverCheck;
+import ha.daemon.api.whatif.WhatIfHandler;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.call.Considered;
@@ -56,6 +61,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Function;
 
 /**
  * Computes the answer to an API request, and the log entries that it causes, from the request and
@@ -66,7 +72,13 @@ final class RequestDispatcher {
   private final Decider decider;
   private final ApplyHandler applyHandler;
 
-  RequestDispatcher(Decider decider, ApplyHandler applyHandler) {
+  private final Function<ApiView, Optional<FailoverReadiness>> failover;
+
+  RequestDispatcher(
+      Decider decider,
+      ApplyHandler applyHandler,
+      Function<ApiView, Optional<FailoverReadiness>> failover) {
+    this.failover = failover;
     this.decider = decider.withoutWitnesses();
     this.applyHandler = applyHandler;
   }
@@ -111,6 +123,8 @@ final class RequestDispatcher {
     } else if (endpoint.equals(Endpoints.FENCE_PEER)) {
       FencePeerRequest request = call.read(FencePeerRequest.class);
       return new ReplicaHandler(s, s.whileLeading(), call).take(request);
+    } else if (JobHandler.ENDPOINTS.contains(endpoint)) {
+      return new JobHandler(s, applyHandler).take(call);
     } else if (endpoint.equals(Endpoints.WHAT_IF)) {
       return Considered.answered(WhatIfHandler.answer(call.read(WhatIfRequest.class), s, decider));
     } else if (endpoint.equals(Endpoints.ORDER) || endpoint.equals(Endpoints.PREVIEW)) {
@@ -137,7 +151,7 @@ final class RequestDispatcher {
     if (endpoint.equals(Endpoints.HERE)) {
       return new Here(s.self());
     } else if (endpoint.equals(Endpoints.STATUS)) {
-      return new StatusBuilder(s).build();
+      return new StatusBuilder(s).build(failover.apply(s));
     } else if (endpoint.equals(Endpoints.EXPLAIN)) {
       Queries.OfResource asked = QueryString.read(query, Queries.OfResource.class);
       return new ExplainHandler(s, s.definitions().orElseThrow(s::noLeader))
@@ -165,6 +179,10 @@ final class RequestDispatcher {
       return new NodeAttributes(s.record().attributes());
     } else if (endpoint.equals(Endpoints.VOLUMES)) {
       return new CurrentReplicas(s).all();
+    } else if (endpoint.equals(Endpoints.MANAGED_VOLUMES)) {
+      return new ManagedVolumeList(s.record().volumes());
+    } else if (endpoint.equals(Endpoints.JOBS)) {
+      return new JobList(s.record().jobs());
     } else if (endpoint.equals(Endpoints.DEPENDENCIES)) {
       return DependencyPairs.of(s.definitions());
     } else if (endpoint.equals(Endpoints.CONFIG)) {
@@ -242,6 +260,10 @@ final class RequestDispatcher {
     Plan plan = PlanSummaries.planAfter(entries, definitions, s, decider);
     PlanSummary summary = PlanSummaries.of(plan, s);
     SortedMap<NodeName, NodeNeeds> needs = ResourcePrerequisites.of(plan, s);
+    List<String> warnings =
+        order instanceof Order.StandbyOrder
+            ? FailoverCheck.warnings(entries, definitions, s, decider)
+            : List.of();
     return Considered.Asking.of(
         needs,
         answers -> {
@@ -252,7 +274,7 @@ final class RequestDispatcher {
                   s,
                   decider,
                   d -> PlanSummaries.of(PlanSummaries.planAfter(entries, definitions, s, d), s));
-          return unmet.in(informed, Map.of());
+          return unmet.in(informed, Map.of()).withWarnings(warnings);
         });
   }
 }

@@ -66,6 +66,13 @@ public sealed interface Considered {
       entries = List.copyOf(entries);
     }
 
+    /** Such entries replace a whole job or volume, so they are recorded one at a time too. */
+    public boolean changesJobs() {
+      return entries.stream()
+          .anyMatch(
+              e -> e instanceof LedgerEntry.JobChanged || e instanceof LedgerEntry.VolumeChanged);
+    }
+
     /** No definitions, and an answer that is known already. */
     public ToRecord(List<LedgerEntry> entries, Record answer) {
       this(entries, false, (_, _) -> answer);

@@ -27,7 +27,9 @@ public enum Lane {
   public static Lane of(Endpoint<?, ?> endpoint) {
     if (endpoint.equals(Endpoints.FENCE_PEER)) {
       return URGENT;
-    } else if (endpoint.equals(Endpoints.APPLY)) {
+    } else if (endpoint.equals(Endpoints.APPLY)
+        || endpoint.equals(Endpoints.SUBMIT_JOB)
+        || endpoint.equals(Endpoints.REPORT_STEP)) {
       return DEFINITIONS;
     }
     return LONG_ONES.contains(endpoint) ? LONG : SHORT;

@@ -354,8 +354,11 @@ public final class Controller {
           hold.saw(e.members().keySet());
         }
       }
-      case LedgerEntry.Noted _, LedgerEntry.ServicesChanged _ -> {
-        // Only for reports; no decision depends on these.
+      case LedgerEntry.Noted _,
+          LedgerEntry.ServicesChanged _,
+          LedgerEntry.JobChanged _,
+          LedgerEntry.VolumeChanged _ -> {
+        // No plan depends on these.
         return;
       }
       case LedgerEntry.FenceConfirmed e -> {

@@ -22,6 +22,8 @@ final class MetricCounters {
       Arrays.stream(LedgerEntry.class.getPermittedSubclasses())
           .filter(kind -> !kind.equals(LedgerEntry.AttributeChanged.class))
           .filter(kind -> !kind.equals(LedgerEntry.ServicesChanged.class))
+          .filter(kind -> !kind.equals(LedgerEntry.JobChanged.class))
+          .filter(kind -> !kind.equals(LedgerEntry.VolumeChanged.class))
           .collect(
               Collectors.toMap(
                   kind -> kind, MetricCounters::name, (a, _) -> a, LinkedHashMap::new));

@@ -10,6 +10,7 @@ import ha.api.NodeNeeds;
 import ha.api.NodeNeeds.Need;
 import ha.api.Order;
 import ha.api.OrderRequest;
+import ha.api.job.JobMessages;
 import ha.daemon.call.ApiCall;
 import ha.model.json.Json;
 import java.util.List;
@@ -30,7 +31,7 @@ record AuditAction(String what, String reason, Effect effect) {
 
   /** These bring a body only to ask; what a device says of its peer stands in the history. */
   private static final List<Endpoint<?, ?>> ONLY_ASKING =
-      List.of(Endpoints.PREVIEW, Endpoints.WHAT_IF, Endpoints.FENCE_PEER);
+      List.of(Endpoints.PREVIEW, Endpoints.WHAT_IF, Endpoints.FENCE_PEER, Endpoints.NODE_STORAGE);
 
   static AuditAction of(ApiCall call) {
     String name = (call.path().replaceFirst("^/v1/", "") + " " + call.query()).strip();
@@ -60,6 +61,12 @@ record AuditAction(String what, String reason, Effect effect) {
           ? new AuditAction("dry run of " + what, apply.reason(), Effect.VALIDATION)
           : new AuditAction(what, apply.reason(), effect);
     }
+    if (call.isTo(Endpoints.START_JOB)) {
+      JobMessages.JobRequest job = call.read(JobMessages.JobRequest.class);
+      return job.dryRun()
+          ? new AuditAction("dry run of " + words(job.request()), job.reason(), Effect.NONE)
+          : new AuditAction(words(job.request()), job.reason(), effect);
+    }
     return new AuditAction(
         name + object(call), "", call.isTo(Endpoints.NODE_LACKS) ? Effect.VALIDATION : effect);
   }
@@ -68,6 +75,9 @@ record AuditAction(String what, String reason, Effect effect) {
     if (call.isTo(Endpoints.ACCEPT_KEY)) {
       KeyAcceptance accepted = call.read(KeyAcceptance.class);
       return " node=" + accepted.node() + " public-key=" + accepted.key();
+    } else if (call.isTo(Endpoints.CANCEL_JOB)) {
+      JobMessages.JobCancel cancel = call.read(JobMessages.JobCancel.class);
+      return " id=" + cancel.id() + " force=" + cancel.force();
     } else if (call.isTo(Endpoints.RENEW_KEY)) {
       return " without=" + call.read(KeyRenewal.class).without();
     } else if (call.isTo(Endpoints.FENCE_PASSWORD)) {
@@ -81,7 +91,7 @@ record AuditAction(String what, String reason, Effect effect) {
   }
 
   /** As in {@code StandbyOrder node=bob on=true}. */
-  private static String words(Order order) {
+  private static String words(Object order) {
     StringBuilder words = new StringBuilder(order.getClass().getSimpleName());
     Map<?, ?> components = Json.read(Json.bytes(order), Map.class);
     components.forEach((name, value) -> {

@@ -45,6 +45,7 @@ final class AlertAdapter implements AutoCloseable {
   private static final int FLOOD = 5000;
 
   private final NodeConfig config;
+  private final FailoverWatch failover;
   private final Loop loop;
   private final BlockingQueue<CoreEffect.ToTell> happened = new LinkedBlockingQueue<>(FLOOD);
   private final BlockingQueue<ApiView> views = new LinkedBlockingQueue<>(1);
@@ -56,7 +57,8 @@ final class AlertAdapter implements AutoCloseable {
   private volatile boolean wantsView;
   private volatile boolean ending;
 
-  AlertAdapter(NodeConfig config, Definitions definitions, Loop loop) {
+  AlertAdapter(NodeConfig config, Definitions definitions, FailoverWatch failover, Loop loop) {
+    this.failover = failover;
     this.config = config;
     this.definitions = definitions;
     this.loop = loop;
@@ -162,7 +164,7 @@ final class AlertAdapter implements AutoCloseable {
       if (count > 0) {
         LOG.warn("the event queue overflowed; this node created no alerts for {} events", count);
       }
-      view.ifPresent(here::look);
+      view.ifPresent(api -> here.look(api, failover.of(api), failover.isPending(api)));
     } catch (RuntimeException e) {
       LOG.error("Bug: alerts may be missing", e);
     }

@@ -21,6 +21,7 @@ import ha.daemon.runtime.host.DaemonJars;
 import ha.daemon.runtime.host.HostMonitor;
 import ha.daemon.runtime.host.ServiceNotifier;
 import ha.daemon.runtime.host.StateDiskCheck;
+import ha.daemon.runtime.job.JobAdapter;
 import ha.daemon.runtime.loop.Loop;
 import ha.daemon.runtime.loop.WorkerThreads;
 import ha.daemon.runtime.messaging.KeysAdapter;
@@ -46,8 +47,8 @@ import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.definition.Definitions;
 import ha.model.system.PrivateFiles;
-import ha.model.yaml.HostName;
 import ha.model.yaml.NodeConfig;
+import ha.policy.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,6 +80,8 @@ public final class Daemon implements AutoCloseable {
   private final FenceAdapter fences;
   private final NodeFactsAdapter facts;
   private final AlertAdapter alerts;
+  private final JobAdapter jobs;
+  private final FailoverWatch failover = new FailoverWatch(Scheduler::decide);
   private final DiskAdapter disk;
   private final HostMonitor host;
   private final WorkerThreads lanes;
@@ -149,8 +152,11 @@ public final class Daemon implements AutoCloseable {
     nodeKeys.keys().witnesses(definitions.witnesses());
     LinksConfig links = linksConfig(definitions, keys.ring());
     SecretCalls secrets = new SecretCalls(config.node(), keys, nodeKeys.keys(), fences, loop::call);
-    alerts = new AlertAdapter(config, definitions, loop);
-    facts = new NodeFactsAdapter(config, blackBox, agents::lacks, secrets, alerts, loop);
+    alerts = new AlertAdapter(config, definitions, failover, loop);
+    jobs = new JobAdapter(config, loop::call);
+    facts =
+        new NodeFactsAdapter(
+            config, blackBox, agents::lacks, secrets, alerts, jobs.requests(), loop);
     fences.persistIn(config.stateDirectory(), blackBox);
     fences.use(definitions);
     doors = new Listeners(config, definitions, loop::call);
@@ -205,6 +211,8 @@ public final class Daemon implements AutoCloseable {
     blackBox.beat(core.life());
     host.tick(core.agreement().format(), now);
     alerts.loopIsAlive(core);
+    jobs.loopIsAlive(core, now);
+    failover.loopIsAlive(core, now);
     fences.loopIsAlive(core, now);
     if (core.mayAct(now)) {
       fences.joined(core.life());
@@ -240,7 +248,7 @@ public final class Daemon implements AutoCloseable {
         new ApplyHandler(
             (label, yaml) -> ConfigLoader.read(label, yaml, agents.catalog()),
             ConfigLoader::prepare);
-    ApiHandler api = new ApiHandler(agents::lookAhead, apply);
+    ApiHandler api = new ApiHandler(agents::lookAhead, apply, failover::of);
     return bootstrap.core(
         config.node(), store, api, new MonoTime(System.nanoTime()), Instant.now());
   }
@@ -359,27 +367,13 @@ public final class Daemon implements AutoCloseable {
     if (loop.term().equals(Term.NONE) && !byWitness && exitCode == OK) {
       DuplicateMarker marker = new DuplicateMarker(config);
       refusedBy.ifPresent(_ -> marker.set());
-      String why = refusedBy.isPresent() ? marker.explanation() : takenName(config.node());
+      String why =
+          refusedBy.isPresent() ? marker.explanation() : DuplicateMarker.takenName(config.node());
       LOG.error("{}; this daemon is exiting", why);
       ExitReasonFile.tell(config.socket(), why);
       exitCode = FAILED;
       loop.stop();
     }
-  }
-
-  /** What is wrong, and the likely cause: a file that was copied from that machine. */
-  private static String takenName(NodeName node) {
-    String taken =
-        "had.yaml sets the node name to "
-            + node
-            + ", but "
-            + node
-            + " is already running on another server";
-    return HostName.read()
-        .filter(machine -> !machine.isOf(node.value()))
-        .map(machine ->
-            taken + "; this server's host name is " + machine.value() + ": " + machine.ifCopied())
-        .orElse(taken + "; every node needs a unique name");
   }
 
   private void carryOut(CoreEffect effect) {
@@ -482,6 +476,8 @@ public final class Daemon implements AutoCloseable {
             lanes::close,
             quartz::close,
             fences::close,
+            jobs::close,
+            failover::close,
             agents::close,
             messages::close,
             host::close,

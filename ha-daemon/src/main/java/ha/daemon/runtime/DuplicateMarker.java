@@ -2,6 +2,7 @@ package ha.daemon.runtime;
 
 import ha.model.NodeName;
 import ha.model.system.PrivateFiles;
+import ha.model.yaml.HostName;
 import ha.model.yaml.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,5 +41,20 @@ final class DuplicateMarker {
             + " If this host is a clone, disconnect it from the cluster's networks. If it is the"
             + " real %1$s, power off the other host and delete %2$s")
         .formatted(node, file);
+  }
+
+  /** What is wrong, and the likely cause: a file that was copied from that machine. */
+  static String takenName(NodeName node) {
+    String taken =
+        "had.yaml sets the node name to "
+            + node
+            + ", but "
+            + node
+            + " is already running on another server";
+    return HostName.read()
+        .filter(machine -> !machine.isOf(node.value()))
+        .map(machine ->
+            taken + "; this server's host name is " + machine.value() + ": " + machine.ifCopied())
+        .orElse(taken + "; every node needs a unique name");
   }
 }

@@ -19,6 +19,7 @@ import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.runtime.host.DaemonUnit;
 import ha.daemon.runtime.host.InstalledVersion;
+import ha.daemon.runtime.job.JobRequests;
 import ha.daemon.runtime.logging.RecentLog;
 import ha.daemon.runtime.loop.Loop;
 import ha.daemon.secret.SecretCalls;
@@ -64,6 +65,7 @@ final class NodeFactsAdapter implements AutoCloseable {
   private final Function<NodeNeeds, List<Lack>> agents;
   private final SecretCalls secrets;
   private final AlertAdapter alerts;
+  private final JobRequests jobs;
   private final Loop loop;
   private final RecentLog log;
   private final Thread installed;
@@ -77,7 +79,9 @@ final class NodeFactsAdapter implements AutoCloseable {
       Function<NodeNeeds, List<Lack>> agents,
       SecretCalls secrets,
       AlertAdapter alerts,
+      JobRequests jobs,
       Loop loop) {
+    this.jobs = jobs;
     this.alerts = alerts;
     this.config = config;
     this.secrets = secrets;
@@ -131,6 +135,8 @@ final class NodeFactsAdapter implements AutoCloseable {
       return restart(call);
     } else if (SecretCalls.takes(call)) {
       return secrets.answer(call);
+    } else if (JobRequests.takes(call)) {
+      return jobs.answer(call);
     } else if (AlertAdapter.takes(call)) {
       return alerts.answer(call);
     }

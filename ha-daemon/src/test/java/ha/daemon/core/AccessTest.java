@@ -55,11 +55,12 @@ final class AccessTest {
   private static final String OF_ADMINS =
       "node-lacks restart-daemon node-secrets key/renew key/accept fence-password fence-peer audit"
           + " apply TicketOrder ReplicaCurrentOrder FenceClearOrder FenceConfirmOrder"
-          + " LeadAloneOrder node-alerts/share node-alerts/relay";
+          + " LeadAloneOrder node-alerts/share node-alerts/relay jobs/start jobs/cancel jobs/submit"
+          + " jobs/report node-storage";
 
   private static final String NOT_IN_A_BROWSER =
-      "node-lacks node-secrets key/renew key/accept fence-password fence-peer console"
-          + " console/close node-alerts/share node-alerts/relay";
+      "node-lacks node-secrets key/renew key/accept fence-password fence-peer console console/close"
+          + " node-alerts/share node-alerts/relay jobs/submit jobs/report node-storage";
 
   /** None is carried out: they name what is not there. */
   private static final List<Order> ORDERS = orders(new NodeName("zoe"), new ResourceId("none"));

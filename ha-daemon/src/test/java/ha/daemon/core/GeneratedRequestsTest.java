@@ -9,6 +9,9 @@ import ha.api.Here;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.api.Queries;
+import ha.api.job.HostInventory;
+import ha.api.job.JobMessages;
+import ha.api.job.VolumeRequest;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.event.CoreEffect;
@@ -17,6 +20,7 @@ import ha.membership.agreement.AgreementEffect;
 import ha.membership.ledger.LedgerStore;
 import ha.membership.ledger.MemoryDisk;
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
@@ -33,6 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -119,6 +124,7 @@ final class GeneratedRequestsTest {
     void run() throws IOException {
       bus.pass(Duration.ofSeconds(5));
       assertThat(bus.core(ALICE).situation().leader()).isPresent();
+      startAndCancelJob();
       for (int i = 0; i < PER_CLUSTER; i++) {
         send(any(random.nextBoolean() ? WRITING : Endpoints.ALL));
         if (i == PER_CLUSTER * 9 / 10) {
@@ -146,6 +152,48 @@ final class GeneratedRequestsTest {
 
     private <T> T any(List<T> choices) {
       return choices.get(random.nextInt(choices.size()));
+    }
+
+    /** A job needs plausible inventories, and the other job endpoints need a job. */
+    private void startAndCancelJob() {
+      var group =
+          new HostInventory.VolumeGroup("vg0", 1L << 40, 4 << 20, false, false, new TreeMap<>());
+      List<NodeName> pair = NODES.subList(0, 2);
+      List<HostInventory> hosts =
+          pair.stream()
+              .map(node ->
+                  new HostInventory(
+                      node,
+                      node.value(),
+                      List.of("10.0.0.1"),
+                      List.of(),
+                      List.of(group),
+                      List.of(),
+                      List.of(),
+                      List.of(),
+                      List.of(),
+                      Optional.empty(),
+                      false,
+                      Optional.empty(),
+                      new TreeMap<>()))
+              .toList();
+      var target =
+          new VolumeRequest.StorageTarget(
+              pair, Optional.empty(), new TreeMap<>(), Optional.empty());
+      var create =
+          new VolumeRequest.CreateVolume(
+              new ResourceId("data"), 1L << 30, target, Optional.empty(), Optional.empty());
+      sendValid(
+          Endpoints.SUBMIT_JOB,
+          new JobMessages.JobSubmission(
+              new JobMessages.JobRequest(create, false, ""), hosts, new TreeMap<>()));
+      sendValid(Endpoints.CANCEL_JOB, new JobMessages.JobCancel(1, false));
+    }
+
+    private void sendValid(Endpoint<?, ?> endpoint, Record request) {
+      ApiReply reply = bus.answers(bus.call(ALICE, endpoint, "", Json.text(request))).getFirst();
+      assertThat(reply.succeeded()).as(reply.body()).isTrue();
+      succeeded.add(endpoint.path());
     }
 
     /** This endpoint needs maintenance mode, which random requests rarely turn on. */

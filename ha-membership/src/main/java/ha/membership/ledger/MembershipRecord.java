@@ -67,7 +67,11 @@ public record MembershipRecord(
       case LedgerEntry.OverrideSet ignored -> this;
       case LedgerEntry.OverrideLifted ignored -> this;
       case LedgerEntry.DetectionReviewed ignored -> this;
-      case LedgerEntry.Noted _, LedgerEntry.ServicesChanged _ -> this;
+      case LedgerEntry.Noted _,
+          LedgerEntry.ServicesChanged _,
+          LedgerEntry.JobChanged _,
+          LedgerEntry.VolumeChanged _ ->
+          this;
     };
   }
 

@@ -43,7 +43,8 @@ public final class MigrationVolumes {
     dependents(definitions, volumes)
         .forEach((volume, users) -> {
           if (users.size() == 1
-              && definitions.resources().get(users.first()) instanceof ResourceDefinition.Primitive) {
+              && definitions.resources().get(users.first())
+                  instanceof ResourceDefinition.Primitive) {
             vms.put(volume, users.first());
           }
         });
@@ -54,7 +55,8 @@ public final class MigrationVolumes {
       Definitions definitions, Map<ResourceId, ResourceId> volumes) {
     Map<ResourceId, List<ResourceId>> collective = definitions.collectiveNames();
     Map<ResourceId, SortedSet<ResourceId>> dependents = new TreeMap<>();
-    for (Constraint.Colocation colocation : definitions.constraints(Constraint.Colocation.class).toList()) {
+    for (Constraint.Colocation colocation :
+        definitions.constraints(Constraint.Colocation.class).toList()) {
       ResourceId volume = volumes.get(colocation.with().resource());
       ResourceId user = colocation.dependent().resource();
       // Another volume of the same VM follows this one, but does not write to it.

@@ -1,7 +1,13 @@
 package ha.model.definition;
 
+import java.util.List;
+
 /** Names of options, as they are written in the YAML file. */
 public final class OptionNames {
+  /** The options that only a promotable clone can have. */
+  public static final List<String> PROMOTING =
+      List.of(Resource.PROMOTED_MAX, Resource.PROMOTED_NODE_MAX, Resource.PROMOTE_FOR_MIGRATION);
+
   private OptionNames() {}
 
   /** Options of the cluster ({@code cluster:}). */

@@ -8,10 +8,12 @@ import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.Term;
 import ha.model.detection.Experience;
+import ha.model.job.Job;
 import ha.model.outage.OutageLog;
 import ha.model.snapshot.FailureBan;
 import ha.model.snapshot.NodeState.FailureCount;
 import ha.model.snapshot.Standing;
+import ha.model.volume.ManagedVolume;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,6 +39,8 @@ import java.util.TreeMap;
  * @param outageLog absent until the cluster records outages, which needs format 5
  * @param legacyHistory whether the cluster is in format 4 or older; absent, which means true, in a
  *     state that an older version stored
+ * @param jobs the active ones and the latest finished ones, oldest first
+ * @param volumes those that jobs have created
  */
 public record ClusterRecord(
     Position position,
@@ -55,7 +59,9 @@ public record ClusterRecord(
     List<Removal> removals,
     List<LedgerEntry.NodeLost> losses,
     Optional<OutageLog> outageLog,
-    Optional<Boolean> legacyHistory) {
+    Optional<Boolean> legacyHistory,
+    List<Job> jobs,
+    List<ManagedVolume> volumes) {
   public static final int HISTORY_KEPT = 1000;
   static final int REVISIONS_KEPT = 50;
 
@@ -77,7 +83,9 @@ public record ClusterRecord(
           List.of(),
           List.of(),
           Optional.empty(),
-          Optional.of(false));
+          Optional.of(false),
+          List.of(),
+          List.of());
 
   public ClusterRecord {
     members = FixedMap.copyOf(members);
@@ -91,6 +99,23 @@ public record ClusterRecord(
     history = List.copyOf(history);
     losses = List.copyOf(losses);
     removals = List.copyOf(removals);
+    jobs = List.copyOf(jobs);
+    volumes = List.copyOf(volumes);
+  }
+
+  public Optional<Job> job(long id) {
+    return jobs.stream().filter(job -> job.id() == id).findFirst();
+  }
+
+  /** The job that is working on a volume. */
+  public Optional<Job> activeJob(ResourceId volume) {
+    return jobs.stream()
+        .filter(job -> job.state().isActive() && job.plan().uses(volume))
+        .findFirst();
+  }
+
+  public Optional<ManagedVolume> volume(ResourceId name) {
+    return volumes.stream().filter(volume -> volume.name().equals(name)).findFirst();
   }
 
   public OutageLog outages() {

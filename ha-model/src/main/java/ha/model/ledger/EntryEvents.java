@@ -4,8 +4,10 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.event.ClusterEvents;
+import ha.model.event.JobEvents;
 import ha.model.event.NodeEvents;
 import ha.model.event.ResourceEvents;
+import ha.model.job.Job;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.HistoryEvent.Gravity;
 import ha.model.message.Coded;
@@ -93,7 +95,20 @@ final class EntryEvents implements OutageUpdate.Listener {
           ofCluster(
               Gravity.CHANGE, new ClusterEvents.DetectionChanged(e.from(), e.to(), e.reason()));
       case LedgerEntry.Noted e -> noted(e);
-      case LedgerEntry.DetectionReviewed _, LedgerEntry.ServicesChanged _ -> {}
+      case LedgerEntry.JobChanged e -> jobChanged(e.job(), e.reason());
+      case LedgerEntry.DetectionReviewed _,
+          LedgerEntry.ServicesChanged _,
+          LedgerEntry.VolumeChanged _ -> {}
+    }
+  }
+
+  private void jobChanged(Job job, String reason) {
+    String title = job.plan().title();
+    if (before.job(job.id()).isEmpty()) {
+      ofCluster(Gravity.CHANGE, new JobEvents.JobStarted(job.id(), title, reason));
+    } else if (!job.state().isActive()) {
+      Gravity gravity = job.failures().isEmpty() ? Gravity.CHANGE : Gravity.TROUBLE;
+      ofCluster(gravity, new JobEvents.JobEnded(job.id(), title, job.state(), job.cause()));
     }
   }
 
@@ -313,6 +328,7 @@ final class EntryEvents implements OutageUpdate.Listener {
       case LedgerEntry.FailuresCleared e -> e.author();
       case LedgerEntry.OverrideSet e -> e.author();
       case LedgerEntry.OverrideLifted e -> e.author();
+      case LedgerEntry.JobChanged e -> e.job().author();
       case LedgerEntry _ -> LedgerEntry.CLUSTER;
     };
   }

@@ -7,9 +7,11 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.detection.Experience;
+import ha.model.job.Job;
 import ha.model.message.Code;
 import ha.model.message.Described;
 import ha.model.outage.ServiceChange;
+import ha.model.volume.ManagedVolume;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -272,6 +274,17 @@ public sealed interface LedgerEntry {
       changes = List.copyOf(changes);
     }
   }
+
+  /**
+   * The new state of a job. From format 5 on.
+   *
+   * @param reason the administrator's reason for starting it; empty in later entries
+   */
+  record JobChanged(Instant at, Job job, String reason) implements LedgerEntry {}
+
+  /** The new state of a managed volume, or (absent) its removal. From format 5 on. */
+  record VolumeChanged(Instant at, ResourceId name, Optional<ManagedVolume> volume)
+      implements LedgerEntry {}
 
   /**
    * An event for the history that changes nothing else.

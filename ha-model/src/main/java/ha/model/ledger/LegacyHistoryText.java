@@ -46,6 +46,8 @@ final class LegacyHistoryText {
       case LedgerEntry.AttributeChanged _,
           LedgerEntry.FailureCausedFence _,
           LedgerEntry.Noted _,
+          LedgerEntry.JobChanged _,
+          LedgerEntry.VolumeChanged _,
           LedgerEntry.ServicesChanged _ ->
           current;
     };

@@ -7,24 +7,29 @@ import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.Term;
 import ha.model.detection.Experience;
+import ha.model.job.Job;
 import ha.model.ledger.ClusterRecord.FailureFact;
 import ha.model.ledger.ClusterRecord.FenceFact;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.ClusterRecord.TimeoutFact;
 import ha.model.outage.OutageLog;
 import ha.model.snapshot.Standing;
+import ha.model.volume.ManagedVolume;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Applies one log entry to the cluster state. */
 final class RecordUpdate {
   private static final int FENCES_KEPT = 200;
+  private static final int FINISHED_JOBS_KEPT = 30;
 
   /** Characters of all revisions: a daemon has little memory, and its snapshot is one message. */
   private static final long REVISIONS_LENGTH = 2L << 20;
@@ -45,6 +50,8 @@ final class RecordUpdate {
   private List<LedgerEntry.NodeLost> losses;
   private Optional<Experience> experience;
   private List<Removal> removals;
+  private List<Job> jobs;
+  private List<ManagedVolume> volumes;
 
   RecordUpdate(ClusterRecord before) {
     former = before;
@@ -61,6 +68,8 @@ final class RecordUpdate {
     losses = before.losses();
     experience = before.experience();
     removals = before.removals();
+    jobs = before.jobs();
+    volumes = before.volumes();
   }
 
   ClusterRecord apply(Position at, LedgerEntry entry) {
@@ -85,6 +94,8 @@ final class RecordUpdate {
       case LedgerEntry.OverrideLifted e ->
           overrides = without(overrides, o -> o.override().key().equals(e.key()));
       case LedgerEntry.DetectionReviewed e -> experience = Optional.of(e.experience());
+      case LedgerEntry.JobChanged e -> jobChanged(e.job());
+      case LedgerEntry.VolumeChanged e -> volumeChanged(e);
       case LedgerEntry.FormatRaised _, LedgerEntry.Noted _, LedgerEntry.ServicesChanged _ -> {
         // These change only the history and the outages.
       }
@@ -112,7 +123,29 @@ final class RecordUpdate {
         removals,
         losses,
         outages,
-        Optional.of(legacy));
+        Optional.of(legacy),
+        jobs,
+        volumes);
+  }
+
+  private void jobChanged(Job job) {
+    List<Job> all = new ArrayList<>(replaced(jobs, other -> other.id() == job.id(), job));
+    all.sort(Comparator.comparingLong(Job::id));
+    List<Job> finished =
+        all.stream().filter(other -> !other.state().isActive() && other.id() != job.id()).toList();
+    if (finished.size() >= FINISHED_JOBS_KEPT) {
+      all.remove(finished.getFirst());
+    }
+    jobs = all;
+  }
+
+  private void volumeChanged(LedgerEntry.VolumeChanged e) {
+    volumes =
+        Stream.concat(
+                without(volumes, volume -> volume.name().equals(e.name())).stream(),
+                e.volume().stream())
+            .sorted(Comparator.comparing(ManagedVolume::name))
+            .toList();
   }
 
   private boolean wasLegacy() {

@@ -19,6 +19,7 @@ public final class CodeCatalog {
       List.of(
           "cluster",
           "resources",
+          "volumes",
           "history",
           "requests",
           "commands",

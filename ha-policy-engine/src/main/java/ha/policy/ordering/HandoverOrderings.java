@@ -4,8 +4,8 @@ import ha.model.definition.MigrationVolumes;
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
 import ha.policy.facts.Resource;
-import java.util.List;
 import ha.policy.placement.Handovers.Handover;
+import java.util.List;
 
 /**
  * Phases: orders a volume's role change around the live migration of its VM. The target is
@@ -30,7 +30,8 @@ public final class HandoverOrderings {
   }
 
   private static boolean takesDown(Action action) {
-    return action.required && (action.operation.equals("stop") || action.operation.equals("demote"));
+    return action.required
+        && (action.operation.equals("stop") || action.operation.equals("demote"));
   }
 
   /** Lets the target be promoted while the source still is. */
@@ -47,7 +48,12 @@ public final class HandoverOrderings {
   }
 
   static boolean happens(ActionGraph graph, Resource clone) {
-    return graph.places.handovers.of(clone).filter(h -> graph.migrating.contains(h.vm())).isPresent();
+    return graph
+        .places
+        .handovers
+        .of(clone)
+        .filter(h -> graph.migrating.contains(h.vm()))
+        .isPresent();
   }
 
   private static void waive(ActionGraph graph, Resource volume) {

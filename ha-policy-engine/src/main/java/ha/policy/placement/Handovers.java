@@ -30,14 +30,17 @@ public final class Handovers {
     this.places = places;
     MigrationVolumes.of(places.facts.definitions)
         .forEach((volume, vm) ->
-            vmOfClone.put(places.facts.expand(volume).getFirst(), places.facts.expand(vm).getFirst()));
+            vmOfClone.put(
+                places.facts.expand(volume).getFirst(), places.facts.expand(vm).getFirst()));
   }
 
   /** The target of a migration in progress. The volume stays promoted there, if the VM may go. */
   @Nullable Node arrivingAt(Resource volume) {
     Resource vm = vmOfClone.get(volume);
     Node target = vm == null ? null : vm.partialTarget;
-    return vm != null && target != null && !vm.failed && places.score(vm, target) >= 0 ? target : null;
+    return vm != null && target != null && !vm.failed && places.score(vm, target) >= 0
+        ? target
+        : null;
   }
 
   /** All handovers; valid after placement. */
@@ -56,13 +59,15 @@ public final class Handovers {
     Optional<Resource> source =
         healthyOn(volume, from).filter(instance -> instance.role == Role.PROMOTED);
     return healthyOn(volume, to)
-        .filter(instance -> places.assigned(instance) == to && places.of(instance).becomes(Role.PROMOTED))
+        .filter(instance ->
+            places.assigned(instance) == to && places.of(instance).becomes(Role.PROMOTED))
         .flatMap(target -> source.map(instance -> new Handover(volume, vm, instance, target)));
   }
 
   private static Optional<Resource> healthyOn(Resource volume, Node node) {
     return volume.children.stream()
-        .filter(instance -> instance.active.equals(List.of(node)) && instance.managed && !instance.failed)
+        .filter(instance ->
+            instance.active.equals(List.of(node)) && instance.managed && !instance.failed)
         .findFirst();
   }
 }

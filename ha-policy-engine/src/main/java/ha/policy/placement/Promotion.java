@@ -1,6 +1,5 @@
 package ha.policy.placement;
 
-import java.util.Comparator;
 import ha.model.Role;
 import ha.model.Score;
 import ha.model.ledger.OperatorOverride.Move;
@@ -16,6 +15,7 @@ import ha.policy.facts.Resource;
 import ha.policy.facts.Scores;
 import ha.policy.options.OptionValues;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,8 +2,8 @@ package ha.policy.plan;
 
 import ha.model.definition.MigrationVolumes;
 import ha.model.definition.OptionNames;
-import ha.policy.options.OptionValues;
 import ha.policy.facts.Resource;
+import ha.policy.options.OptionValues;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

@@ -46,7 +46,9 @@ public record Blueprint(
     /** A copy on each node. */
     EVERYWHERE,
     /** A copy on each node, one of them promoted. */
-    ONE_PROMOTED
+    ONE_PROMOTED,
+    /** A volume: a copy on each of two nodes, one of them promoted. */
+    PAIR
   }
 
   /**
@@ -118,7 +120,9 @@ public record Blueprint(
           collect(
               c.child(),
               c.child().id().value(),
-              isPromotable(c) ? Spread.ONE_PROMOTED : Spread.EVERYWHERE,
+              AttributeSet.says(c.options(), "clone-max", "2")
+                  ? Spread.PAIR
+                  : isPromotable(c) ? Spread.ONE_PROMOTED : Spread.EVERYWHERE,
               duties);
       case ResourceDefinition.Bundle b ->
           throw new IllegalArgumentException("bundle '" + b.id() + "' cannot be simulated");

@@ -65,6 +65,21 @@ public final class BlueprintWriter {
     return new BlueprintWriter(dice).random(2, true);
   }
 
+  /** The same cluster with a VM that migrates live on a volume of its own. */
+  public static Blueprint withVolume(Blueprint cluster) {
+    String disk =
+        "  disk: {agent: stateful, promotable: {promote-for-migration: true, notify: true},"
+            + " operations: {start: {timeout: 8s}, stop: {timeout: 8s}, promote: {timeout: 8s},"
+            + " demote: {timeout: 8s}, monitor: [{interval: 2s, timeout: 5s, role: promoted},"
+            + " {interval: 3s, timeout: 5s, role: unpromoted}]}}";
+    String vm = job("vm").replace("live-migration", "depends-on: disk, live-migration");
+    List<Need> needs = new ArrayList<>(cluster.rules());
+    needs.add(new Need("vm", "disk", true, true));
+    String yaml =
+        cluster.yaml().replace("\nresources:\n", "\nresources:\n" + disk + "\n" + vm + "\n");
+    return Blueprint.of(yaml, needs, cluster.hardware());
+  }
+
   private Blueprint random(int nodes, boolean witness) {
     List<String> levels = levels(nodes > 2 || witness);
     boolean resets = !levels.equals(List.of(BMC));

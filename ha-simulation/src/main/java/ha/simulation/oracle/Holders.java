@@ -1,6 +1,7 @@
 package ha.simulation.oracle;
 
 import ha.simulation.world.Machine;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -36,10 +37,11 @@ final class Holders {
     });
   }
 
-  /** Whether it may be active on another machine. */
-  boolean isElsewhere(String what, Machine machine) {
-    SortedSet<Integer> at = places.get(what);
-    return at != null && at.stream().anyMatch(index -> index != machine.index());
+  /** Whether it may be active on another machine, other than the source of a migration. */
+  boolean isElsewhere(String what, Machine machine, Optional<Machine> source) {
+    return of(what).stream()
+        .anyMatch(
+            index -> index != machine.index() && source.filter(s -> s.index() == index).isEmpty());
   }
 
   SortedSet<Integer> of(String what) {

@@ -50,6 +50,7 @@ public final class Oracle implements WorldObserver {
   private final Fences fences;
   private final KeptOff keptOff;
   private final StartOrderRule ordering;
+  private final HandoverRule handovers;
   private ClusterRecord newest = ClusterRecord.EMPTY;
   private long decisions;
 
@@ -58,6 +59,7 @@ public final class Oracle implements WorldObserver {
     this.verdict = new RunVerdict(world);
     this.fences = new Fences(world, verdict);
     this.keptOff = new KeptOff(verdict);
+    this.handovers = new HandoverRule(world, verdict);
     this.ordering = new StartOrderRule(world, verdict, holders);
   }
 
@@ -100,7 +102,7 @@ public final class Oracle implements WorldObserver {
     if (active.size() > 1 && world.blueprint().isExclusive(resource)) {
       report("S1", resource + " is active on " + active);
     }
-    if (promoted.size() > 1) {
+    if (!handovers.allows(resource, promoted.size())) {
       report("S1", resource + " is promoted on " + promoted);
     }
   }
@@ -111,6 +113,7 @@ public final class Oracle implements WorldObserver {
   public void operationBegins(
       SimulatedDaemon daemon, Term term, PlannedAction.Operation action, boolean retreat) {
     String base = Blueprint.service(action);
+    handovers.begins(daemon, action);
     boolean begins =
         switch (action.operation()) {
           case "start", "promote", "migrate_from" -> true;
@@ -144,32 +147,15 @@ public final class Oracle implements WorldObserver {
       return;
     }
     Term newest = leaders.isEmpty() ? Term.NONE : leaders.lastKey();
+    Term own = daemon.core().controller().term();
+    String ordered =
+        "%s of %s on %s was ordered in term %s"
+            .formatted(action.operation(), action.resource(), daemon.machine(), term);
     if (newest.newerThan(term)) {
-      report(
-          "S5",
-          action.operation()
-              + " of "
-              + action.resource()
-              + " on "
-              + daemon.machine()
-              + " was ordered in term "
-              + term
-              + ", but term "
-              + newest
-              + " is open");
+      report("S5", ordered + ", but term " + newest + " is open");
     }
-    if (!daemon.core().controller().term().equals(term)) {
-      report(
-          "S5",
-          action.operation()
-              + " of "
-              + action.resource()
-              + " on "
-              + daemon.machine()
-              + " was ordered in term "
-              + term
-              + ", but the node is in "
-              + daemon.core().controller().term());
+    if (!own.equals(term)) {
+      report("S5", ordered + ", but the node is in " + own);
     }
   }
 
@@ -181,7 +167,7 @@ public final class Oracle implements WorldObserver {
     if (exclusive
         && !verdict.isMisled()
         && !suspended.contains(base)
-        && holders.isElsewhere(what, machine)) {
+        && holders.isElsewhere(what, machine, handovers.source(action))) {
       report(
           "S2",
           action.operation()
@@ -278,6 +264,7 @@ public final class Oracle implements WorldObserver {
   public void operationEnded(Machine machine, PlannedAction.Operation action, Outcome outcome) {
     String base = Blueprint.service(action);
     Instance instance = machine.instance(base);
+    handovers.ended(action);
     boolean stopped = action.operation().equals("stop") && outcome.isOk();
     boolean absent = outcome.is(OcfExitCode.NOT_RUNNING);
     if ((stopped || absent) && !instance.isActive()) {

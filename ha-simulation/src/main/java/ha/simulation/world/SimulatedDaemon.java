@@ -45,6 +45,7 @@ public final class SimulatedDaemon {
   private final SimulatedExecutor executor;
   private final SimulatedFencing fences;
   private final SimulatedDisk disk;
+  private final SimulatedJobs jobs;
   private final Optional<SelfFencing> selfFencing;
   private final Dice thinking;
   private final long longestPlanMillis;
@@ -75,6 +76,7 @@ public final class SimulatedDaemon {
     this.life = life;
     this.core = Cores.make(world, machine, store, life);
     this.executor = new SimulatedExecutor(world, this, dice.split());
+    this.jobs = new SimulatedJobs(world, this);
     this.fences = new SimulatedFencing(world, this);
     this.disk = new SimulatedDisk(world, this, store, dice.split());
     this.definitions = Cores.definitions(world, store);
@@ -178,6 +180,7 @@ public final class SimulatedDaemon {
       }
       if (!dead && !isPaused()) {
         selfFencing.ifPresent(SelfFencing::tick);
+        jobs.poll();
       }
       Duration tick = definitions.cluster().heartbeat().dividedBy(2);
       world.timeline().after(tick.plus(dice.millis(0, 2)), this::tick);

@@ -2,8 +2,8 @@ package ha.simulation.world;
 
 import ha.agents.executor.ExecutorEffect;
 import ha.agents.executor.ExecutorEvent;
+import ha.agents.executor.ExecutorJob;
 import ha.agents.executor.ExecutorMachine;
-import ha.agents.executor.Job;
 import ha.agents.executor.OperationRequest;
 import ha.agents.executor.OperationResult;
 import ha.agents.executor.OperationResult.Finished;
@@ -12,6 +12,7 @@ import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.CoreEvent;
 import ha.model.MonoTime;
 import ha.model.Term;
+import ha.model.definition.AgentTrait;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
@@ -103,7 +104,7 @@ final class SimulatedExecutor {
 
   private void carryOut(ExecutorEffect effect) {
     switch (effect) {
-      case ExecutorEffect.Run(Job job) -> daemon.later(dice.millis(0, 8), () -> begin(job));
+      case ExecutorEffect.Run(ExecutorJob job) -> daemon.later(dice.millis(0, 8), () -> begin(job));
       case ExecutorEffect.Begin ignored -> {}
       case ExecutorEffect.Tell(OperationResult result) -> told(result);
       case ExecutorEffect.EndWatch ignored -> {}
@@ -116,7 +117,7 @@ final class SimulatedExecutor {
 
   // ---- agents ----------------------------------------------------------------------------------
 
-  private void begin(Job job) {
+  private void begin(ExecutorJob job) {
     boolean permitted = job.repeat() || isPermitted(job.request());
     List<ExecutorEffect> effects = step(new ExecutorEvent.AboutToBegin(job, permitted));
     if (!effects.contains(new ExecutorEffect.Begin(job))) {
@@ -140,7 +141,11 @@ final class SimulatedExecutor {
   }
 
   private void ended(
-      Job job, PlannedAction.Operation action, Outcome outcome, MonoTime began, Instant wall) {
+      ExecutorJob job,
+      PlannedAction.Operation action,
+      Outcome outcome,
+      MonoTime began,
+      Instant wall) {
     scores(action, outcome);
     note(action, "ends: " + outcome.status() + " " + outcome.exitCode());
     Duration took = daemon.machine().mono().since(began);
@@ -158,7 +163,8 @@ final class SimulatedExecutor {
 
   /** A promotable's agent says how suitable its node is. */
   private void scores(PlannedAction.Operation action, Outcome outcome) {
-    if (!action.agent().toString().contains("stateful")) {
+    boolean drbd = action.agent().has(AgentTrait.DRBD);
+    if (!drbd && !action.agent().toString().contains("stateful")) {
       return;
     }
     String attribute = PromotionScore.attribute(action.resource());
@@ -173,6 +179,13 @@ final class SimulatedExecutor {
     boolean says = up && (score.isPresent() || action.operation().equals("stop"));
     if (says) {
       daemon.later(Duration.ZERO, () -> daemon.step(new CoreEvent.AttributeSet(attribute, score)));
+    }
+    if (says && drbd) {
+      String volume = action.resource().base();
+      Optional<String> state =
+          score.map(_ -> world.storage().replicaState(daemon.machine().name(), volume));
+      daemon.later(
+          Duration.ZERO, () -> daemon.step(new CoreEvent.AttributeSet("drbd-" + volume, state)));
     }
   }
 }

@@ -35,6 +35,7 @@ public final class World {
   private final WorldObserver observer;
   private final Network network;
   private final SharedDisk sharedDisk = new SharedDisk();
+  private final SimulatedStorage storage = new SimulatedStorage();
   private final List<Machine> machines = new ArrayList<>();
   private final List<BiPredicate<Machine, PlannedAction.Operation>> traps = new ArrayList<>();
   private long numbers;
@@ -83,6 +84,10 @@ public final class World {
 
   public SharedDisk sharedDisk() {
     return sharedDisk;
+  }
+
+  public SimulatedStorage storage() {
+    return storage;
   }
 
   public Counters counters() {

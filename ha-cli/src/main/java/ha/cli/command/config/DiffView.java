@@ -5,10 +5,10 @@ import ha.cli.text.Page;
 import ha.cli.text.Tone;
 
 /** A unified diff, with what comes and what goes toned. */
-final class DiffView {
+public final class DiffView {
   private DiffView() {}
 
-  static void onto(Page page, String diff) {
+  public static void onto(Page page, String diff) {
     diff.lines().forEach(line -> page.exactly(Line.of(tone(line), line)));
   }
 

@@ -70,7 +70,11 @@ public record DrbdStatusCommand(Context context) implements Callable<Integer> {
       Line.of(Tone.STRONG, side.node().value()),
       Line.of(side.role()),
       Line.of(disk, side.disk()),
-      Line.of(Tone.FAINT, (peers.isEmpty() ? "no connection" : peers) + frozen + side.resync().map(resync -> "; " + resync.text()).orElse(""))
+      Line.of(
+          Tone.FAINT,
+          (peers.isEmpty() ? "no connection" : peers)
+              + frozen
+              + side.resync().map(resync -> "; " + resync.text()).orElse(""))
     };
   }
 

@@ -9,6 +9,7 @@ import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
 import ha.model.NodeName;
+import java.util.List;
 
 /** What a change would cause. */
 public final class PlanView {
@@ -41,11 +42,14 @@ public final class PlanView {
       }
       table.onto(page, 2);
     }
-    if (!plan.risks().isEmpty()) {
-      page.heading("Risks");
-      for (String risk : plan.risks()) {
-        page.add(Line.of("  ").plus(Tone.WARNING, "▲ "), risk);
-      }
+    list(page, "Risks", plan.risks());
+    list(page, "Reduced redundancy", plan.warnings());
+  }
+
+  private static void list(Page page, String heading, List<String> texts) {
+    if (!texts.isEmpty()) {
+      page.heading(heading);
+      texts.forEach(text -> page.add(Line.of("  ").plus(Tone.WARNING, "▲ "), text));
     }
   }
 

@@ -96,6 +96,11 @@ public final class RequestRunner {
   public int runDisruptive(Order order, String question, Verdict.Test test) {
     PlanSummary plan = preview(order);
     consent().ask(page -> PlanView.onto(page, plan), question);
+    if (options.yes() && !context.json()) {
+      Page page = context.page();
+      plan.warnings().forEach(warning -> page.add(Line.WARNING, warning));
+      context.print(page);
+    }
     return carryOut(order, test);
   }
 

@@ -7,9 +7,11 @@ import ha.api.NodeNeeds;
 import ha.api.PlanSummary;
 import ha.api.Refusal;
 import ha.api.RequestError;
+import ha.api.job.VolumeError;
 import ha.daemon.api.replica.OutdatedReplicas;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.PlanSummaries;
+import ha.daemon.api.whatif.FailoverCheck;
 import ha.daemon.call.Considered;
 import ha.daemon.controller.leader.RedefinedFailures;
 import ha.daemon.controller.plan.Decider;
@@ -89,23 +91,52 @@ public final class ApplyHandler {
     ApplyAnswer answer =
         new ApplyAnswer(base, findings, diff, plan, Optional.empty(), Optional.empty());
     if (request.dryRun() && answer.valid()) {
-      return asking(answer, read.definitions().orElseThrow(), s, decider);
+      Definitions next = read.definitions().orElseThrow();
+      List<String> warnings =
+          diff.isEmpty()
+              ? List.of()
+              : FailoverCheck.warnings(NodeChanges.newcomers(s, next), next, s, decider);
+      return asking(answer, next, warnings, s, decider);
     }
     if (!answer.valid() || diff.isEmpty()) {
       return Considered.answered(answer);
     }
-    prepare.accept(request.yaml());
+    List<LedgerEntry> entries =
+        entries(request.yaml(), read.definitions().orElseThrow(), author, request.reason(), s);
+    return new Considered.ToRecord(
+        entries, true, (cursor, record) -> recorded(answer, request.yaml(), cursor, record));
+  }
+
+  /** The log entries for a configuration that a job has edited. */
+  public List<LedgerEntry> entries(String yaml, String author, String reason, ApiView s)
+      throws Refusal {
+    ReadResult read = reader.apply("cluster.yaml", yaml);
+    if (read.definitions().isEmpty()) {
+      throw new Refusal(
+          Kind.INVALID,
+          VolumeError.VOLUME_CONFIGURATION_INVALID,
+          "the changed configuration would be invalid: "
+              + read.error().map(Finding::message).orElse(""),
+          Fix.hactl("config", "edit"));
+    }
+    requireHarmless(s, read.definitions().get());
+    return entries(yaml, read.definitions().get(), author, reason, s);
+  }
+
+  public String diff(String before, String after) {
+    return ConfigDiff.of(before, after, "current configuration", "new configuration");
+  }
+
+  private List<LedgerEntry> entries(
+      String yaml, Definitions next, String author, String reason, ApiView s) {
+    prepare.accept(yaml);
     List<LedgerEntry> entries = new ArrayList<>();
     // Before the definitions: nobody is ever defined and not known to hold nothing.
-    Definitions next = read.definitions().orElseThrow();
     entries.addAll(NodeChanges.newcomers(s, next));
     List<Removal> removals =
         s.definitions().map(now -> new ResourceChanges(s, now, next).removals()).orElse(List.of());
-    entries.add(
-        new LedgerEntry.DefinitionsApplied(
-            s.at(), request.yaml(), author, request.reason(), removals));
-    return new Considered.ToRecord(
-        entries, true, (cursor, record) -> recorded(answer, request.yaml(), cursor, record));
+    entries.add(new LedgerEntry.DefinitionsApplied(s.at(), yaml, author, reason, removals));
+    return entries;
   }
 
   private static void requireCurrentBase(ApplyRequest request, long base) throws Refusal {
@@ -142,7 +173,7 @@ public final class ApplyHandler {
 
   /** What nodes lack is a risk while it is new, and else only said again. */
   private static Considered asking(
-      ApplyAnswer answer, Definitions next, ApiView s, Decider decider) {
+      ApplyAnswer answer, Definitions next, List<String> warnings, ApiView s, Decider decider) {
     SortedMap<NodeName, NodeNeeds> needs = ResourcePrerequisites.of(next, s, decider);
     SortedMap<NodeName, NodeNeeds> already =
         s.definitions()
@@ -153,7 +184,7 @@ public final class ApplyHandler {
         answers -> {
           MissingPrerequisites unmet = new MissingPrerequisites(next, needs, answers);
           PlanSummary plan = unmet.replanned(answer.plan(), s, decider, d -> planned(next, s, d));
-          return answer.with(unmet.findings(), unmet.in(plan, already));
+          return answer.with(unmet.findings(), unmet.in(plan, already).withWarnings(warnings));
         });
   }
 

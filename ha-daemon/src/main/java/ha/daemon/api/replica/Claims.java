@@ -1,16 +1,16 @@
 package ha.daemon.api.replica;
 
-import ha.model.Role;
-import ha.model.definition.MigrationVolumes;
-import ha.model.history.InstanceState;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.InstanceStates;
 import ha.daemon.controller.state.NodeReport;
 import ha.daemon.controller.state.Priorities;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.Role;
 import ha.model.definition.Definitions;
+import ha.model.definition.MigrationVolumes;
 import ha.model.definition.NodeDefinition;
+import ha.model.history.InstanceState;
 
 /**
  * Which of two members goes on when something on them has lost the other side and only one can. The
@@ -30,7 +30,9 @@ record Claims(ApiView situation, Definitions definitions) {
     return goesOn(node, peer);
   }
 
-  /** 2 if the node has reported the VM as running, 1 if the other node has sent it there, else 0. */
+  /**
+   * 2 if the node has reported the VM as running, 1 if the other node has sent it there, else 0.
+   */
   private int hold(ResourceId vm, NodeName node, NodeName other) {
     if (state(vm, node).role().filter(Role::isActive).isPresent()) {
       return 2;

@@ -1,5 +1,6 @@
 package ha.daemon.api.status;
 
+import ha.api.Replica;
 import ha.api.ResourceStatus.State;
 import ha.api.StatusProblem;
 import ha.daemon.api.status.DeviceProblems.WatchdogTimeoutTooShort;
@@ -124,9 +125,14 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
     return StatusProblem.of(Severity.WARNING, Optional.of(resource), node, kind);
   }
 
-  private static StatusProblem degraded(NodeName node, OperationRecord look) {
+  private StatusProblem degraded(NodeName node, OperationRecord look) {
     ResourceId base = new ResourceId(look.resource().base());
-    var kind = new ResourceDegraded(base, node, look.agent().type(), look.exitReason());
+    String resync =
+        Replica.of(situation.record().attributes(), base, node)
+            .flatMap(Replica::resync)
+            .map(r -> "; " + r.text())
+            .orElse("");
+    var kind = new ResourceDegraded(base, node, look.agent().type(), look.exitReason() + resync);
     return warning(base, Optional.of(node), kind).withTimes(look.lastChange(), Optional.empty());
   }
 

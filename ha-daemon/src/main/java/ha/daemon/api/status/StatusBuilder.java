@@ -6,6 +6,7 @@ import ha.api.ClusterStatus.LastChange;
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.ClusterStatus.Waiting;
 import ha.api.DetectionStatus;
+import ha.api.FailoverReadiness;
 import ha.api.NodeStatus;
 import ha.api.NodeStatus.Pending;
 import ha.api.StatusProblem;
@@ -41,6 +42,7 @@ import ha.model.plan.FencingProblems.NodeMustBeFenced;
 import ha.model.plan.PlannedAction;
 import ha.model.plan.Problem.Severity;
 import ha.model.snapshot.Standing;
+import ha.storage.job.JobProblems;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,6 +59,10 @@ public record StatusBuilder(ApiView situation) {
   private static final String INTERNAL_ATTRIBUTE = "#";
 
   public ClusterStatus build() {
+    return build(Optional.empty());
+  }
+
+  public ClusterStatus build(Optional<FailoverReadiness> failover) {
     Optional<Definitions> definitions = situation.definitions();
     Optional<Revision> revision = situation.record().revision();
     List<StatusProblem> problems = problems();
@@ -77,7 +83,8 @@ public record StatusBuilder(ApiView situation) {
         situation.record().overrides(),
         problems,
         definitions.map(this::detection),
-        down(problems));
+        down(problems),
+        failover);
   }
 
   private DetectionStatus detection(Definitions definitions) {
@@ -222,6 +229,9 @@ public record StatusBuilder(ApiView situation) {
     situation
         .definitions()
         .ifPresent(d -> all.addAll(new RedundancyWarnings(situation, d).problems()));
+    situation
+        .leading()
+        .ifPresent(l -> all.addAll(JobProblems.of(situation.record(), l.members().keySet())));
     all.addAll(AlertFailures.problems(situation));
     all.addAll(HostWarnings.problems(situation));
     situation.diagnosis().problems().stream()

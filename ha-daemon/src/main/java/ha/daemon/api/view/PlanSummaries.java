@@ -38,12 +38,18 @@ public final class PlanSummaries {
   /** What would be decided if {@code entries} were recorded; nothing is. */
   public static Plan planAfter(
       List<LedgerEntry> entries, Definitions definitions, ApiView situation, Decider decider) {
+    return inputsAfter(entries, definitions, situation).decide(decider);
+  }
+
+  /** The scheduler's input if {@code entries} were recorded. */
+  public static PlanInputs inputsAfter(
+      List<LedgerEntry> entries, Definitions definitions, ApiView situation) {
     ClusterRecord record = situation.record();
     for (LedgerEntry entry : entries) {
       record = record.apply(record.position(), entry);
     }
     LeaderView leading = situation.leading().orElseThrow();
-    return PlanInputs.of(definitions, record, leading, situation.at()).decide(decider);
+    return PlanInputs.of(definitions, record, leading, situation.at());
   }
 
   public static PlanSummary of(Plan plan, ApiView situation) {

@@ -1,6 +1,5 @@
 package ha.daemon.controller.leader;
 
-import ha.model.definition.MigrationVolumes;
 import ha.daemon.controller.plan.Transition;
 import ha.daemon.controller.plan.Transition.Progress;
 import ha.daemon.controller.state.ControllerView;
@@ -10,6 +9,7 @@ import ha.daemon.controller.state.InFlight;
 import ha.daemon.controller.state.IncomingMigration;
 import ha.daemon.controller.state.IndexedDefinitions;
 import ha.model.NodeName;
+import ha.model.definition.MigrationVolumes;
 import ha.model.definition.ResourceDefinition.Clone;
 import ha.model.ledger.ClusterRecord;
 import ha.model.message.Fix;

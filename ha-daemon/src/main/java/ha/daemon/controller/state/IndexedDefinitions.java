@@ -1,9 +1,9 @@
 package ha.daemon.controller.state;
 
-import ha.model.definition.MigrationVolumes;
 import ha.model.ResourceId;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
+import ha.model.definition.MigrationVolumes;
 import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Clone;

@@ -80,10 +80,7 @@ public final class AgentAdapter implements AutoCloseable {
     this.node = config.node();
     this.loop = core::post;
     this.requests = new WorkThread(RealTimePriority.threads("requests"), fatal);
-    AgentSettings settings =
-        AgentSettings.of(
-                config.runDirectory().resolve("agents"), config.stateDirectory().resolve("log"))
-            .with(new ClusterFacts(config.node(), core::call));
+    AgentSettings settings = settings(config).with(new ClusterFacts(config.node(), core::call));
     settings
         .journal()
         .endLeftovers()
@@ -118,6 +115,12 @@ public final class AgentAdapter implements AutoCloseable {
     var _ =
         validating.scheduleWithFixedDelay(
             prerequisites::recheck, seconds, seconds, TimeUnit.SECONDS);
+  }
+
+  /** Where this node's agents keep their files. */
+  public static AgentSettings settings(NodeConfig config) {
+    return AgentSettings.of(
+        config.runDirectory().resolve("agents"), config.stateDirectory().resolve("log"));
   }
 
   /** Follows a new configuration. Returns immediately. */

@@ -61,9 +61,16 @@ public final class InstalledVersion {
 
   private static Path file() {
     String given = System.getProperty(FILE, "");
+    return given.isEmpty() ? jar().resolveSibling("version") : Path.of(given);
+  }
+
+  /** The installation directory, which contains {@code lib}. */
+  public static Path home() {
+    return jar().resolveSibling("..").normalize();
+  }
+
+  private static Path jar() {
     CodeSource source = Product.class.getProtectionDomain().getCodeSource();
-    return given.isEmpty()
-        ? Path.of(URI.create(source.getLocation().toString())).resolveSibling("version")
-        : Path.of(given);
+    return Path.of(URI.create(source.getLocation().toString()));
   }
 }

@@ -27,9 +27,6 @@ public record CloneReader(ReadContext context) {
   /** Beside it, {@code promotable} means something else. */
   private static final Keys BESIDE = DefinitionKeys.CLONE_OPTIONS.without(PROMOTABLE);
 
-  private static final List<String> PROMOTING =
-      List.of(OptionNames.Resource.PROMOTED_MAX, OptionNames.Resource.PROMOTED_NODE_MAX, OptionNames.Resource.PROMOTE_FOR_MIGRATION);
-
   /**
    * How a resource says that it is a clone.
    *
@@ -57,7 +54,7 @@ public record CloneReader(ReadContext context) {
   }
 
   private static void refuse(Fields fields, String option) {
-    boolean promoting = PROMOTING.contains(option);
+    boolean promoting = OptionNames.PROMOTING.contains(option);
     fields.refuse(
         FindingCode.CONFIG_MISPLACED_KEY,
         option,
@@ -125,7 +122,7 @@ public record CloneReader(ReadContext context) {
   }
 
   private void needPromotable(Fields fields, SortedMap<String, String> plain, Yaml.Entry entry) {
-    for (String option : PROMOTING) {
+    for (String option : OptionNames.PROMOTING) {
       if (plain.containsKey(option) && !"true".equals(plain.get(PROMOTABLE))) {
         context.findings.error(
             FindingCode.CONFIG_MISPLACED_KEY,

@@ -28,8 +28,9 @@ record ConstraintKeys(ReadContext context, ResourceId resource) {
 
   private Optional<Yaml> value(Fields fields, String key) {
     Optional<Yaml> value = fields.take(key);
-    value.ifPresent(
-        found -> context.findings.needsUpgrade(found.position(), "the key '" + key + "'", "use constraints instead"));
+    value.ifPresent(found ->
+        context.findings.needsUpgrade(
+            found.position(), "the key '" + key + "'", "use constraints instead"));
     return value;
   }
 
@@ -49,14 +50,17 @@ record ConstraintKeys(ReadContext context, ResourceId resource) {
                     Rule.ValueSource.LITERAL))
             .toList();
     String id = resource + "-" + ONLY_ON;
-    Rule rule = new Rule(LocationReader.ruleId(id, 0), Rule.Combine.AND, otherNode, Optional.empty());
+    Rule rule =
+        new Rule(LocationReader.ruleId(id, 0), Rule.Combine.AND, otherNode, Optional.empty());
     return Optional.of(
         new Constraint.Location(
             id,
             new Constraint.Selector.Ids(List.of(resource)),
             Optional.empty(),
             new Constraint.Preference.ByRule(
-                List.of(new Constraint.Preference.ScoredRule(rule, Score.MINUS_INFINITY, Optional.empty()))),
+                List.of(
+                    new Constraint.Preference.ScoredRule(
+                        rule, Score.MINUS_INFINITY, Optional.empty()))),
             Constraint.Discovery.ALWAYS,
             value.position()));
   }
@@ -75,7 +79,8 @@ record ConstraintKeys(ReadContext context, ResourceId resource) {
     return List.of(
         new Constraint.Order(
             resource + "-after-" + needed,
-            new Constraint.ActionReference(needed, promoted ? "promote" : "start", Optional.empty()),
+            new Constraint.ActionReference(
+                needed, promoted ? "promote" : "start", Optional.empty()),
             new Constraint.ActionReference(resource, "start", Optional.empty()),
             Constraint.OrderingKind.MANDATORY,
             Optional.empty(),
@@ -84,7 +89,8 @@ record ConstraintKeys(ReadContext context, ResourceId resource) {
         new Constraint.Colocation(
             resource + "-" + DEPENDS_ON + "-" + needed,
             new Constraint.Reference(resource, Optional.empty(), Optional.empty()),
-            new Constraint.Reference(needed, Optional.of(Role.PROMOTED).filter(_ -> promoted), Optional.empty()),
+            new Constraint.Reference(
+                needed, Optional.of(Role.PROMOTED).filter(_ -> promoted), Optional.empty()),
             Score.INFINITY,
             "#uname",
             Optional.empty(),

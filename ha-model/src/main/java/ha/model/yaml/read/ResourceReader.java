@@ -148,7 +148,15 @@ public final class ResourceReader {
   private Optional<Primitive> part(
       Yaml.Entry entry, String owner, String whole, boolean promotable) {
     Optional<Fields> fields = fields(entry, owner, PART);
-    for (String key : List.of("clone", PROMOTABLE, "group", "prefers", "avoids", ConstraintKeys.ONLY_ON, ConstraintKeys.DEPENDS_ON)) {
+    for (String key :
+        List.of(
+            "clone",
+            PROMOTABLE,
+            "group",
+            "prefers",
+            "avoids",
+            ConstraintKeys.ONLY_ON,
+            ConstraintKeys.DEPENDS_ON)) {
       fields.ifPresent(found ->
           found.refuse(
               FindingCode.CONFIG_MISPLACED_KEY,

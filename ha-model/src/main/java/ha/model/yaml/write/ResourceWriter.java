@@ -106,9 +106,7 @@ public final class ResourceWriter {
   }
 
   private static boolean promotingIfPromotable(SortedMap<String, String> values) {
-    boolean promoting =
-        values.containsKey(OptionNames.Resource.PROMOTED_MAX)
-            || values.containsKey(OptionNames.Resource.PROMOTED_NODE_MAX);
+    boolean promoting = OptionNames.PROMOTING.stream().anyMatch(values::containsKey);
     return !promoting || "true".equals(values.get(CloneReader.PROMOTABLE));
   }
 

@@ -1,4 +1,4 @@
-package ha.daemon.api;
+package ha.daemon.api.whatif;
 
 import ha.api.ApiError.Kind;
 import ha.api.Refusal;
@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
  * Predicts the result of losing nodes now, with one plan made from the current state. The policy
  * engine assumes that fencing succeeds; this class also considers whether the fence devices work.
  */
-final class WhatIfHandler {
+public final class WhatIfHandler {
   private static final Set<Decision.Kind> INTERRUPTING =
       EnumSet.of(Decision.Kind.RESTART, Decision.Kind.RECOVER, Decision.Kind.RE_PROMOTE);
 
@@ -57,7 +57,8 @@ final class WhatIfHandler {
     this.plan = plan;
   }
 
-  static WhatIfAnswer answer(WhatIfRequest request, ApiView s, Decider decider) throws Refusal {
+  public static WhatIfAnswer answer(WhatIfRequest request, ApiView s, Decider decider)
+      throws Refusal {
     Definitions definitions = s.whileLeading();
     if (request.lost().isEmpty()) {
       throw new Refusal(
@@ -69,11 +70,20 @@ final class WhatIfHandler {
     Electorate electorate = Electorate.of(definitions);
     for (NodeName node : request.lost()) {
       if (!electorate.nodes().containsKey(node)) {
-        throw RequestDispatcher.noNode(node);
+        throw new Refusal(
+            Kind.NOT_FOUND,
+            RequestError.NO_SUCH_NODE,
+            "no node '" + node + "'",
+            Fix.hactl("status"));
       }
     }
-    SurvivingNodes survivors = SurvivingNodes.of(s, definitions, request.lost());
-    PlanInputs now = s.planInputs(definitions);
+    return predict(request.lost(), s, definitions, s.planInputs(definitions), decider)
+        .answer(request);
+  }
+
+  static WhatIfHandler predict(
+      List<NodeName> lost, ApiView s, Definitions definitions, PlanInputs now, Decider decider) {
+    SurvivingNodes survivors = SurvivingNodes.of(s, definitions, lost);
     List<Injection> injections = new ArrayList<>();
     survivors.dead().forEach(node -> injections.add(new Injection.NodeDown(node)));
     Snapshot then = WhatIf.apply(now.definitions(), now.snapshot(), s.at(), injections).snapshot();
@@ -81,14 +91,28 @@ final class WhatIfHandler {
     Optional<PlanInputs> acting =
         survivors.noQuorum().isEmpty() ? Optional.of(led) : led.withoutQuorum(definitions);
     Plan plan = acting.orElse(led).decide(decider);
-    return new WhatIfHandler(survivors, plan, acting.isEmpty()).answer(request);
+    return new WhatIfHandler(survivors, plan, acting.isEmpty());
   }
 
-  private WhatIfAnswer answer(WhatIfRequest request) {
+  Plan plan() {
+    return plan;
+  }
+
+  /** True if the remaining nodes have quorum and can fence the lost ones. */
+  boolean recovers() {
+    return survivors.noQuorum().isEmpty() && survivors.unfenced().isEmpty();
+  }
+
+  List<ResourceFate> fates() {
     Map<ResourceId, List<Decision>> copies = new LinkedHashMap<>();
     plan.decisions().forEach(d -> copies.computeIfAbsent(d.base(), _ -> new ArrayList<>()).add(d));
     List<ResourceFate> fates = new ArrayList<>();
     copies.forEach((name, decisions) -> fates.add(fate(name, decisions)));
+    return fates;
+  }
+
+  private WhatIfAnswer answer(WhatIfRequest request) {
+    List<ResourceFate> fates = fates();
     return new WhatIfAnswer(
         survivors.noQuorum().isEmpty(), fenced(), fates, summary(request, fates));
   }

@@ -1,4 +1,4 @@
-package ha.daemon.api;
+package ha.daemon.api.whatif;
 
 import ha.api.FenceChecks;
 import ha.api.NodeStatus;

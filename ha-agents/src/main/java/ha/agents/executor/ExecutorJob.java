@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  * @param recurring what it is a run of, where it recurs
  * @param repeat not the first one
  */
-public record Job(
+public record ExecutorJob(
     OperationRequest request,
     long number,
     MonoTime requested,

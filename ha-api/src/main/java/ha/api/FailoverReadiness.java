@@ -1,0 +1,92 @@
+package ha.api;
+
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.ResourceId;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Whether the services would survive the loss of any one node now.
+ *
+ * @param losses one for each online node that can run resources
+ * @param summary one line, about the worst case
+ */
+public record FailoverReadiness(Survival verdict, List<PredictedLoss> losses, String summary) {
+  private static final int MAX_NAMED = 3;
+
+  public FailoverReadiness {
+    losses = List.copyOf(losses);
+  }
+
+  /** From the best to the worst. */
+  public enum Survival {
+    READY,
+    /** Nothing is known to be wrong, but the memory that a VM needs could not be checked. */
+    UNKNOWN,
+    AT_RISK
+  }
+
+  /**
+   * What the loss of one node would mean.
+   *
+   * @param affected the resources that would stay down, or for which that is unknown
+   * @param expendable resources that would stay down by design: they have a negative priority, or
+   *     no other node is allowed
+   * @param reason for the first affected resource
+   */
+  public record PredictedLoss(
+      NodeName node,
+      Survival verdict,
+      List<ResourceId> affected,
+      List<ResourceId> expendable,
+      String reason) {
+    public PredictedLoss {
+      affected = List.copyOf(affected);
+      expendable = List.copyOf(expendable);
+    }
+
+    public String text() {
+      String names = Phrases.few(affected, MAX_NAMED, ", ");
+      return switch (verdict) {
+        case READY -> "the cluster would survive the loss of " + node;
+        case UNKNOWN ->
+            "if " + node + " fails, it is unknown whether " + names + " can restart: " + reason;
+        case AT_RISK ->
+            "if "
+                + node
+                + " fails, "
+                + names
+                + " would stay down"
+                + (reason.isEmpty() ? "" : ": " + reason);
+      };
+    }
+  }
+
+  public static FailoverReadiness of(List<PredictedLoss> losses) {
+    Survival verdict =
+        losses.stream()
+            .map(PredictedLoss::verdict)
+            .max(Comparator.naturalOrder())
+            .orElse(Survival.READY);
+    return new FailoverReadiness(verdict, losses, summary(verdict, losses));
+  }
+
+  private static String summary(Survival verdict, List<PredictedLoss> losses) {
+    if (verdict == Survival.READY) {
+      List<ResourceId> expendable =
+          losses.stream().flatMap(loss -> loss.expendable().stream()).distinct().toList();
+      return "failover is ready: the services would survive the loss of any one node"
+          + (expendable.isEmpty()
+              ? ""
+              : " (except " + Phrases.few(expendable, MAX_NAMED, ", ") + ", as configured)");
+    }
+    List<PredictedLoss> worst = losses.stream().filter(loss -> loss.verdict() == verdict).toList();
+    List<NodeName> others = worst.stream().skip(1).map(PredictedLoss::node).toList();
+    return (verdict == Survival.AT_RISK ? "failover is at risk: " : "failover is not verified: ")
+        + worst.stream().findFirst().map(PredictedLoss::text).orElse("")
+        + (others.isEmpty()
+            ? ""
+            : "; likewise for the loss of " + Phrases.few(others, MAX_NAMED, ", "));
+  }
+}

@@ -1,0 +1,86 @@
+package ha.api.job;
+
+import ha.model.FixedMap;
+import ha.model.NodeName;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * What a node has and what is in use there, for the preflight checks of a job.
+ *
+ * @param hostName as DRBD sees it ({@code uname -n})
+ * @param addresses the node's IP address on each cluster link
+ * @param missingPrograms of those that any job could need; the DRBD kernel module counts as {@code
+ *     drbd}
+ * @param deviceNames the entries of {@code /dev} that start with {@code ha}, which a new volume
+ *     group cannot use
+ * @param drbdResources the names in use in the DRBD configuration or in the kernel
+ * @param disk the disk that the request names
+ * @param mountPointInUse whether the directory that the request names has any content
+ * @param ocfs2Configuration the text of {@code /etc/ocfs2/cluster.conf}
+ * @param openDevices how each open DRBD device is used, by its path, as the end of a sentence
+ */
+public record HostInventory(
+    NodeName node,
+    String hostName,
+    List<String> addresses,
+    List<String> missingPrograms,
+    List<VolumeGroup> volumeGroups,
+    List<String> deviceNames,
+    List<String> drbdResources,
+    List<Integer> minors,
+    List<Integer> ports,
+    Optional<InspectedDisk> disk,
+    boolean mountPointInUse,
+    Optional<String> ocfs2Configuration,
+    SortedMap<String, String> openDevices) {
+
+  public static final String DRBD_MODULE = "drbd";
+
+  public HostInventory {
+    addresses = List.copyOf(addresses);
+    missingPrograms = List.copyOf(missingPrograms);
+    volumeGroups = List.copyOf(volumeGroups);
+    deviceNames = List.copyOf(deviceNames);
+    drbdResources = List.copyOf(drbdResources);
+    minors = List.copyOf(minors);
+    ports = List.copyOf(ports);
+    openDevices = FixedMap.copyOf(openDevices);
+  }
+
+  /** What to inspect in addition to the usual. The node is named in the URL. */
+  public record InventoryQuery(Optional<String> disk, Optional<String> mountPoint) {}
+
+  /**
+   * An LVM volume group.
+   *
+   * @param createdByCluster whether a job created it
+   * @param incomplete whether one of its disks is missing
+   * @param logicalVolumes their sizes in bytes, by name
+   */
+  public record VolumeGroup(
+      String name,
+      long freeBytes,
+      long extentBytes,
+      boolean createdByCluster,
+      boolean incomplete,
+      SortedMap<String, Long> logicalVolumes) {
+    public VolumeGroup {
+      logicalVolumes = FixedMap.copyOf(logicalVolumes);
+    }
+  }
+
+  /**
+   * A disk or partition.
+   *
+   * @param volumeGroup the volume group that it belongs to
+   * @param obstacle why it is not a blank disk, as the end of a sentence
+   */
+  public record InspectedDisk(
+      long bytes, Optional<String> volumeGroup, Optional<String> obstacle) {}
+
+  public Optional<VolumeGroup> volumeGroup(String name) {
+    return volumeGroups.stream().filter(group -> group.name().equals(name)).findFirst();
+  }
+}

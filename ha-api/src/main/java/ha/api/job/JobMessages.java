@@ -1,0 +1,86 @@
+package ha.api.job;
+
+import ha.model.FixedMap;
+import ha.model.NodeName;
+import ha.model.job.Job;
+import ha.model.job.JobResult;
+import ha.model.volume.ManagedVolume;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** The bodies of the endpoints for jobs. */
+public interface JobMessages {
+  /** With {@code dryRun}, the nodes are checked and the job is planned, but nothing is changed. */
+  record JobRequest(VolumeRequest request, boolean dryRun, String reason) {}
+
+  /**
+   * The answer to a {@link JobRequest}.
+   *
+   * @param job its ID is 0 in a dry run; absent if the request needs no job
+   * @param diff the change that the job will make to the configuration
+   */
+  record JobAnswer(Optional<Job> job, String diff, List<String> warnings) {
+    public JobAnswer {
+      warnings = List.copyOf(warnings);
+    }
+  }
+
+  /** The active jobs and the latest finished ones, oldest first. */
+  record JobList(List<Job> jobs) {
+    public JobList {
+      jobs = List.copyOf(jobs);
+    }
+  }
+
+  /** With {@code force}, the job ends without a rollback. That needs its nodes to be offline. */
+  record JobCancel(long id, boolean force) {}
+
+  /** The volumes that the cluster has created. */
+  record ManagedVolumeList(List<ManagedVolume> volumes) {
+    public ManagedVolumeList {
+      volumes = List.copyOf(volumes);
+    }
+  }
+
+  /**
+   * A request together with what the nodes have reported, for the leader.
+   *
+   * @param unanswered why a node has not reported, by its name
+   */
+  record JobSubmission(
+      JobRequest request, List<HostInventory> hosts, SortedMap<NodeName, String> unanswered) {
+    public JobSubmission {
+      hosts = List.copyOf(hosts);
+      unanswered = FixedMap.copyOf(unanswered);
+    }
+  }
+
+  /** What a node tells the leader about its part of a step. */
+  record StepReport(Job.StepId step, StepOutcome outcome) {}
+
+  /** The state of a step on one node. */
+  sealed interface StepOutcome {
+    /** The node asks whether it may start. For a leader's step, this makes the leader try it. */
+    record StepReady() implements StepOutcome {}
+
+    record StepProgress(int percent) implements StepOutcome {}
+
+    record StepDone(JobResult result) implements StepOutcome {}
+
+    record StepFailed(String cause) implements StepOutcome {}
+
+    record StepInterrupted() implements StepOutcome {}
+  }
+
+  /** The leader's answer to a {@link StepReport}. */
+  record StepReply(StepVerdict verdict) {}
+
+  /** What the reporting node does next. */
+  enum StepVerdict {
+    PROCEED,
+    ASK_AGAIN,
+    /** The job needs nothing more from this node in that step. */
+    OVER
+  }
+}

@@ -1,0 +1,145 @@
+package ha.cli.command.volume;
+
+import ha.api.ApiError;
+import ha.api.ClusterStatus;
+import ha.api.Endpoints;
+import ha.api.Reply;
+import ha.api.job.JobMessages.JobList;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.Session;
+import ha.cli.command.support.InterruptNotice;
+import ha.cli.text.Line;
+import ha.cli.text.Page;
+import ha.cli.text.Times;
+import ha.cli.text.Tone;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.job.Job;
+import ha.model.job.JobState;
+import ha.model.job.JobStep;
+import ha.model.snapshot.Standing;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+
+/** Prints a job's steps as they finish, and then its result. The job does not depend on this. */
+final class JobFollower {
+  private static final Duration POLL = Duration.ofMillis(500);
+  private static final Duration MAX_UNREACHABLE = Duration.ofMinutes(2);
+  private static final Duration BETWEEN_NOTES = Duration.ofSeconds(10);
+
+  private final Context context;
+  private final Session session;
+  private long lastNoteNanos = System.nanoTime();
+  private String lastNote = "";
+
+  JobFollower(Context context) {
+    this.context = context;
+    this.session = new Session(context);
+  }
+
+  int follow(Job start) {
+    InterruptNotice notice =
+        new InterruptNotice(
+            context,
+            "The job continues. To follow it, run: hactl jobs wait "
+                + start.id()
+                + ". To stop it, run: hactl jobs cancel "
+                + start.id());
+    Job job = start;
+    try {
+      while (job.state().isActive()) {
+        LockSupport.parkNanos(POLL.toNanos());
+        Job next = latest(job);
+        if (!context.json()) {
+          report(job, next);
+        }
+        job = next;
+      }
+    } finally {
+      notice.cancel();
+    }
+    Job ended = job;
+    context.show(ended, page -> JobView.result(page, ended));
+    return JobView.succeeded(ended) ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  /** Outlasts a leader election and a restart of the daemon. */
+  private Job latest(Job known) {
+    long end = System.nanoTime() + MAX_UNREACHABLE.toNanos();
+    while (true) {
+      switch (session.attempt(Endpoints.JOBS)) {
+        case Reply.Done<JobList>(JobList list) -> {
+          return list.jobs().stream()
+              .filter(job -> job.id() == known.id())
+              .findFirst()
+              .orElse(known);
+        }
+        case Reply.Failed<JobList>(ApiError error) -> {
+          if (error.kind() == ApiError.Kind.DENIED || System.nanoTime() - end > 0) {
+            throw new CommandFailure(
+                error.withMessage(
+                    "cannot follow job "
+                        + known.id()
+                        + ", which may still be running: "
+                        + error.message()));
+          }
+          LockSupport.parkNanos(POLL.toNanos());
+        }
+      }
+    }
+  }
+
+  private void report(Job before, Job now) {
+    Page page = context.page();
+    boolean sameList = (before.state() == JobState.ROLLING_BACK) == JobView.isRollback(now);
+    if (!sameList && JobView.isRollback(now)) {
+      page.add(Line.WARNING, "Rolling back: " + now.cause());
+    }
+    List<JobStep> steps = JobView.isRollback(now) ? now.plan().rollback() : now.plan().steps();
+    for (int i = sameList ? before.position() : 0; i < JobView.finishedSteps(now); i++) {
+      page.add(Line.of("  ").plus(Line.GOOD), steps.get(i).text());
+      lastNoteNanos = System.nanoTime();
+    }
+    if (now.state().isActive() && System.nanoTime() - lastNoteNanos > BETWEEN_NOTES.toNanos()) {
+      lastNoteNanos = System.nanoTime();
+      String offline = offline(now);
+      String state = now.stepId() + " " + now.percent() + offline;
+      if (!state.equals(lastNote)) {
+        lastNote = state;
+        page.add(Line.of(Tone.FAINT, "  → "), JobView.current(now) + remaining(now) + offline);
+      }
+    }
+    context.print(page);
+  }
+
+  /** From the average speed since the step began. */
+  private String remaining(Job job) {
+    return job.percent()
+        .filter(percent -> percent > 0)
+        .map(percent ->
+            Duration.between(job.changed(), context.now())
+                .multipliedBy(100L - percent)
+                .dividedBy(percent))
+        .filter(Duration::isPositive)
+        .map(left -> ", about " + Times.rough(left) + " left")
+        .orElse("");
+  }
+
+  private String offline(Job job) {
+    if (!(session.attempt(Endpoints.STATUS)
+        instanceof Reply.Done<ClusterStatus>(ClusterStatus status))) {
+      return "";
+    }
+    List<NodeName> away =
+        job.waitingFor().stream()
+            .filter(
+                node -> status.node(node).filter(n -> n.standing() == Standing.MEMBER).isEmpty())
+            .toList();
+    return away.isEmpty()
+        ? status.maintenance() ? "; paused by maintenance mode" : ""
+        : "; waiting until " + Phrases.all(away) + " is online again";
+  }
+}

@@ -1,0 +1,25 @@
+package ha.cli.command.volume;
+
+import picocli.CommandLine.Option;
+
+/** The options of every command that starts a job. */
+final class JobOptions {
+  @Option(
+      names = "--dry-run",
+      description = "Check the nodes and show the steps, but change nothing.")
+  boolean dryRun;
+
+  @Option(names = "--no-wait", description = "Return as soon as the job has started.")
+  boolean noWait;
+
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Do not ask for confirmation. This does not replace --confirm.")
+  boolean yes;
+
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description = "Reason for the change, recorded in the history.")
+  String reason = "";
+}

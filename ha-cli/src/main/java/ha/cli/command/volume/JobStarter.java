@@ -1,0 +1,94 @@
+package ha.cli.command.volume;
+
+import ha.api.ApiError;
+import ha.api.Endpoints;
+import ha.api.job.JobMessages.JobAnswer;
+import ha.api.job.JobMessages.JobRequest;
+import ha.api.job.VolumeRequest;
+import ha.cli.CommandError;
+import ha.cli.CommandFailure;
+import ha.cli.Consent;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.Session;
+import ha.cli.command.config.DiffView;
+import ha.cli.text.Line;
+import ha.cli.text.Page;
+import ha.model.ResourceId;
+import ha.model.job.Job;
+import ha.model.message.Fix;
+import org.jspecify.annotations.Nullable;
+
+/** Starts a job, or shows what it would do, and follows it to its end. */
+record JobStarter(Context context, JobOptions options) {
+
+  int run(VolumeRequest request) {
+    JobAnswer answer = send(request, options.dryRun);
+    Job job = answer.job().orElseThrow();
+    if (options.dryRun) {
+      context.show(
+          answer,
+          page -> {
+            JobView.plan(page, job.plan());
+            DiffView.onto(page.gap(), answer.diff());
+            answer.warnings().forEach(warning -> page.gap().add(Line.WARNING, warning));
+            page.gap()
+                .add(Line.GOOD, "All checks passed. This was a dry run, so nothing was changed.");
+          });
+      return ExitCode.OK;
+    }
+    String started = "Job " + job.id() + " (" + job.plan().title() + ") has started.";
+    if (options.noWait) {
+      context.show(
+          job, page -> page.add(started + " To follow it, run: hactl jobs wait " + job.id()));
+      return ExitCode.OK;
+    }
+    if (!context.json()) {
+      Page page = context.page().add(started);
+      answer.warnings().forEach(warning -> page.add(Line.WARNING, warning));
+      context.print(page);
+    }
+    return new JobFollower(context).follow(job);
+  }
+
+  /** Asks only after a dry run has shown that the job would be accepted. */
+  int runConfirmed(VolumeRequest request, String question) {
+    if (!options.dryRun && !options.yes) {
+      new Consent(context, false).ask(send(request, true).warnings(), question);
+    }
+    return run(request);
+  }
+
+  /**
+   * For a job that destroys data (safety rule S14). {@code given} is the value of {@code
+   * --confirm}.
+   */
+  int runConfirmedByName(
+      VolumeRequest request, ResourceId volume, @Nullable String given, String consequence) {
+    String name = given;
+    if (name == null && !options.dryRun) {
+      send(request, true);
+      if (!new Consent(context, false).canAsk()) {
+        throw new CommandFailure(
+            ApiError.Kind.REFUSED,
+            CommandError.CONFIRMATION_REQUIRED,
+            consequence,
+            Fix.advice("to confirm, add --confirm " + volume));
+      }
+      context.print(context.page().add(Line.WARNING, consequence));
+      name = context.ask("Type the name of the volume to continue: ");
+    }
+    if (name != null && !name.equals(volume.value())) {
+      throw new CommandFailure(
+          ApiError.Kind.REFUSED,
+          CommandError.NOT_CONFIRMED,
+          "'" + name + "' is not the name of the volume; nothing was changed");
+    }
+    return run(request);
+  }
+
+  JobAnswer send(VolumeRequest request, boolean dryRun) {
+    return new Session(context)
+        .ask(Endpoints.START_JOB, new JobRequest(request, dryRun, options.reason));
+  }
+}

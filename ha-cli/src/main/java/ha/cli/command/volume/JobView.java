@@ -1,0 +1,188 @@
+package ha.cli.command.volume;
+
+import ha.cli.text.Line;
+import ha.cli.text.Page;
+import ha.cli.text.Table;
+import ha.cli.text.Times;
+import ha.cli.text.Tone;
+import ha.model.Sizes;
+import ha.model.job.Job;
+import ha.model.job.JobPlan;
+import ha.model.job.JobState;
+import ha.model.job.JobStep;
+import ha.model.volume.ManagedVolume;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+
+/** Shows jobs. */
+final class JobView {
+  private JobView() {}
+
+  static void list(Page page, List<Job> jobs, Instant now) {
+    if (jobs.isEmpty()) {
+      page.remark("No jobs have run yet.");
+      return;
+    }
+    Table table =
+        new Table(Table.KEEP, Table.KEEP, Table.KEEP, 1, 0, Table.KEEP)
+            .row(titles("id", "job", "state", "started", "by", "detail"));
+    for (Job job : jobs) {
+      table.row(
+          Line.of(Long.toString(job.id())),
+          Line.of(Tone.STRONG, job.plan().title()),
+          Line.of(
+              job.state().isActive()
+                  ? Tone.WARNING
+                  : job.failures().isEmpty() ? Tone.PLAIN : Tone.BAD,
+              job.state().text()),
+          Line.of(Times.ago(job.started(), now)),
+          Line.of(job.author()),
+          Line.of(job.state().isActive() ? current(job) : job.cause()));
+    }
+    table.onto(page, 0);
+  }
+
+  static Line[] titles(String... titles) {
+    return Arrays.stream(titles).map(title -> Line.of(Tone.FAINT, title)).toArray(Line[]::new);
+  }
+
+  static void show(Page page, Job job, Instant now) {
+    page.add(
+        Line.of(Tone.STRONG, "Job " + job.id() + ": " + job.plan().title())
+            .plus(", started " + Times.ago(job.started(), now) + " by " + job.author()));
+    page.heading(isRollback(job) ? "Rollback" : "Steps");
+    List<JobStep> steps = isRollback(job) ? job.plan().rollback() : job.plan().steps();
+    for (int i = 0; i < steps.size(); i++) {
+      Line mark =
+          i < finishedSteps(job)
+              ? Line.GOOD
+              : i > job.position()
+                  ? Line.of("  ")
+                  : job.state().isActive() ? Line.of("→ ") : Line.BAD;
+      page.add(Line.of("  ").plus(mark), steps.get(i).text());
+    }
+    page.gap();
+    if (job.state().isActive()) {
+      page.add(
+          job.state().text()
+              + ": "
+              + current(job)
+              + (job.cause().isEmpty() ? "" : "; " + job.cause()));
+    } else {
+      result(page, job);
+    }
+  }
+
+  /** True if the job's position refers to its rollback. */
+  static boolean isRollback(Job job) {
+    boolean failedInRollback =
+        job.state() == JobState.FAILED && job.position() < job.plan().pointOfNoReturn();
+    return job.state() == JobState.ROLLING_BACK
+        || job.state() == JobState.ROLLED_BACK
+        || failedInRollback;
+  }
+
+  static int finishedSteps(Job job) {
+    return job.position()
+        + (job.state() == JobState.DONE || job.state() == JobState.ROLLED_BACK ? 1 : 0);
+  }
+
+  /** The current step, with its progress. */
+  static String current(Job job) {
+    String step =
+        "step "
+            + (job.position() + 1)
+            + " of "
+            + job.currentSteps().size()
+            + ", "
+            + job.step().map(JobStep::text).orElse("");
+    return step + job.percent().map(percent -> ": " + percent + "%").orElse("");
+  }
+
+  static void plan(Page page, JobPlan plan) {
+    plan.volumes()
+        .forEach(volume -> VolumeView.layout(page.heading("Volume " + volume.name()), volume));
+    page.heading("Steps");
+    for (int i = 0; i < plan.steps().size(); i++) {
+      page.add(Line.of("  %2d. ".formatted(i + 1)), plan.steps().get(i).text());
+    }
+  }
+
+  static boolean succeeded(Job job) {
+    return job.state() == JobState.DONE && job.result().differentBytes().orElse(0L) == 0;
+  }
+
+  static void result(Page page, Job job) {
+    if (!job.result().measurements().isEmpty()) {
+      BenchView.onto(page, job.result().measurements());
+      page.gap();
+    }
+    String name = "job " + job.id();
+    switch (job.state()) {
+      case DONE -> page.add(succeeded(job) ? Line.GOOD : Line.BAD, done(job));
+      case ROLLED_BACK ->
+          page.add(
+              Line.BAD, name + " was rolled back, and its changes were undone: " + job.cause());
+      case FAILED, CANCELED -> {
+        page.add(
+            Line.BAD, name + " did not finish, and its completed steps remain: " + job.cause());
+        page.detail("do", nextStep(job.plan()));
+      }
+      case RUNNING, ROLLING_BACK -> page.add(name + " is " + job.state().text());
+    }
+  }
+
+  /** A repeated {@code grow --size +SIZE} would add the space twice. */
+  private static Line nextStep(JobPlan plan) {
+    ManagedVolume volume = plan.volumes().getFirst();
+    return plan.kind() == JobPlan.JobKind.GROW
+        ? Line.of("fix the cause, and run: ")
+            .plus(
+                Tone.COMMAND,
+                "hactl volume grow "
+                    + volume.name()
+                    + " --size "
+                    + Math.ceilDiv(volume.bytes(), 1 << 20)
+                    + "M")
+        : Line.of("check the volume, fix the cause, and repeat the command: ")
+            .plus(Tone.COMMAND, "hactl volume list");
+  }
+
+  private static String done(Job job) {
+    ManagedVolume volume = job.plan().volumes().getFirst();
+    String name = volume.name().value();
+    long different = job.result().differentBytes().orElse(0L);
+    return switch (job.plan().kind()) {
+      case CREATE ->
+          volume
+              .fileSystem()
+              .map(fs ->
+                  name
+                      + " is mounted on "
+                      + fs.directory()
+                      + ". Add 'depends-on: "
+                      + volume.mountResource()
+                      + "' to the resources that use it.")
+              .orElse(
+                  name
+                      + " is ready as "
+                      + volume.device()
+                      + ". Add 'depends-on: "
+                      + name
+                      + "' to the VM that uses it.");
+      case GROW -> name + " has grown to " + Sizes.rounded(volume.bytes());
+      case VERIFY ->
+          different == 0
+              ? "the replicas of " + name + " are equal"
+              : "the replicas of "
+                  + name
+                  + " differed by "
+                  + Sizes.rounded(different)
+                  + " in both comparisons; see docs/VOLUMES.md";
+      case REPLACE_DISK -> "both replicas of " + name + " are in sync again";
+      case REMOVE -> name + " and its data were deleted";
+      case BENCH -> "the benchmark is complete, and its scratch volumes were deleted";
+    };
+  }
+}

@@ -1,0 +1,119 @@
+package ha.cli.command.volume;
+
+import ha.api.ApiError;
+import ha.api.Endpoints;
+import ha.api.job.JobMessages.JobCancel;
+import ha.api.job.JobMessages.JobList;
+import ha.api.job.VolumeError;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.Session;
+import ha.cli.text.Line;
+import ha.model.job.Job;
+import ha.model.message.Fix;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hactl jobs}. */
+@Command(
+    name = "jobs",
+    description = "List, follow or cancel jobs, such as the creation of a volume.")
+public final class JobsCommand implements Callable<Integer> {
+  private final Context context;
+
+  public JobsCommand(Context context) {
+    this.context = context;
+  }
+
+  public CommandLine group() {
+    return new CommandLine(this)
+        .addSubcommand(new ListJobsCommand())
+        .addSubcommand(new ShowJobCommand())
+        .addSubcommand(new WaitJobCommand())
+        .addSubcommand(new CancelJobCommand());
+  }
+
+  @Override
+  public Integer call() {
+    JobList list = new Session(context).ask(Endpoints.JOBS);
+    context.show(list, page -> JobView.list(page, list.jobs(), context.now()));
+    return ExitCode.OK;
+  }
+
+  private Job find(long id) {
+    return new Session(context)
+        .ask(Endpoints.JOBS).jobs().stream()
+            .filter(job -> job.id() == id)
+            .findFirst()
+            .orElseThrow(() ->
+                new CommandFailure(
+                    ApiError.Kind.NOT_FOUND,
+                    VolumeError.NO_SUCH_JOB,
+                    "there is no job " + id,
+                    Fix.hactl("jobs")));
+  }
+
+  @Command(
+      name = "list",
+      description = "List the active jobs and the latest finished jobs. This is the default.")
+  final class ListJobsCommand implements Callable<Integer> {
+    @Override
+    public Integer call() {
+      return JobsCommand.this.call();
+    }
+  }
+
+  @Command(name = "show", description = "Show the steps and the result of a job.")
+  final class ShowJobCommand implements Callable<Integer> {
+    @Parameters(paramLabel = "ID", description = "Number of the job.")
+    private long id;
+
+    @Override
+    public Integer call() {
+      Job job = find(id);
+      context.show(job, page -> JobView.show(page, job, context.now()));
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "wait",
+      description = "Follow a job until it ends. Exits with code 1 if it did not succeed.")
+  final class WaitJobCommand implements Callable<Integer> {
+    @Parameters(paramLabel = "ID", description = "Number of the job.")
+    private long id;
+
+    @Override
+    public Integer call() {
+      return new JobFollower(context).follow(find(id));
+    }
+  }
+
+  @Command(
+      name = "cancel",
+      description = "Stop a job, and undo its changes if that is still possible.")
+  final class CancelJobCommand implements Callable<Integer> {
+    @Parameters(paramLabel = "ID", description = "Number of the job.")
+    private long id;
+
+    @Option(
+        names = "--force",
+        description = "End a job that waits for a permanently lost node, without undoing anything.")
+    private boolean force;
+
+    @Override
+    public Integer call() {
+      Job job = new Session(context).ask(Endpoints.CANCEL_JOB, new JobCancel(id, force));
+      String text =
+          job.state().isActive()
+              ? "job " + id + " is being canceled. To follow it, run: hactl jobs wait " + id
+              : "job " + id + " has ended, and its completed steps remain";
+      context.show(job, page -> page.add(Line.GOOD, text));
+      return ExitCode.OK;
+    }
+  }
+}

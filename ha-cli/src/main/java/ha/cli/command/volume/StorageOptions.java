@@ -1,0 +1,88 @@
+package ha.cli.command.volume;
+
+import ha.api.ApiError;
+import ha.api.RequestError;
+import ha.api.job.VolumeRequest.StorageTarget;
+import ha.cli.CommandFailure;
+import ha.model.NodeName;
+import ha.model.Sizes;
+import ha.model.message.Fix;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that say where new logical volumes go. */
+final class StorageOptions {
+  @Option(
+      names = "--disk",
+      paramLabel = "[NODE=]DEVICE",
+      description =
+          "Blank disk on which to create an LVM volume group. Repeat the option with NODE= if the"
+              + " nodes use different names.")
+  private List<String> disks = new ArrayList<>();
+
+  @Option(
+      names = {"--vg", "--volume-group"},
+      paramLabel = "NAME",
+      description =
+          "Existing LVM volume group (default: the one that the cluster has created, or the only"
+              + " one).")
+  private @Nullable String volumeGroup;
+
+  /** The options that only new volumes have. */
+  static final class NodePairOptions {
+    @Option(
+        names = "--nodes",
+        split = ",",
+        paramLabel = "NODE",
+        description = "The two nodes that get a replica. Required with more than two nodes.")
+    private List<NodeName> nodes = new ArrayList<>();
+
+    @Option(
+        names = "--link",
+        paramLabel = "NUMBER",
+        description = "Cluster link for the replication, counted from 0 (default: the last link).")
+    private @Nullable Integer link;
+  }
+
+  StorageTarget target(NodePairOptions pair) {
+    SortedMap<String, String> byNode = new TreeMap<>();
+    for (String disk : disks) {
+      int equals = disk.startsWith("/") ? -1 : disk.indexOf('=');
+      if (byNode.put(
+              equals < 0 ? StorageTarget.ALL_NODES : disk.substring(0, equals),
+              disk.substring(equals + 1))
+          != null) {
+        throw usage(
+            "--disk is given twice for the same node",
+            "write --disk NODE=DEVICE once for each node");
+      }
+    }
+    if (volumeGroup != null && byNode.containsKey(StorageTarget.ALL_NODES)) {
+      throw usage(
+          "--disk and --vg cannot be used together",
+          "use --disk for a blank disk, or --vg for an existing volume group");
+    }
+    return new StorageTarget(
+        pair.nodes, Optional.ofNullable(volumeGroup), byNode, Optional.ofNullable(pair.link));
+  }
+
+  /** A size needs a unit, because LVM would read a plain number as MiB and others as bytes. */
+  static long bytes(String size) {
+    return Sizes.meant(size)
+        .flatMap(Sizes::read)
+        .orElseThrow(() ->
+            usage(
+                "'" + size + "' is not a size",
+                "use a whole number with a unit, such as 500M, 50G or 2T"));
+  }
+
+  static CommandFailure usage(String message, String advice) {
+    return new CommandFailure(
+        ApiError.Kind.USAGE, RequestError.INVALID_ARGUMENT, message, Fix.advice(advice));
+  }
+}

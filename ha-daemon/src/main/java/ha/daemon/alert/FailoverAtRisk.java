@@ -1,0 +1,54 @@
+package ha.daemon.alert;
+
+import ha.api.FailoverReadiness;
+import ha.api.StatusProblem;
+import ha.daemon.api.view.ApiView;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.OperatorOverride;
+import ha.model.message.Fix;
+import ha.model.message.ProblemKind;
+import ha.model.plan.Problem;
+import java.util.List;
+
+/** The alert of the failover check. The status has a line of its own for this. */
+public record FailoverAtRisk(NodeName node, List<ResourceId> resources, String detail)
+    implements ProblemKind {
+
+  /**
+   * No alert for a node that is offline, on standby or in maintenance: the administrator knows
+   * that.
+   */
+  static List<StatusProblem> of(ApiView view, FailoverReadiness readiness) {
+    boolean known =
+        view.definitions()
+                .filter(d ->
+                    view.inMaintenance(d)
+                        || readiness.losses().size() < d.withoutWitnesses().nodes().size())
+                .isPresent()
+            || view.record().overrides().stream()
+                .map(ClusterRecord.OverrideFact::override)
+                .anyMatch(o ->
+                    o instanceof OperatorOverride.Standby
+                        || o instanceof OperatorOverride.NodeMaintenance);
+    return readiness.losses().stream()
+        .filter(loss -> !known && loss.verdict() == FailoverReadiness.Survival.AT_RISK)
+        .map(loss ->
+            StatusProblem.of(
+                Problem.Severity.WARNING,
+                loss.node(),
+                new FailoverAtRisk(loss.node(), loss.affected(), loss.text())))
+        .toList();
+  }
+
+  @Override
+  public String text() {
+    return detail;
+  }
+
+  @Override
+  public List<Fix> fixes() {
+    return List.of(Fix.hactl("status"));
+  }
+}

@@ -1,0 +1,245 @@
+package ha.daemon.api.whatif;
+
+import ha.api.FailoverReadiness;
+import ha.api.FailoverReadiness.PredictedLoss;
+import ha.api.FailoverReadiness.Survival;
+import ha.api.WhatIfAnswer.Fate;
+import ha.api.WhatIfAnswer.ResourceFate;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.ForbiddenNodes;
+import ha.daemon.api.view.PlanSummaries;
+import ha.daemon.controller.plan.Decider;
+import ha.daemon.controller.plan.PlanInputs;
+import ha.daemon.controller.state.IndexedDefinitions;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Role;
+import ha.model.Score;
+import ha.model.definition.AgentTrait;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.Definitions;
+import ha.model.definition.NodeDefinition;
+import ha.model.definition.OptionNames;
+import ha.model.definition.ResourceDefinition;
+import ha.model.ledger.LedgerEntry;
+import ha.model.plan.Placement;
+import ha.model.plan.Plan;
+import ha.model.plan.Reason;
+import ha.model.snapshot.CannotRun;
+import ha.model.snapshot.Snapshot;
+import ha.policy.facts.ReportedMemory;
+import ha.policy.whatif.SnapshotAfterPlan;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Predicts whether the services would survive the loss of each node. It makes one plan per node, so
+ * it must not run on the core thread. No decision of the cluster depends on the result.
+ */
+public final class FailoverCheck {
+  /** Nodes times resources; about a second of planning. */
+  private static final int MAX_SIZE = 20_000;
+
+  private final ApiView view;
+  private final Definitions definitions;
+  private final PlanInputs inputs;
+  private final Decider decider;
+  private final Plan withoutLoss;
+  private final ForbiddenNodes forbidden;
+  private final IndexedDefinitions indexed;
+
+  private FailoverCheck(ApiView view, Definitions definitions, PlanInputs inputs, Decider decider) {
+    this.view = view;
+    this.definitions = definitions;
+    this.inputs = inputs;
+    this.decider = decider.withoutWitnesses();
+    this.withoutLoss = inputs.decide(this.decider);
+    this.forbidden = new ForbiddenNodes(definitions, withoutLoss);
+    this.indexed = new IndexedDefinitions(definitions);
+  }
+
+  /** Empty on a follower, in a one-node cluster and in a very large cluster. */
+  public static Optional<FailoverReadiness> now(ApiView view, Decider decider) {
+    return view.definitions()
+        .filter(definitions -> view.leading().isPresent() && isWorthChecking(definitions))
+        .map(definitions ->
+            new FailoverCheck(view, definitions, view.planInputs(definitions), decider)
+                .readiness());
+  }
+
+  /** The node failures that the services survive now, but would not survive after a change. */
+  public static List<String> warnings(
+      List<LedgerEntry> entries, Definitions next, ApiView view, Decider decider) {
+    FailoverReadiness before = now(view, decider).filter(_ -> isWorthChecking(next)).orElse(null);
+    if (before == null) {
+      return List.of();
+    }
+    PlanInputs changed = PlanSummaries.inputsAfter(entries, next, view);
+    Snapshot settled = SnapshotAfterPlan.of(changed.snapshot(), changed.decide(decider), view.at());
+    Set<ResourceId> known =
+        before.losses().stream()
+            .filter(FailoverCheck::isAtRisk)
+            .flatMap(loss -> loss.affected().stream())
+            .collect(Collectors.toSet());
+    return new FailoverCheck(
+            view, next, new PlanInputs(changed.definitions(), settled, view.at()), decider)
+        .readiness().losses().stream()
+            .filter(loss -> isAtRisk(loss) && !known.containsAll(loss.affected()))
+            .map(loss -> "after this change, " + loss.text())
+            .toList();
+  }
+
+  private static boolean isAtRisk(PredictedLoss loss) {
+    return loss.verdict() == Survival.AT_RISK;
+  }
+
+  private static boolean isWorthChecking(Definitions definitions) {
+    int nodes = definitions.withoutWitnesses().nodes().size();
+    return nodes > 1 && (long) nodes * definitions.primitives().size() <= MAX_SIZE;
+  }
+
+  private FailoverReadiness readiness() {
+    Set<NodeName> nodes = definitions.withoutWitnesses().nodes().keySet();
+    return FailoverReadiness.of(
+        view.reports().keySet().stream().filter(nodes::contains).map(this::lossOf).toList());
+  }
+
+  private PredictedLoss lossOf(NodeName node) {
+    WhatIfHandler loss =
+        WhatIfHandler.predict(List.of(node), view, definitions, withCapacities(), decider);
+    Set<ResourceId> running = placed(withoutLoss, Role::isActive, _ -> true);
+    Set<ResourceId> lostRoles = placed(withoutLoss, Role.PROMOTED::equals, node::equals);
+    lostRoles.removeAll(
+        placed(
+            loss.plan(), Role.PROMOTED::equals, other -> loss.recovers() && !other.equals(node)));
+    Map<ResourceId, String> down = new LinkedHashMap<>();
+    Map<ResourceId, String> unknown = new LinkedHashMap<>();
+    List<ResourceId> expendable = new ArrayList<>();
+    for (ResourceFate fate : loss.fates()) {
+      Optional<String> cause =
+          fate.outcome() == Fate.DOWN
+              ? Optional.of(cause(fate, loss))
+              : lostRoles.contains(fate.name())
+                  ? Optional.of(loss.recovers() ? noReplica(fate.name()) : fate.why())
+                  : missingPrerequisite(fate);
+      if (cause.isPresent() && running.contains(fate.name())) {
+        if (isExpendable(fate.name(), node)) {
+          expendable.add(fate.name());
+        } else {
+          down.put(fate.name(), cause.get());
+        }
+      } else if (fate.outcome() == Fate.MOVES) {
+        uncheckedMemory(fate).ifPresent(why -> unknown.put(fate.name(), why));
+      }
+    }
+    Map<ResourceId, String> worst = down.isEmpty() ? unknown : down;
+    Survival verdict =
+        down.isEmpty() ? unknown.isEmpty() ? Survival.READY : Survival.UNKNOWN : Survival.AT_RISK;
+    return new PredictedLoss(
+        node,
+        verdict,
+        List.copyOf(worst.keySet()),
+        expendable,
+        worst.values().stream().findFirst().orElse(""));
+  }
+
+  /** A VM does not start without its memory, even if the cluster does not place it by memory. */
+  private PlanInputs withCapacities() {
+    Definitions effective = inputs.definitions();
+    String strategy = OptionNames.Cluster.PLACEMENT_STRATEGY;
+    if (!effective.clusterOptionWithoutRule(strategy).equals("default")) {
+      return inputs;
+    }
+    List<AttributeSet> options = new ArrayList<>(effective.clusterOptions());
+    options.addFirst(
+        new AttributeSet(
+            "failover-check",
+            Score.INFINITY,
+            Optional.empty(),
+            new TreeMap<>(Map.of(strategy, "utilization"))));
+    boolean hasCapacities =
+        effective.nodes().values().stream().noneMatch(node -> node.utilization().isEmpty());
+    return hasCapacities
+        ? new PlanInputs(effective.withClusterOptions(options), inputs.snapshot(), inputs.at())
+        : inputs;
+  }
+
+  private static Set<ResourceId> placed(Plan plan, Predicate<Role> role, Predicate<NodeName> node) {
+    return plan.placement().stream()
+        .filter(
+            placement -> role.test(placement.role()) && placement.node().filter(node).isPresent())
+        .map(Placement::base)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /**
+   * The scheduler's summary is only that no node is left, so this gives its reason for a survivor.
+   */
+  private String cause(ResourceFate fate, WhatIfHandler loss) {
+    return loss.plan().decisions().stream()
+        .filter(decision -> loss.recovers() && decision.base().equals(fate.name()))
+        .flatMap(decision -> decision.nodes().stream())
+        .filter(verdict -> !fate.from().contains(verdict.node()))
+        .flatMap(verdict -> verdict.contributions().stream())
+        .filter(reason -> reason.score().equals(Optional.of(Score.MINUS_INFINITY)))
+        .map(Reason::text)
+        .findFirst()
+        .orElse(fate.why());
+  }
+
+  private static String noReplica(ResourceId resource) {
+    return "no other instance of " + resource + " is ready to be promoted";
+  }
+
+  /** The scheduler would try the node anyway, because it has no better one. */
+  private Optional<String> missingPrerequisite(ResourceFate fate) {
+    return fate.to().stream()
+        .filter(node -> !fate.from().contains(node))
+        .flatMap(node -> CannotRun.in(node, attributes(node)).stream())
+        .filter(report -> report.resource().equals(fate.name().value()))
+        .map(report -> "it cannot run on " + report.node() + ": " + report.why())
+        .findFirst();
+  }
+
+  private boolean isExpendable(ResourceId resource, NodeName lost) {
+    return indexed.priorities().of(resource) < 0
+        || definitions.withoutWitnesses().nodes().keySet().stream()
+            .allMatch(node -> node.equals(lost) || forbidden.contain(resource, node));
+  }
+
+  private Optional<String> uncheckedMemory(ResourceFate fate) {
+    ResourceDefinition.Primitive vm =
+        indexed
+            .primitive(fate.name())
+            .filter(resource -> resource.agent().has(AgentTrait.VIRTUAL_MACHINE))
+            .orElse(null);
+    if (vm == null) {
+      return Optional.empty();
+    }
+    for (NodeDefinition node : definitions.withoutWitnesses().nodes().values()) {
+      if (AttributeSet.first(node.utilization(), ReportedMemory.KIND).isEmpty()) {
+        return Optional.of("the node " + node.name() + " has no 'utilization: {memory: …}'");
+      }
+    }
+    List<SortedMap<String, String>> reported =
+        view.reports().keySet().stream().map(this::attributes).toList();
+    boolean known =
+        AttributeSet.first(vm.utilization(), ReportedMemory.KIND).isPresent()
+            || ReportedMemory.of(vm.id(), reported, List.of(1L)).isPresent();
+    return known ? Optional.empty() : Optional.of(vm.id() + " has no 'utilization: {memory: …}'");
+  }
+
+  private SortedMap<String, String> attributes(NodeName node) {
+    return view.record().attributes().getOrDefault(node, Collections.emptySortedMap());
+  }
+}

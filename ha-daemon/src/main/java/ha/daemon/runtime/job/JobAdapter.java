@@ -1,0 +1,215 @@
+package ha.daemon.runtime.job;
+
+import ha.agents.AgentSettings;
+import ha.agents.command.MonoClock;
+import ha.api.ApiError;
+import ha.api.Endpoints;
+import ha.api.job.JobMessages.JobRequest;
+import ha.api.job.JobMessages.StepOutcome;
+import ha.api.job.JobMessages.StepReply;
+import ha.api.job.JobMessages.StepReport;
+import ha.api.job.JobMessages.StepVerdict;
+import ha.api.job.VolumeRequest;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.daemon.core.NodeCore;
+import ha.daemon.runtime.agent.AgentAdapter;
+import ha.daemon.runtime.host.InstalledVersion;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.job.Job;
+import ha.model.job.JobPlan;
+import ha.model.job.JobStep;
+import ha.model.json.Json;
+import ha.model.ledger.ClusterRecord;
+import ha.model.volume.ManagedVolume;
+import ha.model.yaml.NodeConfig;
+import ha.storage.host.DrbdConfigFile;
+import ha.storage.host.LocalStorageHost;
+import ha.storage.host.StepRunner;
+import ha.storage.host.StorageHost;
+import ha.storage.job.JobWorker;
+import ha.storage.job.JobWorker.WorkerEffect;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs this node's {@link JobWorker}. One thread owns the worker, and each step has another thread.
+ * The core thread only hands over the cluster state.
+ */
+public final class JobAdapter implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger("had");
+  private static final Duration POLL = Duration.ofMillis(250);
+  private static final Duration SCHEDULE_RETRY = Duration.ofMinutes(10);
+
+  private final NodeName self;
+  private final StorageHost host;
+  private final Function<ApiCall, CompletableFuture<ApiReply>> api;
+  private final JobRequests requests;
+  private final ExecutorService owner =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          1,
+          TimeUnit.MINUTES,
+          new LinkedBlockingQueue<>(),
+          Thread.ofPlatform().daemon().name("jobs").factory(),
+          new ThreadPoolExecutor.DiscardPolicy());
+
+  // Of the owner's thread.
+  private final JobWorker worker;
+  private final Map<Job.StepId, Thread> steps = new ConcurrentHashMap<>();
+  private final Map<ResourceId, MonoTime> scheduleAttempts = new HashMap<>();
+  private ClusterRecord record = ClusterRecord.EMPTY;
+  private boolean leader;
+
+  // Of the loop's thread.
+  private List<Job> handedOver = List.of();
+  private boolean active;
+  private MonoTime nextPoll = MonoClock.SYSTEM.now();
+  private MonoTime nextScheduleCheck = nextPoll;
+
+  public JobAdapter(NodeConfig config, Function<ApiCall, CompletableFuture<ApiReply>> api) {
+    this.self = config.node();
+    this.api = api;
+    // With the agents' journal, the next daemon kills the tools that this one leaves running.
+    AgentSettings settings = AgentAdapter.settings(config);
+    this.host =
+        new LocalStorageHost(
+            settings.commands(),
+            InstalledVersion.home().resolve("drbd").resolve(DrbdConfigFile.HANDLER).toString());
+    this.requests = new JobRequests(self, host, api);
+    this.worker = new JobWorker(self);
+  }
+
+  public JobRequests requests() {
+    return requests;
+  }
+
+  /** By the loop's thread, with each tick. Without jobs and volumes, this wakes no other thread. */
+  public void loopIsAlive(NodeCore core, MonoTime now) {
+    ClusterRecord current = core.controller().record();
+    boolean leads = core.controller().isLeading();
+    core.controller().definitions().ifPresent(requests::use);
+    if (!current.jobs().equals(handedOver) || (active && !now.before(nextPoll))) {
+      handedOver = current.jobs();
+      active = handedOver.stream().anyMatch(job -> job.state().isActive());
+      nextPoll = now.plus(POLL);
+      post(() -> {
+        record = current;
+        leader = leads;
+      });
+    }
+    if (leads && !current.volumes().isEmpty() && !now.before(nextScheduleCheck)) {
+      nextScheduleCheck = now.plus(Duration.ofMinutes(1));
+      owner.execute(() -> startDueVerification(current, now));
+    }
+  }
+
+  private void post(Runnable change) {
+    owner.execute(() -> {
+      change.run();
+      worker.poll(record.jobs(), leader, MonoClock.SYSTEM.now()).forEach(this::carryOut);
+    });
+  }
+
+  private void carryOut(WorkerEffect effect) {
+    switch (effect) {
+      case WorkerEffect.SendReport(StepReport report) -> {
+        var _ =
+            api.apply(ApiCall.to(Endpoints.REPORT_STEP, Json.text(report), "had@" + self))
+                .thenAccept(reply ->
+                    post(() -> worker.answered(report, verdict(reply), MonoClock.SYSTEM.now())));
+      }
+      case WorkerEffect.RunStep(Job job) -> {
+        Thread thread =
+            Thread.ofPlatform().daemon().name("job-" + job.id()).unstarted(() -> run(job));
+        steps.put(job.stepId(), thread);
+        thread.start();
+      }
+      case WorkerEffect.InterruptStep(Job.StepId step) ->
+          Optional.ofNullable(steps.get(step)).ifPresent(Thread::interrupt);
+    }
+  }
+
+  private static Optional<StepVerdict> verdict(ApiReply reply) {
+    return Optional.of(reply)
+        .filter(ApiReply::succeeded)
+        .map(ok -> ok.read(StepReply.class).verdict());
+  }
+
+  private void run(Job job) {
+    Consumer<StepOutcome> report =
+        outcome -> post(() -> worker.reached(job.stepId(), outcome, MonoClock.SYSTEM.now()));
+    LOG.info("job {}: {}", job.id(), job.step().map(JobStep::text).orElse(""));
+    StepOutcome outcome;
+    try {
+      outcome =
+          new StepRunner(
+                  host, self, job, percent -> report.accept(new StepOutcome.StepProgress(percent)))
+              .run();
+    } catch (RuntimeException e) {
+      LOG.error("Bug: a step of job {} failed with an exception", job.id(), e);
+      outcome = new StepOutcome.StepFailed("internal error: " + e);
+    }
+    if (outcome instanceof StepOutcome.StepFailed failed) {
+      LOG.warn("job {} failed on this node: {}", job.id(), failed.cause());
+    }
+    steps.remove(job.stepId());
+    report.accept(outcome);
+  }
+
+  /** One at a time, because a verification reads the whole disk. */
+  private void startDueVerification(ClusterRecord current, MonoTime now) {
+    scheduleAttempts.values().removeIf(at -> at.plus(SCHEDULE_RETRY).before(now));
+    if (current.jobs().stream()
+        .anyMatch(job -> job.state().isActive() && job.plan().kind() == JobPlan.JobKind.VERIFY)) {
+      return;
+    }
+    current.volumes().stream()
+        .filter(volume ->
+            volume
+                .verify()
+                .schedule()
+                .filter(due -> due.next().isBefore(Instant.now()))
+                .isPresent())
+        .map(ManagedVolume::name)
+        .filter(name -> scheduleAttempts.putIfAbsent(name, now) == null)
+        .findFirst()
+        .ifPresent(name -> Thread.startVirtualThread(() -> verify(name)));
+  }
+
+  private void verify(ResourceId volume) {
+    JobRequest request =
+        new JobRequest(new VolumeRequest.VerifyVolume(volume), false, "scheduled verification");
+    ApiReply reply = requests.start(request, "had@" + self);
+    if (!reply.succeeded()) {
+      LOG.warn(
+          "the scheduled verification of {} is postponed: {}",
+          volume,
+          reply.read(ApiError.class).message());
+    }
+  }
+
+  /** The next daemon repeats an interrupted step. */
+  @Override
+  public void close() {
+    owner.shutdownNow();
+    steps.values().forEach(Thread::interrupt);
+  }
+}

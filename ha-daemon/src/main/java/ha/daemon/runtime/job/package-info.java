@@ -1,0 +1,5 @@
+/** Connects the job runner of {@code ha-storage} to the daemon's threads and to its API. */
+@NullMarked
+package ha.daemon.runtime.job;
+
+import org.jspecify.annotations.NullMarked;

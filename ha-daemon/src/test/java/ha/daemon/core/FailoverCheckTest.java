@@ -1,0 +1,124 @@
+package ha.daemon.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.api.ApplyAnswer;
+import ha.api.ApplyRequest;
+import ha.api.Endpoint;
+import ha.api.Endpoints;
+import ha.api.FailoverReadiness;
+import ha.api.FailoverReadiness.Survival;
+import ha.api.Order;
+import ha.api.OrderRequest;
+import ha.api.PlanSummary;
+import ha.daemon.api.whatif.FailoverCheck;
+import ha.daemon.call.ApiReply;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.FenceCheckResult;
+import ha.model.DeviceId;
+import ha.model.NodeName;
+import ha.model.json.Json;
+import ha.policy.Scheduler;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** "Would the services survive the loss of a node now?", with the real policy engine. */
+final class FailoverCheckTest {
+  private static final NodeName ALICE = new NodeName("alice");
+  private static final NodeName BOB = new NodeName("bob");
+  private static final String CLUSTER =
+      """
+      cluster: {name: test}
+      nodes:
+        alice: {links: [127.0.0.1], fence: [pdu], utilization: {memory: 100}}
+        bob: {links: [127.0.0.2], fence: [pdu], utilization: {memory: 100}}
+      fence-devices:
+        pdu: {agent: fence_dummy}
+      resources:
+        web: {agent: dummy, utilization: {memory: 60}, prefers: {bob: 100}}
+      """;
+  private static final String DB =
+      "  db: {agent: dummy, utilization: {memory: 60}, prefers: {alice: 100}%s}\n";
+
+  private static Bus running(String yaml) {
+    Bus bus = new Bus(yaml, List.of(ALICE, BOB));
+    bus.decider = Scheduler::decide;
+    bus.imagining = Scheduler::decide;
+    bus.pass(Duration.ofSeconds(5));
+    return bus;
+  }
+
+  private static FailoverReadiness check(Bus bus) {
+    return FailoverCheck.now(bus.core(bus.leader()).situation(), Scheduler::decide).orElseThrow();
+  }
+
+  private static <A> A ask(Bus bus, Endpoint<?, A> endpoint, Record request, Class<A> answer) {
+    ApiReply reply =
+        bus.answers(bus.call(bus.leader(), endpoint, "", Json.text(request))).getFirst();
+    assertThat(reply.status()).as(reply.body()).isEqualTo(200);
+    return Json.read(reply.body(), answer);
+  }
+
+  @Test
+  void isReadyIfEverythingFitsOnOneNode() {
+    assertThat(check(running(CLUSTER)).summary())
+        .isEqualTo("failover is ready: the services would survive the loss of any one node");
+  }
+
+  @Test
+  void countsMemoryEvenIfThePlacementDoesNot() {
+    FailoverReadiness readiness = check(running(CLUSTER + DB.formatted("")));
+    assertThat(readiness.verdict()).isEqualTo(Survival.AT_RISK);
+    assertThat(readiness.summary()).contains("would stay down", "memory");
+  }
+
+  @Test
+  void aNegativePriorityMayStayDown() {
+    assertThat(check(running(CLUSTER + DB.formatted(", priority: -1"))).summary())
+        .startsWith("failover is ready")
+        .contains("except db");
+  }
+
+  @Test
+  void aResourceThatIsTiedToOneNodeMayStayDown() {
+    assertThat(check(running(CLUSTER + "  local: {agent: dummy, only-on: bob}\n")).summary())
+        .startsWith("failover is ready")
+        .contains("except local");
+  }
+
+  @Test
+  void aFailingFenceDeviceIsARisk() {
+    Bus bus = running(CLUSTER);
+    FenceCheckResult failed =
+        new FenceCheckResult(ALICE, new DeviceId("pdu"), BOB, false, Instant.EPOCH, "no answer");
+    bus.step(ALICE, new CoreEvent.AttributeSet(failed.attribute(), Optional.of(failed.value())));
+    bus.pass(Duration.ofSeconds(2));
+    assertThat(check(bus).summary())
+        .startsWith("failover is at risk: if bob fails, web would stay down")
+        .contains("cannot be fenced");
+  }
+
+  @Test
+  void applyWarnsButDoesNotRefuse() {
+    ApplyRequest request =
+        new ApplyRequest("cluster.yaml", CLUSTER + DB.formatted(""), true, Optional.empty(), "");
+    ApplyAnswer answer = ask(running(CLUSTER), Endpoints.APPLY, request, ApplyAnswer.class);
+    assertThat(answer.valid()).isTrue();
+    assertThat(answer.plan().warnings())
+        .isNotEmpty()
+        .allMatch(warning -> warning.startsWith("after this change, if "));
+  }
+
+  @Test
+  void standbyWarnsThatNoNodeIsLeft() {
+    OrderRequest standby =
+        new OrderRequest(new Order.StandbyOrder(BOB, true, Optional.empty(), ""));
+    assertThat(ask(running(CLUSTER), Endpoints.PREVIEW, standby, PlanSummary.class).warnings())
+        .singleElement()
+        .asString()
+        .startsWith("after this change, if alice fails, web would stay down");
+  }
+}

@@ -1,0 +1,80 @@
+package ha.model.job;
+
+import ha.model.NodeName;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A job and how far it has come.
+ *
+ * @param changed when the current step began, or when the job ended
+ * @param position the index of the current step, in the plan's steps or in its rollback
+ * @param waitingFor the nodes that have not finished the current step; empty for a leader's step
+ * @param percent the progress within the current step, if the step reports it
+ * @param failures the reason for a rollback or an end, and then that for a failed rollback
+ */
+public record Job(
+    long id,
+    JobPlan plan,
+    String author,
+    Instant started,
+    Instant changed,
+    JobState state,
+    int position,
+    List<NodeName> waitingFor,
+    Optional<Integer> percent,
+    Optional<String> canceledBy,
+    List<StepFailure> failures,
+    JobResult result) {
+
+  /** The cluster format that jobs and managed volumes need. */
+  public static final int FORMAT = 5;
+
+  public Job {
+    waitingFor = List.copyOf(waitingFor);
+    failures = List.copyOf(failures);
+  }
+
+  /** A step that failed; {@code node} is absent for a leader's step. */
+  public record StepFailure(JobAction action, Optional<NodeName> node, String cause) {
+    public String text() {
+      return node.map(name -> "on " + name + ": ").orElse("") + cause;
+    }
+  }
+
+  /** Identifies one step of one job. */
+  public record StepId(long job, JobState state, int position) {}
+
+  public StepId stepId() {
+    return new StepId(id, state, position);
+  }
+
+  /** The steps that {@link #position} refers to. */
+  public List<JobStep> currentSteps() {
+    return state == JobState.ROLLING_BACK ? plan.rollback() : plan.steps();
+  }
+
+  /** Empty if the job has ended. */
+  public Optional<JobStep> step() {
+    List<JobStep> steps = currentSteps();
+    return state.isActive() && position >= 0 && position < steps.size()
+        ? Optional.of(steps.get(position))
+        : Optional.empty();
+  }
+
+  /** True if the job does not go on to another step, because it has failed or was canceled. */
+  public boolean stopsAfterStep() {
+    return state == JobState.RUNNING && (canceledBy.isPresent() || !failures.isEmpty());
+  }
+
+  /** Why the job did not finish; empty if it did, or still can. */
+  public String cause() {
+    return Stream.concat(
+            canceledBy.map(user -> "canceled by " + user).stream(),
+            failures.stream().map(StepFailure::text))
+        .collect(Collectors.joining("; "));
+  }
+}

@@ -1,0 +1,77 @@
+package ha.model.job;
+
+import ha.model.ResourceId;
+
+/** What a {@link JobStep} does. The names are stored in the replicated log. */
+public enum JobAction {
+  CREATE_VOLUME_GROUP("create the volume group for %s", Trait.PLAIN),
+  CREATE_LOGICAL_VOLUME("create the logical volume for %s", Trait.PLAIN),
+  ZERO("fill %s with zeros, so that both replicas are equal", Trait.INTERRUPTIBLE),
+  CREATE_METADATA("create the DRBD metadata of %s", Trait.PLAIN),
+  CONNECT("connect the replicas of %s", Trait.INTERRUPTIBLE),
+  INITIALIZE("mark the replicas of %s as in sync", Trait.INTERRUPTIBLE),
+  CREATE_FILE_SYSTEM("create the file system on %s", Trait.PLAIN),
+  DISCONNECT("stop %s until the cluster takes it over", Trait.PLAIN),
+  WRITE_CONFIGURATION("write /etc/drbd.d/%s.res with the cluster's fence handler", Trait.PLAIN),
+  CONFIGURE_OCFS2(
+      "write /etc/ocfs2/cluster.conf, and set the kernel to reboot after an oops", Trait.PLAIN),
+  PROTECT("protect the logical volume of %s from further initialization", Trait.PLAIN),
+  ADD_RESOURCES("add %s to the cluster configuration", Trait.PLAIN),
+  WAIT_UNTIL_STARTED("wait until the cluster has started %s", Trait.INTERRUPTIBLE),
+
+  EXTEND("extend the logical volume of %s", Trait.PLAIN),
+  RESIZE("grow the DRBD device of %s", Trait.ONE_NODE),
+  GROW_FILE_SYSTEM("grow the file system on %s", Trait.ONE_NODE),
+  RECORD("record the change of %s in the cluster state", Trait.PLAIN),
+  ATTACH("attach the new disk to %s", Trait.INTERRUPTIBLE),
+  CLEAR_FAILURES("clear the failures of %s, so that the cluster starts the replica", Trait.PLAIN),
+  WAIT_UNTIL_SYNCED("wait until both replicas of %s run and are in sync", Trait.INTERRUPTIBLE),
+  DELETE_REPLACED("delete the old logical volume of %s, if it is still accessible", Trait.PLAIN),
+  VERIFY("compare the replicas of %s, and repeat that if they differ", Trait.INTERRUPTIBLE),
+  RECORD_VERIFICATION("record the result for %s", Trait.PLAIN),
+
+  STOP_RESOURCES("tell the cluster to stop %s", Trait.PLAIN),
+  RESTART_RESOURCES("let the cluster start %s again", Trait.PLAIN),
+  REMOVE_RESOURCES(
+      "wait until %s has stopped, and remove it from the cluster configuration",
+      Trait.INTERRUPTIBLE),
+  DELETE("delete %s and all its data", Trait.PLAIN),
+  DISCARD_CONFIGURATION(
+      "stop the unused volume %s, and delete its DRBD configuration", Trait.PLAIN),
+  DISCARD_LOGICAL_VOLUME("delete the unused logical volume of %s", Trait.PLAIN),
+  FORGET("release the DRBD minor and the port of %s", Trait.PLAIN),
+
+  MEASURE_DISK("measure the bare disk", Trait.INTERRUPTIBLE),
+  MEASURE_ONE_WRITER("measure one writer", Trait.INTERRUPTIBLE),
+  MEASURE_TWO_WRITERS("measure two writers on one volume", Trait.INTERRUPTIBLE),
+  MEASURE_BOTH_DIRECTIONS("measure two volumes in opposite directions", Trait.INTERRUPTIBLE),
+  MEASURE_FILE_SYSTEM("measure the cluster file system", Trait.INTERRUPTIBLE);
+
+  private enum Trait {
+    PLAIN,
+    INTERRUPTIBLE,
+    ONE_NODE
+  }
+
+  private final String text;
+  private final Trait trait;
+
+  JobAction(String text, Trait trait) {
+    this.text = text;
+    this.trait = trait;
+  }
+
+  String text(ResourceId volume) {
+    return text.replace("%s", volume.value());
+  }
+
+  /** True if the step may take long, and stops early when the job fails or is canceled. */
+  public boolean isInterruptible() {
+    return trait != Trait.PLAIN;
+  }
+
+  /** True if only the node with the Primary can do it. The step ends when one node has done it. */
+  public boolean needsOneNode() {
+    return trait == Trait.ONE_NODE;
+  }
+}

@@ -1,0 +1,62 @@
+package ha.model.job;
+
+import ha.model.ResourceId;
+import ha.model.key.Spelling;
+import ha.model.volume.ManagedVolume;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Everything that a job will do. It is decided once, when the job is accepted.
+ *
+ * @param volumes as they will be after the job
+ * @param rollback undoes any part of the steps before {@code pointOfNoReturn}
+ * @param pointOfNoReturn the index of the first step that cannot be undone
+ * @param replaced the backing device that {@code replace-disk} gives up
+ * @param testDuration how long a benchmark runs each test
+ */
+public record JobPlan(
+    JobKind kind,
+    List<ManagedVolume> volumes,
+    List<JobStep> steps,
+    List<JobStep> rollback,
+    int pointOfNoReturn,
+    Optional<ManagedVolume.Backing> replaced,
+    Optional<Duration> testDuration) {
+
+  public JobPlan {
+    volumes = List.copyOf(volumes);
+    steps = List.copyOf(steps);
+    rollback = List.copyOf(rollback);
+  }
+
+  /** The command that started the job. */
+  public enum JobKind {
+    CREATE,
+    GROW,
+    VERIFY,
+    REPLACE_DISK,
+    REMOVE,
+    BENCH
+  }
+
+  /** Such as {@code volume create web}. */
+  public String title() {
+    String command = "volume " + Spelling.of(kind);
+    return kind == JobKind.BENCH || volumes.isEmpty()
+        ? command
+        : command + " " + volumes.getFirst().name();
+  }
+
+  public ManagedVolume volume(JobStep step) {
+    return volumes.stream()
+        .filter(volume -> volume.name().equals(step.volume()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  public boolean uses(ResourceId volume) {
+    return volumes.stream().anyMatch(one -> one.name().equals(volume));
+  }
+}

@@ -1,0 +1,47 @@
+package ha.model.job;
+
+import ha.model.NodeName;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What the steps of a job have found out.
+ *
+ * @param differentBytes the result of a verification
+ * @param measurements the results of a benchmark
+ */
+public record JobResult(Optional<Long> differentBytes, List<Measurement> measurements) {
+  public static final JobResult NONE = new JobResult(Optional.empty(), List.of());
+
+  public JobResult {
+    measurements = List.copyOf(measurements);
+  }
+
+  /** The write patterns of a benchmark. */
+  public enum Workload {
+    /** 4 KiB at random offsets, one synchronous write at a time, like a database's commits. */
+    SYNC_4K,
+    /** 4 KiB at random offsets, with 32 writes in flight. */
+    RANDOM_4K,
+    /** 1 MiB in sequence, with 4 writes in flight. */
+    SEQUENTIAL_1M
+  }
+
+  /**
+   * One workload on one node, in the setup that {@code step} names. Latencies are in microseconds.
+   */
+  public record Measurement(
+      JobAction step,
+      NodeName node,
+      Workload workload,
+      long bytesPerSecond,
+      long medianMicros,
+      long p99Micros) {}
+
+  public JobResult plus(JobResult more) {
+    return new JobResult(
+        more.differentBytes.or(() -> differentBytes),
+        Stream.concat(measurements.stream(), more.measurements.stream()).toList());
+  }
+}

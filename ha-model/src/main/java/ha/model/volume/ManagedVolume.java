@@ -1,0 +1,101 @@
+package ha.model.volume;
+
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A DRBD volume that the cluster has created. It is part of the cluster state, not of the
+ * configuration, so that no configuration change can remove its data (safety rule S14).
+ *
+ * @param name also the name of its cluster resource and of its DRBD resource
+ * @param id tags its logical volumes; a later volume with the same name gets another one
+ * @param bytes the minimum usable size
+ * @param backingBytes the size of each logical volume, including the DRBD metadata
+ * @param replicas the two replicas
+ * @param complete false while it is being created or removed, and if that failed
+ */
+public record ManagedVolume(
+    ResourceId name,
+    String id,
+    long bytes,
+    long backingBytes,
+    int minor,
+    int port,
+    List<Backing> replicas,
+    Optional<VolumeFileSystem> fileSystem,
+    boolean complete,
+    VerifyState verify) {
+
+  public ManagedVolume {
+    replicas = List.copyOf(replicas);
+  }
+
+  /**
+   * Where one replica is stored.
+   *
+   * @param address the node's IP address for the replication
+   * @param disk the disk on which the volume group was created for this replica, if it was
+   */
+  public record Backing(
+      NodeName node,
+      String address,
+      String volumeGroup,
+      String logicalVolume,
+      Optional<String> disk) {
+    public String path() {
+      return "/dev/" + volumeGroup + "/" + logicalVolume;
+    }
+  }
+
+  public String device() {
+    return "/dev/drbd" + minor;
+  }
+
+  public List<NodeName> nodes() {
+    return replicas.stream().map(Backing::node).toList();
+  }
+
+  public Optional<Backing> on(NodeName node) {
+    return replicas.stream().filter(replica -> replica.node().equals(node)).findFirst();
+  }
+
+  /** True if both nodes mount it, so that it always has two primaries. */
+  public boolean hasClusterFileSystem() {
+    return fileSystem.filter(fs -> fs.type() == VolumeFileSystem.Type.OCFS2).isPresent();
+  }
+
+  /** The name of the resource that mounts its file system. */
+  public ResourceId mountResource() {
+    return new ResourceId(name + "-fs");
+  }
+
+  /** Its cluster resources, in their start order. */
+  public List<ResourceId> resources() {
+    return fileSystem.isPresent() ? List.of(name, mountResource()) : List.of(name);
+  }
+
+  public ManagedVolume withSize(long usable, long backing) {
+    return new ManagedVolume(
+        name, id, usable, backing, minor, port, replicas, fileSystem, complete, verify);
+  }
+
+  /** The same volume with another backing device on that replica's node. */
+  public ManagedVolume with(Backing replica) {
+    List<Backing> all =
+        replicas.stream().map(old -> old.node().equals(replica.node()) ? replica : old).toList();
+    return new ManagedVolume(
+        name, id, bytes, backingBytes, minor, port, all, fileSystem, complete, verify);
+  }
+
+  public ManagedVolume with(VerifyState state) {
+    return new ManagedVolume(
+        name, id, bytes, backingBytes, minor, port, replicas, fileSystem, complete, state);
+  }
+
+  public ManagedVolume withComplete(boolean value) {
+    return new ManagedVolume(
+        name, id, bytes, backingBytes, minor, port, replicas, fileSystem, value, verify);
+  }
+}

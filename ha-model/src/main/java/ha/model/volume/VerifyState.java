@@ -1,0 +1,25 @@
+package ha.model.volume;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The schedule and the last result of comparing a volume's replicas. */
+public record VerifyState(Optional<VerifySchedule> schedule, Optional<VerifyResult> last) {
+  public static final VerifyState NONE = new VerifyState(Optional.empty(), Optional.empty());
+
+  /** A comparison is due at {@code next}, and then at intervals of {@code every}. */
+  public record VerifySchedule(Duration every, Instant next) {
+    /** The same schedule, with the first due time after {@code now}. */
+    public VerifySchedule after(Instant now) {
+      if (next.isAfter(now)) {
+        return this;
+      }
+      long missed = Duration.between(next, now).dividedBy(every) + 1;
+      return new VerifySchedule(every, next.plus(every.multipliedBy(missed)));
+    }
+  }
+
+  /** {@code differentBytes} counts the blocks that differed in two consecutive comparisons. */
+  public record VerifyResult(Instant at, long differentBytes) {}
+}

@@ -1,0 +1,116 @@
+package ha.simulation.world;
+
+import ha.api.job.JobMessages.StepOutcome;
+import ha.model.NodeName;
+import ha.model.job.Job;
+import ha.model.job.JobAction;
+import ha.model.job.JobResult;
+import ha.model.job.JobState;
+import ha.model.job.JobStep;
+import ha.simulation.time.Dice;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * What the steps of jobs have really done on all machines. It checks the order that makes a crash
+ * harmless: a step never starts before the previous one is done everywhere, nor after a later one.
+ */
+public final class SimulatedStorage {
+  private final Dice dice = new Dice(1);
+  private final Map<Job.StepId, Set<NodeName>> done = new HashMap<>();
+  private final Map<Long, Integer> furthest = new HashMap<>();
+  private final Map<SimulatedDaemon, Job> running = new LinkedHashMap<>();
+  private final List<String> violations = new ArrayList<>();
+  private final Set<NodeName> diskless = new TreeSet<>();
+  private BiConsumer<Job, Duration> onBegin = (_, _) -> {};
+  private Predicate<Job> fails = _ -> false;
+
+  /** {@code listener} gets each step that starts on any machine, and how long it will take. */
+  public void onBegin(BiConsumer<Job, Duration> listener) {
+    onBegin = listener;
+  }
+
+  public void failWhen(Predicate<Job> condition) {
+    fails = condition;
+  }
+
+  public void loseDisk(NodeName node) {
+    diskless.add(node);
+  }
+
+  public List<String> violations() {
+    return List.copyOf(violations);
+  }
+
+  /** Whether the step is done on all its nodes, or on one if that is enough. */
+  public boolean isDone(Job job, JobState state, int position) {
+    JobStep step =
+        (state == JobState.RUNNING ? job.plan().steps() : job.plan().rollback()).get(position);
+    Set<NodeName> nodes = done.getOrDefault(new Job.StepId(job.id(), state, position), Set.of());
+    return step.action().needsOneNode() ? !nodes.isEmpty() : nodes.containsAll(step.nodes());
+  }
+
+  /** The attribute that the DRBD agent would set. */
+  String replicaState(NodeName node, String volume) {
+    String disk = diskless.contains(node) ? "Diskless" : "UpToDate";
+    return "resource="
+        + volume
+        + " role=Unknown disk="
+        + disk
+        + " peer=peer,Connected,Unknown,UpToDate";
+  }
+
+  Duration begin(SimulatedDaemon daemon, Job job) {
+    String what = job.step().orElseThrow().action() + " on " + daemon.machine();
+    daemon.machine().note("job " + job.id() + ": " + what);
+    int rank = rank(job);
+    boolean harmless = job.step().orElseThrow().action().needsOneNode();
+    if (furthest.merge(job.id(), rank, Math::max) > rank && !harmless) {
+      violations.add(what + " starts after a later step");
+    }
+    if (IntStream.range(0, job.position())
+        .anyMatch(earlier -> !isDone(job, job.state(), earlier))) {
+      violations.add(what + " starts before an earlier step is done");
+    }
+    running.keySet().removeIf(SimulatedDaemon::isDead);
+    if (running.values().stream()
+        .anyMatch(other ->
+            other.id() == job.id()
+                && rank(other) != rank
+                && !other.step().orElseThrow().action().needsOneNode())) {
+      violations.add(what + " starts while another step is running");
+    }
+    running.put(daemon, job);
+    Duration time = dice.millis(200, 4000);
+    onBegin.accept(job, time);
+    return time;
+  }
+
+  void ended(SimulatedDaemon daemon) {
+    running.remove(daemon);
+  }
+
+  StepOutcome finish(SimulatedDaemon daemon, Job job) {
+    if (fails.test(job)) {
+      return new StepOutcome.StepFailed("simulated failure");
+    }
+    done.computeIfAbsent(job.stepId(), _ -> new TreeSet<>()).add(daemon.machine().name());
+    if (job.step().orElseThrow().action() == JobAction.ATTACH) {
+      diskless.remove(daemon.machine().name());
+    }
+    return new StepOutcome.StepDone(JobResult.NONE);
+  }
+
+  private static int rank(Job job) {
+    return job.position() + (job.state() == JobState.ROLLING_BACK ? job.plan().steps().size() : 0);
+  }
+}

@@ -1,0 +1,143 @@
+package ha.storage.host;
+
+import ha.agents.drbd.DrbdStatistics;
+import ha.model.Phrases;
+import ha.model.volume.ManagedVolume;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** The DRBD commands for one managed volume. */
+record DrbdDevice(StorageTools tools, ManagedVolume volume) {
+  private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(1);
+  private static final Pattern VERSION_9 = Pattern.compile("(?m)^version: (9|[1-9][0-9])\\.");
+
+  static boolean isModuleLoaded(StorageHost host) throws IOException, InterruptedException {
+    return host.read("/proc/drbd").isPresent();
+  }
+
+  /** Loads the kernel module, whose version decides the syntax of the tools. */
+  boolean isDrbd9() throws IOException, InterruptedException {
+    if (!isModuleLoaded(tools.host())) {
+      tools.run("modprobe", "drbd");
+    }
+    return VERSION_9.matcher(tools.host().read("/proc/drbd").orElse("")).find();
+  }
+
+  /** Empty if the replica is stopped. */
+  Optional<DrbdStatistics> statistics() throws IOException, InterruptedException {
+    return isModuleLoaded(tools.host())
+        ? DrbdStatistics.parse(name(), tools.query(DrbdStatistics.command("all")))
+        : Optional.empty();
+  }
+
+  boolean is(Predicate<DrbdStatistics> state) throws IOException, InterruptedException {
+    return statistics().filter(state).isPresent();
+  }
+
+  void admin(String command) throws IOException, InterruptedException {
+    tools.run("drbdadm", command, name());
+  }
+
+  /**
+   * {@code drbdadm create-md} would need the configuration, and may report to LINBIT's usage
+   * counter.
+   */
+  void createMetadata(ManagedVolume.Backing replica) throws IOException, InterruptedException {
+    String minor = Integer.toString(volume.minor());
+    if (isDrbd9()) {
+      tools.run("drbdmeta", "--force", minor, "v09", replica.path(), "internal", "create-md", "1");
+    } else {
+      tools.run("drbdmeta", "--force", minor, "v08", replica.path(), "internal", "create-md");
+    }
+  }
+
+  /**
+   * One invalid file would stop {@code drbdadm} for all resources, so the old state is restored.
+   */
+  void writeConfiguration(Function<DrbdConfigFile, String> variant)
+      throws IOException, InterruptedException {
+    StorageHost host = tools.host();
+    String path = DrbdConfigFile.path(volume);
+    String text = variant.apply(new DrbdConfigFile(volume, isDrbd9()));
+    Optional<String> old = host.read(path);
+    if (old.isPresent() && !old.get().startsWith(DrbdConfigFile.mark(volume))) {
+      throw new IOException(path + " exists, and does not belong to this volume");
+    }
+    host.write(path, text);
+    try {
+      admin("dump");
+    } catch (IOException e) {
+      if (old.isPresent()) {
+        host.write(path, old.get());
+      } else {
+        host.delete(path);
+      }
+      throw new IOException(
+          "DRBD does not accept "
+              + path
+              + ", or /etc/drbd.conf does not include it: "
+              + e.getMessage(),
+          e);
+    }
+  }
+
+  /** Stops the replica and deletes its file, unless that file belongs to another resource. */
+  void removeConfiguration() throws IOException, InterruptedException {
+    String path = DrbdConfigFile.path(volume);
+    if (tools
+        .host()
+        .read(path)
+        .filter(text -> text.startsWith(DrbdConfigFile.mark(volume)))
+        .isPresent()) {
+      down();
+      tools.host().delete(path);
+    }
+  }
+
+  /** Starts the replica if necessary, and waits for the peer. */
+  void connect() throws IOException, InterruptedException {
+    isDrbd9();
+    if (!is(DrbdStatistics::isConnected)) {
+      admin("adjust");
+    }
+    String addresses =
+        Phrases.all(volume.replicas().stream().map(ManagedVolume.Backing::address).toList());
+    awaitPeer(
+        "the replicas did not connect; the other node has restarted, or a firewall blocks TCP port "
+            + volume.port()
+            + " between "
+            + addresses,
+        DrbdStatistics::isConnected);
+  }
+
+  void awaitPeer(String failure, Predicate<DrbdStatistics> state)
+      throws IOException, InterruptedException {
+    StorageTools.await(CONNECT_TIMEOUT, failure, () -> is(state));
+  }
+
+  /** DRBD refuses this while the device is open. */
+  void down() throws IOException, InterruptedException {
+    if (statistics().isPresent()) {
+      tools.run("drbdsetup", "down", name());
+    }
+  }
+
+  /** Retries, because DRBD refuses a role change while the peer is making one. */
+  void changeRole(String role) throws IOException, InterruptedException {
+    for (int attempt = 0; attempt < 5; attempt++) {
+      if (tools.succeeds("drbdadm", role, name())) {
+        return;
+      }
+      Thread.sleep(Duration.ofMillis(500));
+    }
+    admin(role);
+  }
+
+  String name() {
+    return volume.name().value();
+  }
+}

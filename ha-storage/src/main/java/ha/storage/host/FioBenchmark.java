@@ -1,0 +1,145 @@
+package ha.storage.host;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import ha.agents.Tools;
+import ha.agents.command.Command;
+import ha.agents.drbd.DrbdStatistics;
+import ha.model.NodeName;
+import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
+import ha.model.job.JobResult;
+import ha.model.job.JobResult.Measurement;
+import ha.model.job.JobResult.Workload;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.VolumeFileSystem;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** The measuring steps of {@code hactl volume bench}. They write only to unused scratch volumes. */
+record FioBenchmark(StorageTools tools, JobPlan plan, NodeName self) {
+  private static final long MIB = 1 << 20;
+  private static final String PEER_MISSING =
+      "the other node did not start its part of the benchmark";
+
+  private record FioOutput(List<FioJob> jobs) {}
+
+  private record FioJob(String jobname, FioWrites write) {}
+
+  private record FioWrites(
+      @JsonProperty("bw_bytes") long bytesPerSecond, @JsonProperty("lat_ns") FioLatency latency) {}
+
+  private record FioLatency(SortedMap<String, Long> percentile) {
+    long micros(String key) {
+      return Math.ceilDiv(percentile.getOrDefault(key, 0L), 1000);
+    }
+  }
+
+  JobResult measure(JobAction step) throws IOException, InterruptedException {
+    ManagedVolume first = plan.volumes().getFirst();
+    for (ManagedVolume volume : plan.volumes()) {
+      new Lvm(tools).requireUnused(volume, volume.on(self).orElseThrow());
+    }
+    int side = first.nodes().indexOf(self);
+    long all = first.bytes() / MIB;
+    return switch (step) {
+      case MEASURE_DISK -> fio(step, first.on(self).orElseThrow().path(), 0, all);
+      case MEASURE_ONE_WRITER -> asPrimary(step, first, Optional.empty(), 0, all);
+      // Two writers on the same blocks would only measure how DRBD handles conflicts.
+      case MEASURE_TWO_WRITERS ->
+          asPrimary(step, first, Optional.of(first), side * (all / 2), all / 2);
+      case MEASURE_BOTH_DIRECTIONS ->
+          asPrimary(
+              step, plan.volumes().get(side), Optional.of(plan.volumes().get(1 - side)), 0, all);
+      case MEASURE_FILE_SYSTEM -> inFileSystem(plan.volumes().getLast(), all / 4);
+      case JobAction other -> throw new IllegalArgumentException(other + " measures nothing");
+    };
+  }
+
+  /** Both nodes start together: each waits until the other one has promoted {@code peers}. */
+  private JobResult asPrimary(
+      JobAction step,
+      ManagedVolume volume,
+      Optional<ManagedVolume> peers,
+      long offsetMib,
+      long sizeMib)
+      throws IOException, InterruptedException {
+    DrbdDevice drbd = new DrbdDevice(tools, volume);
+    drbd.awaitPeer("the scratch volume is not in sync", DrbdStatistics::isInSync);
+    drbd.changeRole("primary");
+    if (peers.isPresent()) {
+      new DrbdDevice(tools, peers.get())
+          .awaitPeer(PEER_MISSING, state -> state.peerRole().equals("Primary"));
+    }
+    JobResult result = fio(step, volume.device(), offsetMib, sizeMib);
+    if (!drbd.is(DrbdStatistics::isInSync)) {
+      throw new IOException("the replicas were disconnected during the measurement");
+    }
+    drbd.changeRole("secondary");
+    return result;
+  }
+
+  private JobResult inFileSystem(ManagedVolume volume, long sizeMib)
+      throws IOException, InterruptedException {
+    VolumeFileSystem fileSystem = volume.fileSystem().orElseThrow();
+    if (!new FileSystemTools(tools, volume, fileSystem).isMounted()) {
+      throw new IOException("the scratch file system is not mounted");
+    }
+    // Written once beforehand, so that the tests do not measure the allocation of blocks.
+    String file = fileSystem.directory() + "/" + self;
+    tools.run(
+        Duration.ofHours(1),
+        List.of("dd", "if=/dev/zero", "of=" + file, "bs=1M", "count=" + sizeMib, "oflag=direct"));
+    return fio(JobAction.MEASURE_FILE_SYSTEM, file, 0, sizeMib);
+  }
+
+  private JobResult fio(JobAction step, String file, long offsetMib, long sizeMib)
+      throws IOException, InterruptedException {
+    Duration duration = plan.testDuration().orElseThrow();
+    List<String> command =
+        new ArrayList<>(List.of("fio", "--output-format=json", "--filename=" + file));
+    String common =
+        "--offset=%dm --size=%dm --runtime=%dms --ramp_time=%dms"
+            .formatted(offsetMib, sizeMib, duration.toMillis(), duration.toMillis() / 4);
+    command.addAll(
+        words(
+            common
+                + " --direct=1 --ioengine=libaio --time_based --thread --lat_percentiles=1"
+                + " --allow_file_create=0"));
+    for (Workload workload : Workload.values()) {
+      command.addAll(words("--name=" + workload + " --stonewall " + options(workload)));
+    }
+    String output =
+        tools.output(
+            Command.of(command, Tools.environment()).forParsing(),
+            duration.multipliedBy(4).plusMinutes(5));
+    List<Measurement> measurements = new ArrayList<>();
+    for (FioJob job : StorageTools.json(output, FioOutput.class).jobs()) {
+      FioLatency latency = job.write().latency();
+      measurements.add(
+          new Measurement(
+              step,
+              self,
+              Workload.valueOf(job.jobname()),
+              job.write().bytesPerSecond(),
+              latency.micros("50.000000"),
+              latency.micros("99.000000")));
+    }
+    return new JobResult(Optional.empty(), measurements);
+  }
+
+  private static String options(Workload workload) {
+    return switch (workload) {
+      case SYNC_4K -> "--rw=randwrite --bs=4k --iodepth=1 --sync=1";
+      case RANDOM_4K -> "--rw=randwrite --bs=4k --iodepth=32";
+      case SEQUENTIAL_1M -> "--rw=write --bs=1m --iodepth=4";
+    };
+  }
+
+  private static List<String> words(String text) {
+    return List.of(text.split(" ", -1));
+  }
+}

@@ -1,0 +1,162 @@
+package ha.storage.host;
+
+import ha.agents.Tools;
+import ha.agents.command.Command;
+import ha.api.job.HostInventory;
+import ha.api.job.HostInventory.InspectedDisk;
+import ha.api.job.HostInventory.InventoryQuery;
+import ha.api.job.HostInventory.VolumeGroup;
+import ha.model.NodeName;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Takes the inventory of a node. It changes nothing. */
+public final class HostInspector {
+  /** The Debian package of each program that a job may need. */
+  public static final Map<String, String> PACKAGES =
+      Map.of(
+          "lvm",
+          "lvm2",
+          "drbdadm",
+          "drbd-utils",
+          "drbdmeta",
+          "drbd-utils",
+          "blkdiscard",
+          "util-linux",
+          "mkfs.ext4",
+          "e2fsprogs",
+          "mkfs.xfs",
+          "xfsprogs",
+          "mkfs.ocfs2",
+          "ocfs2-tools",
+          "fio",
+          "fio",
+          DrbdConfigFile.HANDLER,
+          "ha",
+          HostInventory.DRBD_MODULE,
+          "linux-image-generic");
+
+  private static final Pattern RESOURCE = Pattern.compile("(?m)^resource\\s+\"?([^\\s\"{]+)");
+  private static final Pattern MINOR =
+      Pattern.compile("(?m)^\\s*device\\s[^;]*?(?:minor\\s+|/dev/drbd)([0-9]{1,7})\\s*;");
+  private static final Pattern PORT =
+      Pattern.compile("(?m)^\\s*(?:address|host)\\s[^;]*:([0-9]{1,5})\\s*;");
+  private static final Pattern RUNNING_RESOURCE =
+      Pattern.compile("(?m)^exists resource name:(\\S+)");
+  private static final Pattern DEVICE_NODE = Pattern.compile("(?m)^drbd([0-9]{1,7})$");
+
+  /** A socket in {@code /proc/net/tcp} in the state LISTEN. */
+  private static final Pattern LISTENER =
+      Pattern.compile("(?m)^\\s*\\d+: \\p{XDigit}+:(\\p{XDigit}{4}) \\S+ 0A ");
+
+  private final StorageHost host;
+  private final StorageTools tools;
+
+  public HostInspector(StorageHost host) {
+    this.host = host;
+    this.tools = new StorageTools(host);
+  }
+
+  public HostInventory inventory(NodeName node, List<String> addresses, InventoryQuery query)
+      throws IOException, InterruptedException {
+    List<String> missing = missingPrograms();
+    boolean hasLvm = !missing.contains("lvm");
+    String configuration = missing.contains("drbdadm") ? "" : drbdConfiguration();
+    List<String> resources = new ArrayList<>(found(RESOURCE, configuration).toList());
+    if (DrbdDevice.isModuleLoaded(host) && !missing.contains("drbdadm")) {
+      found(RUNNING_RESOURCE, tools.query("drbdsetup", "events2", "--now", "all"))
+          .forEach(resources::add);
+    }
+    List<String> devices = host.list("/dev");
+    String sockets = host.read("/proc/net/tcp").orElse("") + host.read("/proc/net/tcp6").orElse("");
+    Optional<InspectedDisk> disk =
+        query.disk().isPresent() && hasLvm
+            ? Optional.of(new DiskInspector(tools).inspect(query.disk().get()))
+            : Optional.empty();
+    return new HostInventory(
+        node,
+        host.read("/proc/sys/kernel/hostname").orElse("").strip(),
+        addresses,
+        missing,
+        hasLvm ? volumeGroups() : List.of(),
+        devices.stream().filter(name -> name.startsWith("ha")).toList(),
+        resources.stream().distinct().toList(),
+        Stream.concat(found(MINOR, configuration), found(DEVICE_NODE, String.join("\n", devices)))
+            .map(Integer::valueOf)
+            .distinct()
+            .toList(),
+        Stream.concat(
+                found(PORT, configuration).map(Integer::valueOf),
+                found(LISTENER, sockets).map(hex -> Integer.valueOf(hex, 16)))
+            .distinct()
+            .toList(),
+        disk,
+        query.mountPoint().isPresent() && !host.list(query.mountPoint().get()).isEmpty(),
+        host.read(Ocfs2Files.CLUSTER_CONF),
+        new OpenDevices(host)
+            .among(found(DEVICE_NODE, String.join("\n", devices)).map(Integer::valueOf).toList()));
+  }
+
+  /** {@code drbdadm dump all} fails if no resource is defined, depending on its version. */
+  private String drbdConfiguration() throws IOException, InterruptedException {
+    Command dump = Command.of(List.of("drbdadm", "dump", "all"), Tools.environment());
+    boolean empty =
+        host.run(dump, Duration.ofSeconds(30)).output().contains("no resources defined");
+    return empty ? "" : tools.query(dump.arguments());
+  }
+
+  private List<String> missingPrograms() throws IOException, InterruptedException {
+    List<String> missing = new ArrayList<>();
+    for (String program : new TreeSet<>(PACKAGES.keySet())) {
+      boolean present =
+          switch (program) {
+            case HostInventory.DRBD_MODULE ->
+                DrbdDevice.isModuleLoaded(host) || tools.succeeds("modprobe", "--dry-run", "drbd");
+            case DrbdConfigFile.HANDLER -> host.hasProgram(host.fenceHandler());
+            default -> host.hasProgram(program);
+          };
+      if (!present) {
+        missing.add(program);
+      }
+    }
+    return missing;
+  }
+
+  private List<VolumeGroup> volumeGroups() throws IOException, InterruptedException {
+    Lvm lvm = new Lvm(tools);
+    List<Lvm.LvmRow> logicalVolumes = lvm.logicalVolumes();
+    Map<String, VolumeGroup> groups = new TreeMap<>();
+    for (Lvm.LvmRow row : lvm.physicalVolumes()) {
+      String name = row.text("vg_name");
+      SortedMap<String, Long> sizes = new TreeMap<>();
+      logicalVolumes.stream()
+          .filter(lv -> lv.text("vg_name").equals(name))
+          .forEach(lv -> sizes.put(lv.text("lv_name"), lv.number("lv_size")));
+      boolean own = row.tags("vg_tags").stream().anyMatch(tag -> tag.startsWith(Lvm.VOLUME_TAG));
+      groups.put(
+          name,
+          new VolumeGroup(
+              name,
+              row.number("vg_free"),
+              row.number("vg_extent_size"),
+              own,
+              row.number("vg_missing_pv_count") > 0,
+              sizes));
+    }
+    groups.remove("");
+    return List.copyOf(groups.values());
+  }
+
+  private static Stream<String> found(Pattern pattern, String text) {
+    return pattern.matcher(text).results().map(match -> match.group(1));
+  }
+}

@@ -1,0 +1,98 @@
+package ha.storage.host;
+
+import ha.agents.ToolRun;
+import ha.agents.Tools;
+import ha.agents.command.Command;
+import ha.agents.command.CommandOutcome;
+import ha.agents.command.MonoClock;
+import ha.model.MonoTime;
+import ha.model.json.Json;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/** Runs the storage tools. Any failure is an {@link IOException} with the tool's last words. */
+record StorageTools(StorageHost host) {
+  /** Generous, because a step that times out makes its job fail. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+  private static final Duration POLL = Duration.ofMillis(500);
+
+  /** Something that is checked repeatedly. */
+  @FunctionalInterface
+  interface Check {
+    boolean passes() throws IOException, InterruptedException;
+  }
+
+  void run(String... arguments) throws IOException, InterruptedException {
+    run(TIMEOUT, List.of(arguments));
+  }
+
+  void run(Duration timeout, List<String> arguments) throws IOException, InterruptedException {
+    output(Command.of(arguments, Tools.environment()), timeout);
+  }
+
+  boolean succeeds(String... arguments) throws InterruptedException {
+    return host.run(Command.of(List.of(arguments), Tools.environment()), TIMEOUT)
+            instanceof CommandOutcome.Exited exited
+        && exited.code() == 0;
+  }
+
+  String query(String... arguments) throws IOException, InterruptedException {
+    return query(List.of(arguments));
+  }
+
+  /** The standard output of a tool that changes nothing. */
+  String query(List<String> arguments) throws IOException, InterruptedException {
+    Command command = Command.of(arguments, Tools.environment());
+    try {
+      return output(command.forParsing(), TIMEOUT);
+    } catch (IOException e) {
+      output(command, TIMEOUT); // This time with the error output, which has the cause.
+      throw e;
+    }
+  }
+
+  String output(Command command, Duration timeout) throws IOException, InterruptedException {
+    List<String> arguments = command.arguments();
+    String tool = String.join(" ", arguments.subList(0, Math.min(2, arguments.size())));
+    return switch (host.run(command, timeout)) {
+      case CommandOutcome.Exited exited when exited.code() == 0 -> exited.output();
+      case CommandOutcome.Exited exited ->
+          throw new IOException(
+              new ToolRun.Answer.Exited(exited.code(), exited.output()).words(tool));
+      case CommandOutcome.Signalled killed ->
+          throw new IOException(tool + " was killed by signal " + killed.signal());
+      case CommandOutcome.Expired expired ->
+          throw new IOException(tool + " was " + expired.sentence(timeout));
+      case CommandOutcome.NotStarted failed -> throw new IOException(failed.reason());
+    };
+  }
+
+  /** Waits without a time limit. Canceling the job interrupts it. */
+  static void await(Check check) throws IOException, InterruptedException {
+    while (!check.passes()) {
+      Thread.sleep(POLL);
+    }
+  }
+
+  static void await(Duration limit, String failure, Check check)
+      throws IOException, InterruptedException {
+    MonoTime end = MonoClock.SYSTEM.now().plus(limit);
+    while (!check.passes()) {
+      if (!MonoClock.SYSTEM.now().before(end)) {
+        throw new IOException(failure);
+      }
+      Thread.sleep(POLL);
+    }
+  }
+
+  /** Reads a tool's JSON. Some tools print notes before it. */
+  static <T> T json(String output, Class<T> type) throws IOException {
+    try {
+      return Json.read(output.substring(Math.max(0, output.indexOf('{'))), type);
+    } catch (IllegalArgumentException e) {
+      throw new IOException("a storage tool printed unexpected output: " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,105 @@
+package ha.storage.job;
+
+import ha.api.StatusProblem;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Sizes;
+import ha.model.job.Job;
+import ha.model.ledger.ClusterRecord;
+import ha.model.message.Fix;
+import ha.model.message.ProblemKind;
+import ha.model.plan.Problem;
+import ha.model.volume.ManagedVolume;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Problems of jobs and managed volumes, for the status. */
+public interface JobProblems {
+  static List<StatusProblem> of(ClusterRecord record, Set<NodeName> members) {
+    List<StatusProblem> problems = new ArrayList<>();
+    for (Job job : record.jobs()) {
+      job.waitingFor().stream()
+          .filter(node -> !members.contains(node))
+          .map(node ->
+              StatusProblem.of(
+                  Problem.Severity.WARNING,
+                  node,
+                  new JobWaiting(job.id(), job.plan().title(), node)))
+          .forEach(problems::add);
+    }
+    for (ManagedVolume volume : record.volumes()) {
+      Optional<ProblemKind> kind =
+          !volume.complete() && record.activeJob(volume.name()).isEmpty()
+              ? Optional.of(new VolumeIncomplete(volume.name()))
+              : volume
+                  .verify()
+                  .last()
+                  .filter(result -> result.differentBytes() > 0)
+                  .map(result -> new VolumeReplicasDiffer(volume.name(), result.differentBytes()));
+      kind.map(found ->
+              StatusProblem.of(
+                  Problem.Severity.WARNING, Optional.of(volume.name()), Optional.empty(), found))
+          .ifPresent(problems::add);
+    }
+    return problems;
+  }
+
+  record JobWaiting(long job, String title, NodeName node) implements ProblemKind {
+    @Override
+    public String text() {
+      return "job " + job + " (" + title + ") is waiting for " + node + ", which is offline";
+    }
+
+    @Override
+    public String next() {
+      return "the job continues when the node has rejoined";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          Fix.hactl("jobs", "cancel", job, "--force")
+              .after("if the node is permanently lost, run"));
+    }
+
+    @Override
+    public String subject() {
+      return Long.toString(job);
+    }
+  }
+
+  record VolumeIncomplete(ResourceId volume) implements ProblemKind {
+    @Override
+    public String text() {
+      return "the volume "
+          + volume
+          + " is incomplete, because a job did not finish creating or removing it";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(Fix.hactl("volume", "remove", volume));
+    }
+  }
+
+  record VolumeReplicasDiffer(ResourceId volume, long bytes) implements ProblemKind {
+    @Override
+    public String text() {
+      return "the replicas of "
+          + volume
+          + " differed by "
+          + Sizes.rounded(bytes)
+          + " in two consecutive comparisons";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          Fix.advice(
+              "check both disks with smartctl, and see \"Repair differing replicas\" in"
+                  + " docs/VOLUMES.md"));
+    }
+  }
+}

@@ -1,0 +1,244 @@
+package ha.storage.job;
+
+import ha.api.ApiError;
+import ha.api.Refusal;
+import ha.api.RequestError;
+import ha.api.job.VolumeError;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.ResourceId;
+import ha.model.definition.AgentTrait;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.Constraint;
+import ha.model.definition.Definitions;
+import ha.model.definition.DrbdVolumes;
+import ha.model.definition.OptionNames;
+import ha.model.definition.ResourceDefinition;
+import ha.model.message.Fix;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.VolumeFileSystem;
+import ha.model.yaml.syntax.YamlEdit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Adds a volume's resources to the text of the configuration, or removes them. */
+public record VolumeResources(JobContext context, ManagedVolume volume) {
+  /** The OCFS2 cluster name that a job uses; also the default of the agent {@code o2cb}. */
+  public static final String OCFS2_CLUSTER = "ocfs2";
+
+  private static final ResourceId STACK = new ResourceId("ocfs2-stack");
+  private static final String RESOURCES = "resources";
+  private static final Map<String, String> INTERLEAVED = Map.of("interleave", "true");
+
+  /** The resource that runs the cluster stack of OCFS2, if the configuration has one. */
+  public static Optional<ResourceDefinition.Primitive> ocfs2Stack(Definitions definitions) {
+    return definitions.primitives().stream()
+        .filter(p ->
+            AgentTrait.LOCK_MANAGER.argument(p.agent().toString()).equals(Optional.of("ocfs2")))
+        .findFirst();
+  }
+
+  public String added() throws Refusal {
+    for (ResourceId id : volume.resources()) {
+      if (isDefined(id)) {
+        throw new Refusal(
+            ApiError.Kind.CONFLICT,
+            VolumeError.VOLUME_EXISTS,
+            "the configuration already has a resource named '" + id + "'",
+            Fix.advice("choose another name for the volume"));
+      }
+    }
+    try {
+      YamlEdit edit = put(edit(), volume.name(), drbd());
+      List<String> needs = new ArrayList<>(List.of(volume.name().value()));
+      if (volume.hasClusterFileSystem()) {
+        Optional<ResourceId> stack = ocfs2Stack(context.definitions()).map(ResourceDefinition::id);
+        edit = stack.isPresent() ? edit : put(edit, STACK, stack());
+        needs.add(stack.orElse(STACK).value());
+      }
+      Optional<VolumeFileSystem> fileSystem = volume.fileSystem();
+      return fileSystem.isEmpty()
+          ? edit.text()
+          : put(edit, volume.mountResource(), mount(fileSystem.get(), needs)).text();
+    } catch (YamlEdit.UnsafeEdit e) {
+      throw manualEdit();
+    }
+  }
+
+  /** Refuses while another resource needs the volume. */
+  public String removed() throws Refusal {
+    List<ResourceId> users = users(volume.resources());
+    if (!users.isEmpty()) {
+      throw new Refusal(
+          ApiError.Kind.REFUSED,
+          VolumeError.VOLUME_IN_USE,
+          "the volume '" + volume.name() + "' is still used by " + Phrases.all(users),
+          Fix.hactl("resource", "remove", users.getFirst()));
+    }
+    List<ResourceId> gone = new ArrayList<>(volume.resources());
+    if (volume.hasClusterFileSystem() && gone.containsAll(users(List.of(STACK)))) {
+      gone.add(STACK);
+    }
+    try {
+      YamlEdit edit = edit();
+      for (ResourceId id : gone) {
+        if (edit.root().get(RESOURCES).filter(all -> all.has(id.value())).isPresent()) {
+          edit = edit.remove(List.of(RESOURCES, id.value()));
+        } else if (isDefined(id)) {
+          throw manualEdit();
+        }
+      }
+      return edit.text();
+    } catch (YamlEdit.UnsafeEdit e) {
+      throw manualEdit();
+    }
+  }
+
+  /** Resources that are tied to these by a constraint, or that name their device or directory. */
+  private List<ResourceId> users(List<ResourceId> own) {
+    Set<ResourceId> names = new TreeSet<>(own);
+    context.definitions().resources().values().stream()
+        .filter(top ->
+            top instanceof ResourceDefinition.Clone clone && own.contains(clone.child().id()))
+        .forEach(clone -> names.add(clone.id()));
+    Set<ResourceId> users = new TreeSet<>();
+    for (Constraint constraint : context.definitions().constraints()) {
+      List<ResourceId> named = constraint.named();
+      boolean onlyDependent =
+          (constraint instanceof Constraint.Order || constraint instanceof Constraint.Colocation)
+              && !names.contains(named.getFirst());
+      if (!onlyDependent && !Collections.disjoint(named, names)) {
+        users.addAll(named);
+      }
+    }
+    if (own.contains(volume.name())) {
+      context.definitions().primitives().stream()
+          .filter(other ->
+              namesAPath(other)
+                  || DrbdVolumes.name(other).equals(Optional.of(volume.name().value())))
+          .forEach(user -> users.add(user.id()));
+    }
+    users.removeAll(names);
+    return List.copyOf(users);
+  }
+
+  private boolean namesAPath(ResourceDefinition.Primitive resource) {
+    Stream<String> paths =
+        Stream.concat(
+            Stream.of(volume.device(), "/dev/drbd/by-res/" + volume.name()),
+            volume.fileSystem().map(VolumeFileSystem::directory).stream());
+    Pattern path =
+        Pattern.compile(
+            paths
+                .map(Pattern::quote)
+                .collect(Collectors.joining("|", "(?<![\\w./-])(", ")(?![\\w.-])")));
+    return !resource.agent().has(AgentTrait.OBSERVER)
+        && AttributeSet.withoutRule(resource.parameters()).values().stream()
+            .anyMatch(path.asPredicate());
+  }
+
+  private boolean isDefined(ResourceId id) {
+    return context.definitions().resources().values().stream()
+        .flatMap(top -> top.withParts().stream())
+        .anyMatch(part -> part.id().equals(id));
+  }
+
+  private Map<String, Object> drbd() {
+    Map<String, String> promotable = new LinkedHashMap<>();
+    promotable.put(OptionNames.Resource.CLONE_MAX, "2");
+    promotable.put(OptionNames.Resource.NOTIFY, "true");
+    if (volume.hasClusterFileSystem()) {
+      promotable.put(OptionNames.Resource.PROMOTED_MAX, "2");
+      promotable.putAll(INTERLEAVED);
+    } else if (volume.fileSystem().isEmpty()) {
+      promotable.put(OptionNames.Resource.PROMOTE_FOR_MIGRATION, "true");
+    }
+    Map<String, Object> resource = resource("drbd", Map.of("resource", volume.name().value()));
+    resource.put("promotable", promotable);
+    resource.put("only-on", nodes());
+    return resource;
+  }
+
+  /**
+   * With a shorter {@code dead-after}, the survivor would reset itself while it waits for a fence.
+   */
+  private Map<String, Object> stack() {
+    Map<String, Object> resource =
+        resource("o2cb", Map.of("cluster", OCFS2_CLUSTER, "dead-after", "24h"));
+    resource.put("clone", pair());
+    resource.put("only-on", nodes());
+    return resource;
+  }
+
+  private Map<String, Object> mount(VolumeFileSystem fileSystem, List<String> needs) {
+    Map<String, Object> resource =
+        resource(
+            "filesystem",
+            Map.of(
+                "device",
+                volume.device(),
+                "directory",
+                fileSystem.directory(),
+                "type",
+                fileSystem.type().text()));
+    if (volume.hasClusterFileSystem()) {
+      resource.put("clone", pair());
+      // A mount waits for the journal recovery, and can fail because of the other node.
+      resource.put(OptionNames.Resource.FAILURE_TIMEOUT, "5min");
+      resource.put("operations", Map.of("start", Map.of("timeout", "3min")));
+    }
+    resource.put("depends-on", needs);
+    return resource;
+  }
+
+  private static Map<String, String> pair() {
+    Map<String, String> options = new TreeMap<>(INTERLEAVED);
+    options.put(OptionNames.Resource.CLONE_MAX, "2");
+    return options;
+  }
+
+  private List<String> nodes() {
+    return volume.nodes().stream().map(NodeName::value).toList();
+  }
+
+  private static Map<String, Object> resource(String agent, Map<String, String> parameters) {
+    Map<String, Object> resource = new LinkedHashMap<>();
+    resource.put("agent", agent);
+    resource.put("with", new TreeMap<>(parameters));
+    return resource;
+  }
+
+  /** One key per line, as an administrator would write it. */
+  private static YamlEdit put(YamlEdit start, ResourceId id, Map<String, Object> resource)
+      throws YamlEdit.UnsafeEdit {
+    YamlEdit edit = start;
+    for (Map.Entry<String, Object> entry : resource.entrySet()) {
+      edit = edit.put(List.of(RESOURCES, id.value(), entry.getKey()), entry.getValue());
+    }
+    return edit;
+  }
+
+  private YamlEdit edit() throws Refusal {
+    return YamlEdit.of(context.yaml()).orElseThrow(this::manualEdit);
+  }
+
+  private Refusal manualEdit() {
+    return new Refusal(
+        ApiError.Kind.REFUSED,
+        RequestError.MANUAL_EDIT_REQUIRED,
+        "the resources of '"
+            + volume.name()
+            + "' cannot be edited automatically, because of a group, YAML alias or merge key",
+        Fix.hactl("config", "edit"));
+  }
+}

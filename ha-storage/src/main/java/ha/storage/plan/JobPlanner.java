@@ -1,0 +1,344 @@
+package ha.storage.plan;
+
+import ha.api.ApiError.Kind;
+import ha.api.Refusal;
+import ha.api.Replica;
+import ha.api.ResourceStatus;
+import ha.api.job.HostInventory;
+import ha.api.job.JobMessages.JobAnswer;
+import ha.api.job.JobMessages.JobRequest;
+import ha.api.job.JobMessages.JobSubmission;
+import ha.api.job.VolumeError;
+import ha.api.job.VolumeRequest.BenchVolumes;
+import ha.api.job.VolumeRequest.CreateVolume;
+import ha.api.job.VolumeRequest.GrowVolume;
+import ha.api.job.VolumeRequest.RemoveVolume;
+import ha.api.job.VolumeRequest.ReplaceDisk;
+import ha.api.job.VolumeRequest.ScheduleVerify;
+import ha.api.job.VolumeRequest.VerifyVolume;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.ResourceId;
+import ha.model.Sizes;
+import ha.model.job.Job;
+import ha.model.job.JobPlan;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
+import ha.model.message.Fix;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.VerifyState;
+import ha.model.volume.VolumeFileSystem;
+import ha.storage.job.JobContext;
+import ha.storage.job.JobDecision;
+import ha.storage.job.JobUpdate;
+import ha.storage.job.VolumeResources;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+
+/**
+ * Turns a request into a job, or refuses it. A refused request has changed nothing. Use it once.
+ */
+public final class JobPlanner {
+  private static final Duration MIN_VERIFY_INTERVAL = Duration.ofHours(1);
+  private static final Duration MAX_TEST_DURATION = Duration.ofMinutes(10);
+
+  private final JobContext context;
+  private final JobRequest request;
+  private final String author;
+  private final Preflight preflight;
+  private final BinaryOperator<String> differ;
+  private final List<LedgerEntry> entries = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+  private String diff = "";
+
+  /** {@code differ} makes the diff from an old and a new configuration. */
+  public JobPlanner(
+      JobContext context, JobSubmission submission, String author, BinaryOperator<String> differ) {
+    this.context = context;
+    this.request = submission.request();
+    this.author = author;
+    this.preflight = new Preflight(context, submission);
+    this.differ = differ;
+  }
+
+  public JobDecision<JobAnswer> decide() throws Refusal {
+    Optional<JobPlan> plan =
+        switch (request.request()) {
+          case CreateVolume create -> Optional.of(create(create));
+          case GrowVolume grow -> Optional.of(grow(grow));
+          case VerifyVolume verify -> Optional.of(verify(verify));
+          case ReplaceDisk replace -> Optional.of(replaceDisk(replace));
+          case RemoveVolume remove -> Optional.of(remove(remove));
+          case BenchVolumes bench -> Optional.of(bench(bench));
+          case ScheduleVerify schedule -> {
+            schedule(schedule);
+            yield Optional.empty();
+          }
+        };
+    Optional<Job> job =
+        plan.map(p -> JobUpdate.start(request.dryRun() ? 0 : nextId(), p, author, context.at()));
+    job.ifPresent(started ->
+        entries.add(new LedgerEntry.JobChanged(context.at(), started, request.reason())));
+    return new JobDecision<>(
+        request.dryRun() ? List.of() : entries, new JobAnswer(job, diff, warnings));
+  }
+
+  private long nextId() {
+    return context.record().jobs().stream().mapToLong(Job::id).max().orElse(0) + 1;
+  }
+
+  private JobPlan create(CreateVolume create) throws Refusal {
+    ManagedVolume volume =
+        new NewVolumes(context, preflight, create.target())
+            .allocate(create.name(), create.bytes(), create.fileSystem(), create.port());
+    boolean configureOcfs2 = preflight.configuresOcfs2(volume, volume.nodes());
+    check(new VolumeResources(context, volume).added());
+    record(volume);
+    return JobPlans.create(volume, configureOcfs2);
+  }
+
+  private JobPlan grow(GrowVolume grow) throws Refusal {
+    ManagedVolume volume = idle(grow.name());
+    if (grow.bytes() < volume.bytes()) {
+      throw Preflight.invalid(
+          "the volume '"
+              + volume.name()
+              + "' has "
+              + Sizes.rounded(volume.bytes())
+              + " and cannot shrink to "
+              + Sizes.rounded(grow.bytes()),
+          "give the new total size, or write --size +SIZE to add space");
+    }
+    NewVolumes.requireSize(grow.bytes(), Optional.empty());
+    requireInSync(volume);
+    long promoted =
+        context.states(volume.name()).stream()
+            .filter(ResourceStatus.State.PROMOTED::equals)
+            .count();
+    if (promoted < (volume.hasClusterFileSystem() ? 2 : 1)) {
+      throw notReady(
+          "the volume '" + volume.name() + "' can grow only while it is promoted",
+          Fix.hactl("explain", volume.name()));
+    }
+    Map<ManagedVolume.Backing, SpaceAllocator> spaces = new LinkedHashMap<>();
+    for (ManagedVolume.Backing replica : volume.replicas()) {
+      spaces.put(
+          replica, SpaceAllocator.existing(preflight.host(replica.node()), replica.volumeGroup()));
+    }
+    long extent =
+        spaces.values().stream().mapToLong(SpaceAllocator::extentBytes).max().orElseThrow();
+    long backingBytes =
+        Math.max(volume.backingBytes(), SpaceAllocator.backingBytes(grow.bytes(), extent));
+    for (Map.Entry<ManagedVolume.Backing, SpaceAllocator> space : spaces.entrySet()) {
+      long current =
+          space.getValue().sizeOf(space.getKey().logicalVolume()).orElse(volume.backingBytes());
+      space.getValue().take(Math.max(0, backingBytes - current));
+    }
+    warnings.add("The volume cannot fail over until the new space has been synchronized.");
+    return JobPlans.grow(volume.withSize(grow.bytes(), backingBytes));
+  }
+
+  private JobPlan verify(VerifyVolume verify) throws Refusal {
+    ManagedVolume volume = idle(verify.name());
+    requireInSync(volume);
+    VerifyState state = volume.verify();
+    record(
+        volume.with(
+            new VerifyState(state.schedule().map(due -> due.after(context.at())), state.last())));
+    return JobPlans.verify(volume);
+  }
+
+  private void schedule(ScheduleVerify schedule) throws Refusal {
+    ManagedVolume volume = existing(schedule.name());
+    if (schedule
+        .schedule()
+        .filter(wanted -> wanted.every().compareTo(MIN_VERIFY_INTERVAL) < 0)
+        .isPresent()) {
+      throw Preflight.invalid(
+          "the interval between verifications must be at least 1h",
+          "use a value such as --every 30d");
+    }
+    record(volume.with(new VerifyState(schedule.schedule(), volume.verify().last())));
+  }
+
+  private JobPlan replaceDisk(ReplaceDisk replace) throws Refusal {
+    ManagedVolume volume = idle(replace.name());
+    NodeName node = replace.node();
+    ManagedVolume.Backing old =
+        volume
+            .on(node)
+            .orElseThrow(() ->
+                Preflight.invalid(
+                    "the volume '" + volume.name() + "' has no replica on " + node,
+                    "use --node " + Phrases.any(volume.nodes())));
+    ManagedVolume.Backing peer =
+        volume.replicas().stream().filter(other -> !other.equals(old)).findFirst().orElseThrow();
+    HostInventory host = preflight.storageHost(node, volume.fileSystem());
+    // An interrupted growth may have left the healthy replica larger than the cluster state says.
+    long backingBytes =
+        preflight
+            .host(peer.node())
+            .volumeGroup(peer.volumeGroup())
+            .map(group -> group.logicalVolumes().get(peer.logicalVolume()))
+            .orElse(volume.backingBytes());
+    requireReplaceable(volume, node, peer.node());
+    Preflight.requireDisksOn(replace.target(), List.of(node));
+    if (context.isOnStandby(node)) {
+      warnings.add("The data is copied only after you run: hactl unstandby " + node);
+    }
+    ManagedVolume.Backing fresh =
+        SpaceAllocator.of(host, replace.target(), context.record().volumes())
+            .allocate(volume.name(), backingBytes, old.address());
+    ManagedVolume next = volume.with(fresh).withSize(volume.bytes(), backingBytes);
+    return JobPlans.replaceDisk(next, old, preflight.configuresOcfs2(next, List.of(node)));
+  }
+
+  private void requireReplaceable(ManagedVolume volume, NodeName node, NodeName peer)
+      throws Refusal {
+    ResourceId name = volume.name();
+    boolean outdated =
+        context.record().override(OperatorOverride.ReplicaBehind.key(name, peer)).isPresent();
+    if (outdated || context.replica(name, peer).filter(Replica::isUpToDate).isEmpty()) {
+      throw notReady(
+          "the replica of '"
+              + name
+              + "' on "
+              + peer
+              + " is not running and up to date, so the one on "
+              + node
+              + " may have the only current data",
+          Fix.hactl("drbd", "status"));
+    }
+    Optional<Replica> own = context.replica(name, node);
+    if (own.filter(replica -> !replica.disk().equals("Diskless")).isPresent()) {
+      throw notReady(
+          "the replica of '"
+              + name
+              + "' on "
+              + node
+              + " still uses its disk ("
+              + own.get().disk()
+              + ")",
+          Fix.run("drbdadm", "detach", name)
+              .after("to replace a disk that still works, first run this on " + node));
+    }
+  }
+
+  private JobPlan remove(RemoveVolume remove) throws Refusal {
+    ManagedVolume volume = existing(remove.name());
+    requireNoJob(volume);
+    List<NodeName> nodes =
+        volume.nodes().stream()
+            .filter(node -> context.definitions().nodes().containsKey(node))
+            .toList();
+    check(new VolumeResources(context, volume).removed());
+    for (NodeName node : nodes) {
+      preflight.requireClosed(volume, node);
+    }
+    return JobPlans.remove(volume, nodes);
+  }
+
+  private JobPlan bench(BenchVolumes bench) throws Refusal {
+    if (bench.testDuration().toSeconds() < 1
+        || bench.testDuration().compareTo(MAX_TEST_DURATION) > 0) {
+      throw Preflight.invalid(
+          "the duration of a test must be between 1s and 10min",
+          "use a value such as --duration 10s");
+    }
+    NewVolumes allocator = new NewVolumes(context, preflight, bench.target());
+    List<ManagedVolume> volumes = new ArrayList<>();
+    for (String name : List.of("bench-a", "bench-b")) {
+      volumes.add(
+          allocator.allocate(
+              new ResourceId(name), bench.bytes(), Optional.empty(), Optional.empty()));
+    }
+    if (bench.clusterFileSystem()) {
+      VolumeFileSystem shared = new VolumeFileSystem(VolumeFileSystem.Type.OCFS2, "/run/ha-bench");
+      volumes.add(
+          allocator.allocate(
+              new ResourceId("bench-shared"),
+              bench.bytes(),
+              Optional.of(shared),
+              Optional.empty()));
+      check(new VolumeResources(context, volumes.getLast()).added());
+      warnings.add(
+          "While the cluster file system is measured, a cut replication link gets one node"
+              + " fenced.");
+    }
+    ManagedVolume last = volumes.getLast();
+    for (NodeName node : last.nodes()) {
+      Preflight.requirePrograms(preflight.host(node), List.of("fio"));
+    }
+    volumes.forEach(this::record);
+    warnings.add(
+        "The benchmark slows down all other users of these disks and of the replication link.");
+    return JobPlans.bench(
+        volumes, bench.testDuration(), preflight.configuresOcfs2(last, last.nodes()));
+  }
+
+  private ManagedVolume existing(ResourceId name) throws Refusal {
+    return context
+        .record()
+        .volume(name)
+        .orElseThrow(() ->
+            new Refusal(
+                Kind.NOT_FOUND,
+                VolumeError.NO_SUCH_VOLUME,
+                "the cluster has not created a volume named '" + name + "'",
+                Fix.hactl("volume", "list")));
+  }
+
+  private ManagedVolume idle(ResourceId name) throws Refusal {
+    ManagedVolume volume = existing(name);
+    requireNoJob(volume);
+    if (!volume.complete()) {
+      throw notReady(
+          "the volume '" + name + "' is incomplete", Fix.hactl("volume", "remove", name));
+    }
+    return volume;
+  }
+
+  private void requireNoJob(ManagedVolume volume) throws Refusal {
+    Job job = context.record().activeJob(volume.name()).orElse(null);
+    if (job != null) {
+      throw new Refusal(
+          Kind.CONFLICT,
+          VolumeError.VOLUME_BUSY,
+          "job " + job.id() + " (" + job.plan().title() + ") is still working on this volume",
+          Fix.hactl("jobs", "wait", job.id()),
+          Fix.hactl("jobs", "cancel", job.id()));
+    }
+  }
+
+  private void requireInSync(ManagedVolume volume) throws Refusal {
+    for (NodeName node : volume.nodes()) {
+      preflight.host(node);
+    }
+    if (volume.nodes().stream()
+        .anyMatch(
+            node -> context.replica(volume.name(), node).filter(Replica::isInSync).isEmpty())) {
+      throw notReady(
+          "the replicas of '" + volume.name() + "' are not both running, connected and up to date",
+          Fix.hactl("volume", "show", volume.name()));
+    }
+  }
+
+  /** Refuses now what the job could not apply later. */
+  private void check(String yaml) throws Refusal {
+    context.configuration().entries(yaml, author, request.reason());
+    diff = differ.apply(context.yaml(), yaml);
+  }
+
+  private void record(ManagedVolume volume) {
+    entries.add(new LedgerEntry.VolumeChanged(context.at(), volume.name(), Optional.of(volume)));
+  }
+
+  private static Refusal notReady(String message, Fix fix) {
+    return new Refusal(Kind.REFUSED, VolumeError.VOLUME_NOT_READY, message, fix);
+  }
+}

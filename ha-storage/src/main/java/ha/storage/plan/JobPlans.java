@@ -1,0 +1,222 @@
+package ha.storage.plan;
+
+import static ha.model.job.JobAction.ADD_RESOURCES;
+import static ha.model.job.JobAction.ATTACH;
+import static ha.model.job.JobAction.CLEAR_FAILURES;
+import static ha.model.job.JobAction.CONFIGURE_OCFS2;
+import static ha.model.job.JobAction.CONNECT;
+import static ha.model.job.JobAction.CREATE_FILE_SYSTEM;
+import static ha.model.job.JobAction.CREATE_LOGICAL_VOLUME;
+import static ha.model.job.JobAction.CREATE_METADATA;
+import static ha.model.job.JobAction.CREATE_VOLUME_GROUP;
+import static ha.model.job.JobAction.DELETE;
+import static ha.model.job.JobAction.DELETE_REPLACED;
+import static ha.model.job.JobAction.DISCARD_CONFIGURATION;
+import static ha.model.job.JobAction.DISCARD_LOGICAL_VOLUME;
+import static ha.model.job.JobAction.DISCONNECT;
+import static ha.model.job.JobAction.EXTEND;
+import static ha.model.job.JobAction.FORGET;
+import static ha.model.job.JobAction.GROW_FILE_SYSTEM;
+import static ha.model.job.JobAction.INITIALIZE;
+import static ha.model.job.JobAction.MEASURE_BOTH_DIRECTIONS;
+import static ha.model.job.JobAction.MEASURE_DISK;
+import static ha.model.job.JobAction.MEASURE_FILE_SYSTEM;
+import static ha.model.job.JobAction.MEASURE_ONE_WRITER;
+import static ha.model.job.JobAction.MEASURE_TWO_WRITERS;
+import static ha.model.job.JobAction.PROTECT;
+import static ha.model.job.JobAction.RECORD;
+import static ha.model.job.JobAction.RECORD_VERIFICATION;
+import static ha.model.job.JobAction.REMOVE_RESOURCES;
+import static ha.model.job.JobAction.RESIZE;
+import static ha.model.job.JobAction.RESTART_RESOURCES;
+import static ha.model.job.JobAction.STOP_RESOURCES;
+import static ha.model.job.JobAction.VERIFY;
+import static ha.model.job.JobAction.WAIT_UNTIL_STARTED;
+import static ha.model.job.JobAction.WAIT_UNTIL_SYNCED;
+import static ha.model.job.JobAction.WRITE_CONFIGURATION;
+import static ha.model.job.JobAction.ZERO;
+
+import ha.model.NodeName;
+import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
+import ha.model.job.JobPlan.JobKind;
+import ha.model.job.JobStep;
+import ha.model.volume.ManagedVolume;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The steps of each kind of job. docs/JOBS.md explains why a crash at any step is safe. */
+final class JobPlans {
+  private static final List<NodeName> LEADER = List.of();
+
+  private final List<JobStep> steps = new ArrayList<>();
+  private final List<JobStep> rollback = new ArrayList<>();
+  private int pointOfNoReturn;
+
+  private JobPlans() {}
+
+  static JobPlan create(ManagedVolume volume, boolean configureOcfs2) {
+    JobPlans plan = new JobPlans();
+    plan.allocate(volume, volume.nodes());
+    plan.add(ZERO, volume, volume.nodes());
+    plan.connect(volume);
+    plan.prepareForCluster(volume);
+    plan.rollback.addAll(discard(volume));
+    plan.pointOfNoReturn = plan.steps.size();
+    plan.addIf(configureOcfs2, CONFIGURE_OCFS2, volume, volume.nodes());
+    plan.add(PROTECT, volume, volume.nodes());
+    plan.add(ADD_RESOURCES, volume, LEADER);
+    plan.add(WAIT_UNTIL_STARTED, volume, LEADER);
+    return plan.of(JobKind.CREATE, volume);
+  }
+
+  static JobPlan grow(ManagedVolume volume) {
+    JobPlans plan = new JobPlans();
+    List<NodeName> primary = volume.hasClusterFileSystem() ? first(volume) : volume.nodes();
+    plan.add(EXTEND, volume, volume.nodes());
+    plan.add(RESIZE, volume, primary);
+    plan.add(RECORD, volume, LEADER);
+    plan.add(WAIT_UNTIL_SYNCED, volume, first(volume));
+    plan.addIf(volume.fileSystem().isPresent(), GROW_FILE_SYSTEM, volume, primary);
+    return plan.of(JobKind.GROW, volume);
+  }
+
+  static JobPlan verify(ManagedVolume volume) {
+    JobPlans plan = new JobPlans();
+    plan.add(VERIFY, volume, first(volume));
+    plan.add(RECORD_VERIFICATION, volume, LEADER);
+    return plan.of(JobKind.VERIFY, volume);
+  }
+
+  /** The old logical volume is deleted last, because it may be the only other copy of the data. */
+  static JobPlan replaceDisk(
+      ManagedVolume volume, ManagedVolume.Backing old, boolean configureOcfs2) {
+    JobPlans plan = new JobPlans();
+    List<NodeName> node = List.of(old.node());
+    plan.allocate(volume, node);
+    plan.add(CREATE_METADATA, volume, node);
+    plan.rollback.add(new JobStep(DISCARD_LOGICAL_VOLUME, volume.name(), node));
+    plan.pointOfNoReturn = plan.steps.size();
+    plan.add(PROTECT, volume, node);
+    plan.addIf(configureOcfs2, CONFIGURE_OCFS2, volume, node);
+    plan.add(WRITE_CONFIGURATION, volume, volume.nodes());
+    plan.add(RECORD, volume, LEADER);
+    plan.add(ATTACH, volume, node);
+    plan.add(CLEAR_FAILURES, volume, LEADER);
+    plan.add(WAIT_UNTIL_SYNCED, volume, node);
+    plan.add(DELETE_REPLACED, volume, node);
+    return new JobPlan(
+        JobKind.REPLACE_DISK,
+        List.of(volume),
+        plan.steps,
+        plan.rollback,
+        plan.pointOfNoReturn,
+        Optional.of(old),
+        Optional.empty());
+  }
+
+  /** {@code nodes} are those of the volume's nodes that are still in the cluster. */
+  static JobPlan remove(ManagedVolume volume, List<NodeName> nodes) {
+    JobPlans plan = new JobPlans();
+    plan.steps.addAll(withdraw(volume));
+    plan.rollback.add(new JobStep(RESTART_RESOURCES, volume.name(), LEADER));
+    plan.pointOfNoReturn = plan.steps.size();
+    plan.addIf(!nodes.isEmpty(), DELETE, volume, nodes);
+    plan.add(FORGET, volume, LEADER);
+    return plan.of(JobKind.REMOVE, volume);
+  }
+
+  /**
+   * The first two volumes are never cluster resources. An optional third has the cluster file
+   * system, which needs the cluster's fencing like any other.
+   */
+  static JobPlan bench(List<ManagedVolume> volumes, Duration testDuration, boolean configureOcfs2) {
+    JobPlans plan = new JobPlans();
+    ManagedVolume one = volumes.getFirst();
+    volumes.forEach(volume -> plan.allocate(volume, volume.nodes()));
+    plan.add(MEASURE_DISK, one, one.nodes());
+    volumes.forEach(plan::connect);
+    plan.add(MEASURE_ONE_WRITER, one, first(one));
+    plan.add(MEASURE_TWO_WRITERS, one, one.nodes());
+    plan.add(MEASURE_BOTH_DIRECTIONS, one, one.nodes());
+    ManagedVolume last = volumes.getLast();
+    if (last.hasClusterFileSystem()) {
+      plan.prepareForCluster(last);
+      plan.addIf(configureOcfs2, CONFIGURE_OCFS2, last, last.nodes());
+      plan.add(ADD_RESOURCES, last, LEADER);
+      plan.add(WAIT_UNTIL_STARTED, last, LEADER);
+      plan.add(MEASURE_FILE_SYSTEM, last, last.nodes());
+      plan.rollback.addAll(withdraw(last));
+    }
+    volumes.reversed().forEach(volume -> plan.rollback.addAll(discard(volume)));
+    plan.pointOfNoReturn = plan.steps.size();
+    plan.steps.addAll(plan.rollback);
+    return new JobPlan(
+        JobKind.BENCH,
+        volumes,
+        plan.steps,
+        plan.rollback,
+        plan.pointOfNoReturn,
+        Optional.empty(),
+        Optional.of(testDuration));
+  }
+
+  private void allocate(ManagedVolume volume, List<NodeName> nodes) {
+    List<NodeName> withDisk =
+        nodes.stream().filter(node -> volume.on(node).orElseThrow().disk().isPresent()).toList();
+    addIf(!withDisk.isEmpty(), CREATE_VOLUME_GROUP, volume, withDisk);
+    add(CREATE_LOGICAL_VOLUME, volume, nodes);
+  }
+
+  private void connect(ManagedVolume volume) {
+    add(CREATE_METADATA, volume, volume.nodes());
+    add(CONNECT, volume, volume.nodes());
+    add(INITIALIZE, volume, first(volume));
+  }
+
+  private void prepareForCluster(ManagedVolume volume) {
+    addIf(volume.fileSystem().isPresent(), CREATE_FILE_SYSTEM, volume, first(volume));
+    add(DISCONNECT, volume, volume.nodes());
+    add(WRITE_CONFIGURATION, volume, volume.nodes());
+  }
+
+  private static List<JobStep> withdraw(ManagedVolume volume) {
+    return List.of(
+        new JobStep(STOP_RESOURCES, volume.name(), LEADER),
+        new JobStep(REMOVE_RESOURCES, volume.name(), LEADER));
+  }
+
+  private static List<JobStep> discard(ManagedVolume volume) {
+    return List.of(
+        new JobStep(DISCARD_CONFIGURATION, volume.name(), volume.nodes()),
+        new JobStep(DISCARD_LOGICAL_VOLUME, volume.name(), volume.nodes()),
+        new JobStep(FORGET, volume.name(), LEADER));
+  }
+
+  private static List<NodeName> first(ManagedVolume volume) {
+    return List.of(volume.nodes().getFirst());
+  }
+
+  private void add(JobAction action, ManagedVolume volume, List<NodeName> nodes) {
+    steps.add(new JobStep(action, volume.name(), nodes));
+  }
+
+  private void addIf(boolean needed, JobAction action, ManagedVolume volume, List<NodeName> nodes) {
+    if (needed) {
+      add(action, volume, nodes);
+    }
+  }
+
+  private JobPlan of(JobKind kind, ManagedVolume volume) {
+    return new JobPlan(
+        kind,
+        List.of(volume),
+        steps,
+        rollback,
+        pointOfNoReturn,
+        Optional.empty(),
+        Optional.empty());
+  }
+}

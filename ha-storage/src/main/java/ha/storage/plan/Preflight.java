@@ -1,0 +1,188 @@
+package ha.storage.plan;
+
+import ha.api.ApiError.Kind;
+import ha.api.Refusal;
+import ha.api.RequestError;
+import ha.api.ResourceStatus;
+import ha.api.job.HostInventory;
+import ha.api.job.JobMessages.JobSubmission;
+import ha.api.job.VolumeError;
+import ha.api.job.VolumeRequest.StorageTarget;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.NodeDefinition;
+import ha.model.definition.ResourceDefinition;
+import ha.model.message.Fix;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.VolumeFileSystem;
+import ha.storage.host.DrbdConfigFile;
+import ha.storage.host.HostInspector;
+import ha.storage.host.Ocfs2Files;
+import ha.storage.job.JobContext;
+import ha.storage.job.VolumeResources;
+import java.util.List;
+import java.util.Optional;
+
+/** The checks of a job's nodes that do not depend on where the volume is stored. */
+record Preflight(JobContext context, JobSubmission submission) {
+  private static final List<String> ALWAYS_NEEDED =
+      List.of(
+          "lvm",
+          "drbdadm",
+          "drbdmeta",
+          "blkdiscard",
+          HostInventory.DRBD_MODULE,
+          DrbdConfigFile.HANDLER);
+
+  /** The two nodes of a new volume. */
+  List<NodeName> pair(StorageTarget target) throws Refusal {
+    List<NodeName> all =
+        context.definitions().nodes().values().stream()
+            .filter(node -> node.kind() == NodeDefinition.Kind.MEMBER)
+            .map(NodeDefinition::name)
+            .toList();
+    List<NodeName> pair =
+        (target.nodes().isEmpty() ? all : target.nodes()).stream().distinct().sorted().toList();
+    if (pair.size() != 2 || !all.containsAll(pair)) {
+      throw invalid(
+          "a volume needs exactly two of the nodes that can run resources ("
+              + Phrases.list(all)
+              + ")",
+          all.size() < 2 ? "add a second node with hactl join" : "add --nodes NODE,NODE");
+    }
+    requireDisksOn(target, pair);
+    return pair;
+  }
+
+  static void requireDisksOn(StorageTarget target, List<NodeName> nodes) throws Refusal {
+    for (String node : target.disks().keySet()) {
+      if (!node.equals(StorageTarget.ALL_NODES)
+          && nodes.stream().noneMatch(n -> n.value().equals(node))) {
+        throw invalid(
+            "--disk names '" + node + "', but the job uses disks only on " + Phrases.all(nodes),
+            "correct the node name");
+      }
+    }
+  }
+
+  /** The inventory of a node that can take part in a job. */
+  HostInventory host(NodeName node) throws Refusal {
+    if (!context.members().contains(node)) {
+      throw unavailable(node + " is offline, and the job needs that node", Fix.hactl("status"));
+    }
+    if (context.inMaintenance().contains(node)) {
+      throw unavailable(
+          node + " is in maintenance mode, so no job may change it",
+          Fix.hactl("maintenance", "off"));
+    }
+    String why = submission.unanswered().getOrDefault(node, "it has only just joined");
+    return submission.hosts().stream()
+        .filter(host -> host.node().equals(node))
+        .findFirst()
+        .orElseThrow(() ->
+            unavailable(
+                node + " has not reported its storage: " + why,
+                Fix.advice("fix the cause, and retry")));
+  }
+
+  /** As {@link #host}, for a node that gets a replica. */
+  HostInventory storageHost(NodeName node, Optional<VolumeFileSystem> fileSystem) throws Refusal {
+    HostInventory host = host(node);
+    if (!host.hostName().equals(node.value())) {
+      throw new Refusal(
+          Kind.REFUSED,
+          VolumeError.VOLUME_HOST_UNSUITABLE,
+          "the host name of "
+              + node
+              + " is '"
+              + host.hostName()
+              + "', but DRBD needs it to be the node name",
+          Fix.run("hostnamectl", "set-hostname", node).after("on " + node + ", run"));
+    }
+    requirePrograms(host, ALWAYS_NEEDED);
+    if (fileSystem.isPresent()) {
+      requirePrograms(host, List.of("mkfs." + fileSystem.get().type().text()));
+    }
+    return host;
+  }
+
+  /** The cluster could not stop an open device, and would fence its node. */
+  void requireClosed(ManagedVolume volume, NodeName node) throws Refusal {
+    String user = host(node).openDevices().get(volume.device());
+    if (user != null
+        && context.state().apply(volume.mountResource(), node) != ResourceStatus.State.STARTED) {
+      throw new Refusal(
+          Kind.REFUSED,
+          VolumeError.VOLUME_IN_USE,
+          volume.device() + " on " + node + " is still " + user,
+          Fix.advice("stop what uses the device, and repeat the command"));
+    }
+  }
+
+  static void requirePrograms(HostInventory host, List<String> programs) throws Refusal {
+    List<String> missing = programs.stream().filter(host.missingPrograms()::contains).toList();
+    if (!missing.isEmpty()) {
+      List<String> packages = missing.stream().map(HostInspector.PACKAGES::get).distinct().toList();
+      throw new Refusal(
+          Kind.REFUSED,
+          VolumeError.VOLUME_HOST_UNSUITABLE,
+          host.node() + " lacks " + Phrases.all(missing.stream().map(Preflight::label).toList()),
+          Fix.run("apt", "install").with(packages.toArray()).after("on " + host.node() + ", run"));
+    }
+  }
+
+  private static String label(String program) {
+    return program.equals(HostInventory.DRBD_MODULE) ? "the DRBD kernel module" : program;
+  }
+
+  /**
+   * True if the job must write {@code cluster.conf} on these nodes. It never overwrites another
+   * one.
+   */
+  boolean configuresOcfs2(ManagedVolume volume, List<NodeName> nodes) throws Refusal {
+    if (!volume.hasClusterFileSystem()) {
+      return false;
+    }
+    Optional<ResourceDefinition.Primitive> stack =
+        VolumeResources.ocfs2Stack(context.definitions());
+    Optional<String> cluster =
+        stack.flatMap(resource -> AttributeSet.first(resource.parameters(), "cluster"));
+    if (cluster.filter(name -> !name.equals(VolumeResources.OCFS2_CLUSTER)).isPresent()) {
+      throw new Refusal(
+          Kind.REFUSED,
+          VolumeError.VOLUME_HOST_UNSUITABLE,
+          "the existing OCFS2 cluster is named '"
+              + cluster.get()
+              + "', but managed volumes need the name '"
+              + VolumeResources.OCFS2_CLUSTER
+              + "'",
+          Fix.advice("create this volume manually; see docs/STORAGE.md"));
+    }
+    boolean missing = false;
+    for (NodeName node : nodes) {
+      Optional<String> existing = host(node).ocfs2Configuration();
+      missing |= existing.isEmpty();
+      if (stack.isEmpty()
+          && existing.filter(text -> !text.equals(Ocfs2Files.clusterConf(volume))).isPresent()) {
+        throw new Refusal(
+            Kind.REFUSED,
+            VolumeError.VOLUME_HOST_UNSUITABLE,
+            node
+                + " has a different "
+                + Ocfs2Files.CLUSTER_CONF
+                + ", and no cluster resource uses it",
+            Fix.advice("if nothing needs that file, move it away"));
+      }
+    }
+    return missing;
+  }
+
+  static Refusal invalid(String message, String advice) {
+    return new Refusal(Kind.USAGE, RequestError.INVALID_ARGUMENT, message, Fix.advice(advice));
+  }
+
+  private static Refusal unavailable(String message, Fix fix) {
+    return new Refusal(Kind.REFUSED, VolumeError.VOLUME_NODE_UNAVAILABLE, message, fix);
+  }
+}

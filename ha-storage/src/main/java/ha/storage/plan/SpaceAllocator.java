@@ -1,0 +1,183 @@
+package ha.storage.plan;
+
+import ha.api.ApiError.Kind;
+import ha.api.Refusal;
+import ha.api.job.HostInventory;
+import ha.api.job.HostInventory.InspectedDisk;
+import ha.api.job.HostInventory.VolumeGroup;
+import ha.api.job.VolumeError;
+import ha.api.job.VolumeRequest.StorageTarget;
+import ha.model.Phrases;
+import ha.model.ResourceId;
+import ha.model.Sizes;
+import ha.model.message.Fix;
+import ha.model.volume.ManagedVolume;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Chooses a volume group on one node, and tracks the space that one job takes from it. */
+final class SpaceAllocator {
+  private static final long MIB = 1 << 20;
+
+  /** LVM's default. */
+  static final long DEFAULT_EXTENT = 4 * MIB;
+
+  private static final String GROUP_NAME = "ha";
+
+  /** It becomes part of a command line and of the DRBD configuration. */
+  private static final Pattern DISK_PATH = Pattern.compile("/dev/[\\w/.:+@=#-]{1,250}");
+
+  private final HostInventory host;
+  private final VolumeGroup group;
+  private Optional<String> disk;
+  private long freeBytes;
+
+  private SpaceAllocator(HostInventory host, VolumeGroup group, Optional<String> disk) {
+    this.host = host;
+    this.group = group;
+    this.disk = disk;
+    this.freeBytes = group.freeBytes();
+  }
+
+  /**
+   * The size of a backing device: DRBD's metadata needs one bit per 4 KiB, and less than 1 MiB
+   * more.
+   */
+  static long backingBytes(long usable, long extent) {
+    return Math.ceilDiv(usable + usable / 32_000 + MIB, extent) * extent;
+  }
+
+  /**
+   * {@code known} are the managed volumes. A lost disk hides its volume group, but the name stays
+   * taken.
+   */
+  static SpaceAllocator of(HostInventory host, StorageTarget target, List<ManagedVolume> known)
+      throws Refusal {
+    Optional<String> path = target.disk(host.node());
+    if (path.isEmpty()) {
+      return existing(
+          host, target.volumeGroup().isPresent() ? target.volumeGroup().get() : defaultGroup(host));
+    }
+    InspectedDisk disk =
+        host.disk()
+            .filter(_ -> DISK_PATH.matcher(path.get()).matches())
+            .orElseThrow(() ->
+                Preflight.invalid(
+                    "'" + path.get() + "' is not the path of a disk",
+                    "use a path such as /dev/sdb"));
+    Optional<VolumeGroup> own =
+        disk.volumeGroup().flatMap(host::volumeGroup).filter(VolumeGroup::createdByCluster);
+    if (own.isPresent()) {
+      return existing(host, own.get().name());
+    }
+    if (disk.obstacle().isPresent()) {
+      throw new Refusal(
+          Kind.REFUSED,
+          VolumeError.VOLUME_DISK_IN_USE,
+          path.get()
+              + " on "
+              + host.node()
+              + " cannot be used, because it "
+              + disk.obstacle().get(),
+          disk.volumeGroup()
+              .map(name -> Fix.advice("to use that volume group, replace --disk with --vg " + name))
+              .orElse(
+                  Fix.advice("choose a blank disk; lsblk -f lists the disks and their contents")));
+    }
+    Set<String> taken = new TreeSet<>(host.deviceNames());
+    host.volumeGroups().forEach(group -> taken.add(group.name()));
+    known.forEach(
+        volume -> volume.on(host.node()).ifPresent(replica -> taken.add(replica.volumeGroup())));
+    long free = Math.max(0, disk.bytes() - MIB) / DEFAULT_EXTENT * DEFAULT_EXTENT;
+    String name = unused(GROUP_NAME, "", taken);
+    return new SpaceAllocator(
+        host, new VolumeGroup(name, free, DEFAULT_EXTENT, true, false, new TreeMap<>()), path);
+  }
+
+  static SpaceAllocator existing(HostInventory host, String name) throws Refusal {
+    VolumeGroup group =
+        host.volumeGroup(name)
+            .orElseThrow(() -> unusable(host, "has no volume group '" + name + "'"));
+    if (group.incomplete()) {
+      throw unusable(host, "has lost a disk of the volume group '" + name + "'");
+    }
+    return new SpaceAllocator(host, group, Optional.empty());
+  }
+
+  private static String defaultGroup(HostInventory host) throws Refusal {
+    List<VolumeGroup> own =
+        host.volumeGroups().stream().filter(VolumeGroup::createdByCluster).toList();
+    List<VolumeGroup> candidates = own.isEmpty() ? host.volumeGroups() : own;
+    if (candidates.size() != 1) {
+      throw unusable(
+          host,
+          candidates.isEmpty() ? "has no LVM volume group" : "has more than one volume group");
+    }
+    return candidates.getFirst().name();
+  }
+
+  private static Refusal unusable(HostInventory host, String problem) {
+    List<String> names =
+        host.volumeGroups().stream()
+            .filter(group -> !group.incomplete())
+            .map(VolumeGroup::name)
+            .toList();
+    return new Refusal(
+        Kind.REFUSED,
+        VolumeError.VOLUME_GROUP_UNUSABLE,
+        host.node() + " " + problem,
+        Fix.advice(
+            (names.isEmpty() ? "" : "add --vg " + Phrases.any(names) + ", or ")
+                + "add --disk /dev/DISK to create a volume group on a blank disk"));
+  }
+
+  private static String unused(String name, String separator, Set<String> taken) {
+    return IntStream.iterate(1, n -> n + 1)
+        .mapToObj(n -> n == 1 ? name : name + separator + n)
+        .filter(candidate -> !taken.contains(candidate))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  long extentBytes() {
+    return group.extentBytes();
+  }
+
+  Optional<Long> sizeOf(String logicalVolume) {
+    return Optional.ofNullable(group.logicalVolumes().get(logicalVolume));
+  }
+
+  /** Takes space for a new logical volume. Only the first one creates the volume group. */
+  ManagedVolume.Backing allocate(ResourceId volume, long bytes, String address) throws Refusal {
+    take(bytes);
+    String name = unused(volume.value(), "_", group.logicalVolumes().keySet());
+    ManagedVolume.Backing backing =
+        new ManagedVolume.Backing(host.node(), address, group.name(), name, disk);
+    disk = Optional.empty();
+    return backing;
+  }
+
+  void take(long bytes) throws Refusal {
+    long needed = Math.ceilDiv(bytes, group.extentBytes()) * group.extentBytes();
+    if (needed > freeBytes) {
+      long total = group.freeBytes() - freeBytes + needed;
+      throw new Refusal(
+          Kind.REFUSED,
+          VolumeError.VOLUME_GROUP_FULL,
+          "the volume group '%s' on %s has %s free, but the job needs %s, including the DRBD metadata"
+              .formatted(
+                  group.name(),
+                  host.node(),
+                  Sizes.rounded(group.freeBytes()),
+                  Sizes.rounded(total)),
+          Fix.advice("choose a smaller size"),
+          Fix.run("vgextend", group.name(), "/dev/DISK").after("add a disk on " + host.node()));
+    }
+    freeBytes -= needed;
+  }
+}

@@ -1,0 +1,492 @@
+package ha.storage;
+
+import static ha.storage.TestLeader.ALICE;
+import static ha.storage.TestLeader.BOB;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import ha.agents.AgentCall;
+import ha.agents.AgentResult;
+import ha.agents.AgentSettings;
+import ha.agents.AttributeSink;
+import ha.agents.ClusterView;
+import ha.agents.Operation;
+import ha.agents.command.Command;
+import ha.agents.command.MonoClock;
+import ha.agents.drbd.DrbdAgent;
+import ha.api.Replica;
+import ha.api.ResourceStatus.State;
+import ha.api.job.HostInventory;
+import ha.api.job.JobMessages.StepOutcome;
+import ha.api.job.VolumeRequest;
+import ha.api.job.VolumeRequest.StorageTarget;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Score;
+import ha.model.Term;
+import ha.model.definition.AgentRef;
+import ha.model.definition.MigrationVolumes;
+import ha.model.job.Job;
+import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
+import ha.model.job.JobResult;
+import ha.model.job.JobState;
+import ha.model.job.JobStep;
+import ha.model.snapshot.Standing;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.VolumeFileSystem;
+import ha.storage.host.DrbdConfigFile;
+import ha.storage.host.HostInspector;
+import ha.storage.host.StepRunner;
+import ha.storage.job.JobUpdate;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The jobs and the DRBD agent against real DRBD 8.4 and LVM, on two emulated hosts. The tests tell
+ * one story and share the hosts. Every step runs twice, as it would after a crash.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+final class RealDrbdTest {
+  private static final long MIB = 1 << 20;
+  private static final ResourceId WEB = new ResourceId("web");
+  private static final String RECORD = "an acknowledged record";
+
+  private final TestLeader leader = new TestLeader();
+  private final Map<NodeName, EmulatedHost> hosts = new TreeMap<>();
+  private Path directory = Path.of("");
+
+  @BeforeAll
+  void boot(@TempDir Path temporary) throws IOException {
+    String missing = "run lab/drbd/build-host, which needs the packages in .ci/packages";
+    boolean built = Files.exists(EmulatedHost.IMAGE.resolve("initrd"));
+    assertThat(built || !"true".equals(System.getenv("CI"))).as(missing).isTrue();
+    assumeTrue(
+        built
+            && System.getProperty("user.name").equals(Files.getOwner(EmulatedHost.IMAGE).getName()),
+        missing);
+    directory = temporary;
+    Files.createDirectories(directory.resolve("sys/module/drbd"));
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    try (DatagramSocket one = new DatagramSocket(0, loopback);
+        DatagramSocket two = new DatagramSocket(0, loopback)) {
+      hosts.put(
+          ALICE, new EmulatedHost("alice", 1, directory, one.getLocalPort(), two.getLocalPort()));
+      hosts.put(BOB, new EmulatedHost("bob", 2, directory, two.getLocalPort(), one.getLocalPort()));
+    }
+    for (EmulatedHost host : hosts.values()) {
+      host.powerOn();
+    }
+    hosts.values().forEach(EmulatedHost::awaitBoot);
+  }
+
+  @AfterAll
+  void powerOff() {
+    hosts.values().forEach(EmulatedHost::close);
+  }
+
+  @Test
+  @Order(1)
+  void refusesAUsedDiskAFullDiskAndATakenPort() {
+    host(BOB).must("mkfs.ext4 -q /dev/vdc 8M");
+    assertThatThrownBy(() -> submit(create(WEB, 32 * MIB, "/dev/vdc", Optional.empty())))
+        .hasMessage("/dev/vdc on bob cannot be used, because it contains data (ext4)");
+    assertThatThrownBy(() -> submit(create(WEB, 32 * MIB, "/dev/vda", Optional.empty())))
+        .hasMessageContaining("is mounted on /var");
+    assertThatThrownBy(() -> submit(create(WEB, 32 * MIB, "/dev/vdx", Optional.empty())))
+        .hasMessageContaining("does not exist");
+    assertThatThrownBy(() -> submit(create(WEB, 508 * MIB, "/dev/vdb", Optional.empty())))
+        .hasMessageContaining("has 508 MiB free");
+    assertThatThrownBy(() ->
+            submit(
+                new VolumeRequest.CreateVolume(
+                    WEB, 32 * MIB, disk("/dev/vdb"), Optional.empty(), Optional.of(23))))
+        .hasMessage("port 23 is already used on alice");
+    assertThat(leader.record.jobs()).isEmpty();
+    host(BOB).must("wipefs -a /dev/vdc");
+  }
+
+  @Test
+  @Order(2)
+  void aCanceledCreationLeavesBlankDisks() throws Exception {
+    submit(create(WEB, 32 * MIB, "/dev/vdb", Optional.empty()));
+    runUntil(JobAction.DISCONNECT);
+    leader.cancel(false);
+    assertThat(finish().state()).isEqualTo(JobState.ROLLED_BACK);
+    hosts
+        .values()
+        .forEach(host ->
+            assertThat(host.must("wipefs /dev/vdb; ls /etc/drbd.d/; drbdsetup events2 --now all"))
+                .isEqualTo("exists -"));
+    assertThat(leader.record.volumes()).isEmpty();
+  }
+
+  @Test
+  @Order(3)
+  void createsEqualReplicasOnUsedDisks() throws Exception {
+    hosts
+        .values()
+        .forEach(
+            host -> host.must("dd if=/dev/urandom of=/dev/vdb bs=1M seek=3 count=2 oflag=direct"));
+    submit(create(WEB, 16 * MIB, "/dev/vdb", Optional.empty()));
+    assertDone();
+    assertThat(Long.parseLong(host(ALICE).must("blockdev --getsize64 /dev/drbd100")))
+        .isGreaterThanOrEqualTo(16 * MIB);
+    host(ALICE).must("echo " + RECORD + " | dd of=/dev/drbd100 bs=4k conv=sync,fsync");
+    submit(new VolumeRequest.VerifyVolume(WEB));
+    assertThat(assertDone().result().differentBytes()).contains(0L);
+  }
+
+  @Test
+  @Order(4)
+  void aStepFromAnOldLogCannotTouchTheData() {
+    Job creation = leader.record.jobs().get(1);
+    for (JobAction action :
+        List.of(
+            JobAction.ZERO,
+            JobAction.CREATE_METADATA,
+            JobAction.INITIALIZE,
+            JobAction.DISCARD_LOGICAL_VOLUME)) {
+      JobPlan old = creation.plan();
+      JobPlan plan =
+          new JobPlan(
+              old.kind(),
+              old.volumes(),
+              List.of(new JobStep(action, WEB, List.of(ALICE))),
+              List.of(),
+              0,
+              Optional.empty(),
+              Optional.empty());
+      assertThat(
+              new StepRunner(
+                      host(ALICE), ALICE, JobUpdate.start(9, plan, "root", leader.now), _ -> {})
+                  .run())
+          .isEqualTo(
+              new StepOutcome.StepFailed(
+                  "/dev/ha/web may already hold data, so it is left as it is"));
+    }
+    assertRecordOn(ALICE);
+  }
+
+  @Test
+  @Order(5)
+  void allowsTwoPrimariesOnlyDuringAMigration() throws Exception {
+    assertThat(agent(BOB, WEB, Operation.PROMOTE, false)).isInstanceOf(AgentResult.Failed.class);
+    assertThat(agent(BOB, WEB, Operation.PROMOTE, true)).isEqualTo(AgentResult.OK);
+    assertThat(agent(ALICE, WEB, Operation.MONITOR, false))
+        .isInstanceOf(AgentResult.Promoted.class);
+    assertThat(host(ALICE).must("drbdadm role web; drbdsetup show web"))
+        .contains("Primary/Primary", "allow-two-primaries");
+    assertThat(agent(ALICE, WEB, Operation.DEMOTE, false)).isEqualTo(AgentResult.OK);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> !host(BOB).must("drbdsetup show web").contains("allow-two-primaries"));
+    assertRecordOn(BOB);
+  }
+
+  @Test
+  @Order(6)
+  void reportsOnlyCurrentDifferences() throws Exception {
+    host(ALICE).must("dd if=/dev/urandom of=/dev/ha/web bs=4k seek=100 count=3 oflag=direct");
+    submit(new VolumeRequest.VerifyVolume(WEB));
+    assertThat(assertDone().result().differentBytes()).contains(3 * 4096L);
+    // DRBD keeps its marks although these blocks are equal again.
+    host(BOB).must("dd if=/dev/zero of=/dev/drbd100 bs=4k seek=100 count=3 oflag=direct");
+    submit(new VolumeRequest.VerifyVolume(WEB));
+    assertThat(assertDone().result().differentBytes()).contains(0L);
+  }
+
+  @Test
+  @Order(7)
+  void growsAcrossAPowerLossBeforeTheMetadataHasMoved() throws Exception {
+    submit(new VolumeRequest.GrowVolume(WEB, 28 * MIB));
+    runUntil(JobAction.RESIZE);
+    host(ALICE).close();
+    host(ALICE).powerOn();
+    host(ALICE).awaitBoot();
+    assertThat(agent(ALICE, WEB, Operation.START, false)).isInstanceOf(AgentResult.Ok.class);
+    assertDone();
+    assertThat(Long.parseLong(host(BOB).must("blockdev --getsize64 /dev/drbd100")))
+        .isGreaterThanOrEqualTo(28 * MIB);
+    assertThat(host(ALICE).must("dd if=/dev/ha/web bs=4k count=1 iflag=direct status=none"))
+        .startsWith(RECORD);
+  }
+
+  @Test
+  @Order(8)
+  void replacesTheDiskOfThePrimary() throws Exception {
+    VolumeRequest replace = new VolumeRequest.ReplaceDisk(WEB, BOB, disk("/dev/vdc"));
+    assertThatThrownBy(() -> submit(replace)).hasMessageContaining("still uses its disk");
+    host(BOB).must("drbdadm detach web");
+    submit(replace);
+    runUntil(JobAction.WRITE_CONFIGURATION);
+    // As the cluster would after a reboot at this point.
+    host(BOB).must("drbdadm attach web");
+    assertDone();
+    assertThat(host(BOB).must("lvm lvs --noheadings -o lv_path")).isEqualTo("/dev/ha2/web");
+    assertThat(host(BOB).must("dd if=/dev/ha2/web bs=4k count=1 iflag=direct status=none"))
+        .startsWith(RECORD);
+  }
+
+  @Test
+  @Order(9)
+  void growsAMountedFileSystem() throws Exception {
+    ResourceId data = new ResourceId("data");
+    submit(
+        create(
+            data,
+            16 * MIB,
+            "/dev/vdb",
+            Optional.of(new VolumeFileSystem(VolumeFileSystem.Type.EXT4, "/srv/data"))));
+    assertDone();
+    submit(new VolumeRequest.GrowVolume(data, 32 * MIB));
+    assertDone();
+    assertThat(Integer.parseInt(host(ALICE).must("df -m /srv/data | awk 'END { print $2 }'")))
+        .isGreaterThan(28);
+  }
+
+  @Test
+  @Order(10)
+  void measuresEverySetupAndDeletesTheScratchVolumes() throws Exception {
+    submit(
+        new VolumeRequest.BenchVolumes(16 * MIB, disk("/dev/vdb"), Duration.ofSeconds(1), false));
+    assertThat(assertDone().result().measurements())
+        .hasSize(3 * (2 + 1 + 2 + 2))
+        .allMatch(one ->
+            one.bytesPerSecond() > 0
+                && one.p99Micros() >= one.medianMicros()
+                && one.medianMicros() > 0);
+    assertThat(host(ALICE).must("lvm lvs; ls /etc/drbd.d/")).doesNotContain("bench");
+  }
+
+  @Test
+  @Order(11)
+  void theToolsOfDrbd9AcceptTheirConfiguration() {
+    ManagedVolume volume = leader.record.volume(WEB).orElseThrow();
+    host(ALICE).write("/tmp/9.res", new DrbdConfigFile(volume, true).withFencing("/bin/true"));
+    assertThat(
+            host(ALICE).must("DRBD_DRIVER_VERSION_OVERRIDE=9.2.0 drbdadm -c /tmp/9.res dump web"))
+        .contains("node-id", "fence-peer");
+  }
+
+  @Test
+  @Order(12)
+  void removesOnlyItsOwnLogicalVolumes() throws Exception {
+    host(ALICE).must("lvm lvcreate -y -n foreign -L 4m ha");
+    submit(new VolumeRequest.RemoveVolume(WEB));
+    assertDone();
+    assertThat(host(ALICE).must("lvm lvs --noheadings -o lv_name | xargs; ls /etc/drbd.d/"))
+        .isEqualTo("data foreign\ndata.res");
+    assertThat(leader.yaml()).doesNotContain("web");
+  }
+
+  private EmulatedHost host(NodeName node) {
+    return Objects.requireNonNull(hosts.get(node));
+  }
+
+  private void assertRecordOn(NodeName node) {
+    assertThat(host(node).must("dd if=/dev/drbd100 bs=4k count=1 iflag=direct status=none"))
+        .startsWith(RECORD);
+  }
+
+  private static StorageTarget disk(String path) {
+    return new StorageTarget(
+        List.of(),
+        Optional.empty(),
+        new TreeMap<>(Map.of(StorageTarget.ALL_NODES, path)),
+        Optional.empty());
+  }
+
+  private static VolumeRequest create(
+      ResourceId name, long bytes, String disk, Optional<VolumeFileSystem> fileSystem) {
+    return new VolumeRequest.CreateVolume(name, bytes, disk(disk), fileSystem, Optional.empty());
+  }
+
+  private void submit(VolumeRequest request) throws Exception {
+    for (ManagedVolume volume : leader.record.volumes()) {
+      for (NodeName node : hosts.keySet()) {
+        agent(node, volume.name(), Operation.MONITOR, false);
+      }
+    }
+    List<HostInventory> inventories =
+        onHosts(
+            hosts.keySet(),
+            host ->
+                new HostInspector(host)
+                    .inventory(
+                        host.name,
+                        List.of(host.address()),
+                        new HostInventory.InventoryQuery(
+                            request.target().disk(host.name), Optional.empty())));
+    leader.submit(request, false, inventories);
+  }
+
+  private interface HostTask<T> {
+    T on(EmulatedHost host) throws Exception;
+  }
+
+  private <T> List<T> onHosts(Collection<NodeName> nodes, HostTask<T> task) throws Exception {
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      List<T> results = new ArrayList<>();
+      for (Future<T> result :
+          nodes.stream().map(node -> threads.submit(() -> task.on(host(node)))).toList()) {
+        results.add(result.get());
+      }
+      return results;
+    }
+  }
+
+  private Job assertDone() throws Exception {
+    Job job = finish();
+    assertThat(job.state()).as(job.cause()).isEqualTo(JobState.DONE);
+    return job;
+  }
+
+  private Job finish() throws Exception {
+    while (leader.job().state().isActive()) {
+      runStep();
+    }
+    return leader.job();
+  }
+
+  private void runUntil(JobAction action) throws Exception {
+    while (leader.job().step().orElseThrow(() -> new AssertionError(leader.job().cause())).action()
+        != action) {
+      runStep();
+    }
+  }
+
+  private void runStep() throws Exception {
+    Job job = leader.job();
+    JobStep step = job.step().orElseThrow();
+    if (step.nodes().isEmpty()) {
+      playCluster(step.action(), job.plan().volume(step));
+      leader.report(job.stepId(), ALICE, new StepOutcome.StepReady());
+      return;
+    }
+    List<NodeName> nodes =
+        step.nodes().stream()
+            .filter(node ->
+                !step.action().needsOneNode()
+                    || leader.states.get(List.of(step.volume(), node)) == State.PROMOTED)
+            .toList();
+    HostTask<StepOutcome> task = host -> new StepRunner(host, host.name, job, _ -> {}).run();
+    List<StepOutcome> outcomes = onHosts(nodes, task);
+    if (outcomes.stream().allMatch(new StepOutcome.StepDone(JobResult.NONE)::equals)) {
+      outcomes = onHosts(nodes, task);
+    }
+    for (int i = 0; i < nodes.size(); i++) {
+      leader.report(job.stepId(), nodes.get(i), outcomes.get(i));
+    }
+  }
+
+  private void playCluster(JobAction action, ManagedVolume volume) throws Exception {
+    if (action == JobAction.WAIT_UNTIL_STARTED) {
+      onHosts(hosts.keySet(), host -> agent(host.name, volume.name(), Operation.START, false));
+      assertThat(agent(ALICE, volume.name(), Operation.PROMOTE, false)).isEqualTo(AgentResult.OK);
+      if (volume.fileSystem().isPresent()) {
+        host(ALICE).must("mkdir -p /srv/data; mount " + volume.device() + " /srv/data");
+        leader.states.put(List.of(volume.mountResource(), ALICE), State.STARTED);
+      }
+    } else if (action == JobAction.REMOVE_RESOURCES) {
+      for (NodeName node : hosts.keySet()) {
+        assertThat(agent(node, volume.name(), Operation.STOP, false)).isEqualTo(AgentResult.OK);
+      }
+    }
+  }
+
+  /** Runs the real agent, and passes what it finds to the leader. */
+  private AgentResult agent(
+      NodeName node, ResourceId volume, Operation operation, boolean forMigration)
+      throws InterruptedException {
+    SortedMap<NodeName, Standing> members =
+        new TreeMap<>(Map.of(ALICE, Standing.MEMBER, BOB, Standing.MEMBER));
+    ClusterView cluster =
+        () ->
+            new ClusterView.Facts(
+                members, new TreeMap<>(), new TreeMap<>(Map.of(volume, members.keySet())));
+    DrbdAgent agent = new DrbdAgent(AgentSettings.nowhere().with(cluster), directory);
+    SortedMap<String, String> environment =
+        new TreeMap<>(
+            Map.of(MigrationVolumes.ENABLED, "true", "OCF_RESKEY_CRM_meta_promoted_max", "1"));
+    if (forMigration) {
+      environment.put(MigrationVolumes.BESIDE_SOURCE, "alice");
+    }
+    Duration timeout = Duration.ofMinutes(2);
+    String patience = operation == Operation.PROMOTE && !forMigration ? "1s" : "1min";
+    AgentCall call =
+        new AgentCall(
+            volume,
+            AgentRef.builtIn("drbd"),
+            operation,
+            Duration.ofSeconds(operation == Operation.MONITOR ? 10 : 0),
+            new TreeMap<>(Map.of("resource", volume.value(), "connect-timeout", patience)),
+            environment,
+            timeout,
+            MonoClock.SYSTEM.now().plus(timeout),
+            new Term(1),
+            node,
+            Optional.empty(),
+            Optional.empty(),
+            attributesOf(node),
+            (Command command, MonoTime _) -> host(node).run(command, timeout),
+            MonoClock.SYSTEM);
+    return switch (operation) {
+      case START -> agent.start(call);
+      case STOP -> agent.stop(call);
+      case PROMOTE -> agent.promote(call);
+      case DEMOTE -> agent.demote(call);
+      case Operation _ -> agent.monitor(call);
+    };
+  }
+
+  private AttributeSink attributesOf(NodeName node) {
+    return new AttributeSink() {
+      @Override
+      public void set(String name, Optional<String> value) {
+        synchronized (leader) {
+          leader.setAttribute(node, name, value);
+          for (ManagedVolume volume : leader.record.volumes()) {
+            Optional<State> state =
+                Replica.of(leader.record.attributes(), volume.name(), node)
+                    .map(replica -> replica.isPrimary() ? State.PROMOTED : State.UNPROMOTED);
+            leader.states.put(List.of(volume.name(), node), state.orElse(State.STOPPED));
+          }
+        }
+      }
+
+      @Override
+      public void promotionScore(ResourceId resource, Optional<Score> score) {}
+    };
+  }
+}

@@ -1,0 +1,141 @@
+package ha.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.api.Refusal;
+import ha.api.ResourceStatus;
+import ha.api.job.HostInventory;
+import ha.api.job.JobMessages.JobAnswer;
+import ha.api.job.JobMessages.JobCancel;
+import ha.api.job.JobMessages.JobRequest;
+import ha.api.job.JobMessages.JobSubmission;
+import ha.api.job.JobMessages.StepOutcome;
+import ha.api.job.JobMessages.StepReport;
+import ha.api.job.JobMessages.StepVerdict;
+import ha.api.job.VolumeRequest;
+import ha.model.NodeName;
+import ha.model.job.Job;
+import ha.model.json.Json;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.yaml.ReadResult;
+import ha.model.yaml.YamlReader;
+import ha.model.yaml.read.CronValidator;
+import ha.model.yaml.syntax.Finding;
+import ha.model.yaml.syntax.FindingCode;
+import ha.storage.job.JobContext;
+import ha.storage.job.JobDecision;
+import ha.storage.job.JobLeader;
+import ha.storage.plan.JobPlanner;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The leader of a two-node cluster, as far as jobs depend on it. Every entry is committed at once.
+ */
+final class TestLeader {
+  static final NodeName ALICE = new NodeName("alice");
+  static final NodeName BOB = new NodeName("bob");
+  static final String YAML =
+      """
+      cluster: {name: test}
+      nodes:
+        alice: {links: [192.168.9.1], fence: [alice-bmc]}
+        bob: {links: [192.168.9.2], fence: [bob-bmc]}
+      fence-devices:
+        alice-bmc: {agent: ipmi, address: 10.0.9.1, user: ha, password-file: secrets/bmc}
+        bob-bmc: {agent: ipmi, address: 10.0.9.2, user: ha, password-file: secrets/bmc}
+      resources:
+        # Must survive every edit.
+        other: {agent: dummy}
+      """;
+
+  final Set<NodeName> members = new TreeSet<>(List.of(ALICE, BOB));
+  final Set<NodeName> inMaintenance = new TreeSet<>();
+  final Map<List<Object>, ResourceStatus.State> states = new HashMap<>();
+  Instant now = Instant.parse("2026-01-01T00:00:00Z");
+  ClusterRecord record = ClusterRecord.EMPTY;
+
+  TestLeader() {
+    configure(YAML);
+  }
+
+  void configure(String yaml) {
+    commit(List.of(new LedgerEntry.DefinitionsApplied(now, yaml, "root@alice", "")));
+  }
+
+  void commit(List<LedgerEntry> entries) {
+    // Through JSON, as on the way to the other nodes.
+    entries.forEach(entry ->
+        record = record.apply(record.position(), Json.read(Json.text(entry), LedgerEntry.class)));
+    now = now.plusSeconds(1);
+  }
+
+  String yaml() {
+    return record.revision().orElseThrow().yaml();
+  }
+
+  void setAttribute(NodeName node, String name, Optional<String> value) {
+    commit(List.of(new LedgerEntry.AttributeChanged(now, node, name, value, "agent")));
+  }
+
+  JobContext context() {
+    Set<NodeName> off = new TreeSet<>(List.of(ALICE, BOB));
+    off.removeAll(members);
+    return new JobContext(
+        now,
+        YamlReader.definitionsIn("cluster.yaml", yaml()).orElseThrow(),
+        record,
+        members,
+        inMaintenance,
+        off,
+        true,
+        (resource, node) ->
+            states.getOrDefault(List.of(resource, node), ResourceStatus.State.STOPPED),
+        (yaml, author, reason) -> {
+          ReadResult read = new YamlReader(CronValidator.SHAPE_ONLY).read("cluster.yaml", yaml);
+          assertThat(read.findings())
+              .as(yaml)
+              .noneMatch(f ->
+                  f.severity() == Finding.Severity.ERROR
+                      || f.code()
+                          .equals(Optional.of(FindingCode.CONFIG_MISSING_DEPENDENCY.code())));
+          return List.of(new LedgerEntry.DefinitionsApplied(now, yaml, author, reason));
+        });
+  }
+
+  JobAnswer submit(VolumeRequest request, boolean dryRun, List<HostInventory> hosts)
+      throws Refusal {
+    JobSubmission submission =
+        new JobSubmission(new JobRequest(request, dryRun, ""), hosts, new TreeMap<>());
+    JobDecision<JobAnswer> decision =
+        new JobPlanner(
+                context(),
+                Json.read(Json.text(submission), JobSubmission.class),
+                "root@alice",
+                (_, after) -> after)
+            .decide();
+    commit(decision.entries());
+    return decision.answer();
+  }
+
+  Job job() {
+    return record.jobs().getLast();
+  }
+
+  StepVerdict report(Job.StepId step, NodeName from, StepOutcome outcome) {
+    var decision = new JobLeader(context()).report(new StepReport(step, outcome), from);
+    commit(decision.entries());
+    return decision.answer().verdict();
+  }
+
+  void cancel(boolean force) throws Refusal {
+    commit(new JobLeader(context()).cancel(new JobCancel(job().id(), force), "root@bob").entries());
+  }
+}
