@@ -262,6 +262,7 @@ class Lab:
     def end(self):
         for node in self.each():
             node.stop()
+            node.more_disks = []
         wire = running(layout.RUN / "wire.pid", "stack.wire")
         if wire is not None:
             os.kill(wire, signal.SIGTERM)

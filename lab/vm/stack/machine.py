@@ -40,6 +40,7 @@ class Machine:
         self.memory = memory
         self.directory = layout.directory(name)
         self.directory.mkdir(parents=True, exist_ok=True)
+        self.more_disks = []  # files that the host sees as /dev/vdc, /dev/vdd, ...
 
     # --- disks --------------------------------------------------------------------------------------
 
@@ -77,6 +78,8 @@ class Machine:
             "-device", "virtio-blk-pci,drive=root",
             "-drive", drive.format("drbd", self.directory / "drbd.raw", "raw", "unsafe"),
             "-device", "virtio-blk-pci,drive=drbd",
+            *(word for file in self.more_disks
+              for word in ("-drive", drive.format(file.stem, file, "raw", "unsafe"), "-device", f"virtio-blk-pci,drive={file.stem}")),
             "-netdev", f"user,id=lab,restrict=on,hostfwd=tcp:127.0.0.1:{port('exec')}-:23,hostfwd=tcp:127.0.0.1:{port('api')}-:24",
             "-device", f"virtio-net-pci,netdev=lab,mac=52:54:00:00:00:0{n},romfile=",
             "-netdev", f"dgram,id=office,local.type=inet,local.host=127.0.0.1,local.port={port('office')},"

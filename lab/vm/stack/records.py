@@ -4,7 +4,7 @@ import re
 from collections import defaultdict
 
 from stack import layout
-from stack.machine import LabError
+from stack.machine import LabError, Machine
 
 LINE = re.compile(r"([0-9.]+) (\w+) rec (\w+) ([0-9a-f]+) (\d+)$")
 SECTOR = 512  # a record has one of its own
@@ -72,12 +72,17 @@ def violations(machine, heard, disk):
 def check(lab, machines):
     """Of a cluster that runs: no acknowledged record lost, never two writers."""
     node = next(n for n in lab.each() if n.pid() and n.run("mountpoint -q /srv/xen", timeout=20)[0] == 0)
-    heard = {machine: told(machine) for machine in machines}
+    return check_disks(node, {machine: f"/srv/xen/{machine}.img" for machine in machines})
+
+
+def check_disks(node: Machine, disks: dict[str, str]) -> dict[str, int]:
+    """The same check, given a node that can read the disks and the path of each machine's disk."""
+    heard = {machine: told(machine) for machine in disks}
     # Read past the page cache of this node; the machine may be writing from the other. As far as it
     # has told, and a little further.
     disk = node.must(
         "".join(
-            f"dd if=/srv/xen/{machine}.img bs=64k count={max((r.number for r in records), default=0) * SECTOR // 65536 + 2}"
+            f"dd if={disks[machine]} bs=64k count={max((r.number for r in records), default=0) * SECTOR // 65536 + 2}"
             " iflag=direct 2>/dev/null | tr -d '\\0'\n"
             for machine, records in heard.items()
         ),

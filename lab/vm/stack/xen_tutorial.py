@@ -5,22 +5,25 @@ from typing import Protocol
 
 import tutorial
 
-from stack import layout, records, volume
+from stack import layout, records
 from stack.lab import DOMAIN, EMULATION, Lab
 from stack.machine import LabError
 from stack.scenarios import is_up_again, scenario, writes
 
 PAGE = layout.PROJECT / "docs/TUTORIAL-DRBD-XEN.md"
 VM = "web"
+DEVICE = "/dev/drbd100"
+DISK_BYTES = 1 << 30
 TIMEOUT = 700  # seconds for one command
 
-# The lab's hosts differ from the reader's: another disk and installation directory, less space and memory, an emulated
+# The lab's hosts differ from the reader's: another disk, less space and memory, an emulated
 # CPU, and a guest that boots directly from a kernel.
 GUEST_BOOT = ("kernel", "ramdisk", "extra", "tsc_mode", "cpuid")
 SUBSTITUTIONS = {
-    "/dev/vg0/r0": "/dev/vdb",
-    "/usr/share/ha/": "/opt/ha/",
-    "mkfs.ocfs2 ": "mkfs.ocfs2 -b 4K -C 4K -J size=4M ",
+    "/dev/sdb": "/dev/vdc",
+    "--size 40G": "--size 16M",
+    "--size 200G": "--size 320M",
+    "--size +100G": "--size +32M",
     "  name: xen-ha\n": "  name: xen-ha\n" + "".join(f"  {line}\n" for line in EMULATION),
     "memory = 2048": "memory = 96",
     'kernel = "/usr/lib/grub-xen/grub-i386-xen_pvh.bin"': "\n".join(
@@ -59,9 +62,14 @@ def boot_fresh_hosts(lab: Lab) -> None:
     lab.start_wire()
     for node in lab.each():
         node.fresh_disks()
+        node.more_disks = [node.directory / f"{name}.raw" for name in ("vdc", "vdd")]
+        for file in node.more_disks:
+            with file.open("wb") as disk:
+                disk.truncate(DISK_BYTES)
         (node.directory / "journal").unlink(missing_ok=True)
         node.start_bmc()
     lab.boot()
+    lab.together(lambda node: node.must("rm /etc/drbd.d/r0.res /etc/ocfs2/cluster.conf /etc/sysctl.d/ha.conf"))
 
 
 def execute(lab: Lab, command: tutorial.Command) -> None:
@@ -87,8 +95,6 @@ def execute(lab: Lab, command: tutorial.Command) -> None:
 def perform(run: Run, action: tutorial.Action) -> None:
     lab = run.lab
     match action.words:
-        case ["create-image"]:
-            lab.alice.must(f"truncate -s 8M /srv/xen/{VM}.img")
         case ["wait-for-vm", host]:
             lab.wait(f"{VM} writes on {host}", lambda: writes(VM, host), 420)
         case ["power-off", host]:
@@ -100,8 +106,14 @@ def perform(run: Run, action: tutorial.Action) -> None:
             raise LabError(f"{PAGE.name}:{action.line}: unknown action {action.words}")
 
 
+def check_records(run: Run) -> None:
+    """Fails if the VM's disk lacks an acknowledged record, or if two copies of the VM have written."""
+    counts = records.check_disks(run.lab.nodes[records.latest(VM).node], {VM: DEVICE})
+    run.say(f"all {counts[VM]} records are on the disk, from one writer at a time")
+
+
 def xen_tutorial(run: Run) -> None:
-    """The commands of the DRBD and Xen tutorial: setup, live migration and power loss."""
+    """The commands of the DRBD and Xen tutorial: a volume from blank disks, live migration, power loss, OCFS2."""
     steps = read_steps()
     boot_fresh_hosts(run.lab)
     for step in steps:
@@ -113,8 +125,7 @@ def xen_tutorial(run: Run) -> None:
     boots = {record.boot for record in records.told(VM)}
     if len(boots) != 2:
         raise LabError(f"{VM} booted {len(boots)} times; expected its first start and one restart after the power loss")
-    records.check(run.lab, [VM])
-    volume.check(run.lab, "ocfs2")
+    check_records(run)
 
 
 # Not a decorator, because an untyped decorator would hide the function from mypy.
