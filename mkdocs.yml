@@ -43,6 +43,7 @@ nav:
           - docs/FENCING.md
           - docs/FENCE-TESTING.md
           - docs/WITNESS.md
+          - docs/VOLUMES.md
           - docs/STORAGE.md
           - docs/VIRTUAL-MACHINES.md
           - docs/PACEMAKER.md
@@ -53,6 +54,7 @@ nav:
           - docs/ALERTS.md
           - docs/MONITORING.md
           - docs/OUTAGES.md
+          - docs/JOBS.md
       - Maintain:
           - docs/MAINTENANCE.md
           - docs/NODES.md
