@@ -38,7 +38,7 @@ final class VolumeJobsTest {
   private static final NodeName BOB = new NodeName("bob");
   private static final NodeName CAROL = new NodeName("carol");
 
-  private enum Trouble {
+  enum Trouble {
     POWER_LOSS_IN_STEP,
     POWER_LOSS_BEFORE_REPORT,
     DAEMON_KILLED,

@@ -47,6 +47,7 @@ final class CodeRules {
     "ha.fencing.disk..",
     "ha.fencing.ipmi..",
     "ha.fencing.watchdog..",
+    "ha.storage.host..",
     "ha.e2e.."
   };
 

@@ -106,7 +106,8 @@ public final class ResourceWriter {
   }
 
   private static boolean promotingIfPromotable(SortedMap<String, String> values) {
-    boolean promoting = OptionNames.PROMOTING.stream().anyMatch(values::containsKey);
+    boolean promoting =
+        OptionNames.PROMOTING.stream().anyMatch(option -> values.containsKey(option));
     return !promoting || "true".equals(values.get(CloneReader.PROMOTABLE));
   }
 
