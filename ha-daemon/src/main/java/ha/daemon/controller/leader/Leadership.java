@@ -400,7 +400,7 @@ public final class Leadership {
     pendingPlans.ask(
         this,
         inputs(view, Optional.empty(), step.wall()),
-        (plan, _, then) -> decided(plan, then),
+        (plan, now, then) -> decided(plan, now, then),
         step);
   }
 
@@ -411,8 +411,9 @@ public final class Leadership {
     return () -> PlanInputs.of(view.definitions(), view.record(), facts, without, at);
   }
 
-  private void decided(PreparedPlan plan, Step step) {
+  private void decided(PreparedPlan plan, ControllerView view, Step step) {
     decisions++;
+    services.beforePlanChange(view.record());
     execution.replace(plan, step);
     services.planChanged();
     if (!plan.plan().actions().isEmpty() && !plan.summary().equals(saidLast)) {

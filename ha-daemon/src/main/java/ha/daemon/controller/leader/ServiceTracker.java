@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,9 @@ final class ServiceTracker {
   /** Computed when it is first needed, at most once for each plan. */
   private Optional<RecoveryStops> recoveryStops = Optional.empty();
 
+  /** The failed service for which an earlier plan began to stop a service. */
+  private final Map<ResourceId, ResourceId> stoppingFor = new HashMap<>();
+
   /** An operation that has just ended: when it took effect, and why it was planned. */
   private record Trigger(Instant at, String reason) {}
 
@@ -76,6 +80,20 @@ final class ServiceTracker {
     this.members = members;
     this.entries = entries;
     this.plan = plan;
+  }
+
+  /** The next plan may no longer contain the recovery for which a stop is still running. */
+  void beforePlanChange(ClusterRecord record) {
+    List<ResourceId> stopping =
+        members.values().stream()
+            .flatMap(member -> member.inFlight().stream())
+            .filter(operation -> isStop(operation.operation()))
+            .map(operation -> new ResourceId(operation.resource().base()))
+            .toList();
+    stoppingFor.keySet().retainAll(new HashSet<>(stopping));
+    for (ResourceId service : stopping) {
+      recovered(service, record).ifPresent(failed -> stoppingFor.put(service, failed));
+    }
   }
 
   void planChanged() {
@@ -319,7 +337,10 @@ final class ServiceTracker {
     if (recoveryStops.isEmpty()) {
       recoveryStops = Optional.of(new RecoveryStops(plan.get(), other -> hasFailed(other, record)));
     }
-    return recoveryStops.get().cause(service);
+    return recoveryStops
+        .get()
+        .cause(service)
+        .or(() -> Optional.ofNullable(stoppingFor.get(service)));
   }
 
   private boolean hasFailed(ResourceId service, ClusterRecord record) {
@@ -333,6 +354,10 @@ final class ServiceTracker {
   }
 
   private static boolean isStop(OperationRecord result) {
-    return result.operation().equals("stop") || result.operation().equals("demote");
+    return isStop(result.operation());
+  }
+
+  private static boolean isStop(String operation) {
+    return operation.equals("stop") || operation.equals("demote");
   }
 }
