@@ -132,6 +132,10 @@ final class RealDrbdTest {
                 new VolumeRequest.CreateVolume(
                     WEB, 32 * MIB, disk("/dev/vdb"), Optional.empty(), Optional.of(23))))
         .hasMessage("port 23 is already used on alice");
+    host(BOB).must("touch /etc/drbd.d/web.res");
+    assertThatThrownBy(() -> submit(create(WEB, 32 * MIB, "/dev/vdb", Optional.empty())))
+        .hasMessageContainingAll("bob", "web");
+    host(BOB).must("rm /etc/drbd.d/web.res");
     assertThat(leader.record.jobs()).isEmpty();
     host(BOB).must("wipefs -a /dev/vdc");
   }
@@ -273,6 +277,15 @@ final class RealDrbdTest {
     assertDone();
     assertThat(Integer.parseInt(host(ALICE).must("df -m /srv/data | awk 'END { print $2 }'")))
         .isGreaterThan(28);
+  }
+
+  @Test
+  @Order(13)
+  void refusesToRemoveAFileSystemThatAProcessUses() {
+    String pid = host(ALICE).must("sleep 600 >/srv/data/log 2>&1 </dev/null & echo $!");
+    assertThatThrownBy(() -> submit(new VolumeRequest.RemoveVolume(new ResourceId("data"))))
+        .hasMessage("/dev/drbd101 on alice is still used by process " + pid + ", in /srv/data");
+    host(ALICE).must("kill " + pid);
   }
 
   @Test

@@ -83,4 +83,9 @@ public record HostInventory(
   public Optional<VolumeGroup> volumeGroup(String name) {
     return volumeGroups.stream().filter(group -> group.name().equals(name)).findFirst();
   }
+
+  /** The key in {@link #openDevices} for a process that uses the file system on a device. */
+  public static String filesOn(String device) {
+    return device + "/";
+  }
 }

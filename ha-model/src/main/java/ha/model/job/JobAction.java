@@ -30,12 +30,12 @@ public enum JobAction {
   VERIFY("compare the replicas of %s, and repeat that if they differ", Trait.INTERRUPTIBLE),
   RECORD_VERIFICATION("record the result for %s", Trait.PLAIN),
 
-  STOP_RESOURCES("tell the cluster to stop %s", Trait.PLAIN),
+  STOP_RESOURCES("stop the resources of %s", Trait.PLAIN),
   RESTART_RESOURCES("let the cluster start %s again", Trait.PLAIN),
   REMOVE_RESOURCES(
       "wait until %s has stopped, and remove it from the cluster configuration",
       Trait.INTERRUPTIBLE),
-  DELETE("delete %s and all its data", Trait.PLAIN),
+  DELETE("delete the volume %s and all its data", Trait.PLAIN),
   DISCARD_CONFIGURATION(
       "stop the unused volume %s, and delete its DRBD configuration", Trait.PLAIN),
   DISCARD_LOGICAL_VOLUME("delete the unused logical volume of %s", Trait.PLAIN),

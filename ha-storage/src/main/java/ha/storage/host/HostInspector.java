@@ -46,6 +46,7 @@ public final class HostInspector {
           "linux-image-generic");
 
   private static final Pattern RESOURCE = Pattern.compile("(?m)^resource\\s+\"?([^\\s\"{]+)");
+  private static final Pattern RESOURCE_FILE = Pattern.compile("(?m)^(.+)\\.res$");
   private static final Pattern MINOR =
       Pattern.compile("(?m)^\\s*device\\s[^;]*?(?:minor\\s+|/dev/drbd)([0-9]{1,7})\\s*;");
   private static final Pattern PORT =
@@ -72,6 +73,8 @@ public final class HostInspector {
     boolean hasLvm = !missing.contains("lvm");
     String configuration = missing.contains("drbdadm") ? "" : drbdConfiguration();
     List<String> resources = new ArrayList<>(found(RESOURCE, configuration).toList());
+    // A new volume needs the file name too, whatever the file contains.
+    found(RESOURCE_FILE, String.join("\n", host.list("/etc/drbd.d"))).forEach(resources::add);
     if (DrbdDevice.isModuleLoaded(host) && !missing.contains("drbdadm")) {
       found(RUNNING_RESOURCE, tools.query("drbdsetup", "events2", "--now", "all"))
           .forEach(resources::add);

@@ -2,10 +2,13 @@ package ha.storage.host;
 
 import ha.agents.Tools;
 import ha.agents.command.Command;
+import ha.api.job.HostInventory;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -20,14 +23,24 @@ record OpenDevices(StorageHost host) {
     if (minors.isEmpty()) {
       return open;
     }
-    List<String> mounted =
-        host.read("/proc/mounts").orElse("").lines().map(line -> line.split(" ", 2)[0]).toList();
+    Map<String, String> mounted = new TreeMap<>();
+    host.read("/proc/mounts")
+        .orElse("")
+        .lines()
+        .map(line -> line.split(" ", 3))
+        .filter(fields -> fields.length == 3)
+        .forEach(fields -> mounted.putIfAbsent(fields[0], fields[1].replace("\\040", " ")));
     List<String> xenDisks = xenDisks();
     List<String> ofProcesses = ofProcesses();
     for (int minor : minors) {
       String device = "/dev/drbd" + minor;
-      if (mounted.contains(device)) {
+      String directory = mounted.get(device);
+      if (directory != null) {
         open.put(device, "mounted");
+        userOf(directory)
+            .ifPresent(pid ->
+                open.put(
+                    HostInventory.filesOn(device), "used by process " + pid + ", in " + directory));
       } else if (xenDisks.contains("%x:%x".formatted(DRBD_MAJOR, minor))) {
         open.put(device, "attached to a Xen VM");
       } else if (ofProcesses.contains(device)) {
@@ -48,6 +61,21 @@ record OpenDevices(StorageHost host) {
           .ifPresent(numbers::add);
     }
     return numbers;
+  }
+
+  /** A process that has an open file or its working directory there. */
+  private Optional<String> userOf(String directory) throws InterruptedException {
+    String script =
+        "find /proc/[0-9]*/fd /proc/[0-9]*/cwd -maxdepth 1 \\( -lname \"$1\" -o -lname \"$1/*\" \\)"
+            + " -print -quit";
+    Command find =
+        Command.of(List.of("sh", "-c", script, "sh", directory), Tools.environment()).forParsing();
+    return host.run(find, Duration.ofSeconds(30))
+        .output()
+        .lines()
+        .filter(link -> link.startsWith("/proc/"))
+        .map(link -> link.split("/", -1)[2])
+        .findFirst();
   }
 
   /** The exit code is ignored, because processes end while they are searched. */

@@ -16,6 +16,7 @@ import ha.model.volume.VolumeFileSystem;
 import ha.storage.job.JobContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -76,13 +77,17 @@ final class NewVolumes {
                 .orElse(4);
     if (bytes < minimum || bytes > MAX_BYTES) {
       throw Preflight.invalid(
-          "the size must be between "
+          "the size"
+              + fileSystem
+                  .map(fs -> " of a volume with " + fs.type().name().toLowerCase(Locale.ROOT))
+                  .orElse("")
+              + " must be between "
               + Sizes.rounded(minimum)
               + " and "
               + Sizes.rounded(MAX_BYTES)
               + ", but is "
               + Sizes.rounded(bytes),
-          "give the size with a unit, such as --size 50G");
+          "choose a size in this range, such as --size 50G");
     }
   }
 

@@ -44,7 +44,14 @@ record Preflight(JobContext context, JobSubmission submission) {
             .toList();
     List<NodeName> pair =
         (target.nodes().isEmpty() ? all : target.nodes()).stream().distinct().sorted().toList();
-    if (pair.size() != 2 || !all.containsAll(pair)) {
+    for (NodeName node : pair) {
+      if (!all.contains(node)) {
+        throw invalid(
+            "'" + node + "' is not one of the nodes that can run resources",
+            "choose two of these nodes: " + Phrases.list(all));
+      }
+    }
+    if (pair.size() != 2) {
       throw invalid(
           "a volume needs exactly two of the nodes that can run resources ("
               + Phrases.list(all)
@@ -83,7 +90,10 @@ record Preflight(JobContext context, JobSubmission submission) {
         .orElseThrow(() ->
             unavailable(
                 node + " has not reported its storage: " + why,
-                Fix.advice("fix the cause, and retry")));
+                Fix.advice(
+                    "check the load of "
+                        + node
+                        + " and that the command lvs responds there, and then retry")));
   }
 
   /** As {@link #host}, for a node that gets a replica. */
@@ -109,9 +119,14 @@ record Preflight(JobContext context, JobSubmission submission) {
 
   /** The cluster could not stop an open device, and would fence its node. */
   void requireClosed(ManagedVolume volume, NodeName node) throws Refusal {
-    String user = host(node).openDevices().get(volume.device());
-    if (user != null
-        && context.state().apply(volume.mountResource(), node) != ResourceStatus.State.STARTED) {
+    // The cluster unmounts its own mount, but would have to kill the processes that use it.
+    boolean ownMount =
+        context.state().apply(volume.mountResource(), node) == ResourceStatus.State.STARTED;
+    String user =
+        host(node)
+            .openDevices()
+            .get(ownMount ? HostInventory.filesOn(volume.device()) : volume.device());
+    if (user != null) {
       throw new Refusal(
           Kind.REFUSED,
           VolumeError.VOLUME_IN_USE,

@@ -248,18 +248,17 @@ public final class VolumeCommands {
       }
       Optional<VerifyState.VerifySchedule> schedule =
           Optional.of(every).filter(text -> !text.equals("never")).map(this::schedule);
+      String is = options.dryRun ? " would be " : " is ";
       String text =
           schedule
-              .map(due -> name + " is verified " + VolumeView.schedule(due, context))
-              .orElse(name + " is no longer verified automatically");
+              .map(due -> name + is + "verified " + VolumeView.schedule(due, context))
+              .orElse(name + is + "verified only on request");
       context.show(
           starter.send(new VolumeRequest.ScheduleVerify(name, schedule), options.dryRun),
           page ->
               page.add(
                   Line.GOOD,
-                  options.dryRun
-                      ? "All checks passed. This was a dry run, so nothing was changed."
-                      : text));
+                  options.dryRun ? text + ". This was a dry run, so nothing was changed." : text));
       return ExitCode.OK;
     }
 
@@ -268,7 +267,8 @@ public final class VolumeCommands {
           Durations.read(text)
               .orElseThrow(() ->
                   StorageOptions.usage(
-                      "'" + text + "' is not an interval", "use a value such as 30d, or never"));
+                      "'" + text + "' is not an interval",
+                      "use days or hours, such as 30d or 12h, or use never"));
       return new VerifyState.VerifySchedule(
           interval,
           starting == null ? context.now().plus(interval) : TimeArguments.ahead(starting, context));
@@ -318,6 +318,7 @@ public final class VolumeCommands {
 
   @Command(
       name = "remove",
+      aliases = "delete",
       description = "Remove a volume from the cluster, and delete its data on both nodes.")
   final class RemoveVolumeCommand implements Callable<Integer> {
     @Mixin private final JobOptions options = new JobOptions();

@@ -15,9 +15,11 @@ import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Sizes;
 import ha.model.job.Job;
+import ha.model.job.JobPlan.JobKind;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
 import ha.model.volume.VolumeFileSystem;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -43,7 +45,9 @@ final class VolumeView {
       Optional<Replica> diskless =
           replicas.stream().filter(replica -> replica.disk().equals("Diskless")).findFirst();
       if (managed.filter(volume -> !volume.complete()).isPresent()) {
-        return Line.of(Tone.WARNING, "incomplete");
+        boolean creating =
+            job.filter(running -> running.plan().kind() == JobKind.CREATE).isPresent();
+        return Line.of(Tone.WARNING, creating ? "being created" : "incomplete");
       } else if (replicas.isEmpty()) {
         return Line.of("stopped");
       } else if (Replica.splitBrain(replicas).isPresent()) {
@@ -192,8 +196,10 @@ final class VolumeView {
   }
 
   static String schedule(VerifyState.VerifySchedule schedule, Context context) {
+    Duration every = schedule.every();
+    boolean wholeDays = every.equals(Duration.ofDays(every.toDays()));
     return "every "
-        + Durations.text(schedule.every())
+        + (wholeDays ? every.toDays() + "d" : Durations.text(every))
         + ", next at "
         + Times.minute(schedule.next(), context.zone());
   }
