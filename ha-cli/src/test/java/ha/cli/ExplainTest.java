@@ -150,6 +150,12 @@ class ExplainTest {
   }
 
   @Test
+  void describesACodeThatIsGivenInPlaceOfAName() throws IOException {
+    assertThat(ask("01-ban", "explain volume-in-use -f cluster.yaml").out())
+        .startsWith("volume-in-use\n");
+  }
+
+  @Test
   void unknownCodeListsTheNearest() {
     Run typo = run(directory, "explain --code resource-blokced");
 

@@ -108,7 +108,7 @@ public final class ExplainCommand implements Callable<Integer> {
     String subject = name.getValue();
     String wanted = code.getValue();
     if (subject != null && wanted == null) {
-      explain(subject);
+      explainNameOrCode(subject);
     } else if (subject != null || wanted == null) {
       throw SituationOptions.wrong("specify either RESOURCE|NODE or --code CODE", "");
     } else if (on.getValue() != null || !source.isLive() || !injections.parsed().isEmpty()) {
@@ -118,6 +118,20 @@ public final class ExplainCommand implements Callable<Integer> {
       describe(CodeLookup.find(wanted));
     }
     return ExitCode.OK;
+  }
+
+  /** A resource or node takes precedence over a code of the same name. */
+  private void explainNameOrCode(String subject) {
+    try {
+      explain(subject);
+    } catch (CommandFailure failure) {
+      describe(
+          CodeCatalog.all().stream()
+              .filter(_ -> failure.error().is(RequestError.NO_SUCH_NAME))
+              .filter(entry -> entry.code().value().equals(subject))
+              .findFirst()
+              .orElseThrow(() -> failure));
+    }
   }
 
   private boolean isJson() {
