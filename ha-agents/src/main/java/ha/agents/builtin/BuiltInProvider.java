@@ -11,6 +11,7 @@ import ha.agents.filesystem.FilesystemAgent;
 import ha.agents.health.HealthAgent;
 import ha.agents.health.PingAgent;
 import ha.agents.ip.IpAgent;
+import ha.agents.libvirt.LibvirtAgent;
 import ha.agents.process.ExecAgent;
 import ha.agents.process.ProcessAgent;
 import ha.agents.xen.XenAgent;
@@ -40,6 +41,7 @@ public final class BuiltInProvider implements AgentProvider {
     makers.put("filesystem", settings -> new FilesystemAgent(settings, system));
     makers.put("health", settings -> new HealthAgent(settings, system.resolve("proc")));
     makers.put("ip", settings -> new IpAgent(settings.clock()));
+    makers.put("libvirt", settings -> new LibvirtAgent(settings, system));
     makers.put("o2cb", settings -> new O2cbAgent(settings, system));
     makers.put("ping", PingAgent::new);
     makers.put("process", settings -> new ProcessAgent(settings, ProcFs.system()));

@@ -6,6 +6,7 @@ import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.TimedOut;
 import ha.agents.AgentResult.Unknown;
 import ha.agents.Seen;
+import ha.agents.vm.VmParameters;
 import ha.agents.xen.Domain.State;
 import ha.model.MonoTime;
 import java.time.Duration;
@@ -42,7 +43,7 @@ final class Migration {
   AgentResult run(Domain domain, List<String> disks) throws InterruptedException {
     List<String> problems =
         new MigrationPrecheck(here, there, host)
-            .problems(domain, identity, disks, XenParameters.checksMemory(call));
+            .problems(domain, identity, disks, VmParameters.checksMemory(call));
     if (!problems.isEmpty()) {
       return AgentResult.failed(
           "the migration was not started, and the domain keeps running on this node: "

@@ -2,6 +2,7 @@ package ha.agents.xen;
 
 import ha.agents.AgentCall;
 import ha.agents.AgentDescription;
+import ha.agents.AgentMetadata;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.Failed;
 import ha.agents.AgentResult.Kind;
@@ -9,10 +10,12 @@ import ha.agents.AgentResult.NotRunning;
 import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.TimedOut;
 import ha.agents.AgentSettings;
+import ha.agents.AgentTable;
 import ha.agents.ResourceAgent;
 import ha.agents.ResourceNotes;
 import ha.agents.Seen;
 import ha.agents.WrongParameter;
+import ha.agents.vm.VmParameters;
 import ha.agents.xen.Domain.State;
 import ha.model.NodeName;
 import ha.model.system.PrivateFiles;
@@ -31,6 +34,7 @@ import org.slf4j.LoggerFactory;
 /** Creates, monitors, shuts down and live-migrates a Xen domain. */
 public final class XenAgent implements ResourceAgent {
   private static final Logger LOG = LoggerFactory.getLogger(XenAgent.class);
+  private static final AgentMetadata METADATA = AgentTable.of("xen");
   private static final Duration POLL = Duration.ofMillis(500);
 
   /** How long a domain may be between two states, such as after its system has rebooted. */
@@ -60,7 +64,7 @@ public final class XenAgent implements ResourceAgent {
 
   @Override
   public AgentDescription describe() {
-    return XenParameters.METADATA;
+    return METADATA;
   }
 
   // ---- monitor -------------------------------------------------------------------------------
@@ -77,7 +81,7 @@ public final class XenAgent implements ResourceAgent {
     }
     Optional<DomainIdentity> identity = identity(call);
     if (identity.isEmpty()) {
-      return AgentResult.invalid(XenParameters.problem(call).orElse("parameter 'name'"));
+      return AgentResult.invalid(VmParameters.problem(call, METADATA).orElse("parameter 'name'"));
     }
     Hypervisor xen = Hypervisor.here(call);
     var end = call.clock().now().plus(PASSING);
@@ -191,12 +195,12 @@ public final class XenAgent implements ResourceAgent {
 
   @Override
   public AgentResult validate(AgentCall call) throws InterruptedException {
-    WrongParameter.refuse(XenParameters.problem(call));
+    WrongParameter.refuse(VmParameters.problem(call, METADATA));
     return configuration(call).then(read -> wellNamed(call, read.config()));
   }
 
   private static AgentResult wellNamed(AgentCall call, DomainConfig config) {
-    String name = XenParameters.name(call).orElse("");
+    String name = VmParameters.name(call).orElse("");
     return config.name().filter(n -> n.equals(name)).isPresent()
         ? AgentResult.OK
         : AgentResult.invalid(
@@ -218,7 +222,7 @@ public final class XenAgent implements ResourceAgent {
             .map(DomainIdentity::met)
             .map(known ->
                 new DomainIdentity(
-                    XenParameters.name(call).orElseThrow(), read.config().uuid(), known))
+                    VmParameters.name(call).orElseThrow(), read.config().uuid(), known))
             .orElseThrow();
     Hypervisor xen = Hypervisor.here(call);
     Seen<List<Domain>> look = xen.look();
@@ -362,7 +366,7 @@ public final class XenAgent implements ResourceAgent {
   public AgentResult migrateTo(AgentCall call) throws InterruptedException {
     Optional<DomainIdentity> identity = identity(call);
     Optional<NodeName> target = call.migrationTarget();
-    Optional<String> host = target.flatMap(t -> XenParameters.host(call, t));
+    Optional<String> host = target.flatMap(t -> VmParameters.host(call, t));
     if (identity.isEmpty() || host.isEmpty()) {
       return AgentResult.invalid("the domain name or the target address is missing");
     }
@@ -391,7 +395,7 @@ public final class XenAgent implements ResourceAgent {
   public AgentResult migrateFrom(AgentCall call) throws InterruptedException {
     Optional<DomainIdentity> identity = identity(call);
     if (identity.isEmpty()) {
-      return AgentResult.invalid(XenParameters.problem(call).orElse("parameter 'name'"));
+      return AgentResult.invalid(VmParameters.problem(call, METADATA).orElse("parameter 'name'"));
     }
     Hypervisor xen = Hypervisor.here(call);
     while (true) {
@@ -431,14 +435,14 @@ public final class XenAgent implements ResourceAgent {
   }
 
   private Seen<ConfigFile> read(AgentCall call) {
-    Optional<String> text = call.parameter(XenParameters.DEFINITION);
+    Optional<String> text = call.parameter(VmParameters.DEFINITION);
     try {
       if (text.isPresent()) {
         PrivateFiles.replace(definitionFile(call), text.get() + "\n");
         return new Seen.Known<>(
             new ConfigFile(definitionFile(call), DomainConfig.read(text.get())));
       }
-      Path file = Path.of(call.parameter(XenParameters.CONFIG).orElse(""));
+      Path file = Path.of(call.parameter(VmParameters.CONFIG).orElse(""));
       return new Seen.Known<>(new ConfigFile(file, DomainConfig.read(TextFile.readAny(file))));
     } catch (IOException | java.nio.file.InvalidPathException e) {
       return new Seen.Unclear<>(
@@ -459,12 +463,12 @@ public final class XenAgent implements ResourceAgent {
       return started;
     }
     boolean described =
-        call.parameter(XenParameters.CONFIG).isPresent()
-            || call.parameter(XenParameters.DEFINITION).isPresent();
+        call.parameter(VmParameters.CONFIG).isPresent()
+            || call.parameter(VmParameters.DEFINITION).isPresent();
     Optional<String> uuid =
         described && configuration(call) instanceof Seen.Known(ConfigFile read)
             ? read.config().uuid()
             : Optional.empty();
-    return XenParameters.name(call).map(name -> new DomainIdentity(name, uuid, Set.of()));
+    return VmParameters.name(call).map(name -> new DomainIdentity(name, uuid, Set.of()));
   }
 }

@@ -65,6 +65,12 @@ final class AgentOutputTarget implements FuzzTarget {
     add("ha.agents.drbd.DrbdConf", "read", DRBD_DUMP, Optional.empty());
     add("ha.agents.xen.DomainList", "read", DOMAINS, Optional.empty());
     add("ha.agents.xen.DomainConfig", "read", DOMAIN_CONFIG, Optional.empty());
+    add(
+        "ha.agents.libvirt.DomainXml",
+        "parse",
+        "<domain type='kvm'><name>web</name><memory unit='GiB'>4</memory></domain>",
+        Optional.of(XMLStreamException.class));
+    add("ha.agents.libvirt.ManagedDomain", "ofLine", "web - 4096 2", Optional.empty());
     add("ha.agents.filesystem.DiskHead", "parse", " 4f 43 46\n 53 00\n", Optional.empty());
     add(
         "ha.agents.filesystem.Mount",

@@ -31,6 +31,8 @@ public enum AgentTrait {
   PING,
   /** The argument is the default name of the attribute that {@link #PING} sets. */
   DEFAULT_ATTRIBUTE,
+  /** The argument is a built-in agent that does the same job, which the import suggests. */
+  REPLACED_BY,
   /** Connects to a remote node that has the name of the resource. */
   REMOTE_NODE;
 

@@ -17,7 +17,9 @@ public record ImportNote(Kind kind, SourcePosition position, String text, String
     /** It is not in the definitions. */
     LEFT_OUT,
     /** It is there, said in another way. */
-    CHANGED
+    CHANGED,
+    /** It is imported unchanged, but there is a better alternative. */
+    SUGGESTION
   }
 
   @Override

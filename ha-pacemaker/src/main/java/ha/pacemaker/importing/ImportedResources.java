@@ -4,6 +4,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.definition.AgentRef;
+import ha.model.definition.AgentTrait;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.OperationDefinition;
 import ha.model.definition.OptionNames;
@@ -211,6 +212,18 @@ final class ImportedResources {
               + here,
           "set the correct agent");
     }
+    AgentTrait.REPLACED_BY
+        .argument(here.toString())
+        .ifPresent(builtIn ->
+            notes.suggest(
+                p.position(),
+                "resource "
+                    + p.id()
+                    + " keeps the agent "
+                    + here
+                    + ", but can use the built-in agent "
+                    + builtIn,
+                "for its parameters, run: hactl agents show " + builtIn));
     return here;
   }
 

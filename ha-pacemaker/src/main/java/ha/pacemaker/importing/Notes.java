@@ -33,6 +33,10 @@ final class Notes {
     all.add(new ImportNote(ImportNote.Kind.CHANGED, position, text, advice));
   }
 
+  void suggest(SourcePosition position, String text, String advice) {
+    all.add(new ImportNote(ImportNote.Kind.SUGGESTION, position, text, advice));
+  }
+
   /** All, by kind, then by place. */
   List<ImportNote> sorted() {
     List<ImportNote> sorted = new ArrayList<>(all);

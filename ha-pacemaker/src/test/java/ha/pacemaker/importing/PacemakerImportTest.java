@@ -137,6 +137,27 @@ class PacemakerImportTest {
   }
 
   @Test
+  void suggestsTheBuiltInAgentForVirtualDomain() {
+    String cib =
+        """
+        <cib><configuration><crm_config/><nodes><node id="1" uname="alice"/></nodes><resources>
+          <primitive id="vm" class="ocf" provider="heartbeat" type="VirtualDomain"/>
+        </resources><constraints/></configuration></cib>
+        """;
+    Imported imported =
+        PacemakerImport.of(
+            CibDocument.read("cib.xml", cib.getBytes(StandardCharsets.UTF_8), () -> BERLIN),
+            Optional.empty(),
+            NOW);
+
+    assertThat(YamlWriter.write(imported.definitions())).contains("ocf:heartbeat:VirtualDomain");
+    assertThat(imported.notes())
+        .filteredOn(note -> note.kind() == ImportNote.Kind.SUGGESTION)
+        .extracting(ImportNote::advice)
+        .containsExactly("for its parameters, run: hactl agents show libvirt");
+  }
+
+  @Test
   void itIsReadBackWithoutErrors() {
     ReadResult read = new YamlReader().read("ha.yaml", YamlWriter.write(imported().definitions()));
 

@@ -8,6 +8,7 @@ import ha.model.plan.Answer.Cause;
 import ha.model.plan.Answer.Remedy;
 import ha.model.plan.Decision;
 import ha.model.plan.Reason;
+import ha.policy.facts.ReportedCpus;
 import ha.policy.facts.ReportedMemory;
 import ha.policy.options.AttributeSets;
 import ha.policy.options.RuleContext;
@@ -69,6 +70,11 @@ final class CapacityCauses {
     if (!needs.containsKey(ReportedMemory.KIND)) {
       ReportedMemory.of(resource, attributes(), memories())
           .ifPresent(amount -> needs.put(ReportedMemory.KIND, Long.toString(amount)));
+    }
+    if (known.definitions.nodes().keySet().stream()
+        .anyMatch(node -> capacity(node).containsKey(ReportedCpus.KIND))) {
+      ReportedCpus.of(resource, attributes())
+          .ifPresent(amount -> needs.putIfAbsent(ReportedCpus.KIND, Long.toString(amount)));
     }
     return needs;
   }

@@ -33,8 +33,11 @@ public final class DefinedResources {
   /** How much memory nodes have, as far as they say it. */
   private final List<Long> memories;
 
+  private final boolean limitsCpus;
+
   private DefinedResources(DecisionFacts facts) {
     this.facts = facts;
+    this.limitsCpus = facts.nodes.stream().anyMatch(n -> n.capacity.containsKey(ReportedCpus.KIND));
     this.attributes = facts.nodes.stream().map(n -> n.attributes).toList();
     this.memories =
         facts.nodes.stream()
@@ -314,7 +317,7 @@ public final class DefinedResources {
   }
 
   private void utilization(Resource r, ResourceDefinition.Primitive primitive) {
-    if (primitive.utilization().isEmpty() && memories.isEmpty()) {
+    if (primitive.utilization().isEmpty() && memories.isEmpty() && !limitsCpus) {
       return;
     }
     Map<String, String> values =
@@ -323,6 +326,10 @@ public final class DefinedResources {
     if (!values.containsKey(ReportedMemory.KIND)) {
       ReportedMemory.of(primitive.id(), attributes, memories)
           .ifPresent(amount -> r.utilization.put(ReportedMemory.KIND, amount));
+    }
+    if (limitsCpus && !values.containsKey(ReportedCpus.KIND)) {
+      ReportedCpus.of(primitive.id(), attributes)
+          .ifPresent(amount -> r.utilization.put(ReportedCpus.KIND, amount));
     }
   }
 }

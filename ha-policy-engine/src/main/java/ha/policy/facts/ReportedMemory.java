@@ -13,8 +13,6 @@ public final class ReportedMemory {
   /** The kind of capacity that this is about. */
   public static final String KIND = "memory";
 
-  private static final String PREFIX = "utilization-memory-";
-
   /** Nobody counts a node's memory in MiB and has a PiB, or in bytes and has less than a GiB. */
   private static final long LEAST_IN_BYTES = 1L << 30;
 
@@ -36,13 +34,7 @@ public final class ReportedMemory {
     if (capacities.isEmpty()) {
       return OptionalLong.empty();
     }
-    String name = PREFIX + resource.base();
-    OptionalLong told =
-        attributes.stream()
-            .map(all -> all.getOrDefault(name, ""))
-            .filter(text -> text.matches("[0-9]{1,18}"))
-            .mapToLong(Long::parseLong)
-            .max();
+    OptionalLong told = largest(KIND, resource, attributes);
     OptionalLong least = capacities.stream().mapToLong(Long::longValue).min();
     if (told.isEmpty() || least.isEmpty()) {
       return OptionalLong.empty();
@@ -50,5 +42,15 @@ public final class ReportedMemory {
     return least.getAsLong() >= LEAST_IN_BYTES
         ? told
         : OptionalLong.of(Math.ceilDiv(told.getAsLong(), MEBIBYTE));
+  }
+
+  static OptionalLong largest(
+      String kind, ResourceId resource, Collection<? extends Map<String, String>> attributes) {
+    String name = "utilization-" + kind + "-" + resource.base();
+    return attributes.stream()
+        .map(all -> all.getOrDefault(name, ""))
+        .filter(text -> text.matches("[0-9]{1,18}"))
+        .mapToLong(Long::parseLong)
+        .max();
   }
 }

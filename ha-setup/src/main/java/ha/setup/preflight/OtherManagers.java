@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Who else starts, mounts or promotes here what the cluster is to manage. */
 public final class OtherManagers {
   private static final String ANY = ".*";
-  private static final String XEN = "xen|ocf:heartbeat:(Xen|VirtualDomain)";
+  private static final String XEN = "xen|libvirt|ocf:heartbeat:(Xen|VirtualDomain)";
   private static final String DRBD = "drbd|ocf:linbit:drbd";
   private static final String MOUNTS = "filesystem|ocf:heartbeat:Filesystem";
 

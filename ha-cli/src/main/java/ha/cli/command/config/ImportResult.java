@@ -104,6 +104,7 @@ record ImportResult(Context context, boolean json) {
     notes(page, report, ImportNote.Kind.TO_DO, "Manual steps", Tone.BAD, "✖ ");
     notes(page, report, ImportNote.Kind.LEFT_OUT, "Not imported", Tone.WARNING, "▲ ");
     notes(page, report, ImportNote.Kind.CHANGED, "Converted with changes", Tone.FAINT, "· ");
+    notes(page, report, ImportNote.Kind.SUGGESTION, "Suggestions", Tone.FAINT, "· ");
     if (!report.findings().isEmpty()) {
       page.heading("Problems in the imported configuration");
       FindingsView.onto(page, report.findings(), yaml);

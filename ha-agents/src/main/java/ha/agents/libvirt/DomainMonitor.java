@@ -1,0 +1,103 @@
+package ha.agents.libvirt;
+
+import ha.agents.AgentCall;
+import ha.agents.AgentResult;
+import ha.agents.AgentResult.Failed;
+import ha.agents.AgentResult.NotRunning;
+import ha.agents.AgentResult.Ok;
+import ha.agents.Seen;
+import ha.agents.command.ProcessView;
+import ha.agents.libvirt.DomainStatus.Active;
+import ha.agents.libvirt.DomainStatus.Inactive;
+import ha.agents.libvirt.DomainStatus.OutOfTime;
+import ha.agents.libvirt.DomainStatus.Phase;
+import ha.agents.libvirt.DomainStatus.Unreachable;
+import ha.model.MonoTime;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Derives a monitor result from libvirt's answer and from the QEMU processes.
+ *
+ * @param expected the domain was started on this node, or has been seen running here
+ * @param startPending as in {@link DomainStop}
+ */
+record DomainMonitor(
+    AgentCall call,
+    ManagedDomain domain,
+    QemuProcesses processes,
+    boolean expected,
+    boolean startPending) {
+  private static final Duration POLL = Duration.ofMillis(100);
+  private static final Duration MAX_STATE_CHANGE = Duration.ofSeconds(8);
+
+  AgentResult run() throws InterruptedException {
+    Virsh virsh = Virsh.local(call);
+    MonoTime end = call.clock().now().plus(MAX_STATE_CHANGE);
+    while (true) {
+      DomainStatus status = virsh.status(domain);
+      Seen<List<ProcessView>> seen = processes.of(domain);
+      if (!(seen instanceof Seen.Known(List<ProcessView> qemu))) {
+        return seen.problem();
+      }
+      boolean inMigration =
+          status instanceof Active active
+              && (status.is(Phase.PAUSED) || status.is(Phase.CHANGING))
+              && virsh.isMarkedMigrating(active.uuid());
+      if (inMigration && !expected && !call.interval().isZero()) {
+        return new NotRunning("the domain is migrating to this node");
+      }
+      boolean changing =
+          inMigration
+              || status.is(Phase.CHANGING)
+              || (status instanceof Inactive && !qemu.isEmpty());
+      if (!changing || !call.clock().now().before(end) || !call.pause(POLL)) {
+        return inMigration
+            ? AgentResult.failed("an incomplete migration has left the domain paused")
+            : result(status, qemu);
+      }
+    }
+  }
+
+  private AgentResult result(DomainStatus status, List<ProcessView> qemu) {
+    return switch (status) {
+      case OutOfTime(AgentResult result) -> result;
+      case Active active -> active(active, qemu);
+      case Inactive _ when !qemu.isEmpty() ->
+          AgentResult.failed("the domain runs without libvirt, as process " + qemu.getFirst());
+      case Inactive(Optional<String> clash) when clash.isPresent() && call.interval().isZero() ->
+          new Failed(AgentResult.Kind.NOT_INSTALLED, nameClash(clash.get()));
+      case Inactive _ -> AgentResult.NOT_RUNNING;
+      case Unreachable _ when !qemu.isEmpty() ->
+          new Ok(true, "QEMU is running, but " + status.describe());
+      case Unreachable silent when silent.hung() && startPending ->
+          new AgentResult.Unknown(status.describe());
+      case Unreachable _ -> new NotRunning("the domain has no QEMU process");
+    };
+  }
+
+  private static AgentResult active(Active active, List<ProcessView> qemu) {
+    return switch (active.phase()) {
+      case RUNNING ->
+          qemu.size() > 1
+              ? new Ok(true, "several QEMU processes have the UUID of this domain: " + qemu)
+              : AgentResult.OK;
+      case PAUSED -> new Ok(true, active.sentence());
+      case IO_ERROR ->
+          new Ok(
+              true,
+              "the domain is paused because of a disk I/O error; fix the storage or free up space,"
+                  + " and then run virsh resume "
+                  + active.uuid());
+      case CHANGING -> AgentResult.failed(active.sentence() + ", and its state is not changing");
+      case CRASHED -> AgentResult.failed(active.sentence());
+    };
+  }
+
+  static String nameClash(String otherUuid) {
+    return "name clash: the domain with the UUID "
+        + otherUuid
+        + " has the name of the managed domain; rename or undefine it";
+  }
+}

@@ -1,0 +1,124 @@
+package ha.agents.libvirt;
+
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import javax.xml.stream.XMLStreamException;
+
+/** A domain's XML, as libvirt's "Domain XML format" describes it. */
+record DomainXml(String text, XmlElement root) {
+  private static final String UNIT_PREFIXES = "kmgtpe";
+  private static final Set<String> SHARED_FILE_SYSTEMS =
+      Set.of("ocfs2", "gfs2", "nfs", "nfs4", "ceph", "cifs", "fuse.glusterfs");
+
+  static DomainXml parse(String text) throws XMLStreamException {
+    return new DomainXml(
+        text,
+        XmlElement.parse(text)
+            .first("domain")
+            .orElseThrow(() -> new XMLStreamException("the root element must be <domain>")));
+  }
+
+  ManagedDomain domain(String name) {
+    return new ManagedDomain(name, uuid(), memoryBytes(), number("vcpu").orElse(1L));
+  }
+
+  /** In the form that libvirt prints. In XML, upper case is allowed and hyphens are optional. */
+  private Optional<String> uuid() {
+    return root.text("uuid")
+        .map(uuid -> uuid.replaceAll("[- ]", "").toLowerCase(Locale.ROOT))
+        .filter(digits -> digits.matches("[0-9a-f]{32}"))
+        .map(digits -> digits.replaceFirst("(.{8})(.{4})(.{4})(.{4})", "$1-$2-$3-$4-"));
+  }
+
+  /** 0 if the XML has no valid size. */
+  long memoryBytes() {
+    String unit =
+        root.attributes("memory", "unit").stream().findFirst().orElse("k").toLowerCase(Locale.ROOT);
+    int power = unit.isEmpty() ? 0 : UNIT_PREFIXES.indexOf(unit.charAt(0)) + 1;
+    double bytes = number("memory").orElse(0L) * Math.pow(unit.matches(".b") ? 1000 : 1024, power);
+    return bytes < 1e18 ? (long) bytes : 0;
+  }
+
+  private Optional<Long> number(String path) {
+    return root.text(path).filter(digits -> digits.matches("\\d{1,18}")).map(Long::valueOf);
+  }
+
+  /** The reasons why the cluster cannot manage this domain safely, on any node. */
+  List<String> problems(String expectedName) {
+    List<String> problems = new ArrayList<>();
+    String name = root.text("name").orElse("");
+    if (!name.equals(expectedName)) {
+      problems.add(
+          "the domain name in the XML is '%s', but the cluster expects '%s'; use the same name, or set the parameter 'name'"
+              .formatted(name, expectedName));
+    }
+    if (uuid().isEmpty()) {
+      problems.add("the XML has no valid <uuid>; add one, for example from uuidgen");
+    }
+    if (root.attributes("devices/disk/driver", "cache").contains("unsafe")) {
+      problems.add("a disk has cache='unsafe', which loses data in a failover; use cache='none'");
+    }
+    if (root.first("devices/tpm").isPresent()) {
+      problems.add(
+          "the domain has a TPM, whose state is stored on one node and would be lost in a"
+              + " failover; remove <tpm>, after you have unsealed any disk encryption keys");
+    }
+    if (hasUefiVariables() && uefiVariables().isEmpty() && !hasNetworkVariables()) {
+      problems.add(
+          "libvirt would store the UEFI variables on one node, where a failover loses them; set"
+              + " <nvram> to a file on a replicated file system, or set <loader stateless='yes'/>");
+    }
+    return problems;
+  }
+
+  /** Call this only when the file systems that the domain depends on are mounted. */
+  Optional<String> uefiStorageProblem() {
+    Optional<Path> file = uefiVariables();
+    if (file.isEmpty() || isReplicated(file.get())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "the UEFI variables in "
+            + file.get()
+            + " are not on DRBD or shared storage, so a failover would lose them; move the file,"
+            + " and add its file system to 'depends-on'");
+  }
+
+  private boolean hasUefiVariables() {
+    boolean uefi =
+        root.attributes("os", "firmware").contains("efi")
+            || root.attributes("os/loader", "type").contains("pflash");
+    return uefi && !root.attributes("os/loader", "stateless").contains("yes");
+  }
+
+  private boolean hasNetworkVariables() {
+    return root.attributes("os/nvram", "type").contains("network");
+  }
+
+  private Optional<Path> uefiVariables() {
+    return root.text("os/nvram")
+        .or(() -> root.attributes("os/nvram/source", "file").stream().findFirst())
+        .or(() -> root.attributes("os/nvram/source", "dev").stream().findFirst())
+        .map(Path::of);
+  }
+
+  private static boolean isReplicated(Path file) {
+    try {
+      // At the first start, libvirt creates the file from a template.
+      Path existing = Files.exists(file) ? file : file.resolveSibling(".");
+      FileStore store = Files.getFileStore(existing);
+      return existing.toRealPath().toString().startsWith("/dev/drbd")
+          || store.name().startsWith("/dev/drbd")
+          || SHARED_FILE_SYSTEMS.contains(store.type());
+    } catch (IOException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,270 @@
+package ha.agents.libvirt;
+
+import ha.agents.ActiveMark;
+import ha.agents.AgentCall;
+import ha.agents.AgentDescription;
+import ha.agents.AgentMetadata;
+import ha.agents.AgentResult;
+import ha.agents.AgentResult.Failed;
+import ha.agents.AgentResult.Kind;
+import ha.agents.AgentResult.Ok;
+import ha.agents.AgentSettings;
+import ha.agents.AgentTable;
+import ha.agents.Observer;
+import ha.agents.ResourceAgent;
+import ha.agents.ResourceNotes;
+import ha.agents.Seen;
+import ha.agents.ToolRun.Answer;
+import ha.agents.Tools;
+import ha.agents.Watch;
+import ha.agents.WrongParameter;
+import ha.agents.command.Command;
+import ha.agents.command.Following;
+import ha.agents.libvirt.DomainStatus.Active;
+import ha.agents.libvirt.DomainStatus.Inactive;
+import ha.agents.libvirt.DomainStatus.Phase;
+import ha.agents.vm.VmParameters;
+import ha.model.system.PrivateFiles;
+import ha.model.system.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import javax.xml.stream.XMLStreamException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts, monitors, stops and live-migrates a transient libvirt domain. */
+public final class LibvirtAgent implements ResourceAgent {
+  private static final Logger LOG = LoggerFactory.getLogger(LibvirtAgent.class);
+  private static final AgentMetadata METADATA = AgentTable.of("libvirt");
+  private static final Duration POLL = Duration.ofMillis(100);
+
+  private final Path scratchDirectory;
+
+  /**
+   * The domains on this node. Their XML files may be changed or unavailable by the time of a stop.
+   */
+  private final ResourceNotes remembered;
+
+  private final ActiveMark startPending;
+  private final QemuProcesses processes;
+
+  public LibvirtAgent(AgentSettings settings, Path system) {
+    this.scratchDirectory = settings.runDirectory().resolve("libvirt-xml");
+    this.remembered = new ResourceNotes(settings.runDirectory().resolve("libvirt"));
+    this.startPending = new ActiveMark(settings, "libvirt-starting");
+    this.processes = new QemuProcesses(system.resolve("proc"));
+  }
+
+  @Override
+  public AgentDescription describe() {
+    return METADATA;
+  }
+
+  @Override
+  public boolean provesStopped() {
+    return true;
+  }
+
+  @Override
+  public AgentResult validate(AgentCall call) throws InterruptedException {
+    return validXml(call).problem();
+  }
+
+  @Override
+  public AgentResult monitor(AgentCall call) throws InterruptedException {
+    ManagedDomain domain = domain(call);
+    domain.reportUtilization(call);
+    boolean expected = rememberedDomain(call).isPresent();
+    AgentResult result =
+        new DomainMonitor(call, domain, processes, expected, startPending.isSet(call)).run();
+    if (result instanceof Ok && domain.uuid().isPresent()) {
+      remember(call, domain);
+    }
+    return result;
+  }
+
+  @Override
+  public Watch watch(AgentCall call, Observer observer) {
+    Optional<String> uuid = rememberedDomain(call).flatMap(ManagedDomain::uuid);
+    if (uuid.isEmpty()) {
+      return Watch.NONE;
+    }
+    List<String> words =
+        Virsh.local(call)
+            .commandLine("event", "--loop", "--event=lifecycle", "--domain=" + uuid.get());
+    Following events =
+        call.commands().follow(Command.of(words, Tools.environment()), _ -> observer.changed());
+    return events::close;
+  }
+
+  @Override
+  public AgentResult start(AgentCall call) throws InterruptedException {
+    return validXml(call).then(xml -> start(call, xml));
+  }
+
+  private AgentResult start(AgentCall call, DomainXml xml) throws InterruptedException {
+    ManagedDomain domain = xml.domain(name(call));
+    domain.reportUtilization(call);
+    DomainStatus status = Virsh.local(call).status(domain);
+    if (status.is(Phase.RUNNING)) {
+      remember(call, domain);
+      return AgentResult.OK;
+    }
+    if (!(status instanceof Inactive(Optional<String> clash))) {
+      return AgentResult.failed("not started: " + status.describe());
+    }
+    Optional<String> problem = clash.map(DomainMonitor::nameClash).or(xml::uefiStorageProblem);
+    if (problem.isPresent()) {
+      return AgentResult.failed("not started: " + problem.get());
+    }
+    return processes
+        .of(domain)
+        .then(qemu ->
+            qemu.isEmpty()
+                ? AgentResult.inOrder(() -> startPending.set(call), () -> create(call, xml, domain))
+                : AgentResult.failed(
+                    "not started: the domain already runs as process " + qemu.getFirst()));
+  }
+
+  private AgentResult create(AgentCall call, DomainXml xml, ManagedDomain domain)
+      throws InterruptedException {
+    Path file = scratchFile(call);
+    try {
+      remembered.put(call.resource(), domain.line());
+      PrivateFiles.replace(file, xml.text());
+    } catch (IOException e) {
+      return AgentResult.failed("cannot write the domain's state files: " + e.getMessage());
+    }
+    Answer answer = Virsh.local(call).runUntil(call.deadline(), "create", file.toString());
+    return AgentResult.inOrder(
+        () -> answer instanceof Answer.Exited ? startPending.clear(call) : AgentResult.OK,
+        () -> answer.result("virsh"),
+        // The scan lets a later stop recognize this QEMU while it is exiting.
+        () -> processes.of(domain).problem());
+  }
+
+  @Override
+  public AgentResult stop(AgentCall call) throws InterruptedException {
+    return AgentResult.inOrder(
+        new DomainStop(call, domain(call), processes, startPending.isSet(call))::gracefully,
+        () -> forget(call));
+  }
+
+  @Override
+  public AgentResult migrateTo(AgentCall call) throws InterruptedException {
+    String host =
+        call.migrationTarget()
+            .flatMap(node -> VmParameters.host(call, node))
+            .orElseThrow(() ->
+                new WrongParameter("parameter 'migration-hosts': expected NODE=ADDRESS pairs"));
+    ManagedDomain domain = domain(call);
+    DomainStatus status = Virsh.local(call).status(domain);
+    if (status instanceof Inactive) {
+      return new AgentResult.NotRunning("the domain to migrate is not running on this node");
+    }
+    if (!(status instanceof Active active) || active.phase() != Phase.RUNNING) {
+      return AgentResult.failed("not migrated: " + status.describe());
+    }
+    LiveMigration migration = new LiveMigration(call, domain.withUuid(active.uuid()), host);
+    return AgentResult.inOrder(
+        () -> migration.run(processes, scratchFile(call)), () -> forget(call));
+  }
+
+  /** The cluster calls this only after {@link #migrateTo} has seen the source's QEMU exit. */
+  @Override
+  public AgentResult migrateFrom(AgentCall call) throws InterruptedException {
+    ManagedDomain domain = domain(call);
+    Virsh virsh = Virsh.local(call);
+    while (true) {
+      DomainStatus status = virsh.status(domain);
+      if (status instanceof Inactive || status.is(Phase.CRASHED)) {
+        return AgentResult.failed("the domain did not arrive: " + status.describe());
+      }
+      if (status instanceof Active active && active.phase() != Phase.CHANGING) {
+        if (active.phase() == Phase.PAUSED && virsh.isMarkedMigrating(active.uuid())) {
+          virsh.run("resume", active.uuid());
+        } else {
+          virsh.unmarkMigrating(active.uuid());
+          remember(call, domain.withUuid(active.uuid()));
+          return monitor(call);
+        }
+      }
+      if (!call.pause(POLL)) {
+        return new AgentResult.TimedOut("the domain was not resumed: " + status.describe());
+      }
+    }
+  }
+
+  /** The domain as it was started; otherwise as its XML describes it; otherwise by name alone. */
+  private ManagedDomain domain(AgentCall call) {
+    return rememberedDomain(call)
+        .or(() -> xml(call).known().map(xml -> xml.domain(name(call))))
+        .orElseGet(() -> ManagedDomain.named(name(call)));
+  }
+
+  private Optional<ManagedDomain> rememberedDomain(AgentCall call) {
+    return remembered.of(call.resource()).flatMap(ManagedDomain::ofLine);
+  }
+
+  /** An invalid name falls back to the resource's, so that a stop can still succeed. */
+  private static String name(AgentCall call) {
+    return VmParameters.name(call).orElse(call.resource().base());
+  }
+
+  private void remember(AgentCall call, ManagedDomain domain) {
+    try {
+      remembered.put(call.resource(), domain.line());
+    } catch (IOException e) {
+      // A full run directory is no reason to restart a running VM.
+      LOG.warn("Cannot record the domain of {}: {}", call.resource(), e.toString());
+    }
+  }
+
+  private AgentResult forget(AgentCall call) {
+    try {
+      remembered.forget(call.resource());
+      Files.deleteIfExists(scratchFile(call));
+      return startPending.clear(call);
+    } catch (IOException e) {
+      return AgentResult.failed(
+          "the domain has stopped, but its state files cannot be removed: " + e.getMessage());
+    }
+  }
+
+  private Path scratchFile(AgentCall call) {
+    return scratchDirectory.resolve(call.resource() + ".xml");
+  }
+
+  private static Seen<DomainXml> validXml(AgentCall call) throws InterruptedException {
+    WrongParameter.refuse(VmParameters.problem(call, METADATA));
+    return xml(call)
+        .flatMap(xml -> {
+          List<String> problems = xml.problems(name(call));
+          return problems.isEmpty()
+              ? new Seen.Known<>(xml)
+              : new Seen.Unclear<>(AgentResult.invalid(String.join("; ", problems)));
+        });
+  }
+
+  private static Seen<DomainXml> xml(AgentCall call) {
+    Optional<String> inline = call.parameter(VmParameters.DEFINITION);
+    try {
+      return new Seen.Known<>(
+          DomainXml.parse(
+              inline.isPresent()
+                  ? inline.get()
+                  : TextFile.readAny(Path.of(call.parameter(VmParameters.CONFIG).orElse("")))));
+    } catch (IOException | InvalidPathException e) {
+      return new Seen.Unclear<>(
+          new Failed(Kind.NOT_INSTALLED, "the domain's XML file cannot be read: " + e));
+    } catch (XMLStreamException e) {
+      String error = String.valueOf(e.getMessage()).replace('\n', ' ');
+      return new Seen.Unclear<>(AgentResult.invalid("the domain's XML is invalid: " + error));
+    }
+  }
+}

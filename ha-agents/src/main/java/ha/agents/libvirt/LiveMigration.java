@@ -1,0 +1,140 @@
+package ha.agents.libvirt;
+
+import ha.agents.AgentCall;
+import ha.agents.AgentResult;
+import ha.agents.ToolRun.Answer;
+import ha.agents.libvirt.DomainStatus.Active;
+import ha.agents.libvirt.DomainStatus.Phase;
+import ha.agents.vm.VmParameters;
+import ha.model.MonoTime;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import javax.xml.stream.XMLStreamException;
+
+/**
+ * A live migration, run on the source.
+ *
+ * <p>If the connection breaks at the very end, libvirt resumes the domain on the source although
+ * the target may have it too. The domain therefore arrives paused ({@code --suspend}), and runs on
+ * the target only after the source's QEMU has exited. Until then, resuming the source is safe.
+ */
+final class LiveMigration {
+  private static final Duration POLL = Duration.ofMillis(200);
+  private static final Pattern NO_JOB = Pattern.compile("(?m)^Job type: +None");
+
+  private final AgentCall call;
+  private final ManagedDomain domain;
+  private final String uuid;
+  private final String host;
+  private final Virsh source;
+  private final Virsh target;
+
+  LiveMigration(AgentCall call, ManagedDomain domain, String host) {
+    this.call = call;
+    this.domain = domain;
+    this.uuid = domain.uuid().orElseThrow();
+    this.host = host;
+    this.source = Virsh.local(call);
+    String uri = call.parameter("migration-uri").orElse("qemu+ssh://%n/system?no_tty=1");
+    this.target =
+        new Virsh(
+            call,
+            uri.replace("%n", host.contains(":") ? "[" + host + "]" : host),
+            Virsh.LOCAL_RESPONSE_TIMEOUT.plus(call.share(20, Duration.ofSeconds(25))));
+  }
+
+  AgentResult run(QemuProcesses processes, Path scratch) throws InterruptedException {
+    List<String> problems = problems(scratch);
+    if (!problems.isEmpty()) {
+      return AgentResult.failed(
+          "the migration was not started, and the domain keeps running on this node; on "
+              + host
+              + ": "
+              + String.join("; ", problems));
+    }
+    AgentResult result = source.markMigrating(uuid).result("virsh");
+    if (result instanceof AgentResult.Ok) {
+      result = transfer().result("virsh");
+    }
+    DomainStatus status = source.status(domain);
+    if (!(result instanceof AgentResult.Ok) || status.is(Phase.RUNNING)) {
+      return rollBack(result.reason());
+    }
+    result = new DomainStop(call, domain, processes, false).destroy(status);
+    if (result instanceof AgentResult.Ok) {
+      // Shortens the pause. If this fails, migrate_from resumes the domain.
+      target.run("resume", uuid);
+    }
+    return result;
+  }
+
+  private List<String> problems(Path scratch) throws InterruptedException {
+    Optional<String> running = source.read("dumpxml", "--migratable", "--update-cpu", uuid);
+    try {
+      return new TargetCheck(source, target, DomainXml.parse(running.orElse("")), scratch)
+          .problems(domain, VmParameters.checksMemory(call));
+    } catch (XMLStreamException e) {
+      return List.of("nothing was checked, because virsh dumpxml failed on this node");
+    }
+  }
+
+  /** The memory travels through the libvirt connection, so it is encrypted like the connection. */
+  private Answer transfer() throws InterruptedException {
+    Duration forRollback = call.share(3, Duration.ofMinutes(1));
+    MonoTime deadline = call.clock().now().plus(call.remaining().minus(forRollback));
+    return source.runUntil(
+        deadline,
+        "migrate",
+        "--live",
+        "--p2p",
+        "--tunnelled",
+        "--suspend",
+        "--auto-converge",
+        "--abort-on-error",
+        uuid,
+        target.uri());
+  }
+
+  private AgentResult rollBack(String error) throws InterruptedException {
+    DomainStatus status = abort();
+    if (status.is(Phase.PAUSED) || status.is(Phase.CHANGING)) {
+      source.run("resume", uuid);
+      status = source.status(domain);
+    }
+    if (status instanceof Active) {
+      source.unmarkMigrating(uuid);
+    }
+    // Even a complete copy is worthless: the source may have run and written since it was made.
+    if (target.status(domain) instanceof Active copy
+        && copy.phase() != Phase.RUNNING
+        && target.isMarkedMigrating(uuid)) {
+      target.run("destroy", uuid);
+    }
+    return status.is(Phase.RUNNING) && hasNoJob()
+        ? AgentResult.failed(
+            "migration failed, and the domain keeps running on this node: " + error)
+        : new AgentResult.Unknown(
+            "migration failed (" + error + "); on this node, " + status.describe());
+  }
+
+  /** The migration continues in libvirtd when virsh is killed at its deadline. */
+  private DomainStatus abort() throws InterruptedException {
+    while (true) {
+      DomainStatus status = source.status(domain);
+      if (status instanceof DomainStatus.Inactive || (status instanceof Active && hasNoJob())) {
+        return source.status(domain);
+      }
+      source.run("domjobabort", uuid);
+      if (!call.pause(POLL)) {
+        return status;
+      }
+    }
+  }
+
+  private boolean hasNoJob() throws InterruptedException {
+    return source.read("domjobinfo", uuid).filter(NO_JOB.asPredicate()).isPresent();
+  }
+}

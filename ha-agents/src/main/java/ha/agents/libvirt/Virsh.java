@@ -1,0 +1,120 @@
+package ha.agents.libvirt;
+
+import ha.agents.AgentCall;
+import ha.agents.AgentResult;
+import ha.agents.ToolRun;
+import ha.agents.ToolRun.Answer;
+import ha.model.MonoTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Runs {@code virsh} against one libvirt daemon. Decisions use exit codes and documented output,
+ * never error messages.
+ *
+ * @param responseTimeout after this time, the daemon counts as hung
+ */
+record Virsh(AgentCall call, String uri, Duration responseTimeout) {
+  static final Duration LOCAL_RESPONSE_TIMEOUT = Duration.ofSeconds(5);
+
+  /** The namespace of a metadata element that is set for the duration of a migration. */
+  private static final String MIGRATION_MARK = "urn:ha:migration";
+
+  static Virsh local(AgentCall call) {
+    return new Virsh(
+        call, call.parameter("connection").orElse("qemu:///system"), LOCAL_RESPONSE_TIMEOUT);
+  }
+
+  List<String> commandLine(String... arguments) {
+    List<String> words = new ArrayList<>(List.of("virsh", "--quiet", "--connect=" + uri));
+    words.addAll(List.of(arguments));
+    return words;
+  }
+
+  /** Runs a command that normally returns immediately. The answer includes error messages. */
+  Answer run(String... arguments) throws InterruptedException {
+    return runUntil(call.clock().now().plus(responseTimeout), arguments);
+  }
+
+  Answer runUntil(MonoTime deadline, String... arguments) throws InterruptedException {
+    return new ToolRun(call).changeBy(deadline, commandLine(arguments));
+  }
+
+  /** The complete standard output of a command; empty if the command failed. */
+  Optional<String> read(String... arguments) throws InterruptedException {
+    return query(arguments).written();
+  }
+
+  private Answer query(String... arguments) throws InterruptedException {
+    return new ToolRun(call).readWithin(responseTimeout, commandLine(arguments));
+  }
+
+  DomainStatus status(ManagedDomain domain) throws InterruptedException {
+    if (domain.uuid().isEmpty()) {
+      return statusFromList(domain, "virsh list failed");
+    }
+    String uuid = domain.uuid().get();
+    boolean enoughTime = hasTimeToDetectAHang();
+    return switch (run("domstate", "--reason", uuid)) {
+      case Answer.Lost lost -> noAnswer(lost, enoughTime);
+      case Answer.Exited exited when exited.ok() -> {
+        // Warnings from ssh can precede the state.
+        String state = exited.output().strip().lines().reduce("", (_, later) -> later);
+        yield state.startsWith("shut off")
+            ? new DomainStatus.Inactive(Optional.empty())
+            : new DomainStatus.Active(uuid, state);
+      }
+      case Answer.Exited failed -> statusFromList(domain, failed.words("virsh"));
+    };
+  }
+
+  /** Only a successful listing proves that libvirt does not have a domain. */
+  private DomainStatus statusFromList(ManagedDomain domain, String error)
+      throws InterruptedException {
+    boolean enoughTime = hasTimeToDetectAHang();
+    Answer answer = query("list", "--all", "--uuid", "--name");
+    if (answer instanceof Answer.Lost lost) {
+      return noAnswer(lost, enoughTime);
+    }
+    Optional<String> list = answer.written();
+    if (list.isEmpty() || domain.uuid().filter(list.get()::contains).isPresent()) {
+      return new DomainStatus.Unreachable(error, list.isPresent());
+    }
+    Optional<String> sameName =
+        list.get()
+            .lines()
+            .map(line -> line.strip().split(" +", 2))
+            .filter(words -> words.length == 2 && words[1].equals(domain.name()))
+            .map(words -> words[0])
+            .findFirst();
+    return domain.uuid().isEmpty() && sameName.isPresent()
+        ? status(domain.withUuid(sameName.get()))
+        : new DomainStatus.Inactive(sameName);
+  }
+
+  private boolean hasTimeToDetectAHang() {
+    return call.remaining().compareTo(responseTimeout) > 0;
+  }
+
+  private static DomainStatus noAnswer(Answer.Lost lost, boolean enoughTime) {
+    boolean timedOut = lost.result() instanceof AgentResult.TimedOut;
+    return timedOut && !enoughTime
+        ? new DomainStatus.OutOfTime(lost.result())
+        : new DomainStatus.Unreachable(lost.result().reason(), timedOut);
+  }
+
+  /** The mark travels with the domain. It distinguishes our pause from an administrator's. */
+  Answer markMigrating(String uuid) throws InterruptedException {
+    return run("metadata", uuid, MIGRATION_MARK, "--live", "--key=ha", "--set=<migration/>");
+  }
+
+  boolean isMarkedMigrating(String uuid) throws InterruptedException {
+    return read("metadata", uuid, MIGRATION_MARK, "--live").isPresent();
+  }
+
+  void unmarkMigrating(String uuid) throws InterruptedException {
+    run("metadata", uuid, MIGRATION_MARK, "--live", "--remove");
+  }
+}

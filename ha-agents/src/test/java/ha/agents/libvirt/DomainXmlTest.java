@@ -1,0 +1,106 @@
+package ha.agents.libvirt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ha.agents.libvirt.DomainStatus.Phase;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.UUID;
+import javax.xml.stream.XMLStreamException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class DomainXmlTest {
+  private static final String UUID = "3e3fce45-4f53-4fa7-bb32-11f34168b82b";
+
+  private static DomainXml domain(String body) throws XMLStreamException {
+    return DomainXml.parse(
+        "<domain type='kvm'><name>web</name><uuid>" + UUID + "</uuid>" + body + "</domain>");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          <memory>2</memory>              | 2048
+          <memory unit='bytes'>2</memory> | 2
+          <memory unit='b'>2</memory>     | 2
+          <memory unit='KB'>2</memory>    | 2000
+          <memory unit='M'>2</memory>     | 2097152
+          <memory unit='GiB'> 2 </memory> | 2147483648
+          <memory unit='GB'>2</memory>    | 2000000000
+          <memory>much</memory>           | 0
+          """)
+  void readsMemoryInEveryUnit(String element, long bytes) throws XMLStreamException {
+    assertThat(domain(element).memoryBytes()).isEqualTo(bytes);
+  }
+
+  @Test
+  void normalizesTheUuidAndSurvivesADaemonRestart() throws XMLStreamException {
+    ManagedDomain domain =
+        DomainXml.parse(
+                """
+                <?xml version="1.0"?>
+                <!-- <uuid>of a template</uuid> -->
+                <domain><uuid>3E3FCE454F534FA7BB3211F34168B82B</uuid>
+                <memory>1</memory><vcpu current='2'>4</vcpu></domain>
+                """)
+            .domain("web");
+    assertThat(domain).isEqualTo(new ManagedDomain("web", Optional.of(UUID), 1024, 4));
+    assertThat(ManagedDomain.ofLine(domain.line())).contains(domain);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          <devices><tpm model='tpm-crb'/></devices>                | has a TPM
+          <devices><disk><driver cache='unsafe'/></disk></devices> | cache='unsafe'
+          <os firmware='efi'/>                                     | UEFI variables
+          <os><loader type='pflash'>/code.fd</loader></os>         | UEFI variables
+          """)
+  void refusesDomainsThatLoseStateInAFailover(String body, String problem)
+      throws XMLStreamException {
+    assertThat(domain(body).problems("web")).singleElement().asString().contains(problem);
+  }
+
+  @Test
+  void requiresTheNameAndAUuid() throws XMLStreamException {
+    assertThat(DomainXml.parse("<domain><name>db</name></domain>").problems("web"))
+        .satisfiesExactly(
+            name -> assertThat(name).contains("is 'db', but the cluster expects 'web'"),
+            uuid -> assertThat(uuid).contains("no valid <uuid>"));
+    assertThatThrownBy(() -> DomainXml.parse("<network/>")).hasMessageContaining("<domain>");
+  }
+
+  @Test
+  void uefiVariablesMustBeAbsentOrReplicated(@TempDir Path local) throws XMLStreamException {
+    DomainXml stateless = domain("<os firmware='efi'><loader stateless='yes'/></os>");
+    assertThat(stateless.problems("web")).isEmpty();
+    assertThat(stateless.uefiStorageProblem()).isEmpty();
+    DomainXml onOneNode = domain("<os firmware='efi'><nvram>" + local + "/vars.fd</nvram></os>");
+    assertThat(onOneNode.problems("web")).isEmpty();
+    assertThat(onOneNode.uefiStorageProblem().orElseThrow()).contains("not on DRBD");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "running (booted), RUNNING",
+    "running (migration canceled), RUNNING",
+    "paused (user), PAUSED",
+    "pmsuspended (unknown), PAUSED",
+    "paused (I/O error), IO_ERROR",
+    "paused (migrating), CHANGING",
+    "in shutdown (user), CHANGING",
+    "paused (watchdog), CRASHED",
+    "crashed (panicked), CRASHED"
+  })
+  void classifiesTheStatesOfVirsh(String state, Phase phase) {
+    assertThat(new DomainStatus.Active(UUID, state).phase()).isEqualTo(phase);
+  }
+}
