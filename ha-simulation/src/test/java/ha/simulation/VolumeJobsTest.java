@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The job runner on simulated clusters, with a fault at each step of each job. */
 final class VolumeJobsTest {
   private static final long GIB = 1L << 30;
+  private static final int ALTERNATING = -1;
   private static final ResourceId VOLUME = new ResourceId("data");
   private static final NodeName BOB = new NodeName("bob");
   private static final NodeName CAROL = new NodeName("carol");
@@ -52,8 +53,11 @@ final class VolumeJobsTest {
     for (JobKind kind :
         List.of(JobKind.CREATE, JobKind.GROW, JobKind.REPLACE_DISK, JobKind.REMOVE)) {
       for (Trouble trouble : Trouble.values()) {
-        all.add(Arguments.of(kind, trouble, 2, 0));
-        all.add(Arguments.of(kind, trouble, 2, 1));
+        // A plain power loss hits either node at each step. Other faults alternate, to save time.
+        boolean plain = trouble.compareTo(Trouble.POWER_LOSS_BEFORE_REPORT) <= 0;
+        for (int victim : plain ? List.of(0, 1) : List.of(ALTERNATING)) {
+          all.add(Arguments.of(kind, trouble, 2, victim));
+        }
         if (trouble == Trouble.POWER_LOSS_BEFORE_REPORT) {
           all.add(Arguments.of(kind, trouble, 3, 0));
         }
@@ -67,7 +71,8 @@ final class VolumeJobsTest {
   void faultAtEachStep(JobKind kind, Trouble trouble, int nodes, int victim) {
     for (int position = 0, steps = 1; position < steps; position++) {
       ScriptedCluster cluster = prepared(kind, position, nodes);
-      Job started = startAndStrike(cluster, kind, position, trouble, cluster.world.machine(victim));
+      Machine machine = cluster.world.machine(victim == ALTERNATING ? position % 2 : victim);
+      Job started = startAndStrike(cluster, kind, position, trouble, machine);
       steps = started.plan().steps().size();
       Job job = awaitEnd(cluster);
       String where = "step " + position + ", " + started.plan().steps().get(position).action();

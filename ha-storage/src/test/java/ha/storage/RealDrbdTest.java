@@ -10,13 +10,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.AgentSettings;
-import ha.agents.AttributeSink;
 import ha.agents.ClusterView;
 import ha.agents.Operation;
 import ha.agents.command.Command;
 import ha.agents.command.MonoClock;
 import ha.agents.drbd.DrbdAgent;
-import ha.api.Replica;
 import ha.api.ResourceStatus.State;
 import ha.api.job.HostInventory;
 import ha.api.job.JobMessages.StepOutcome;
@@ -25,7 +23,6 @@ import ha.api.job.VolumeRequest.StorageTarget;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.Score;
 import ha.model.Term;
 import ha.model.definition.AgentRef;
 import ha.model.definition.MigrationVolumes;
@@ -471,7 +468,7 @@ final class RealDrbdTest {
             node,
             Optional.empty(),
             Optional.empty(),
-            attributesOf(node),
+            leader.attributesOf(node),
             (Command command, MonoTime _) -> host(node).run(command, timeout),
             MonoClock.SYSTEM);
     return switch (operation) {
@@ -480,26 +477,6 @@ final class RealDrbdTest {
       case PROMOTE -> agent.promote(call);
       case DEMOTE -> agent.demote(call);
       case Operation _ -> agent.monitor(call);
-    };
-  }
-
-  private AttributeSink attributesOf(NodeName node) {
-    return new AttributeSink() {
-      @Override
-      public void set(String name, Optional<String> value) {
-        synchronized (leader) {
-          leader.setAttribute(node, name, value);
-          for (ManagedVolume volume : leader.record.volumes()) {
-            Optional<State> state =
-                Replica.of(leader.record.attributes(), volume.name(), node)
-                    .map(replica -> replica.isPrimary() ? State.PROMOTED : State.UNPROMOTED);
-            leader.states.put(List.of(volume.name(), node), state.orElse(State.STOPPED));
-          }
-        }
-      }
-
-      @Override
-      public void promotionScore(ResourceId resource, Optional<Score> score) {}
     };
   }
 }

@@ -2,7 +2,9 @@ package ha.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.agents.AttributeSink;
 import ha.api.Refusal;
+import ha.api.Replica;
 import ha.api.ResourceStatus;
 import ha.api.job.HostInventory;
 import ha.api.job.JobMessages.JobAnswer;
@@ -14,10 +16,13 @@ import ha.api.job.JobMessages.StepReport;
 import ha.api.job.JobMessages.StepVerdict;
 import ha.api.job.VolumeRequest;
 import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Score;
 import ha.model.job.Job;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
+import ha.model.volume.ManagedVolume;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
 import ha.model.yaml.read.CronValidator;
@@ -137,5 +142,26 @@ final class TestLeader {
 
   void cancel(boolean force) throws Refusal {
     commit(new JobLeader(context()).cancel(new JobCancel(job().id(), force), "root@bob").entries());
+  }
+
+  /** Records what an agent reports, and derives the states of the replicas from it. */
+  AttributeSink attributesOf(NodeName node) {
+    return new AttributeSink() {
+      @Override
+      public void set(String name, Optional<String> value) {
+        synchronized (TestLeader.this) {
+          setAttribute(node, name, value);
+          for (ManagedVolume volume : record.volumes()) {
+            Optional<State> state =
+                Replica.of(record.attributes(), volume.name(), node)
+                    .map(replica -> replica.isPrimary() ? State.PROMOTED : State.UNPROMOTED);
+            states.put(List.of(volume.name(), node), state.orElse(State.STOPPED));
+          }
+        }
+      }
+
+      @Override
+      public void promotionScore(ResourceId resource, Optional<Score> score) {}
+    };
   }
 }
