@@ -6,6 +6,7 @@ import ha.agents.AttributeSink;
 import ha.api.Refusal;
 import ha.api.Replica;
 import ha.api.ResourceStatus;
+import ha.api.ResourceStatus.State;
 import ha.api.job.HostInventory;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobCancel;
