@@ -100,6 +100,11 @@ final class LiveMigration {
 
   private AgentResult rollBack(String error) throws InterruptedException {
     DomainStatus status = abort();
+    DomainStatus copy = target.status(domain);
+    if (copy.is(Phase.RUNNING)) {
+      return new AgentResult.Unknown(
+          "migration failed (" + error + "), but the domain is running on " + host);
+    }
     if (status.is(Phase.PAUSED) || status.is(Phase.CHANGING)) {
       source.run("resume", uuid);
       status = source.status(domain);
@@ -108,9 +113,7 @@ final class LiveMigration {
       source.unmarkMigrating(uuid);
     }
     // Even a complete copy is worthless: the source may have run and written since it was made.
-    if (target.status(domain) instanceof Active copy
-        && copy.phase() != Phase.RUNNING
-        && target.isMarkedMigrating(uuid)) {
+    if (copy instanceof Active && target.isMarkedMigrating(uuid)) {
       target.run("destroy", uuid);
     }
     return status.is(Phase.RUNNING) && hasNoJob()

@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -45,10 +44,16 @@ final class RealLibvirtTest extends AgentContract {
   private static final int SIGSTOP = 19;
 
   private final String uuid = UUID.randomUUID().toString();
-  private final Map<String, LibvirtHost> hosts = new HashMap<>();
+  private final List<LibvirtHost> hosts = new ArrayList<>();
   private Path shared;
+
+  @SuppressWarnings("NullAway.Init") // Set by prepare.
   private GuestDisk disk;
+
+  @SuppressWarnings("NullAway.Init")
   private Node alice;
+
+  @SuppressWarnings("NullAway.Init")
   private Node bob;
 
   /** One host with its own agent. */
@@ -65,14 +70,14 @@ final class RealLibvirtTest extends AgentContract {
     Needs.file("/usr/bin/qemu-system-x86_64", "qemu-system-x86");
     shared = temporary;
     LibvirtHost.giveToDaemon(shared);
-    hosts.put("alice", new LibvirtHost(shared.resolve("alice"), 1));
-    hosts.put("bob", new LibvirtHost(shared.resolve("bob"), 2));
-    hosts.values().forEach(LibvirtHost::awaitReady);
+    hosts.add(new LibvirtHost(shared.resolve("alice"), 1));
+    hosts.add(new LibvirtHost(shared.resolve("bob"), 2));
+    hosts.forEach(LibvirtHost::awaitReady);
   }
 
   @AfterAll
   void stopDaemons() {
-    hosts.values().forEach(LibvirtHost::close);
+    hosts.forEach(LibvirtHost::close);
   }
 
   @Override
@@ -91,13 +96,17 @@ final class RealLibvirtTest extends AgentContract {
 
   @AfterEach
   void destroyLeftovers() throws InterruptedException {
-    for (LibvirtHost host : hosts.values()) {
+    for (LibvirtHost host : hosts) {
       host.virsh("destroy web; undefine web");
     }
   }
 
+  private LibvirtHost host(String name) {
+    return name.equals("alice") ? hosts.getFirst() : hosts.getLast();
+  }
+
   private Node node(String name, String peer) {
-    LibvirtHost host = hosts.get(name);
+    LibvirtHost host = host(name);
     Path run = directory.resolve(name);
     return new Node(
         host,
@@ -108,7 +117,7 @@ final class RealLibvirtTest extends AgentContract {
   private Map<String, String> parameters(String name, String peer) {
     return Map.of(
         "config", directory.resolve("web.xml").toString(),
-        "connection", hosts.get(name).uri(),
+        "connection", host(name).uri(),
         "migration-hosts", "bob=" + peer,
         "migration-uri", LibvirtHost.uri(shared.resolve("%n")));
   }
@@ -314,6 +323,20 @@ final class RealLibvirtTest extends AgentContract {
         "incomplete migration");
     assertThat(bob.run(Operation.MIGRATE_FROM)).isEqualTo(AgentResult.OK);
     assertRunsOnlyOn(bob);
+  }
+
+  @Test
+  void aRunningCopyOnTheTargetMakesTheOutcomeUnknown() throws Exception {
+    boot();
+    intercept(
+        "migrate",
+        (_, _) -> {
+          bob.host.virsh("create", directory.resolve("web.xml").toString());
+          return new CommandOutcome.Exited(1, "error", Duration.ZERO);
+        });
+    AgentResult result = alice.run(Operation.MIGRATE_TO);
+    assertThat(result).isInstanceOf(AgentResult.Unknown.class);
+    assertThat(result.reason()).contains("the domain is running on bob");
   }
 
   @Test
