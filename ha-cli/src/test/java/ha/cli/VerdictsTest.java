@@ -10,9 +10,11 @@ import ha.api.ResourceStatus.Kind;
 import ha.api.ResourceStatus.State;
 import ha.model.ResourceId;
 import ha.model.Role;
+import ha.model.Score;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.OperatorOverride;
 import ha.model.snapshot.Standing;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class VerdictsTest extends CommandTest {
   private static final ResourceId WEB = new ResourceId("web");
 
-  private static ResourceStatus web(boolean managed) {
+  private static ResourceStatus web(boolean managed, ResourceStatus.Failure... failures) {
     return new ResourceStatus(
         WEB,
         Kind.PRIMITIVE,
@@ -30,7 +32,7 @@ class VerdictsTest extends CommandTest {
         managed,
         "",
         List.of(Samples.instance("web", State.STARTED, Samples.ALICE)),
-        List.of(),
+        List.of(failures),
         List.of(),
         List.of());
   }
@@ -54,6 +56,37 @@ class VerdictsTest extends CommandTest {
               "✖ ", "web-server may still be running on alice", "web-server could not be stopped");
       assertThat(run.code()).as(command).isEqualTo(ExitCode.FAILED);
     }
+  }
+
+  private static ResourceStatus.Failure failure(String operation, int second, String reason) {
+    return new ResourceStatus.Failure(
+        WEB,
+        Samples.ALICE,
+        operation,
+        Score.INFINITY,
+        Score.INFINITY,
+        Instant.parse("2026-01-01T10:00:00.250Z").plusSeconds(second),
+        Optional.empty(),
+        1,
+        reason);
+  }
+
+  @Test
+  void aFailedMigrationPrintsItsCause() {
+    clusterHolds(
+        web(
+            true,
+            failure("migrate_from", 0, "older error"),
+            failure("migrate_to", 1, "not enough memory"),
+            failure("monitor", 2, "unrelated error")));
+
+    Run run = run().width(200).hactl("migrate", "web", "--to", "bob", "--yes");
+
+    assertThat(run.out())
+        .contains(
+            "web was not moved to bob; web runs on alice; last migration error"
+                + " (alice, 2026-01-01T10:00:01Z): not enough memory");
+    assertThat(run.code()).isEqualTo(ExitCode.FAILED);
   }
 
   @Test

@@ -11,6 +11,8 @@ import ha.model.ResourceId;
 import ha.model.ledger.OperatorOverride;
 import ha.model.message.Fix;
 import ha.model.snapshot.Standing;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +34,8 @@ public record Verdict(boolean ok, String text, List<StatusProblem> causes) {
   public Verdict(boolean ok, String text) {
     this(ok, text, List.of());
   }
+
+  private static final Set<String> MIGRATION_OPERATIONS = Set.of("migrate_to", "migrate_from");
 
   private static final Verdict UNKNOWN =
       new Verdict(
@@ -95,8 +99,26 @@ public record Verdict(boolean ok, String text, List<StatusProblem> causes) {
               .toList();
       String key =
           new OperatorOverride.Move(resource, Optional.empty(), to, Optional.empty()).key();
-      return new Verdict(false, verdict.text(), why).pending(key, status);
+      return new Verdict(false, verdict.text() + lastMigrationFailure(status, resource), why)
+          .pending(key, status);
     };
+  }
+
+  /** The text includes the time, because the failure may belong to an earlier request. */
+  private static String lastMigrationFailure(ClusterStatus status, ResourceId resource) {
+    return StatusLookup.resource(status, resource).stream()
+        .flatMap(found -> found.all().stream())
+        .flatMap(part -> part.failures().stream())
+        .filter(failure -> MIGRATION_OPERATIONS.contains(failure.operation()))
+        .filter(failure -> !failure.reason().isBlank())
+        .max(Comparator.comparing(ResourceStatus.Failure::last))
+        .map(failure ->
+            "; last migration error (%s, %s): %s"
+                .formatted(
+                    failure.node(),
+                    failure.last().truncatedTo(ChronoUnit.SECONDS),
+                    failure.reason()))
+        .orElse("");
   }
 
   /** True if the request with this key has not been carried out or canceled yet. */
