@@ -16,6 +16,9 @@ public interface FutureNode {
   /** As it is. */
   HostPreflight survey();
 
+  /** Lines that report what this server has and lacks for running VMs. */
+  List<String> vmReadiness();
+
   /** The content of a file beside {@code had.yaml}, if it is there. */
   Optional<String> read(String name) throws SetupFailure;
 

@@ -20,6 +20,7 @@ import ha.setup.preflight.OtherManagers;
 import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.SetupCode;
 import ha.setup.preflight.SystemdUnits;
+import ha.setup.preflight.VmReadiness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -62,6 +63,11 @@ public record LocalHost(Path config) implements FutureNode {
   @Override
   public HostPreflight survey() {
     return HostPreflight.here(config);
+  }
+
+  @Override
+  public List<String> vmReadiness() {
+    return VmReadiness.here();
   }
 
   private Path path(String name) {

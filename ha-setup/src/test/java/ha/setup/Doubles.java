@@ -63,6 +63,11 @@ final class Doubles {
     }
 
     @Override
+    public List<String> vmReadiness() {
+      return List.of();
+    }
+
+    @Override
     public Optional<String> read(String file) {
       return Optional.ofNullable(files.get(file));
     }

@@ -1,0 +1,150 @@
+package ha.setup.preflight;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reports what a server needs to run VMs. It never stops a setup, because VMs are optional. */
+public final class VmReadiness {
+  private static final Pattern CPU_FLAG = Pattern.compile("(?m)^flags\\s*:.*\\b(vmx|svm)\\b");
+  private static final Pattern PRIVATE_BRIDGE =
+      Pattern.compile("virbr\\d+|docker\\d+|docker_gwbridge|br-[0-9a-f]{12}|podman\\d+");
+  private static final Pattern FREE_GROUP = Pattern.compile("(?m)^ *(\\S+) +([1-9]\\d*) *$");
+
+  /** In raw output, empty columns leave only their separators. */
+  private static final Pattern BLANK_DISK =
+      Pattern.compile("(?m)^(/dev/(?!zram|drbd)\\S+) disk 0 0 [1-9]\\d* *$");
+
+  private final FactSource source;
+  private final List<String> found = new ArrayList<>();
+  private final List<String> advice = new ArrayList<>();
+  private final List<String> packages = new ArrayList<>();
+
+  private VmReadiness(FactSource source) {
+    this.source = source;
+  }
+
+  /** The lines to print for this server. */
+  public static List<String> here() {
+    return of(FactSource.here());
+  }
+
+  static List<String> of(FactSource source) {
+    return new VmReadiness(source).report();
+  }
+
+  private List<String> report() {
+    hypervisor();
+    storage();
+    bridge();
+    require("drbdadm", "drbd-utils", "drbd-utils");
+    require("qemu-img", "qemu-utils", "qemu-img");
+    require("xorriso", "xorriso", "xorriso");
+    if (!packages.isEmpty()) {
+      String install = usesDnf() ? "dnf install " : "apt install ";
+      advice.addFirst("Install the missing packages: " + install + String.join(" ", packages));
+    }
+    List<String> lines = new ArrayList<>();
+    if (!found.isEmpty()) {
+      lines.add("Found for virtual machines: " + String.join("; ", found) + ".");
+    }
+    if (!advice.isEmpty()) {
+      lines.add("Only if this cluster will run virtual machines:");
+      advice.forEach(line -> lines.add("  " + line));
+    }
+    return lines;
+  }
+
+  private void hypervisor() {
+    if (source.text("/proc/xen/capabilities").orElse("").contains("control_d")) {
+      found.add("Xen dom0");
+      require("xl", "xen-utils-common", "xen");
+      return;
+    }
+    if (Files.exists(source.at("/dev/kvm"))) {
+      found.add("KVM");
+    } else if (CPU_FLAG.matcher(source.text("/proc/cpuinfo").orElse("")).find()) {
+      advice.add(
+          "/dev/kvm is missing. Run modprobe kvm_intel or modprobe kvm_amd. If that fails, enable"
+              + " virtualization in the firmware.");
+    } else {
+      advice.add("The CPU has no vmx or svm flag. Enable virtualization in the firmware.");
+    }
+    if (!Files.exists(source.at("/usr/libexec/qemu-kvm"))) {
+      require("qemu-system-x86_64", "qemu-system-x86", "qemu-kvm");
+    }
+    // Debian has the daemon's program and its service files in separate packages.
+    if (Stream.of("libvirtd", "virtqemud")
+        .noneMatch(unit -> Files.exists(source.at("/lib/systemd/system/" + unit + ".service")))) {
+      packages.add(usesDnf() ? "libvirt" : "libvirt-daemon-system");
+    }
+    if (Files.isSymbolicLink(
+        source.at("/etc/systemd/system/multi-user.target.wants/libvirt-guests.service"))) {
+      advice.add(
+          "libvirt-guests can start and stop VMs without the cluster. Run: systemctl disable"
+              + " libvirt-guests");
+    }
+  }
+
+  private void storage() {
+    try {
+      if (require("vgs", "lvm2", "lvm2")) {
+        String output = source.output("vgs", "--noheadings", "-o", "vg_name,vg_free_count");
+        List<String> groups = firstColumn(FREE_GROUP, output);
+        if (!groups.isEmpty()) {
+          found.add("free space in volume group " + String.join(", ", groups));
+          return;
+        }
+      }
+      String columns = "NAME,TYPE,RO,RM,SIZE,FSTYPE,PTTYPE,MOUNTPOINT";
+      List<String> disks = firstColumn(BLANK_DISK, source.output("lsblk", "-bdnpro", columns));
+      if (disks.isEmpty()) {
+        advice.add("No volume group with free space and no blank disk was found. Add a disk.");
+      } else {
+        found.add("no partitions or file system on " + String.join(", ", disks));
+      }
+    } catch (FactSource.ToolFailure e) {
+      advice.add("The storage was not checked: " + e.getMessage() + "; " + e.remedy());
+    }
+  }
+
+  private void bridge() {
+    List<String> bridges =
+        source.in("/sys/class/net").stream()
+            .filter(device -> Files.isDirectory(device.resolve("bridge")))
+            .map(Path::getFileName)
+            .map(String::valueOf)
+            .filter(name -> !PRIVATE_BRIDGE.matcher(name).matches())
+            .toList();
+    if (bridges.isEmpty()) {
+      advice.add("There is no network bridge for VMs. See \"Create a bridge\" in INSTALL.md.");
+    } else {
+      found.add("bridge " + String.join(", ", bridges));
+    }
+  }
+
+  /** Looks for the file instead of running it, so that a slow program is never called missing. */
+  private boolean require(String program, String aptPackage, String dnfPackage) {
+    boolean installed = isInstalled(program);
+    if (!installed) {
+      packages.add(usesDnf() ? dnfPackage : aptPackage);
+    }
+    return installed;
+  }
+
+  private boolean isInstalled(String program) {
+    return Stream.of("/usr/sbin/", "/usr/bin/", "/sbin/", "/usr/local/sbin/", "/usr/local/bin/")
+        .anyMatch(directory -> Files.exists(source.at(directory + program)));
+  }
+
+  private boolean usesDnf() {
+    return isInstalled("dnf") && !isInstalled("apt");
+  }
+
+  private static List<String> firstColumn(Pattern row, String output) {
+    return row.matcher(output).results().map(match -> match.group(1)).toList();
+  }
+}
