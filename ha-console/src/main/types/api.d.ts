@@ -224,6 +224,15 @@ type Dependency = {
   position: SourcePosition;
 };
 
+type Finding = {
+  severity: "ERROR" | "WARNING";
+  position: SourcePosition;
+  message: string;
+  expected: string;
+  fix: string;
+  code?: string | null;
+};
+
 type Volume = { resource: string; nodes: string[]; current: string[] };
 type Revision = { number: number; at: Instant; author: string; reason: string };
 
@@ -242,6 +251,7 @@ type Answers = {
   volumes: { volumes: Volume[] };
   config: Revision & { yaml: string };
   "config/revisions": { revisions: Revision[] };
+  "config/apply": { findings: Finding[]; diff: string; plan: PlanSummary };
   "orders/preview": PlanSummary;
   orders: { cursor: string; text: string };
 };

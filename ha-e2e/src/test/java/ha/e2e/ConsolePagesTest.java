@@ -154,6 +154,60 @@ class ConsolePagesTest {
   }
 
   @Test
+  void configurationIsCheckedAppliedAndRolledBack(TestCluster cluster) {
+    Browser browser = loggedIn(cluster, "alice");
+    long base = cluster.awaitWhole().revision();
+    browser.go("definitions");
+    browser.click("Edit");
+    append(browser, "bogus1: 2");
+    browser.go("orders");
+    browser.go("definitions");
+    browser.click("Check and preview");
+    browser.awaitText("dialog", "bogus1");
+    assertThat(browser.holds("document.querySelector('dialog .primary').disabled")).isTrue();
+    browser.click("Line ");
+    browser.press("# edited");
+    browser.click("Check and preview");
+    browser.awaitText("dialog ins", "+# edited");
+    assertThat(browser.barriers()).isEmpty();
+    browser.photograph("console-configuration");
+    browser.click("Apply the configuration");
+    browser.awaitText("h2", "Revision " + (base + 1));
+    browser.awaitText(".text", "# edited");
+
+    browser.click("Roll back to " + base + "…");
+    browser.awaitText("dialog del", "-# edited");
+    browser.click("Roll back to revision");
+    browser.awaitText("main li", "rollback to revision " + base);
+    browser.await("the text is restored", "!document.body.innerText.includes('# edited')");
+
+    browser.click("Edit");
+    append(browser, "# mine");
+    assertThat(cluster.hactl("bob", "config", "rollback", "" + (base + 1), "--yes").exitCode())
+        .isZero();
+    browser.awaitText("[role=alert]", "this edit cannot be applied");
+    browser.click("Check and preview");
+    browser.awaitText("dialog .refusal", "changed the configuration");
+    browser.click("Cancel");
+    assertThat(browser.holds("document.querySelector('textarea').value.endsWith('# mine')"))
+        .isTrue();
+    browser.click("Discard…");
+    browser.click("Discard changes");
+    browser.awaitText("h2", "Revision " + (base + 3));
+  }
+
+  private static void append(Browser browser, String text) {
+    browser.await("the editor is open", "document.querySelector('textarea')");
+    browser.run(
+        """
+        const area = document.querySelector("textarea");
+        area.focus();
+        area.setSelectionRange(area.value.length, area.value.length);
+        """);
+    browser.press(text);
+  }
+
+  @Test
   void fencingTakesTheNameAndAReason(TestCluster cluster) {
     Browser browser = loggedIn(cluster, "alice");
     browser.go("node/bob");

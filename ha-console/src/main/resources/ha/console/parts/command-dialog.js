@@ -103,7 +103,7 @@ function Form({ command, status, onAccepted }) {
 }
 
 /** An order without an answer may have been taken. @param {Refusal} refusal */
-const uncertain = (refusal) =>
+export const uncertain = (refusal) =>
   refusal.status
     ? refusal
     : new Refusal(0, {
@@ -112,7 +112,7 @@ const uncertain = (refusal) =>
       });
 
 /** @param {Content} label @param {string} value @param {(text: string) => void} change */
-const field = (label, value, change) =>
+export const field = (label, value, change) =>
   el(
     "label.field",
     el("span", label),
@@ -127,7 +127,7 @@ const field = (label, value, change) =>
   );
 
 /** @param {PlanSummary | null} plan */
-function effect(plan) {
+export function effect(plan) {
   if (!plan) return nothing("No preview is available, because the cluster has no leader.");
   const away = plan.downtime.map(({ resource, estimate }) => {
     const ms = duration(estimate);

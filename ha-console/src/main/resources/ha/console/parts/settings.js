@@ -15,7 +15,9 @@ function useShortcuts(tabs, open) {
   useEffect(() => {
     const listener = (/** @type {KeyboardEvent} */ event) => {
       const busy =
-        event.target instanceof HTMLInputElement || document.querySelector("dialog[open]");
+        event.target instanceof HTMLInputElement ||
+        event.target instanceof HTMLTextAreaElement ||
+        document.querySelector("dialog[open]");
       if (shortcuts.value === "off" || busy || event.ctrlKey || event.altKey || event.metaKey)
         return;
       const tab = tabs[Number(event.key) - 1];
