@@ -233,6 +233,28 @@ type Finding = {
   code?: string | null;
 };
 
+type ManagedVolume = {
+  name: string;
+  bytes: number;
+  complete: boolean;
+  replicas: { node: string }[];
+  verify: { last: { at: Instant; differentBytes: number } | null };
+};
+
+type JobStep = { action: string; nodes: string[] };
+
+type Job = {
+  id: number;
+  plan: { kind: string; volumes: ManagedVolume[]; steps: JobStep[]; rollback: JobStep[] };
+  author: string;
+  started: Instant;
+  state: string;
+  position: number;
+  percent: number | null;
+  canceledBy: string | null;
+  failures: { node: string | null; cause: string }[];
+};
+
 type Volume = { resource: string; nodes: string[]; current: string[] };
 type Revision = { number: number; at: Instant; author: string; reason: string };
 
@@ -252,6 +274,10 @@ type Answers = {
   config: Revision & { yaml: string };
   "config/revisions": { revisions: Revision[] };
   "config/apply": { findings: Finding[]; diff: string; plan: PlanSummary };
+  "managed-volumes": { volumes: ManagedVolume[] };
+  jobs: { jobs: Job[] };
+  "jobs/start": { job: Job | null; diff: string; warnings: string[] };
+  "jobs/cancel": Job;
   "orders/preview": PlanSummary;
   orders: { cursor: string; text: string };
 };

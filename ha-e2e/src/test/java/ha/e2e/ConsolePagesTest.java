@@ -103,11 +103,13 @@ class ConsolePagesTest {
     String[][] pages = {
       {"", "started on " + cluster.webNode()},
       {"", "Failover is ready"},
+      {"", "Move…"},
       {"timeline", "was applied: test"},
       {"dependencies", "site runs where cache runs"},
       {"fencing", "Every other member can fence this node"},
       {"orders", "No overrides are active"},
       {"definitions/3", "agent: stateful"},
+      {"volumes", "No jobs have run"},
       {"node/bob", "Put the node in standby first"},
       {"resource/web", "web runs on " + cluster.webNode()},
     };
@@ -194,6 +196,52 @@ class ConsolePagesTest {
     browser.click("Discard…");
     browser.click("Discard changes");
     browser.awaitText("h2", "Revision " + (base + 3));
+  }
+
+  /** The cluster has no DRBD, so only the refusals come from a daemon. */
+  @Test
+  void volumeIsRemovedOnlyAfterAPreviewAndItsName(TestCluster cluster) {
+    Browser browser = loggedIn(cluster, "alice");
+    browser.run(
+        """
+        const real = fetch;
+        const volume = { name: "data", bytes: 2 ** 31, complete: true, verify: { last: null },
+          replicas: [{ node: "alice" }, { node: "bob" }] };
+        const steps = [{ action: "FUTURE_ACTION", nodes: ["bob"] }];
+        const job = { id: 7, author: "root", started: new Date(), state: "RUNNING", position: 0,
+          percent: 40, failures: [], plan: { kind: "REMOVE", volumes: [volume], steps } };
+        const jobs = [];
+        window.fetch = async (path, how) => {
+          if (path === "/v1/managed-volumes") return Response.json({ volumes: [volume] });
+          if (path === "/v1/jobs") return Response.json({ jobs });
+          if (!how.body?.includes("RemoveVolume")) return real(path, how);
+          if (!JSON.parse(how.body).dryRun) jobs.push(job);
+          return Response.json({ job, diff: "", warnings: [] });
+        };
+        """);
+    browser.go("volumes");
+    browser.click("Verify");
+    browser.click("Preview");
+    browser.awaitText("dialog .refusal", "no-such-volume");
+    browser.press(Keys.ESCAPE);
+    browser.click("Create");
+    browser.tabTo("Name");
+    browser.press("new", Keys.TAB, "1", Keys.TAB, "alice bob", Keys.ENTER);
+    browser.awaitText("dialog .refusal", "[volume-");
+    browser.press(Keys.ESCAPE);
+
+    browser.click("Remove");
+    browser.click("Preview");
+    browser.awaitText("dialog li", "Future action (bob)");
+    assertThat(browser.holds("document.querySelector('dialog .primary').disabled")).isTrue();
+    browser.tabTo("Type");
+    browser.press("data", Keys.ENTER);
+    browser.awaitText("main li", "step 1 of 1, 40%");
+    assertThat(browser.barriers()).isEmpty();
+    browser.photograph("console-volumes");
+    browser.click("Cancel job 7");
+    browser.click("Cancel the job");
+    browser.awaitText("dialog .refusal", "no-such-job");
   }
 
   private static void append(Browser browser, String text) {

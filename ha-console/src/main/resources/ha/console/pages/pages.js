@@ -8,6 +8,7 @@ import { Orders } from "./orders.js";
 import { Overview } from "./overview.js";
 import { ResourcePage } from "./resource.js";
 import { Timeline } from "./timeline.js";
+import { Volumes } from "./volumes.js";
 
 /**
  * @typedef {object} Page
@@ -25,6 +26,7 @@ export const PAGES = [
   { path: "fencing", view: Fencing, label: "Fencing" },
   { path: "orders", view: Orders, label: "Overrides" },
   { path: "definitions", view: Definitions, label: "Configuration", role: "OPERATOR" },
+  { path: "volumes", view: Volumes, label: "Volumes" },
   { path: "node", view: NodePage },
   { path: "resource", view: ResourcePage },
 ];

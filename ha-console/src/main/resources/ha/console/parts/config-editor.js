@@ -196,7 +196,7 @@ function finding({ severity, position: { line }, message, expected, fix, code },
 const DIFF_TAGS = { "+": "ins", "-": "del" };
 
 /** @param {string} unified */
-const diff = (unified) =>
+export const diff = (unified) =>
   el(
     "pre.diff",
     unified.split("\n").map((line) => el(DIFF_TAGS[line.charAt(0)] ?? "span", line)),

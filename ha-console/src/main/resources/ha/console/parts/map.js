@@ -1,15 +1,19 @@
 // Nodes × resources: what runs where, and what would if nodes died.
 
+import { migrate, start, stop } from "../base/commands.js";
 import { el, h, spoken, useMemo } from "../base/dom.js";
+import { may, silentSince } from "../base/live.js";
 import {
   fencingLook,
   instanceLook,
   nameOf,
   nodeLook,
+  nodesOf,
   resourceLook,
   withParts,
 } from "../base/looks.js";
 import { nodeLink, resourceLink } from "../base/route.js";
+import { offer } from "./offer.js";
 import { sign, state } from "./signs.js";
 import { fateLook } from "./what-if.js";
 
@@ -52,6 +56,7 @@ export function NodeMap({ status, resources, lost, whatIf, toggle }) {
           "tr",
           el("th", { scope: "col" }, spoken("Resource")),
           status.nodes.map((node) => head(node, status, lost.includes(node.name), toggle)),
+          may("OPERATOR") && el("th.commands", { scope: "col" }, "Commands"),
         ),
       ),
       el("tbody", rows),
@@ -88,7 +93,7 @@ function head(node, status, lost, toggle) {
 
 /** Of hundreds of rows few change at a time; the others are not drawn again. @param {RowFacts} facts */
 function Row(facts) {
-  return useMemo(() => row(facts), [JSON.stringify(facts)]);
+  return useMemo(() => row(facts), [JSON.stringify(facts), may("OPERATOR"), silentSince.value]);
 }
 
 /** @param {RowFacts} facts */
@@ -124,7 +129,18 @@ function row({ resource, inner, nodes, unheard, lost, fate }) {
           (unheard.includes(node) ? unknown() : cell(resource, node, fate)),
       ),
     ),
+    may("OPERATOR") && el("td.commands", !inner && commands(resource)),
   );
+}
+
+/** @param {ResourceStatus} resource */
+function commands(resource) {
+  const id = nameOf(resource);
+  const movable = nodesOf(resource).length > 0 && resource.managed && resource.kind !== "CLONE";
+  return [
+    offer(resource.targetRole === "STOPPED" ? start(id) : stop(id)),
+    offer(movable && migrate(id)),
+  ];
 }
 
 /** @param {ResourceStatus} resource @param {string} node @param {Fate} [fate] */

@@ -1,0 +1,93 @@
+// Jobs with their steps. Kinds and actions are shown by name, so new ones need no change here.
+
+import { post } from "../base/api.js";
+import { capital, el, h, useState } from "../base/dom.js";
+import { may, silentSince } from "../base/live.js";
+import { ago } from "../base/time.js";
+import { uncertain } from "./command-dialog.js";
+import { dialogButton } from "./config-editor.js";
+import { closeButton, Modal } from "./modal.js";
+import { answered, nothing, refused } from "./panel.js";
+import { signed } from "./signs.js";
+
+/** @param {string} constant */
+const words = (constant) => constant.toLowerCase().replaceAll("_", " ");
+
+/** @param {Job} job */
+const isActive = ({ state }) => state === "RUNNING" || state === "ROLLING_BACK";
+
+/** @param {JobStep} step */
+export const stepText = ({ action, nodes }) =>
+  capital(words(action)) + (nodes.length ? ` (${nodes.join(", ")})` : "");
+
+/** @param {{ asked: import("../base/answer.js").Asked<Answers["jobs"]> }} props */
+export function Jobs({ asked }) {
+  return answered(asked, ({ jobs }) =>
+    jobs.length
+      ? el("ul.plain", jobs.map((job) => h(JobItem, { key: job.id, job })).reverse())
+      : nothing("No jobs have run."),
+  );
+}
+
+/** @param {{ job: Job }} props */
+function JobItem({ job }) {
+  const [canceling, setCanceling] = useState(false);
+  const { id, plan, state, position, percent } = job;
+  const active = isActive(job);
+  const steps = state === "ROLLING_BACK" ? plan.rollback : plan.steps;
+  const title = `Job ${id}: ${words(plan.kind)} ${plan.volumes.map((v) => v.name).join(", ")}`;
+  const progress = active
+    ? `, step ${position + 1} of ${steps.length}${percent == null ? "" : `, ${percent}%`}`
+    : "";
+  const mark = (/** @type {number} */ i) =>
+    state === "DONE" || (active && i < position)
+      ? " · done"
+      : active && i === position && " · in progress";
+  return el(
+    "li",
+    signed(
+      active ? "busy" : state === "DONE" ? "ok" : "bad",
+      el("strong", title),
+      ` · ${words(state)}${progress}`,
+    ),
+    el(
+      "span.aside",
+      `${job.author} · `,
+      ago(job.started),
+      job.canceledBy && ` · canceled by ${job.canceledBy}`,
+    ),
+    job.failures.map(({ node, cause }) => el("p", node && `On ${node}: `, cause)),
+    el(
+      "details",
+      el("summary", "Steps"),
+      el(
+        "ol",
+        steps.map((step, i) => el("li", stepText(step), mark(i))),
+      ),
+    ),
+    may("ADMIN") &&
+      state === "RUNNING" &&
+      !job.canceledBy &&
+      dialogButton(`Cancel job ${id}`, () => setCanceling(true)),
+    canceling && h(CancelDialog, { id, onClose: () => setCanceling(false) }),
+  );
+}
+
+/** @param {{ id: number, onClose: () => void }} props */
+function CancelDialog({ id, onClose }) {
+  const [refusal, setRefusal] = useState(/** @type {Error | undefined} */ (undefined));
+  const onClick = (/** @type {MouseEvent} */ event) =>
+    event.detail < 2 &&
+    post("jobs/cancel", { id, force: false }).then(onClose, (e) => setRefusal(uncertain(e)));
+  return h(
+    Modal,
+    { title: `Cancel job ${id}?`, onClose },
+    el("p", "The job stops, and the cluster undoes its changes if that is still possible."),
+    el("div", { role: "alert" }, refusal && refused(refusal)),
+    el(
+      "div.buttons",
+      closeButton("Close"),
+      el("button.grave", { onClick, disabled: !!silentSince.value }, "Cancel the job"),
+    ),
+  );
+}
