@@ -30,7 +30,6 @@ public record FirstServer(SetupQuestions questions, FutureNode machine, HostFact
    * them all is there.
    */
   public void prepare() throws SetupFailure {
-    machine.vmReadiness().forEach(questions.dialogue()::say);
     Optional<String> before = machine.read(DEFINITIONS);
     String text = before.isPresent() ? again(before.get()) : first();
     machine.makeKey();

@@ -50,7 +50,6 @@ public final class JoiningServer {
 
   /** Becomes a node; its daemon runs when this returns. */
   public void join(String code) throws SetupFailure {
-    machine.vmReadiness().forEach(dialogue::say);
     JoinClient client = knock(code);
     try (JoinConnection connection = client.connection();
         ReceivedFiles received = new ReceivedFiles(machine, dialogue)) {

@@ -60,6 +60,7 @@ final class SetupOptions {
     if (refusal.isPresent()) {
       throw new SetupFailure(refusal.get());
     }
+    machine.vmReadiness().forEach(dialogue::say);
     return survey.facts();
   }
 }

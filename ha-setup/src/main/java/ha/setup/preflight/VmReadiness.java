@@ -41,8 +41,7 @@ public final class VmReadiness {
     storage();
     bridge();
     require("drbdadm", "drbd-utils", "drbd-utils");
-    require("qemu-img", "qemu-utils", "qemu-img");
-    require("xorriso", "xorriso", "xorriso");
+
     if (!packages.isEmpty()) {
       String install = usesDnf() ? "dnf install " : "apt install ";
       advice.addFirst("Install the missing packages: " + install + String.join(" ", packages));
