@@ -57,6 +57,14 @@ public record DrbdStatistics(
                 counters.getOrDefault("read", 0L)));
   }
 
+  /** True if a resource in the output of {@link #command} holds its I/O back. */
+  public static boolean isAnySuspended(String output) {
+    return output
+        .lines()
+        .map(line -> Events2.values(Events2.words(line)).getOrDefault("suspended", "no"))
+        .anyMatch(reason -> !reason.equals("no"));
+  }
+
   public boolean isPrimary() {
     return role.equals("Primary");
   }

@@ -27,6 +27,7 @@ record DomainMonitor(
     AgentCall call,
     ManagedDomain domain,
     QemuProcesses processes,
+    HungGuests hangs,
     boolean expected,
     boolean startPending) {
   private static final Duration POLL = Duration.ofMillis(100);
@@ -60,7 +61,11 @@ record DomainMonitor(
     }
   }
 
-  private AgentResult result(DomainStatus status, List<ProcessView> qemu) {
+  private AgentResult result(DomainStatus status, List<ProcessView> qemu)
+      throws InterruptedException {
+    if (!status.is(Phase.RUNNING)) {
+      hangs.clear(call);
+    }
     return switch (status) {
       case OutOfTime(AgentResult result) -> result;
       case Active active -> active(active, qemu);
@@ -77,12 +82,13 @@ record DomainMonitor(
     };
   }
 
-  private static AgentResult active(Active active, List<ProcessView> qemu) {
+  private AgentResult active(Active active, List<ProcessView> qemu) throws InterruptedException {
     return switch (active.phase()) {
       case RUNNING ->
           qemu.size() > 1
               ? new Ok(true, "several QEMU processes have the UUID of this domain: " + qemu)
-              : AgentResult.OK;
+              : hangs.checkRunning(call, active.uuid(), qemu);
+      case WATCHDOG -> hangs.checkWatchdog(call, qemu);
       case PAUSED -> new Ok(true, active.sentence());
       case IO_ERROR ->
           new Ok(

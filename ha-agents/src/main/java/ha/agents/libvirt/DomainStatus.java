@@ -16,7 +16,8 @@ sealed interface DomainStatus {
         case "paused (I/O error)" -> Phase.IO_ERROR;
         case "paused (migrating)", "paused (starting up)", "paused (shutting down)" ->
             Phase.CHANGING;
-        case "paused (watchdog)", "paused (crashed)", "paused (post-copy failed)" -> Phase.CRASHED;
+        case "paused (watchdog)" -> Phase.WATCHDOG;
+        case "paused (crashed)", "paused (post-copy failed)" -> Phase.CRASHED;
         default ->
             switch (description.replaceFirst(" \\(.*", "")) {
               case "running", "idle" -> Phase.RUNNING;
@@ -53,6 +54,7 @@ sealed interface DomainStatus {
     RUNNING,
     PAUSED,
     IO_ERROR,
+    WATCHDOG,
     /** Starting, shutting down or migrating. */
     CHANGING,
     CRASHED

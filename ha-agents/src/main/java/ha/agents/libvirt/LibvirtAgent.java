@@ -52,12 +52,14 @@ public final class LibvirtAgent implements ResourceAgent {
 
   private final ActiveMark startPending;
   private final QemuProcesses processes;
+  private final HungGuests hangs;
 
   public LibvirtAgent(AgentSettings settings, Path system) {
     this.scratchDirectory = settings.runDirectory().resolve("libvirt-xml");
     this.remembered = new ResourceNotes(settings.runDirectory().resolve("libvirt"));
     this.startPending = new ActiveMark(settings, "libvirt-starting");
     this.processes = new QemuProcesses(system.resolve("proc"));
+    this.hangs = new HungGuests(new StorageStall(system));
   }
 
   @Override
@@ -81,7 +83,7 @@ public final class LibvirtAgent implements ResourceAgent {
     domain.reportUtilization(call);
     boolean expected = rememberedDomain(call).isPresent();
     AgentResult result =
-        new DomainMonitor(call, domain, processes, expected, startPending.isSet(call)).run();
+        new DomainMonitor(call, domain, processes, hangs, expected, startPending.isSet(call)).run();
     if (result instanceof Ok && domain.uuid().isPresent()) {
       remember(call, domain);
     }
@@ -150,8 +152,13 @@ public final class LibvirtAgent implements ResourceAgent {
 
   @Override
   public AgentResult stop(AgentCall call) throws InterruptedException {
+    ManagedDomain domain = domain(call);
+    DomainStop stop = new DomainStop(call, domain, processes, startPending.isSet(call));
     return AgentResult.inOrder(
-        new DomainStop(call, domain(call), processes, startPending.isSet(call))::gracefully,
+        () ->
+            hangs.stopping(call)
+                ? stop.destroy(Virsh.local(call).status(domain))
+                : stop.gracefully(),
         () -> forget(call));
   }
 
@@ -226,6 +233,7 @@ public final class LibvirtAgent implements ResourceAgent {
   }
 
   private AgentResult forget(AgentCall call) {
+    hangs.clear(call);
     try {
       remembered.forget(call.resource());
       Files.deleteIfExists(scratchFile(call));
@@ -241,7 +249,7 @@ public final class LibvirtAgent implements ResourceAgent {
   }
 
   private static Seen<DomainXml> validXml(AgentCall call) throws InterruptedException {
-    WrongParameter.refuse(VmParameters.problem(call, METADATA));
+    WrongParameter.refuse(VmParameters.problem(call, METADATA).or(() -> HungGuests.problem(call)));
     return xml(call)
         .flatMap(xml -> {
           List<String> problems = xml.problems(name(call));

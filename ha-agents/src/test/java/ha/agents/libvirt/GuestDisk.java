@@ -34,6 +34,15 @@ record GuestDisk(Path file) {
     return new GuestDisk(file);
   }
 
+  /** Makes the guest start an ib700 watchdog with a timeout of 2 s, which it never resets. */
+  void armWatchdog() throws IOException {
+    byte[] disk = Files.readAllBytes(file);
+    // mov dx, 0x443; mov al, 14; out dx, al
+    byte[] code = HexFormat.of().parseHex("ba4304b00eee" + CODE);
+    System.arraycopy(code, 0, disk, 0, code.length);
+    Files.write(file, disk);
+  }
+
   int boots() throws IOException {
     return Files.readAllBytes(file)[BOOTS];
   }

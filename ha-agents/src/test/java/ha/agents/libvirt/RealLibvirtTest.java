@@ -240,6 +240,18 @@ final class RealLibvirtTest extends AgentContract {
   }
 
   @Test
+  void anExpiredWatchdogFailsTheGuest() throws Exception {
+    disk.armWatchdog();
+    writeXml(
+        xml -> xml.replace("</devices>", "<watchdog model='ib700' action='pause'/></devices>"));
+    assertThat(alice.run(Operation.START)).isEqualTo(AgentResult.OK);
+    await().atMost(LONG).until(() -> alice.host.virsh("domstate", "web").equals("paused"));
+    assertFailed(alice.run(Operation.MONITOR), "watchdog has expired");
+    assertThat(alice.run(Operation.STOP)).isEqualTo(AgentResult.OK);
+    assertThat(alice.host.qemuProcesses()).isEmpty();
+  }
+
+  @Test
   void monitorsAndStopsWhileLibvirtdIsDown() throws Exception {
     boot();
     alice.host.killDaemon();

@@ -1,0 +1,155 @@
+package ha.agents.libvirt;
+
+import ha.agents.AgentCall;
+import ha.agents.AgentResult;
+import ha.agents.AgentResult.Ok;
+import ha.agents.command.ProcessView;
+import ha.model.Durations;
+import ha.model.MonoTime;
+import ha.model.ResourceId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import javax.xml.stream.XMLStreamException;
+
+/**
+ * Decides when a hung guest counts as failed. The cluster then restarts it like any failed
+ * resource, so maintenance mode and {@code on-fail} apply.
+ */
+final class HungGuests {
+  private static final String TIMEOUT = "hang-timeout";
+  private static final Duration MIN_TIMEOUT = Duration.ofSeconds(30);
+  private static final int MAX_RESTARTS_PER_HOUR = 3;
+  private static final String AGENT_CHANNEL = "org.qemu.guest_agent.0";
+  private static final Pattern REQUEST_COUNTER = Pattern.compile("\\.(rd|wr|fl)\\.reqs=");
+
+  /** Since when a guest has been unresponsive, with these disk request counters. */
+  private record Silence(MonoTime since, List<String> counters) {}
+
+  /** The operations of one resource never run at the same time. */
+  private static final class Guest {
+    Optional<Silence> silence = Optional.empty();
+    boolean failed;
+    final List<MonoTime> restarts = new ArrayList<>();
+  }
+
+  private final Map<ResourceId, Guest> guests = new ConcurrentHashMap<>();
+  private final StorageStall storage;
+
+  HungGuests(StorageStall storage) {
+    this.storage = storage;
+  }
+
+  static Optional<String> problem(AgentCall call) {
+    return call.parameter(TIMEOUT).isPresent() && timeout(call).isEmpty()
+        ? Optional.of("parameter 'hang-timeout': expected a duration of at least 30s, such as 2min")
+        : Optional.empty();
+  }
+
+  private static Optional<Duration> timeout(AgentCall call) {
+    return call.parameter(TIMEOUT)
+        .flatMap(Durations::readAny)
+        .filter(timeout -> timeout.compareTo(MIN_TIMEOUT) >= 0);
+  }
+
+  /** The monitor result of a domain that libvirt reports as running. */
+  AgentResult checkRunning(AgentCall call, String uuid, List<ProcessView> qemu)
+      throws InterruptedException {
+    Optional<Duration> timeout = timeout(call);
+    Virsh virsh = Virsh.local(call);
+    Guest guest = guest(call);
+    Optional<Silence> earlier = guest.silence;
+    clear(call);
+    if (timeout.isEmpty() || call.interval().isZero() || !isUnresponsive(virsh, uuid)) {
+      return AgentResult.OK;
+    }
+    String symptom = "the guest agent does not respond";
+    Optional<String> stall = storage.cause(call, qemu);
+    if (stall.isPresent()) {
+      return notRestarted(symptom, stall.get());
+    }
+    MonoTime now = call.clock().now();
+    guest.silence =
+        virsh
+            .read("domstats", "--block", uuid)
+            .map(stats -> stats.lines().filter(REQUEST_COUNTER.asPredicate()).toList())
+            .map(counters ->
+                earlier
+                    .filter(silence -> silence.counters().equals(counters))
+                    .orElseGet(() -> new Silence(now, counters)));
+    return guest.silence.filter(s -> !now.before(s.since().plus(timeout.get()))).isPresent()
+        ? fail(call, symptom + ", and the guest has stopped using its disks")
+        : new Ok(true, symptom);
+  }
+
+  /** The monitor result of a domain that its watchdog has paused. */
+  AgentResult checkWatchdog(AgentCall call, List<ProcessView> qemu) throws InterruptedException {
+    clear(call);
+    String symptom = "the guest's watchdog has expired and has paused the domain";
+    return storage
+        .cause(call, qemu)
+        .map(stall -> notRestarted(symptom, stall))
+        .orElseGet(() -> fail(call, symptom));
+  }
+
+  /** Discards the signs of a hang, because the domain is in a state that explains them. */
+  void clear(AgentCall call) {
+    Guest guest = guest(call);
+    guest.silence = Optional.empty();
+    guest.failed = false;
+  }
+
+  /** Records a stop. Returns true if the guest is hung, and therefore cannot shut down. */
+  boolean stopping(AgentCall call) {
+    Guest guest = guest(call);
+    boolean hung = guest.failed;
+    if (hung) {
+      guest.restarts.add(call.clock().now());
+    }
+    clear(call);
+    return hung;
+  }
+
+  /** The channel is disconnected while the guest boots, and after its agent was stopped. */
+  private static boolean isUnresponsive(Virsh virsh, String uuid) throws InterruptedException {
+    if (virsh
+        .read("qemu-agent-command", uuid, "--timeout=2", "{\"execute\":\"guest-ping\"}")
+        .isPresent()) {
+      return false;
+    }
+    try {
+      return XmlElement.parse(virsh.read("dumpxml", uuid).orElse(""))
+          .all("domain/devices/channel/target")
+          .stream()
+          .anyMatch(target ->
+              target.attribute("name").equals(Optional.of(AGENT_CHANNEL))
+                  && target.attribute("state").equals(Optional.of("connected")));
+    } catch (XMLStreamException e) {
+      return false;
+    }
+  }
+
+  private AgentResult fail(AgentCall call, String symptom) {
+    Guest guest = guest(call);
+    MonoTime now = call.clock().now();
+    guest.restarts.removeIf(at -> !now.before(at.plus(Duration.ofHours(1))));
+    if (guest.restarts.size() >= MAX_RESTARTS_PER_HOUR) {
+      return notRestarted(
+          symptom, "it has already hung " + MAX_RESTARTS_PER_HOUR + " times in the last hour");
+    }
+    guest.failed = true;
+    return AgentResult.failed("the guest is hung: " + symptom);
+  }
+
+  private static AgentResult notRestarted(String symptom, String reason) {
+    return new Ok(true, symptom + "; the VM is not restarted now, because " + reason);
+  }
+
+  private Guest guest(AgentCall call) {
+    return guests.computeIfAbsent(call.resource(), _ -> new Guest());
+  }
+}
