@@ -16,7 +16,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
@@ -113,8 +115,16 @@ final class Browser implements AutoCloseable {
 
   void click(String button) {
     By named = By.xpath("//button[starts-with(normalize-space(), '" + button + "')]");
-    TestCluster.await("a button " + button, () -> !driver.findElements(named).isEmpty());
-    driver.findElement(named).click();
+    TestCluster.await(
+        "a button " + button,
+        () -> {
+          try {
+            driver.findElement(named).click();
+            return true;
+          } catch (NoSuchElementException | StaleElementReferenceException e) {
+            return false; // Not drawn yet, or drawn again since it was found.
+          }
+        });
   }
 
   void size(int width, int height) {

@@ -19,7 +19,7 @@ sealed interface DomainStatus {
         case "paused (watchdog)" -> Phase.WATCHDOG;
         case "paused (crashed)", "paused (post-copy failed)" -> Phase.CRASHED;
         default ->
-            switch (description.replaceFirst(" \\(.*", "")) {
+            switch (stateName(description)) {
               case "running", "idle" -> Phase.RUNNING;
               case "paused", "pmsuspended" -> Phase.PAUSED;
               case "crashed" -> Phase.CRASHED;
@@ -58,6 +58,11 @@ sealed interface DomainStatus {
     /** Starting, shutting down or migrating. */
     CHANGING,
     CRASHED
+  }
+
+  /** The output of {@code virsh domstate --reason} without the reason. */
+  static String stateName(String description) {
+    return description.replaceFirst(" \\(.*", "");
   }
 
   default boolean is(Phase phase) {

@@ -12,7 +12,7 @@ import java.util.Set;
 import javax.xml.stream.XMLStreamException;
 
 /** A domain's XML, as libvirt's "Domain XML format" describes it. */
-record DomainXml(String text, XmlElement root) {
+record DomainXml(String text, LibvirtXml root) {
   private static final String UNIT_PREFIXES = "kmgtpe";
   private static final Set<String> SHARED_FILE_SYSTEMS =
       Set.of("ocfs2", "gfs2", "nfs", "nfs4", "ceph", "cifs", "fuse.glusterfs");
@@ -20,7 +20,7 @@ record DomainXml(String text, XmlElement root) {
   static DomainXml parse(String text) throws XMLStreamException {
     return new DomainXml(
         text,
-        XmlElement.parse(text)
+        LibvirtXml.parse(text)
             .first("domain")
             .orElseThrow(() -> new XMLStreamException("the root element must be <domain>")));
   }

@@ -28,16 +28,16 @@ final class HungGuests {
   private static final Pattern REQUEST_COUNTER = Pattern.compile("\\.(rd|wr|fl)\\.reqs=");
 
   /** Since when a guest has been unresponsive, with these disk request counters. */
-  private record Silence(MonoTime since, List<String> counters) {}
+  private record Unresponsive(MonoTime since, List<String> counters) {}
 
   /** The operations of one resource never run at the same time. */
-  private static final class Guest {
-    Optional<Silence> silence = Optional.empty();
+  private static final class WatchedGuest {
+    Optional<Unresponsive> silence = Optional.empty();
     boolean failed;
     final List<MonoTime> restarts = new ArrayList<>();
   }
 
-  private final Map<ResourceId, Guest> guests = new ConcurrentHashMap<>();
+  private final Map<ResourceId, WatchedGuest> guests = new ConcurrentHashMap<>();
   private final StorageStall storage;
 
   HungGuests(StorageStall storage) {
@@ -61,8 +61,8 @@ final class HungGuests {
       throws InterruptedException {
     Optional<Duration> timeout = timeout(call);
     Virsh virsh = Virsh.local(call);
-    Guest guest = guest(call);
-    Optional<Silence> earlier = guest.silence;
+    WatchedGuest guest = guest(call);
+    Optional<Unresponsive> earlier = guest.silence;
     clear(call);
     if (timeout.isEmpty() || call.interval().isZero() || !isUnresponsive(virsh, uuid)) {
       return AgentResult.OK;
@@ -80,7 +80,7 @@ final class HungGuests {
             .map(counters ->
                 earlier
                     .filter(silence -> silence.counters().equals(counters))
-                    .orElseGet(() -> new Silence(now, counters)));
+                    .orElseGet(() -> new Unresponsive(now, counters)));
     return guest.silence.filter(s -> !now.before(s.since().plus(timeout.get()))).isPresent()
         ? fail(call, symptom + ", and the guest has stopped using its disks")
         : new Ok(true, symptom);
@@ -98,14 +98,14 @@ final class HungGuests {
 
   /** Discards the signs of a hang, because the domain is in a state that explains them. */
   void clear(AgentCall call) {
-    Guest guest = guest(call);
+    WatchedGuest guest = guest(call);
     guest.silence = Optional.empty();
     guest.failed = false;
   }
 
   /** Records a stop. Returns true if the guest is hung, and therefore cannot shut down. */
   boolean stopping(AgentCall call) {
-    Guest guest = guest(call);
+    WatchedGuest guest = guest(call);
     boolean hung = guest.failed;
     if (hung) {
       guest.restarts.add(call.clock().now());
@@ -122,7 +122,7 @@ final class HungGuests {
       return false;
     }
     try {
-      return XmlElement.parse(virsh.read("dumpxml", uuid).orElse(""))
+      return LibvirtXml.parse(virsh.read("dumpxml", uuid).orElse(""))
           .all("domain/devices/channel/target")
           .stream()
           .anyMatch(target ->
@@ -134,7 +134,7 @@ final class HungGuests {
   }
 
   private AgentResult fail(AgentCall call, String symptom) {
-    Guest guest = guest(call);
+    WatchedGuest guest = guest(call);
     MonoTime now = call.clock().now();
     guest.restarts.removeIf(at -> !now.before(at.plus(Duration.ofHours(1))));
     if (guest.restarts.size() >= MAX_RESTARTS_PER_HOUR) {
@@ -149,7 +149,7 @@ final class HungGuests {
     return new Ok(true, symptom + "; the VM is not restarted now, because " + reason);
   }
 
-  private Guest guest(AgentCall call) {
-    return guests.computeIfAbsent(call.resource(), _ -> new Guest());
+  private WatchedGuest guest(AgentCall call) {
+    return guests.computeIfAbsent(call.resource(), _ -> new WatchedGuest());
   }
 }

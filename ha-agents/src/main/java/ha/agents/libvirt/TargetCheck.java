@@ -59,7 +59,7 @@ record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {
   }
 
   private void checkNetworks(List<String> problems) throws InterruptedException {
-    for (XmlElement from : xml.root().all("devices/interface/source")) {
+    for (LibvirtXml from : xml.root().all("devices/interface/source")) {
       Optional<String> network = from.attribute("network");
       Optional<String> bridge = from.attribute("bridge");
       if (network.isPresent()) {
@@ -103,8 +103,8 @@ record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {
 
   private static List<String> firmware(String capabilities) {
     try {
-      return XmlElement.parse(capabilities).all("domainCapabilities/os/loader/value").stream()
-          .map(XmlElement::text)
+      return LibvirtXml.parse(capabilities).all("domainCapabilities/os/loader/value").stream()
+          .map(LibvirtXml::text)
           .toList();
     } catch (XMLStreamException e) {
       return List.of();
@@ -126,7 +126,7 @@ record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {
   }
 
   private String[] forThisHypervisor(String... command) {
-    XmlElement root = xml.root();
+    LibvirtXml root = xml.root();
     return Stream.of(
             Stream.of(command),
             root.attribute("type").map("--virttype="::concat).stream(),

@@ -62,7 +62,7 @@ record Virsh(AgentCall call, String uri, Duration responseTimeout) {
       case Answer.Exited exited when exited.ok() -> {
         // Warnings from ssh can precede the state.
         String state = exited.output().strip().lines().reduce("", (_, later) -> later);
-        yield state.startsWith("shut off")
+        yield DomainStatus.stateName(state).equals("shut off")
             ? new DomainStatus.Inactive(Optional.empty())
             : new DomainStatus.Active(uuid, state);
       }

@@ -166,9 +166,9 @@ final class HungGuestsTest {
       assertFailsAfterTheWholeTimeout();
       assertThat(guests.stopping(call())).isTrue();
     }
+    assertDegraded(guests.checkWatchdog(call(), QEMU), "3 times in the last hour");
     monitorAfter(0);
     assertDegraded(monitorAfter(600), "3 times in the last hour");
-    assertDegraded(guests.checkWatchdog(call(), QEMU), "3 times in the last hour");
     assertThat(monitorAfter(3000)).isInstanceOf(AgentResult.Failed.class);
   }
 

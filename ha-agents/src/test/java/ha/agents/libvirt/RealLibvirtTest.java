@@ -331,9 +331,7 @@ final class RealLibvirtTest extends AgentContract {
     assertThat(alice.run(Operation.MIGRATE_TO)).isEqualTo(AgentResult.OK);
     assertThat(bob.host.virsh("domstate", "web")).isEqualTo("paused");
     // If the source is lost now, a probe must not mistake the copy for a working VM.
-    assertFailed(
-        bob.agent.perform(bob.calls.of(Operation.MONITOR, Duration.ofSeconds(6))),
-        "incomplete migration");
+    assertFailed(bob.run(Operation.MONITOR), "incomplete migration");
     assertThat(bob.run(Operation.MIGRATE_FROM)).isEqualTo(AgentResult.OK);
     assertRunsOnlyOn(bob);
   }

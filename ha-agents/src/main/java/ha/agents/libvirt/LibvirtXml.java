@@ -14,27 +14,27 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /** An element of one of libvirt's XML documents. */
-final class XmlElement {
+final class LibvirtXml {
   private final String name;
   private final Map<String, String> attributes = new HashMap<>();
-  private final List<XmlElement> children = new ArrayList<>();
+  private final List<LibvirtXml> children = new ArrayList<>();
   private final StringBuilder text = new StringBuilder();
 
-  private XmlElement(String name) {
+  private LibvirtXml(String name) {
     this.name = name;
   }
 
   /** The document, whose only child is the root element. */
-  static XmlElement parse(String xml) throws XMLStreamException {
+  static LibvirtXml parse(String xml) throws XMLStreamException {
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
     XMLStreamReader in = factory.createXMLStreamReader(new StringReader(xml.strip()));
-    Deque<XmlElement> open = new ArrayDeque<>(List.of(new XmlElement("")));
+    Deque<LibvirtXml> open = new ArrayDeque<>(List.of(new LibvirtXml("")));
     while (in.hasNext()) {
       in.next();
       if (in.isStartElement()) {
-        XmlElement element = new XmlElement(in.getLocalName());
+        LibvirtXml element = new LibvirtXml(in.getLocalName());
         for (int i = 0; i < in.getAttributeCount(); i++) {
           element.attributes.put(in.getAttributeLocalName(i), in.getAttributeValue(i));
         }
@@ -50,20 +50,20 @@ final class XmlElement {
   }
 
   /** The descendants at a path such as {@code devices/disk}. */
-  List<XmlElement> all(String path) {
-    Stream<XmlElement> found = Stream.of(this);
+  List<LibvirtXml> all(String path) {
+    Stream<LibvirtXml> found = Stream.of(this);
     for (String step : path.split("/", -1)) {
       found = found.flatMap(parent -> parent.children.stream()).filter(e -> e.name.equals(step));
     }
     return found.toList();
   }
 
-  Optional<XmlElement> first(String path) {
+  Optional<LibvirtXml> first(String path) {
     return all(path).stream().findFirst();
   }
 
   Optional<String> text(String path) {
-    return first(path).map(XmlElement::text).filter(value -> !value.isEmpty());
+    return first(path).map(LibvirtXml::text).filter(value -> !value.isEmpty());
   }
 
   String text() {
