@@ -59,7 +59,9 @@ final class EmulatedHost implements StorageHost, AutoCloseable {
              + " -device virtio-net-pci,netdev=link,romfile=,mac=52:54:00:00:02:0%d")
             .formatted(shellPort, linkPort, peerLinkPort, number);
     List<String> command = new ArrayList<>(List.of(options.split(" ", -1)));
-    String kernel = "console=ttyS0 quiet no_timer_check mitigations=off cryptomgr.notests panic=-1";
+    // Without address randomization, QEMU translates each program only once.
+    String kernel =
+        "console=ttyS0 quiet no_timer_check mitigations=off cryptomgr.notests panic=-1 norandmaps";
     command.addAll(
         List.of(
             "-kernel",
