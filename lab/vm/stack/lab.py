@@ -263,6 +263,7 @@ class Lab:
         for node in self.each():
             node.stop()
             node.more_disks = []
+            node.xen = True
         wire = running(layout.RUN / "wire.pid", "stack.wire")
         if wire is not None:
             os.kill(wire, signal.SIGTERM)

@@ -41,6 +41,7 @@ class Machine:
         self.directory = layout.directory(name)
         self.directory.mkdir(parents=True, exist_ok=True)
         self.more_disks = []  # files that the host sees as /dev/vdc, /dev/vdd, ...
+        self.xen = True  # otherwise it boots Linux alone, for KVM
 
     # --- disks --------------------------------------------------------------------------------------
 
@@ -91,9 +92,18 @@ class Machine:
             "-device", "i6300esb", "-action", "watchdog=poweroff",
             "-chardev", f"socket,id=ipmi0,host=127.0.0.1,port={port('bmc-serial')},reconnect=1",
             "-device", "ipmi-bmc-extern,chardev=ipmi0,id=bmc0", "-device", "isa-ipmi-bt,bmc=bmc0,irq=5",
-            "-kernel", str(layout.IMAGE / "xen"), "-append", HYPERVISOR.format(dom0=DOM0_MIB),
-            "-initrd", f"{layout.IMAGE}/vmlinux {KERNEL.format(node=self.name)},{layout.IMAGE}/node-initrd",
+            *self.boot_options(),
         ]
+
+    def boot_options(self) -> list[str]:
+        linux = KERNEL.format(node=self.name)
+        if self.xen:
+            return [
+                "-kernel", str(layout.IMAGE / "xen"), "-append", HYPERVISOR.format(dom0=DOM0_MIB),
+                "-initrd", f"{layout.IMAGE}/vmlinux {linux},{layout.IMAGE}/node-initrd",
+            ]
+        linux = linux.replace("console=hvc0 earlyprintk=xen", "console=ttyS0 norandmaps cryptomgr.notests lab.kvm")
+        return ["-kernel", str(layout.IMAGE / "vmlinux"), "-append", linux, "-initrd", str(layout.IMAGE / "node-initrd")]
 
     def pid(self):
         """Of the emulator; None while the machine is off."""

@@ -75,7 +75,7 @@ def check(lab, machines):
     return check_disks(node, {machine: f"/srv/xen/{machine}.img" for machine in machines})
 
 
-def check_disks(node: Machine, disks: dict[str, str]) -> dict[str, int]:
+def check_disks(node: Machine, disks: dict[str, str], offset: int = 0) -> dict[str, int]:
     """The same check, given a node that can read the disks and the path of each machine's disk."""
     heard = {machine: told(machine) for machine in disks}
     # Read past the page cache of this node; the machine may be writing from the other. As far as it
@@ -83,7 +83,7 @@ def check_disks(node: Machine, disks: dict[str, str]) -> dict[str, int]:
     disk = node.must(
         "".join(
             f"dd if={disks[machine]} bs=64k count={max((r.number for r in records), default=0) * SECTOR // 65536 + 2}"
-            " iflag=direct 2>/dev/null | tr -d '\\0'\n"
+            f" skip={offset // 65536} iflag=direct 2>/dev/null | tr -d '\\0'\n"
             for machine, records in heard.items()
         ),
         timeout=240,

@@ -1,6 +1,7 @@
 """Runs the commands of docs/TUTORIAL-DRBD-XEN.md on two freshly installed hosts."""
 
 import time
+from pathlib import Path
 from typing import Protocol
 
 import tutorial
@@ -42,25 +43,26 @@ class Run(Protocol):
     def act(self, text: str) -> None: ...
 
 
-def read_steps() -> list[tutorial.Command | tutorial.Action]:
+def read_steps(page: Path, substitutions: dict[str, str]) -> list[tutorial.Command | tutorial.Action]:
     """Parses the page and adapts its commands to the lab."""
-    steps = tutorial.parse(PAGE.read_text(encoding="utf-8"))
+    steps = tutorial.parse(page.read_text(encoding="utf-8"))
     commands = [step for step in steps if isinstance(step, tutorial.Command)]
-    for old, new in SUBSTITUTIONS.items():
+    for old, new in substitutions.items():
         if not any(old in command.text for command in commands):
-            raise LabError(f"no command in {PAGE.name} contains {old!r}; update SUBSTITUTIONS")
+            raise LabError(f"no command in {page.name} contains {old!r}; update SUBSTITUTIONS")
         for command in commands:
             command.text = command.text.replace(old, new)
     return steps
 
 
-def boot_fresh_hosts(lab: Lab) -> None:
+def boot_fresh_hosts(lab: Lab, xen: bool = True) -> None:
     lab.end()
     lab.variant = None  # The checks for the example configurations expect three VMs.
     lab.prepared()  # Makes sure that the image has its start-up caches.
     layout.RECORDS.write_text("")
     lab.start_wire()
     for node in lab.each():
+        node.xen = xen
         node.fresh_disks()
         node.more_disks = [node.directory / f"{name}.raw" for name in ("vdc", "vdd")]
         for file in node.more_disks:
@@ -72,7 +74,7 @@ def boot_fresh_hosts(lab: Lab) -> None:
     lab.together(lambda node: node.must("rm /etc/drbd.d/r0.res /etc/ocfs2/cluster.conf /etc/sysctl.d/ha.conf"))
 
 
-def execute(lab: Lab, command: tutorial.Command) -> None:
+def execute(lab: Lab, command: tutorial.Command, page: Path = PAGE) -> None:
     node = lab.nodes[command.host]
     deadline = time.monotonic() + command.retry
     while True:
@@ -88,7 +90,7 @@ def execute(lab: Lab, command: tutorial.Command) -> None:
             return
         except tutorial.TutorialError as error:
             if time.monotonic() >= deadline:
-                raise LabError(f"{PAGE.name}:{command.line}: {error}: {output.strip()[-600:]}") from None
+                raise LabError(f"{page.name}:{command.line}: {error}: {output.strip()[-600:]}") from None
         time.sleep(5)
 
 
@@ -103,18 +105,18 @@ def perform(run: Run, action: tutorial.Action) -> None:
         case ["wait-for-node", host]:
             is_up_again(run, host)
         case _:
-            raise LabError(f"{PAGE.name}:{action.line}: unknown action {action.words}")
+            raise LabError(f"line {action.line}: unknown action {action.words}")
 
 
-def check_records(run: Run) -> None:
+def check_records(run: Run, offset: int = 0) -> None:
     """Fails if the VM's disk lacks an acknowledged record, or if two copies of the VM have written."""
-    counts = records.check_disks(run.lab.nodes[records.latest(VM).node], {VM: DEVICE})
+    counts = records.check_disks(run.lab.nodes[records.latest(VM).node], {VM: DEVICE}, offset)
     run.say(f"all {counts[VM]} records are on the disk, from one writer at a time")
 
 
 def xen_tutorial(run: Run) -> None:
     """The commands of the DRBD and Xen tutorial: a volume from blank disks, live migration, power loss, OCFS2."""
-    steps = read_steps()
+    steps = read_steps(PAGE, SUBSTITUTIONS)
     boot_fresh_hosts(run.lab)
     for step in steps:
         if isinstance(step, tutorial.Action):

@@ -1,0 +1,81 @@
+"""Runs the commands of docs/TUTORIAL-VM.md on two blank hosts, with KVM or with Xen."""
+
+import shlex
+
+import tutorial
+
+from stack import layout, records
+from stack.lab import DOMAIN, EMULATION, Lab
+from stack.machine import LabError
+from stack.scenarios import scenario
+from stack.xen_tutorial import TIMEOUT, VM, Run, boot_fresh_hosts, check_records, execute, perform, read_steps
+
+PAGE = layout.PROJECT / "docs/TUTORIAL-VM.md"
+RECORDS_OFFSET = 16 << 20  # the second partition of the image from lab/vm/build-guest
+
+SUBSTITUTIONS = {
+    "/dev/sdb": "/dev/vdc",
+    "--memory 4G --cpus 2 --disk 40G": "--memory 192M --cpus 1 --disk 32M",
+    "~/.ssh/id_ed25519.pub": str(layout.IMAGE.parent / "node-key.pub"),
+    "+10G": "+8M",
+}
+
+# The lab's BMCs cannot be found or set up from inside the hosts, so it writes what "hactl init" would.
+CLUSTER = f"""\
+cluster: {{name: vms, {", ".join(EMULATION)}}}
+nodes:
+  alice: {{links: [10.0.0.1, 192.168.9.1], fence: [alice-bmc]}}
+  bob: {{links: [10.0.0.2, 192.168.9.2], fence: [bob-bmc]}}
+fence-devices:
+  alice-bmc: {{agent: ipmi, address: 10.0.9.1, user: ha, password-file: secrets/alice-bmc}}
+  bob-bmc: {{agent: ipmi, address: 10.0.9.2, user: ha, password-file: secrets/bob-bmc}}
+"""
+
+
+def create_cluster(lab: Lab, xen: bool) -> None:
+    libvirt = "" if xen else "systemctl enable --now virtlogd.socket libvirtd; virsh domcapabilities >/dev/null"
+    lab.together(lambda node: node.must(f"cat >/etc/had/cluster.yaml <<'END'\n{CLUSTER}END\n{libvirt}", TIMEOUT))
+    lab.start_daemons()
+
+
+def create_on_emulated_xen(lab: Lab, command: tutorial.Command) -> None:
+    """On an emulated CPU, a Xen guest needs two more settings before its first start."""
+    lab.hactl(lab.alice, command.text.removeprefix("hactl ") + " --no-start", TIMEOUT)
+    definition = lab.api(lab.alice, "/v1/jobs")["jobs"][-1]["plan"]["vm"]["definition"]
+    more = "".join(f"{line}\n" for line in DOMAIN.splitlines() if line.startswith(("tsc_mode", "cpuid")))
+    lab.hactl(lab.alice, f"resource set {VM} {shlex.quote(f'definition={definition}{more}')} --yes", TIMEOUT)
+    lab.hactl(lab.alice, f"start {VM} --yes --timeout 10min", TIMEOUT)
+
+
+def follow_page(run: Run, xen: bool) -> None:
+    steps = read_steps(PAGE, SUBSTITUTIONS)
+    boot_fresh_hosts(run.lab, xen)
+    for step in steps:
+        if isinstance(step, tutorial.Command):
+            run.say(f"{step.host}# {step.text}")
+            if xen and step.text.startswith("hactl vm create"):
+                create_on_emulated_xen(run.lab, step)
+            else:
+                execute(run.lab, step, PAGE)
+        elif step.words == ["create-cluster"]:
+            create_cluster(run.lab, xen)
+        else:
+            perform(run, step)
+    boots = {record.boot for record in records.told(VM)}
+    if len(boots) != 2:
+        raise LabError(f"{VM} booted {len(boots)} times; expected its first start and one restart after the power loss")
+    check_records(run, RECORDS_OFFSET)
+
+
+def kvm_tutorial(run: Run) -> None:
+    """The VM tutorial on KVM: hactl vm create on blank disks, live migration, a larger disk, power loss."""
+    follow_page(run, xen=False)
+
+
+def xen_vm_tutorial(run: Run) -> None:
+    """The VM tutorial on Xen."""
+    follow_page(run, xen=True)
+
+
+scenario("vm-kvm")(kvm_tutorial)
+scenario("vm-xen")(xen_vm_tutorial)
