@@ -36,6 +36,7 @@ nav:
   - Tutorials:
       - docs/TUTORIAL-DEMO.md
       - docs/TUTORIAL-WEB-SERVICE.md
+      - docs/TUTORIAL-VM.md
       - docs/TUTORIAL-DRBD-XEN.md
   - How-to guides:
       - Set up:
@@ -45,7 +46,8 @@ nav:
           - docs/WITNESS.md
           - docs/VOLUMES.md
           - docs/STORAGE.md
-          - docs/VIRTUAL-MACHINES.md
+          - docs/VM-COMMANDS.md
+      - docs/VIRTUAL-MACHINES.md
           - docs/PACEMAKER.md
       - Operate:
           - docs/OPERATING.md

@@ -53,7 +53,8 @@ class VolumeCommandsTest extends CommandTest {
                   Samples.BOB, "192.168.9.2", "ha", "web", Optional.of("/dev/sdb"))),
           Optional.empty(),
           true,
-          VerifyState.NONE);
+          VerifyState.NONE,
+          Optional.empty());
 
   private static Job job(JobKind kind, JobState state, int position, JobResult result) {
     List<JobStep> steps =
@@ -61,7 +62,15 @@ class VolumeCommandsTest extends CommandTest {
             new JobStep(JobAction.CREATE_LOGICAL_VOLUME, WEB, BOTH),
             new JobStep(JobAction.ADD_RESOURCES, WEB, List.of()));
     JobPlan plan =
-        new JobPlan(kind, List.of(VOLUME), steps, List.of(), 0, Optional.empty(), Optional.empty());
+        new JobPlan(
+            kind,
+            List.of(VOLUME),
+            steps,
+            List.of(),
+            0,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
     Instant started = Samples.ago(Duration.ofMinutes(2));
     return new Job(
         4,

@@ -224,7 +224,8 @@ final class VolumeJobsTest {
                     blank,
                     false,
                     Optional.empty(),
-                    new TreeMap<>()))
+                    new TreeMap<>(),
+                    Optional.empty()))
             .toList();
     ApiReply reply =
         cluster.ask(

@@ -284,7 +284,8 @@ final class JobPlannerTest {
                 Optional.of(disk),
                 false,
                 Optional.empty(),
-                openDevices))
+                openDevices,
+                Optional.empty()))
         .toList();
   }
 }

@@ -187,6 +187,7 @@ final class RealDrbdTest {
               List.of(),
               0,
               Optional.empty(),
+              Optional.empty(),
               Optional.empty());
       assertThat(
               new StepRunner(
@@ -279,7 +280,7 @@ final class RealDrbdTest {
   @Test
   @Order(13)
   void refusesToRemoveAFileSystemThatAProcessUses() {
-    String pid = host(ALICE).must("sleep 600 >/srv/data/log 2>&1 </dev/null & echo $!");
+    String pid = host(ALICE).must("exec 3>/srv/data/log; sleep 600 >&3 2>&3 & echo $!");
     assertThatThrownBy(() -> submit(new VolumeRequest.RemoveVolume(new ResourceId("data"))))
         .hasMessage("/dev/drbd101 on alice is still used by process " + pid + ", in /srv/data");
     host(ALICE).must("kill " + pid);
@@ -357,7 +358,7 @@ final class RealDrbdTest {
                         host.name,
                         List.of(host.address()),
                         new HostInventory.InventoryQuery(
-                            request.target().disk(host.name), Optional.empty())));
+                            request.target().disk(host.name), Optional.empty(), Optional.empty())));
     leader.submit(request, false, inventories);
   }
 

@@ -13,7 +13,7 @@ public final class VmParameters {
   public static final String CONFIG = "config";
   public static final String DEFINITION = "definition";
   private static final String NAME = "name";
-  private static final String HOSTS = "migration-hosts";
+  public static final String HOSTS = "migration-hosts";
   private static final String CHECK_MEMORY = "check-memory";
 
   /** A name that begins with '-' would be taken for an option. */
@@ -29,8 +29,13 @@ public final class VmParameters {
 
   /** Where a node takes migrations; empty if it is no plain host name or address. */
   public static Optional<String> host(AgentCall call, NodeName node) {
+    return host(call.parameter(HOSTS), node);
+  }
+
+  /** The same, from the value of the parameter {@link #HOSTS}. */
+  public static Optional<String> host(Optional<String> hosts, NodeName node) {
     String host = node.value();
-    for (String word : call.parameter(HOSTS).orElse("").split("[,\\s]+", -1)) {
+    for (String word : hosts.orElse("").split("[,\\s]+", -1)) {
       if (word.startsWith(node + "=")) {
         host = word.substring(node.value().length() + 1);
       }

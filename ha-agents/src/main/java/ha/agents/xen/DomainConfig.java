@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,6 +21,7 @@ record DomainConfig(
       Pattern.compile("(?m)(?:^|;)\\s*disk\\s*=\\s*\\[([^\\]]*)\\]");
   private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'");
   private static final Pattern TARGET = Pattern.compile("(?:^|,)\\s*target\\s*=\\s*(.+)$");
+  private static final Pattern READ_ONLY = Pattern.compile("[,=:]\\s*(?:r|ro|cdrom)\\s*(?:,|$)");
   private static final Pattern PREFIX = Pattern.compile("^(?:phy|file|raw|qcow2?|vhd|tap2?|aio):");
 
   DomainConfig {
@@ -33,7 +35,15 @@ record DomainConfig(
         value(plain, "name"),
         value(plain, "uuid").map(u -> u.toLowerCase(Locale.ROOT)),
         memory,
-        disks(plain));
+        disks(plain, _ -> true));
+  }
+
+  static long cpus(String text) {
+    return number(withoutComments(text), "vcpus").orElse(1L);
+  }
+
+  static List<String> writableDisks(String text) {
+    return disks(withoutComments(text), READ_ONLY.asPredicate().negate());
   }
 
   /** Without what follows a {@code #} outside of quotes. */
@@ -78,14 +88,14 @@ record DomainConfig(
     }
   }
 
-  private static List<String> disks(String plain) {
+  private static List<String> disks(String plain, Predicate<String> wanted) {
     List<String> found = new ArrayList<>();
     Matcher lists = DISKS.matcher(plain);
     while (lists.find()) {
       Matcher quoted = QUOTED.matcher(lists.group(1));
       while (quoted.find()) {
         String disk = quoted.group(1) == null ? quoted.group(2) : quoted.group(1);
-        target(disk).ifPresent(found::add);
+        target(disk).filter(_ -> wanted.test(disk)).ifPresent(found::add);
       }
     }
     return found;

@@ -34,7 +34,8 @@ public record HostInventory(
     Optional<InspectedDisk> disk,
     boolean mountPointInUse,
     Optional<String> ocfs2Configuration,
-    SortedMap<String, String> openDevices) {
+    SortedMap<String, String> openDevices,
+    Optional<VmHost> vm) {
 
   public static final String DRBD_MODULE = "drbd";
 
@@ -50,7 +51,8 @@ public record HostInventory(
   }
 
   /** What to inspect in addition to the usual. The node is named in the URL. */
-  public record InventoryQuery(Optional<String> disk, Optional<String> mountPoint) {}
+  public record InventoryQuery(
+      Optional<String> disk, Optional<String> mountPoint, Optional<VmHost.VmQuery> vm) {}
 
   /**
    * An LVM volume group.

@@ -2,7 +2,7 @@ package ha.api.job;
 
 import ha.model.message.Coded;
 
-/** The codes of refused requests for volumes and jobs. */
+/** The codes of refused requests for volumes, VMs and jobs. */
 public enum VolumeError implements Coded {
   NO_SUCH_VOLUME,
   NO_SUCH_JOB,
@@ -17,5 +17,11 @@ public enum VolumeError implements Coded {
   VOLUME_DISK_IN_USE,
   VOLUME_PORT_IN_USE,
   VOLUME_CONFIGURATION_INVALID,
-  JOB_NOT_CANCELABLE
+  JOB_NOT_CANCELABLE,
+  NO_SUCH_VM,
+  VM_EXISTS,
+  VM_NOT_RUNNING,
+  VM_HOST_UNSUITABLE,
+  VM_SOURCE_UNUSABLE,
+  VM_UNSUPPORTED
 }

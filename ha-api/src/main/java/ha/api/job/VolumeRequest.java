@@ -3,6 +3,8 @@ package ha.api.job;
 import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.vm.DiskImage;
+import ha.model.vm.HypervisorType;
 import ha.model.volume.VerifyState;
 import ha.model.volume.VolumeFileSystem;
 import java.time.Duration;
@@ -11,7 +13,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A request to create, change or measure a volume. Sizes are in bytes. */
+/**
+ * A request to create, change or measure a volume, or to create a VM on one. Sizes are in bytes.
+ */
 public sealed interface VolumeRequest {
   /**
    * Where new logical volumes go.
@@ -52,6 +56,36 @@ public sealed interface VolumeRequest {
       Optional<VolumeFileSystem> fileSystem,
       Optional<Integer> port)
       implements VolumeRequest {}
+
+  /**
+   * Exactly one of {@code image}, {@code iso} and {@code volume} must be present.
+   *
+   * @param iso the path of an installation medium that both nodes have
+   * @param volume an existing volume, which is used as it is
+   * @param diskBytes absent: the size of the disk in the image
+   * @param hypervisor absent: Xen in a dom0, otherwise KVM
+   * @param bridge absent: the only one that both nodes have
+   * @param cpuModel absent: the most capable one that both nodes support
+   */
+  record CreateVm(
+      ResourceId name,
+      long memoryBytes,
+      int cpus,
+      Optional<DiskImage> image,
+      Optional<String> iso,
+      Optional<ResourceId> volume,
+      Optional<Long> diskBytes,
+      StorageTarget target,
+      Optional<HypervisorType> hypervisor,
+      Optional<String> bridge,
+      Optional<String> cpuModel,
+      Optional<CloudInitSettings> cloudInit,
+      boolean start)
+      implements VolumeRequest {
+    public VmHost.VmQuery query() {
+      return new VmHost.VmQuery(hypervisor, image, iso, cloudInit.isPresent());
+    }
+  }
 
   record GrowVolume(ResourceId name, long bytes) implements VolumeRequest {}
 

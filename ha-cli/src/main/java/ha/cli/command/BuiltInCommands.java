@@ -35,6 +35,7 @@ import ha.cli.command.inspect.StatusCommand;
 import ha.cli.command.inspect.WhyRebootedCommand;
 import ha.cli.command.support.CommandGroup;
 import ha.cli.command.upgrade.UpgradeCommand;
+import ha.cli.command.vm.VmCommands;
 import ha.cli.command.volume.JobsCommand;
 import ha.cli.command.volume.VolumeCommands;
 import ha.cli.report.ReportCommand;
@@ -66,6 +67,7 @@ public final class BuiltInCommands implements CommandCatalog {
           "apply",
           "config",
           "resource",
+          "vm",
           "volume",
           "jobs",
           "migrate",
@@ -121,6 +123,7 @@ public final class BuiltInCommands implements CommandCatalog {
       case "apply" -> new ApplyCommand(context);
       case "config" -> new ConfigCommands(context).group();
       case "resource" -> new ResourceEditCommands(context).group();
+      case "vm" -> new VmCommands(context).group();
       case "volume" -> new VolumeCommands(context).group();
       case "jobs" -> new JobsCommand(context).group();
       case "migrate" -> new MigrateCommand(context).spec();

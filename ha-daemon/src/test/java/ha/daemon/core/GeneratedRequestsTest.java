@@ -175,7 +175,8 @@ final class GeneratedRequestsTest {
                       Optional.empty(),
                       false,
                       Optional.empty(),
-                      new TreeMap<>()))
+                      new TreeMap<>(),
+                      Optional.empty()))
               .toList();
       var target =
           new VolumeRequest.StorageTarget(

@@ -19,9 +19,15 @@ public enum JobAction {
   ADD_RESOURCES("add %s to the cluster configuration", Trait.PLAIN),
   WAIT_UNTIL_STARTED("wait until the cluster has started %s", Trait.INTERRUPTIBLE),
 
+  COPY_IMAGE("copy the image to %s", Trait.INTERRUPTIBLE),
+  WRITE_SEED("write the cloud-init settings for the guest on %s", Trait.PLAIN),
+  ADD_VM("add the VM on %s to the cluster configuration", Trait.PLAIN),
+  WAIT_UNTIL_VM_STARTED("wait until the cluster has started the VM", Trait.INTERRUPTIBLE),
+
   EXTEND("extend the logical volume of %s", Trait.PLAIN),
   RESIZE("grow the DRBD device of %s", Trait.ONE_NODE),
   GROW_FILE_SYSTEM("grow the file system on %s", Trait.ONE_NODE),
+  RESIZE_GUEST_DISK("report the new size of %s to its VM, if that is running", Trait.PLAIN),
   RECORD("record the change of %s in the cluster state", Trait.PLAIN),
   ATTACH("attach the new disk to %s", Trait.INTERRUPTIBLE),
   CLEAR_FAILURES("clear the failures of %s, so that the cluster starts the replica", Trait.PLAIN),

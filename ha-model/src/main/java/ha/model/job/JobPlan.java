@@ -2,6 +2,7 @@ package ha.model.job;
 
 import ha.model.ResourceId;
 import ha.model.key.Spelling;
+import ha.model.vm.PlannedVm;
 import ha.model.volume.ManagedVolume;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +24,8 @@ public record JobPlan(
     List<JobStep> rollback,
     int pointOfNoReturn,
     Optional<ManagedVolume.Backing> replaced,
-    Optional<Duration> testDuration) {
+    Optional<Duration> testDuration,
+    Optional<PlannedVm> vm) {
 
   public JobPlan {
     volumes = List.copyOf(volumes);
@@ -38,11 +40,15 @@ public record JobPlan(
     VERIFY,
     REPLACE_DISK,
     REMOVE,
-    BENCH
+    BENCH,
+    CREATE_VM
   }
 
   /** Such as {@code volume create web}. */
   public String title() {
+    if (vm.isPresent()) {
+      return "vm create " + vm.get().name();
+    }
     String command = "volume " + Spelling.of(kind);
     return kind == JobKind.BENCH || volumes.isEmpty()
         ? command

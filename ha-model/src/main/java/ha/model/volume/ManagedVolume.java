@@ -2,6 +2,7 @@ package ha.model.volume;
 
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.vm.CloudInitSeed;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param backingBytes the size of each logical volume, including the DRBD metadata
  * @param replicas the two replicas
  * @param complete false while it is being created or removed, and if that failed
+ * @param seed belongs to the guest on this volume, and exists wherever the volume has a replica
  */
 public record ManagedVolume(
     ResourceId name,
@@ -26,7 +28,8 @@ public record ManagedVolume(
     List<Backing> replicas,
     Optional<VolumeFileSystem> fileSystem,
     boolean complete,
-    VerifyState verify) {
+    VerifyState verify,
+    Optional<CloudInitSeed> seed) {
 
   public ManagedVolume {
     replicas = List.copyOf(replicas);
@@ -78,7 +81,7 @@ public record ManagedVolume(
 
   public ManagedVolume withSize(long usable, long backing) {
     return new ManagedVolume(
-        name, id, usable, backing, minor, port, replicas, fileSystem, complete, verify);
+        name, id, usable, backing, minor, port, replicas, fileSystem, complete, verify, seed);
   }
 
   /** The same volume with another backing device on that replica's node. */
@@ -86,16 +89,21 @@ public record ManagedVolume(
     List<Backing> all =
         replicas.stream().map(old -> old.node().equals(replica.node()) ? replica : old).toList();
     return new ManagedVolume(
-        name, id, bytes, backingBytes, minor, port, all, fileSystem, complete, verify);
+        name, id, bytes, backingBytes, minor, port, all, fileSystem, complete, verify, seed);
   }
 
   public ManagedVolume with(VerifyState state) {
     return new ManagedVolume(
-        name, id, bytes, backingBytes, minor, port, replicas, fileSystem, complete, state);
+        name, id, bytes, backingBytes, minor, port, replicas, fileSystem, complete, state, seed);
+  }
+
+  public ManagedVolume withSeed(Optional<CloudInitSeed> value) {
+    return new ManagedVolume(
+        name, id, bytes, backingBytes, minor, port, replicas, fileSystem, complete, verify, value);
   }
 
   public ManagedVolume withComplete(boolean value) {
     return new ManagedVolume(
-        name, id, bytes, backingBytes, minor, port, replicas, fileSystem, value, verify);
+        name, id, bytes, backingBytes, minor, port, replicas, fileSystem, value, verify, seed);
   }
 }

@@ -1,5 +1,6 @@
 package ha.setup.preflight;
 
+import ha.model.vm.NetworkBridges;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,8 +11,7 @@ import java.util.stream.Stream;
 /** Reports what a server needs to run VMs. It never stops a setup, because VMs are optional. */
 public final class VmReadiness {
   private static final Pattern CPU_FLAG = Pattern.compile("(?m)^flags\\s*:.*\\b(vmx|svm)\\b");
-  private static final Pattern PRIVATE_BRIDGE =
-      Pattern.compile("virbr\\d+|docker\\d+|docker_gwbridge|br-[0-9a-f]{12}|podman\\d+");
+
   private static final Pattern FREE_GROUP = Pattern.compile("(?m)^ *(\\S+) +([1-9]\\d*) *$");
 
   /** In raw output, empty columns leave only their separators. */
@@ -41,6 +41,8 @@ public final class VmReadiness {
     storage();
     bridge();
     require("drbdadm", "drbd-utils", "drbd-utils");
+    require("qemu-img", "qemu-utils", "qemu-img");
+    require("xorrisofs", "xorriso", "xorriso");
 
     if (!packages.isEmpty()) {
       String install = usesDnf() ? "dnf install " : "apt install ";
@@ -116,7 +118,7 @@ public final class VmReadiness {
             .filter(device -> Files.isDirectory(device.resolve("bridge")))
             .map(Path::getFileName)
             .map(String::valueOf)
-            .filter(name -> !PRIVATE_BRIDGE.matcher(name).matches())
+            .filter(name -> !NetworkBridges.isPrivate(name))
             .toList();
     if (bridges.isEmpty()) {
       advice.add("There is no network bridge for VMs. See \"Create a bridge\" in INSTALL.md.");

@@ -1,5 +1,7 @@
 package ha.storage.host;
 
+import static ha.storage.host.StorageTools.found;
+
 import ha.agents.Tools;
 import ha.agents.command.Command;
 import ha.api.job.HostInventory;
@@ -23,27 +25,18 @@ import java.util.stream.Stream;
 public final class HostInspector {
   /** The Debian package of each program that a job may need. */
   public static final Map<String, String> PACKAGES =
-      Map.of(
-          "lvm",
-          "lvm2",
-          "drbdadm",
-          "drbd-utils",
-          "drbdmeta",
-          "drbd-utils",
-          "blkdiscard",
-          "util-linux",
-          "mkfs.ext4",
-          "e2fsprogs",
-          "mkfs.xfs",
-          "xfsprogs",
-          "mkfs.ocfs2",
-          "ocfs2-tools",
-          "fio",
-          "fio",
-          DrbdConfigFile.HANDLER,
-          "ha",
-          HostInventory.DRBD_MODULE,
-          "linux-image-generic");
+      Map.ofEntries(
+          Map.entry("lvm", "lvm2"),
+          Map.entry("drbdadm", "drbd-utils"),
+          Map.entry("drbdmeta", "drbd-utils"),
+          Map.entry("blkdiscard", "util-linux"),
+          Map.entry("mkfs.ext4", "e2fsprogs"),
+          Map.entry("mkfs.xfs", "xfsprogs"),
+          Map.entry("mkfs.ocfs2", "ocfs2-tools"),
+          Map.entry("fio", "fio"),
+          Map.entry("xorrisofs", "xorriso"),
+          Map.entry(DrbdConfigFile.HANDLER, "ha"),
+          Map.entry(HostInventory.DRBD_MODULE, "linux-image-generic"));
 
   private static final Pattern RESOURCE = Pattern.compile("(?m)^resource\\s+\"?([^\\s\"{]+)");
   private static final Pattern RESOURCE_FILE = Pattern.compile("(?m)^(.+)\\.res$");
@@ -106,7 +99,10 @@ public final class HostInspector {
         query.mountPoint().isPresent() && !host.list(query.mountPoint().get()).isEmpty(),
         host.read(Ocfs2Files.CLUSTER_CONF),
         new OpenDevices(host)
-            .among(found(DEVICE_NODE, String.join("\n", devices)).map(Integer::valueOf).toList()));
+            .among(found(DEVICE_NODE, String.join("\n", devices)).map(Integer::valueOf).toList()),
+        query.vm().isPresent()
+            ? Optional.of(new VmHostInspector(tools, node, query.vm().get()).inspect())
+            : Optional.empty());
   }
 
   /** {@code drbdadm dump all} fails if no resource is defined, depending on its version. */
@@ -157,9 +153,5 @@ public final class HostInspector {
     }
     groups.remove("");
     return List.copyOf(groups.values());
-  }
-
-  private static Stream<String> found(Pattern pattern, String text) {
-    return pattern.matcher(text).results().map(match -> match.group(1));
   }
 }

@@ -2,12 +2,14 @@ package ha.storage.host;
 
 import ha.agents.drbd.DrbdStatistics;
 import ha.api.job.JobMessages.StepOutcome;
+import ha.api.job.VmHost.InspectedImage;
 import ha.model.NodeName;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobResult;
 import ha.model.job.JobStep;
+import ha.model.vm.PlannedVm;
 import ha.model.volume.ManagedVolume;
 import java.io.IOException;
 import java.util.List;
@@ -71,6 +73,9 @@ public final class StepRunner {
       case CONNECT -> connect();
       case INITIALIZE -> initialize();
       case CREATE_FILE_SYSTEM -> createFileSystem();
+      case COPY_IMAGE -> copyImage();
+      case WRITE_SEED -> new SeedFile(tools, volume.seed().orElseThrow()).write();
+      case RESIZE_GUEST_DISK -> new LibvirtTools(tools).reportNewSize(volume.device());
       case DISCONNECT -> {
         lvm.requireUnused(volume, replica);
         drbd.down();
@@ -104,6 +109,8 @@ public final class StepRunner {
         return new FioBenchmark(tools, plan, replica.node()).measure(action);
       }
       case ADD_RESOURCES,
+          ADD_VM,
+          WAIT_UNTIL_VM_STARTED,
           WAIT_UNTIL_STARTED,
           RECORD,
           CLEAR_FAILURES,
@@ -165,8 +172,33 @@ public final class StepRunner {
     drbd.changeRole("primary");
     fileSystem().create();
     drbd.changeRole("secondary");
+    requireInSync("the file system was created");
+  }
+
+  /** The image is checked again, because it may have been replaced since the job was planned. */
+  private void copyImage() throws IOException, InterruptedException {
+    ImageTools image = new ImageTools(tools, plan.vm().flatMap(PlannedVm::image).orElseThrow());
+    InspectedImage found = image.inspect();
+    if (found.obstacle().isPresent() || found.bytes() > volume.bytes()) {
+      throw new IOException(
+          "the image cannot be used any longer, because "
+              + found.obstacle().orElse("it has become larger than the volume"));
+    }
+    initialize();
+    drbd.changeRole("primary");
+    for (long offset = 0; offset < found.bytes(); offset += ImageTools.CHUNK_BYTES) {
+      progress((int) (100 * offset / found.bytes()));
+      image.copy(volume.device(), offset, Math.min(ImageTools.CHUNK_BYTES, found.bytes() - offset));
+      requireInSync("the image was copied");
+    }
+    tools.run("sync", volume.device());
+    drbd.changeRole("secondary");
+    requireInSync("the image was copied");
+  }
+
+  private void requireInSync(String during) throws IOException, InterruptedException {
     if (!drbd.is(DrbdStatistics::isInSync)) {
-      throw new IOException("the replicas were disconnected while the file system was created");
+      throw new IOException("the replicas were disconnected while " + during);
     }
   }
 
@@ -237,7 +269,7 @@ public final class StepRunner {
 
   /** This includes logical volumes that an interrupted {@code replace-disk} has left. */
   private void delete() throws IOException, InterruptedException {
-    drbd.removeConfiguration();
+    removeFiles();
     for (Lvm.LvmRow row : lvm.logicalVolumes()) {
       if (row.isOf(volume)) {
         lvm.remove(row);
@@ -249,7 +281,14 @@ public final class StepRunner {
     if (lvm.find(replica).filter(row -> row.isOf(volume)).isPresent()) {
       lvm.requireUnused(volume, replica);
     }
+    removeFiles();
+  }
+
+  private void removeFiles() throws IOException, InterruptedException {
     drbd.removeConfiguration();
+    if (volume.seed().isPresent()) {
+      new SeedFile(tools, volume.seed().get()).delete();
+    }
   }
 
   private FileSystemTools fileSystem() {

@@ -10,6 +10,8 @@ import ha.model.json.Json;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Runs the storage tools. Any failure is an {@link IOException} with the tool's last words. */
 record StorageTools(StorageHost host) {
@@ -85,6 +87,15 @@ record StorageTools(StorageHost host) {
       }
       Thread.sleep(POLL);
     }
+  }
+
+  /** The first group of each match. */
+  static Stream<String> found(Pattern pattern, String output) {
+    return pattern.matcher(output).results().map(match -> match.group(1));
+  }
+
+  static long sum(Pattern number, String output) {
+    return found(number, output).mapToLong(Long::parseLong).sum();
   }
 
   /** Reads a tool's JSON. Some tools print notes before it. */

@@ -11,6 +11,7 @@ import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
+import ha.model.vm.PlannedVm;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
 import java.time.Duration;
@@ -28,6 +29,9 @@ record LeaderSteps(JobContext context, Job job, ManagedVolume volume) {
     return switch (action) {
       case ADD_RESOURCES ->
           Optional.of(configured(new VolumeResources(context, volume).added(), true));
+      case ADD_VM -> Optional.of(vmAdded(job.plan().vm().orElseThrow()));
+      case WAIT_UNTIL_VM_STARTED ->
+          isStarted(job.plan().vm().orElseThrow()) ? Optional.of(List.of()) : Optional.empty();
       case RESTART_RESOURCES -> Optional.of(stopRequestsLifted());
       case STOP_RESOURCES -> Optional.of(stopRequests());
       case REMOVE_RESOURCES -> isStopped() ? Optional.of(removal()) : Optional.empty();
@@ -41,6 +45,35 @@ record LeaderSteps(JobContext context, Job job, ManagedVolume volume) {
                   new LedgerEntry.VolumeChanged(context.at(), volume.name(), Optional.empty())));
       case JobAction other -> throw failure(other + " is not a step for the leader");
     };
+  }
+
+  private List<LedgerEntry> vmAdded(PlannedVm vm) throws Refusal {
+    new VolumeResources(context, volume).requireNoUsers();
+    String yaml = new VmResource(context, vm, volume).addedTo(context.yaml());
+    List<LedgerEntry> entries =
+        new ArrayList<>(context.configuration().entries(yaml, job.author(), reason()));
+    var stop = new OperatorOverride.TargetRole(vm.name(), Role.STOPPED, Optional.empty());
+    if (!vm.start()) {
+      entries.addFirst(new LedgerEntry.OverrideSet(context.at(), stop, job.author(), reason()));
+    } else if (context.record().override(stop.key()).isPresent()) {
+      // An earlier VM with this name was stopped before it was removed.
+      entries.add(new LedgerEntry.OverrideLifted(context.at(), stop.key(), job.author(), reason()));
+    }
+    return entries;
+  }
+
+  private boolean isStarted(PlannedVm vm) throws Refusal {
+    boolean started = context.states(vm.name()).contains(State.STARTED);
+    if (!started && hasGivenUp()) {
+      throw failure(
+          "the VM was created, but the cluster has not started it; run: hactl explain "
+              + vm.name());
+    }
+    return started;
+  }
+
+  private boolean hasGivenUp() {
+    return context.settled() && job.changed().plus(MAX_IDLE).isBefore(context.at());
   }
 
   private List<LedgerEntry> configured(String yaml, boolean complete) throws Refusal {
@@ -109,7 +142,7 @@ record LeaderSteps(JobContext context, Job job, ManagedVolume volume) {
     if (promoted >= wanted && (volume.fileSystem().isEmpty() || mounted >= wanted)) {
       return true;
     }
-    if (context.settled() && job.changed().plus(MAX_IDLE).isBefore(context.at())) {
+    if (hasGivenUp()) {
       ResourceId missing = promoted < wanted ? volume.name() : volume.mountResource();
       throw failure(
           "the volume was created, but the cluster has not started it; run: hactl explain "

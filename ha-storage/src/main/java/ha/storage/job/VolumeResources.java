@@ -50,7 +50,7 @@ public record VolumeResources(JobContext context, ManagedVolume volume) {
 
   public String added() throws Refusal {
     for (ResourceId id : volume.resources()) {
-      if (isDefined(id)) {
+      if (context.defines(id)) {
         throw new Refusal(
             ApiError.Kind.CONFLICT,
             VolumeError.VOLUME_EXISTS,
@@ -71,12 +71,11 @@ public record VolumeResources(JobContext context, ManagedVolume volume) {
           ? edit.text()
           : put(edit, volume.mountResource(), mount(fileSystem.get(), needs)).text();
     } catch (YamlEdit.UnsafeEdit e) {
-      throw manualEdit();
+      throw manualEdit(volume.name());
     }
   }
 
-  /** Refuses while another resource needs the volume. */
-  public String removed() throws Refusal {
+  public void requireNoUsers() throws Refusal {
     List<ResourceId> users = users(volume.resources());
     if (!users.isEmpty()) {
       throw new Refusal(
@@ -85,6 +84,11 @@ public record VolumeResources(JobContext context, ManagedVolume volume) {
           "the volume '" + volume.name() + "' is still used by " + Phrases.all(users),
           Fix.hactl("resource", "remove", users.getFirst()));
     }
+  }
+
+  /** Refuses while another resource needs the volume. */
+  public String removed() throws Refusal {
+    requireNoUsers();
     List<ResourceId> gone = new ArrayList<>(volume.resources());
     if (volume.hasClusterFileSystem() && gone.containsAll(users(List.of(STACK)))) {
       gone.add(STACK);
@@ -94,13 +98,13 @@ public record VolumeResources(JobContext context, ManagedVolume volume) {
       for (ResourceId id : gone) {
         if (edit.root().get(RESOURCES).filter(all -> all.has(id.value())).isPresent()) {
           edit = edit.remove(List.of(RESOURCES, id.value()));
-        } else if (isDefined(id)) {
-          throw manualEdit();
+        } else if (context.defines(id)) {
+          throw manualEdit(volume.name());
         }
       }
       return edit.text();
     } catch (YamlEdit.UnsafeEdit e) {
-      throw manualEdit();
+      throw manualEdit(volume.name());
     }
   }
 
@@ -145,12 +149,6 @@ public record VolumeResources(JobContext context, ManagedVolume volume) {
     return !resource.agent().has(AgentTrait.OBSERVER)
         && AttributeSet.withoutRule(resource.parameters()).values().stream()
             .anyMatch(path.asPredicate());
-  }
-
-  private boolean isDefined(ResourceId id) {
-    return context.definitions().resources().values().stream()
-        .flatMap(top -> top.withParts().stream())
-        .anyMatch(part -> part.id().equals(id));
   }
 
   private Map<String, Object> drbd() {
@@ -229,15 +227,15 @@ public record VolumeResources(JobContext context, ManagedVolume volume) {
   }
 
   private YamlEdit edit() throws Refusal {
-    return YamlEdit.of(context.yaml()).orElseThrow(this::manualEdit);
+    return YamlEdit.of(context.yaml()).orElseThrow(() -> manualEdit(volume.name()));
   }
 
-  private Refusal manualEdit() {
+  static Refusal manualEdit(ResourceId name) {
     return new Refusal(
         ApiError.Kind.REFUSED,
         RequestError.MANUAL_EDIT_REQUIRED,
         "the resources of '"
-            + volume.name()
+            + name
             + "' cannot be edited automatically, because of a group, YAML alias or merge key",
         Fix.hactl("config", "edit"));
   }

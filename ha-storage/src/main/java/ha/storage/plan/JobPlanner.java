@@ -10,6 +10,7 @@ import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.JobMessages.JobSubmission;
 import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest.BenchVolumes;
+import ha.api.job.VolumeRequest.CreateVm;
 import ha.api.job.VolumeRequest.CreateVolume;
 import ha.api.job.VolumeRequest.GrowVolume;
 import ha.api.job.VolumeRequest.RemoveVolume;
@@ -25,12 +26,14 @@ import ha.model.job.JobPlan;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.message.Fix;
+import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
 import ha.model.volume.VolumeFileSystem;
 import ha.storage.job.JobContext;
 import ha.storage.job.JobDecision;
 import ha.storage.job.JobUpdate;
+import ha.storage.job.VmResource;
 import ha.storage.job.VolumeResources;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,6 +73,7 @@ public final class JobPlanner {
     Optional<JobPlan> plan =
         switch (request.request()) {
           case CreateVolume create -> Optional.of(create(create));
+          case CreateVm create -> Optional.of(createVm(create));
           case GrowVolume grow -> Optional.of(grow(grow));
           case VerifyVolume verify -> Optional.of(verify(verify));
           case ReplaceDisk replace -> Optional.of(replaceDisk(replace));
@@ -100,6 +104,36 @@ public final class JobPlanner {
     check(new VolumeResources(context, volume).added());
     record(volume);
     return JobPlans.create(volume, configureOcfs2);
+  }
+
+  private JobPlan createVm(CreateVm create) throws Refusal {
+    VmOptions.check(create);
+    VmResource.requireFreeName(context, create.name());
+    Optional<ManagedVolume> existing =
+        create.volume().isPresent() ? Optional.of(vmDisk(create.volume().get())) : Optional.empty();
+    NewVm planned = NewVm.of(context, preflight, create, existing);
+    ManagedVolume volume = planned.volume();
+    String yaml =
+        existing.isPresent() ? context.yaml() : new VolumeResources(context, volume).added();
+    check(new VmResource(context, planned.vm(), volume).addedTo(yaml));
+    record(volume);
+    warnings.addAll(planned.warnings());
+    return JobPlans.createVm(planned.vm(), volume);
+  }
+
+  /** A second user would write to the disk without knowing of the first. */
+  private ManagedVolume vmDisk(ResourceId name) throws Refusal {
+    ManagedVolume volume = idle(name);
+    if (volume.fileSystem().isPresent()) {
+      throw Preflight.invalid(
+          "the volume '" + name + "' has a file system that the cluster mounts",
+          "use a volume that was created without --filesystem and --shared");
+    }
+    new VolumeResources(context, volume).requireNoUsers();
+    for (NodeName node : volume.nodes()) {
+      preflight.requireClosed(volume, node);
+    }
+    return volume;
   }
 
   private JobPlan grow(GrowVolume grow) throws Refusal {
@@ -140,7 +174,11 @@ public final class JobPlanner {
       space.getValue().take(Math.max(0, backingBytes - current));
     }
     warnings.add("The volume cannot fail over until the new space has been synchronized.");
-    return JobPlans.grow(volume.withSize(grow.bytes(), backingBytes));
+    boolean libvirt =
+        volume.fileSystem().isEmpty()
+            && context.definitions().primitives().stream()
+                .anyMatch(vm -> vm.agent().toString().equals(HypervisorType.LIBVIRT_AGENT));
+    return JobPlans.grow(volume.withSize(grow.bytes(), backingBytes), libvirt);
   }
 
   private JobPlan verify(VerifyVolume verify) throws Refusal {
@@ -179,6 +217,9 @@ public final class JobPlanner {
     ManagedVolume.Backing peer =
         volume.replicas().stream().filter(other -> !other.equals(old)).findFirst().orElseThrow();
     HostInventory host = preflight.storageHost(node, volume.fileSystem());
+    if (volume.seed().isPresent()) {
+      Preflight.requirePrograms(host, List.of("xorrisofs"));
+    }
     // An interrupted growth may have left the healthy replica larger than the cluster state says.
     long backingBytes =
         preflight

@@ -1,10 +1,12 @@
 package ha.storage.plan;
 
 import static ha.model.job.JobAction.ADD_RESOURCES;
+import static ha.model.job.JobAction.ADD_VM;
 import static ha.model.job.JobAction.ATTACH;
 import static ha.model.job.JobAction.CLEAR_FAILURES;
 import static ha.model.job.JobAction.CONFIGURE_OCFS2;
 import static ha.model.job.JobAction.CONNECT;
+import static ha.model.job.JobAction.COPY_IMAGE;
 import static ha.model.job.JobAction.CREATE_FILE_SYSTEM;
 import static ha.model.job.JobAction.CREATE_LOGICAL_VOLUME;
 import static ha.model.job.JobAction.CREATE_METADATA;
@@ -28,12 +30,15 @@ import static ha.model.job.JobAction.RECORD;
 import static ha.model.job.JobAction.RECORD_VERIFICATION;
 import static ha.model.job.JobAction.REMOVE_RESOURCES;
 import static ha.model.job.JobAction.RESIZE;
+import static ha.model.job.JobAction.RESIZE_GUEST_DISK;
 import static ha.model.job.JobAction.RESTART_RESOURCES;
 import static ha.model.job.JobAction.STOP_RESOURCES;
 import static ha.model.job.JobAction.VERIFY;
 import static ha.model.job.JobAction.WAIT_UNTIL_STARTED;
 import static ha.model.job.JobAction.WAIT_UNTIL_SYNCED;
+import static ha.model.job.JobAction.WAIT_UNTIL_VM_STARTED;
 import static ha.model.job.JobAction.WRITE_CONFIGURATION;
+import static ha.model.job.JobAction.WRITE_SEED;
 import static ha.model.job.JobAction.ZERO;
 
 import ha.model.NodeName;
@@ -41,6 +46,7 @@ import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobPlan.JobKind;
 import ha.model.job.JobStep;
+import ha.model.vm.PlannedVm;
 import ha.model.volume.ManagedVolume;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,25 +60,44 @@ final class JobPlans {
   private final List<JobStep> steps = new ArrayList<>();
   private final List<JobStep> rollback = new ArrayList<>();
   private int pointOfNoReturn;
+  private Optional<PlannedVm> vm = Optional.empty();
 
   private JobPlans() {}
 
   static JobPlan create(ManagedVolume volume, boolean configureOcfs2) {
     JobPlans plan = new JobPlans();
-    plan.allocate(volume, volume.nodes());
-    plan.add(ZERO, volume, volume.nodes());
-    plan.connect(volume);
-    plan.prepareForCluster(volume);
-    plan.rollback.addAll(discard(volume));
-    plan.pointOfNoReturn = plan.steps.size();
-    plan.addIf(configureOcfs2, CONFIGURE_OCFS2, volume, volume.nodes());
-    plan.add(PROTECT, volume, volume.nodes());
-    plan.add(ADD_RESOURCES, volume, LEADER);
-    plan.add(WAIT_UNTIL_STARTED, volume, LEADER);
+    plan.addVolume(volume, configureOcfs2);
     return plan.of(JobKind.CREATE, volume);
   }
 
-  static JobPlan grow(ManagedVolume volume) {
+  /** A complete volume exists already, and is used as it is. */
+  static JobPlan createVm(PlannedVm vm, ManagedVolume volume) {
+    JobPlans plan = new JobPlans();
+    plan.vm = Optional.of(vm);
+    if (!volume.complete()) {
+      plan.addVolume(volume, false);
+    }
+    plan.add(ADD_VM, volume, LEADER);
+    plan.addIf(vm.start(), WAIT_UNTIL_VM_STARTED, volume, LEADER);
+    return plan.of(JobKind.CREATE_VM, volume);
+  }
+
+  private void addVolume(ManagedVolume volume, boolean configureOcfs2) {
+    allocate(volume, volume.nodes());
+    addIf(volume.seed().isPresent(), WRITE_SEED, volume, volume.nodes());
+    add(ZERO, volume, volume.nodes());
+    connect(volume);
+    vm.flatMap(PlannedVm::image).ifPresent(image -> add(COPY_IMAGE, volume, List.of(image.node())));
+    prepareForCluster(volume);
+    rollback.addAll(discard(volume));
+    pointOfNoReturn = steps.size();
+    addIf(configureOcfs2, CONFIGURE_OCFS2, volume, volume.nodes());
+    add(PROTECT, volume, volume.nodes());
+    add(ADD_RESOURCES, volume, LEADER);
+    add(WAIT_UNTIL_STARTED, volume, LEADER);
+  }
+
+  static JobPlan grow(ManagedVolume volume, boolean libvirt) {
     JobPlans plan = new JobPlans();
     List<NodeName> primary = volume.hasClusterFileSystem() ? first(volume) : volume.nodes();
     plan.add(EXTEND, volume, volume.nodes());
@@ -80,6 +105,7 @@ final class JobPlans {
     plan.add(RECORD, volume, LEADER);
     plan.add(WAIT_UNTIL_SYNCED, volume, first(volume));
     plan.addIf(volume.fileSystem().isPresent(), GROW_FILE_SYSTEM, volume, primary);
+    plan.addIf(libvirt, RESIZE_GUEST_DISK, volume, volume.nodes());
     return plan.of(JobKind.GROW, volume);
   }
 
@@ -101,6 +127,7 @@ final class JobPlans {
     plan.pointOfNoReturn = plan.steps.size();
     plan.add(PROTECT, volume, node);
     plan.addIf(configureOcfs2, CONFIGURE_OCFS2, volume, node);
+    plan.addIf(volume.seed().isPresent(), WRITE_SEED, volume, node);
     plan.add(WRITE_CONFIGURATION, volume, volume.nodes());
     plan.add(RECORD, volume, LEADER);
     plan.add(ATTACH, volume, node);
@@ -114,6 +141,7 @@ final class JobPlans {
         plan.rollback,
         plan.pointOfNoReturn,
         Optional.of(old),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -160,7 +188,8 @@ final class JobPlans {
         plan.rollback,
         plan.pointOfNoReturn,
         Optional.empty(),
-        Optional.of(testDuration));
+        Optional.of(testDuration),
+        Optional.empty());
   }
 
   private void allocate(ManagedVolume volume, List<NodeName> nodes) {
@@ -217,6 +246,7 @@ final class JobPlans {
         rollback,
         pointOfNoReturn,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        vm);
   }
 }

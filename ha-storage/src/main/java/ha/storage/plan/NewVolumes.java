@@ -7,7 +7,6 @@ import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest.StorageTarget;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.Sha256;
 import ha.model.Sizes;
 import ha.model.message.Fix;
 import ha.model.volume.ManagedVolume;
@@ -118,15 +117,7 @@ final class NewVolumes {
             .filter(n -> !minors.contains(n))
             .findFirst()
             .orElseThrow();
-    String id =
-        Sha256.hex(
-            context.definitions().cluster().name()
-                + " "
-                + name
-                + " "
-                + context.at()
-                + " "
-                + context.record().position());
+    String id = context.uniqueId(name);
     ManagedVolume volume =
         new ManagedVolume(
             name,
@@ -138,7 +129,8 @@ final class NewVolumes {
             replicas,
             fileSystem,
             false,
-            VerifyState.NONE);
+            VerifyState.NONE,
+            Optional.empty());
     reserve(volume);
     return volume;
   }

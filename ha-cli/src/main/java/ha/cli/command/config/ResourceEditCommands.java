@@ -4,16 +4,12 @@ import ha.api.ApiError.Kind;
 import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
-import ha.cli.Session;
 import ha.cli.command.support.CommandGroup;
 import ha.cli.command.support.PreviewOptions;
 import ha.cli.command.support.RequestOptions;
-import ha.cli.input.DefinitionsFile;
 import ha.cli.text.Line;
 import ha.model.ResourceId;
-import ha.model.ledger.Revision;
 import ha.model.message.Fix;
-import ha.model.yaml.syntax.YamlEdit;
 import ha.model.yaml.syntax.YamlEdit.UnsafeEdit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,9 +26,6 @@ import picocli.CommandLine.Parameters;
 
 /** {@code hactl resource}. */
 public record ResourceEditCommands(Context context) {
-  /** The file name of the edited configuration in diffs and errors. */
-  private static final String LABEL = "<edited>";
-
   public CommandLine group() {
     return CommandGroup.of(
         "resource",
@@ -63,45 +56,9 @@ public record ResourceEditCommands(Context context) {
 
     @Override
     public final Integer call() {
-      Revision current = new Session(context).revision(Optional.empty());
-      ResourceEdits edits =
-          new ResourceEdits(
-              YamlEdit.of(current.yaml())
-                  .orElseThrow(() -> manualEdit("the configuration is not valid YAML")));
-      boolean alwaysAsk;
-      try {
-        alwaysAsk = change(edits, name.value());
-      } catch (UnsafeEdit e) {
-        throw manualEdit(
-            "cannot change '"
-                + e.getMessage()
-                + "' without changing other settings; this setting may be a list, or may be shared"
-                + " through a YAML anchor");
-      }
-      DefinitionsFile file = new DefinitionsFile(LABEL, edits.text());
-      ApplyRunner runner =
-          new ApplyRunner(context, options, preview, Optional.of(current.number()));
-      String reason =
-          verb + " resource " + name + (options.reason().isEmpty() ? "" : ": " + options.reason());
-      try {
-        return runner.run(file, runner.dryRun(file), reason, alwaysAsk, () -> {});
-      } catch (CommandFailure e) {
-        if (e.error().kind() != Kind.CONFLICT) {
-          throw e;
-        }
-        // The daemon suggests comparing a file, but the user has none.
-        throw new CommandFailure(
-            Kind.CONFLICT,
-            RequestError.CONFIGURATION_CONFLICT,
-            e.error().message(),
-            Fix.advice("repeat the command"));
-      }
+      return new ResourceEditor(context, options, preview)
+          .run(verb, name, edits -> change(edits, name.value()), () -> {});
     }
-  }
-
-  private static CommandFailure manualEdit(String message) {
-    return new CommandFailure(
-        Kind.INVALID, RequestError.MANUAL_EDIT_REQUIRED, message, Fix.hactl("config", "edit"));
   }
 
   /** Parses KEY=VALUE arguments and keeps their order. */

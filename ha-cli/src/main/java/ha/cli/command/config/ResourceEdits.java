@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The changes that {@code hactl resource} makes to the text of a configuration. */
-final class ResourceEdits {
+public final class ResourceEdits {
   private static final String RESOURCES = "resources";
   private static final String GROUP = "group";
   private static final String WITH = "with";
@@ -45,14 +45,7 @@ final class ResourceEdits {
 
   /** Adds a resource, at the end of a group if one is named. A missing group is created. */
   void add(String name, Optional<String> group, Map<String, Object> definition) throws UnsafeEdit {
-    if (find(name).isPresent()) {
-      throw new CommandFailure(
-          Kind.CONFLICT,
-          RequestError.RESOURCE_EXISTS,
-          "the resource '" + name + "' already exists",
-          Fix.advice("choose another name"),
-          Fix.hactl("resource", "set", name, "PARAMETER=VALUE"));
-    }
+    requireFree(name);
     if (group.isEmpty()) {
       edit = edit.put(List.of(RESOURCES, name), definition);
       return;
@@ -74,7 +67,15 @@ final class ResourceEdits {
             definition);
   }
 
-  void setParameter(String name, String key, String value) throws UnsafeEdit {
+  /** Adds a top-level resource with one key per line. */
+  public void addAsBlock(String name, Map<String, Object> definition) throws UnsafeEdit {
+    requireFree(name);
+    for (Map.Entry<String, Object> entry : definition.entrySet()) {
+      edit = edit.put(List.of(RESOURCES, name, entry.getKey()), entry.getValue());
+    }
+  }
+
+  public void setParameter(String name, String key, String value) throws UnsafeEdit {
     Located resource = require(name);
     edit = edit.put(resource.at(WITH, spelling(resource, key)), value);
   }
@@ -137,7 +138,7 @@ final class ResourceEdits {
    *
    * @return true if constraints or tags were changed too
    */
-  boolean remove(String name) throws UnsafeEdit {
+  public boolean remove(String name) throws UnsafeEdit {
     List<String> path = require(name).path();
     Located top = require(path.get(1));
     if (path.size() > 2 && top.value().entries(path.get(2)).size() == 1) {
@@ -150,6 +151,17 @@ final class ResourceEdits {
     String withoutResource = edit.text();
     edit = new ReferenceRemoval(edit, before, remaining).run();
     return !edit.text().equals(withoutResource);
+  }
+
+  private void requireFree(String name) {
+    if (find(name).isPresent()) {
+      throw new CommandFailure(
+          Kind.CONFLICT,
+          RequestError.RESOURCE_EXISTS,
+          "the resource '" + name + "' already exists",
+          Fix.advice("choose another name"),
+          Fix.hactl("resource", "set", name, "PARAMETER=VALUE"));
+    }
   }
 
   private Set<String> names() {

@@ -1,9 +1,11 @@
 package ha.cli.command.volume;
 
+import ha.cli.command.support.PreviewOptions;
+import ha.cli.command.support.RequestOptions;
 import picocli.CommandLine.Option;
 
 /** The options of every command that starts a job. */
-final class JobOptions {
+public final class JobOptions {
   @Option(
       names = "--dry-run",
       description = "Check the nodes and show the steps, but change nothing.")
@@ -22,4 +24,13 @@ final class JobOptions {
       paramLabel = "TEXT",
       description = "Reason for the change, recorded in the history.")
   String reason = "";
+
+  /** For a command that can also change the configuration directly. */
+  public static JobOptions of(RequestOptions request, PreviewOptions preview) {
+    JobOptions options = new JobOptions();
+    options.dryRun = preview.dryRun();
+    options.noWait = !request.waits();
+    options.reason = request.reason();
+    return options;
+  }
 }

@@ -20,9 +20,9 @@ import ha.model.message.Fix;
 import org.jspecify.annotations.Nullable;
 
 /** Starts a job, or shows what it would do, and follows it to its end. */
-record JobStarter(Context context, JobOptions options) {
+public record JobStarter(Context context, JobOptions options) {
 
-  int run(VolumeRequest request) {
+  public int run(VolumeRequest request) {
     JobAnswer answer = send(request, options.dryRun);
     Job job = answer.job().orElseThrow();
     if (options.dryRun) {
@@ -65,26 +65,40 @@ record JobStarter(Context context, JobOptions options) {
    */
   int runConfirmedByName(
       VolumeRequest request, ResourceId volume, @Nullable String given, String consequence) {
-    String name = given;
-    if (name == null && !options.dryRun) {
+    if (given == null && !options.dryRun) {
       send(request, true);
+    }
+    if (given != null || !options.dryRun) {
+      confirmByName(context, "volume", volume, given, consequence);
+    }
+    return run(request);
+  }
+
+  /** Fails unless the user repeats the name, with {@code --confirm} or at a prompt. */
+  public static void confirmByName(
+      Context context,
+      String noun,
+      ResourceId expected,
+      @Nullable String given,
+      String consequence) {
+    String name = given;
+    if (name == null) {
       if (!new Consent(context, false).canAsk()) {
         throw new CommandFailure(
             ApiError.Kind.REFUSED,
             CommandError.CONFIRMATION_REQUIRED,
             consequence,
-            Fix.advice("to confirm, add --confirm " + volume));
+            Fix.advice("to confirm, add --confirm " + expected));
       }
       context.print(context.page().add(Line.WARNING, consequence));
-      name = context.ask("Type the name of the volume to continue: ");
+      name = context.ask("Type the name of the " + noun + " to continue: ");
     }
-    if (name != null && !name.equals(volume.value())) {
+    if (!name.equals(expected.value())) {
       throw new CommandFailure(
           ApiError.Kind.REFUSED,
           CommandError.NOT_CONFIRMED,
-          "'" + name + "' is not the name of the volume; nothing was changed");
+          "'" + name + "' is not the name of the " + noun + "; nothing was changed");
     }
-    return run(request);
   }
 
   JobAnswer send(VolumeRequest request, boolean dryRun) {

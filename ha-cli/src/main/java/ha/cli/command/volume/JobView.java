@@ -10,6 +10,7 @@ import ha.model.job.Job;
 import ha.model.job.JobPlan;
 import ha.model.job.JobState;
 import ha.model.job.JobStep;
+import ha.model.vm.PlannedVm;
 import ha.model.volume.ManagedVolume;
 import java.time.Instant;
 import java.util.Arrays;
@@ -136,6 +137,11 @@ final class JobView {
   /** A repeated {@code grow --size +SIZE} would add the space twice. */
   private static Line nextStep(JobPlan plan) {
     ManagedVolume volume = plan.volumes().getFirst();
+    if (plan.vm().isPresent()) {
+      return Line.of(
+              "if the VM is missing, repeat the command with --volume " + volume.name() + ": ")
+          .plus(Tone.COMMAND, "hactl vm list");
+    }
     return plan.kind() == JobPlan.JobKind.GROW
         ? Line.of("fix the cause, and run: ")
             .plus(
@@ -147,6 +153,12 @@ final class JobView {
                     + "M")
         : Line.of("check the volume, fix the cause, and repeat the command: ")
             .plus(Tone.COMMAND, "hactl volume list");
+  }
+
+  private static String created(PlannedVm vm) {
+    return vm.start()
+        ? vm.name() + " is running. To connect to it, run: hactl vm console " + vm.name()
+        : vm.name() + " was created. To start it, run: hactl start " + vm.name();
   }
 
   private static String done(Job job) {
@@ -171,6 +183,7 @@ final class JobView {
                       + ". Add 'depends-on: "
                       + name
                       + "' to the VM that uses it.");
+      case CREATE_VM -> created(job.plan().vm().orElseThrow());
       case GROW -> name + " has grown to " + Sizes.rounded(volume.bytes());
       case VERIFY ->
           different == 0

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that say where new logical volumes go. */
-final class StorageOptions {
+public final class StorageOptions {
   @Option(
       names = "--disk",
       paramLabel = "[NODE=]DEVICE",
@@ -34,7 +34,7 @@ final class StorageOptions {
   private @Nullable String volumeGroup;
 
   /** The options that only new volumes have. */
-  static final class NodePairOptions {
+  public static final class NodePairOptions {
     @Option(
         names = "--nodes",
         split = ",",
@@ -50,6 +50,11 @@ final class StorageOptions {
   }
 
   StorageTarget target(NodePairOptions pair) {
+    return target(disks, volumeGroup, pair);
+  }
+
+  public static StorageTarget target(
+      List<String> disks, @Nullable String volumeGroup, NodePairOptions pair) {
     SortedMap<String, String> byNode = new TreeMap<>();
     for (String disk : disks) {
       int equals = disk.startsWith("/") ? -1 : disk.indexOf('=');
@@ -72,7 +77,7 @@ final class StorageOptions {
   }
 
   /** A size needs a unit, because LVM would read a plain number as MiB and others as bytes. */
-  static long bytes(String size) {
+  public static long bytes(String size) {
     return Sizes.meant(size)
         .flatMap(Sizes::read)
         .orElseThrow(() ->
@@ -81,7 +86,7 @@ final class StorageOptions {
                 "use a whole number with a unit, such as 500M, 50G or 2T"));
   }
 
-  static CommandFailure usage(String message, String advice) {
+  public static CommandFailure usage(String message, String advice) {
     return new CommandFailure(
         ApiError.Kind.USAGE, RequestError.INVALID_ARGUMENT, message, Fix.advice(advice));
   }

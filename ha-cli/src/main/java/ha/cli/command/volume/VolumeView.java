@@ -46,7 +46,9 @@ final class VolumeView {
           replicas.stream().filter(replica -> replica.disk().equals("Diskless")).findFirst();
       if (managed.filter(volume -> !volume.complete()).isPresent()) {
         boolean creating =
-            job.filter(running -> running.plan().kind() == JobKind.CREATE).isPresent();
+            job.filter(running ->
+                    running.plan().kind() == JobKind.CREATE || running.plan().vm().isPresent())
+                .isPresent();
         return Line.of(Tone.WARNING, creating ? "being created" : "incomplete");
       } else if (replicas.isEmpty()) {
         return Line.of("stopped");

@@ -42,7 +42,17 @@ public record YamlEdit(String text, Yaml root) {
     Object expected = changed(data(root), path, Optional.of(value));
     return expected.equals(data(root))
         ? this
-        : checked(new YamlSplicer(text).put(path, Emitter.flow(value)), expected, path);
+        : checked(new YamlSplicer(text).put(path, Emitter.flow(value)), expected, path)
+            .withBlock(path, value);
+  }
+
+  /** Writes a text of several lines as a literal block, where that has the same value. */
+  private YamlEdit withBlock(List<String> path, Object value) {
+    return value instanceof String lines && lines.endsWith("\n")
+        ? of(new YamlSplicer(text).asBlock(path, lines))
+            .filter(block -> data(block.root()).equals(data(root)))
+            .orElse(this)
+        : this;
   }
 
   /** Removes the entry or element at a path of keys (strings) and list indexes (integers). */

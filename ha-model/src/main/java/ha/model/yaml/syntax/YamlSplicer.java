@@ -55,6 +55,21 @@ final class YamlSplicer {
     return at.map(span -> replace(span, value)).orElse(text);
   }
 
+  /** Replaces the value at a path with a literal block. */
+  String asBlock(List<String> path, String lines) {
+    Optional<Item> at = root.item(path.getFirst());
+    for (String key : path.subList(1, path.size())) {
+      at = at.flatMap(item -> item.value().item(key));
+    }
+    return at.map(
+            item -> {
+              String start = newline + " ".repeat(item.column() + indentation());
+              return replace(
+                  item.value(), "|" + start + String.join(start, lines.lines().toList()));
+            })
+        .orElse(text);
+  }
+
   private String replace(YamlSpan old, String value) {
     return spliced(old.start(), old.end(), old.start() == old.end() ? " " + value : value);
   }

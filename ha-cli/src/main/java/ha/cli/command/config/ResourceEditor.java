@@ -1,0 +1,86 @@
+package ha.cli.command.config;
+
+import ha.api.ApiError.Kind;
+import ha.api.RequestError;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.cli.Session;
+import ha.cli.command.support.PreviewOptions;
+import ha.cli.command.support.RequestOptions;
+import ha.cli.input.DefinitionsFile;
+import ha.model.ResourceId;
+import ha.model.ledger.Revision;
+import ha.model.message.Fix;
+import ha.model.yaml.syntax.YamlEdit;
+import ha.model.yaml.syntax.YamlEdit.UnsafeEdit;
+import java.util.Optional;
+
+/** Changes one resource in the current configuration, and applies the result. */
+public record ResourceEditor(Context context, RequestOptions options, PreviewOptions preview) {
+  /** The file name of the edited configuration in diffs and errors. */
+  private static final String LABEL = "<edited>";
+
+  /** A change of the text. */
+  @FunctionalInterface
+  public interface ResourceChange {
+    /** Returns true if the change always needs a confirmation. */
+    boolean apply(ResourceEdits edits) throws UnsafeEdit;
+  }
+
+  /**
+   * Returns the exit code.
+   *
+   * @param verb for the history, such as "added"
+   * @param committed is called as soon as the cluster has recorded the change
+   */
+  public int run(String verb, ResourceId name, ResourceChange change, Runnable committed) {
+    Revision current = new Session(context).revision(Optional.empty());
+    ResourceEdits edits = edits(current);
+    boolean alwaysAsk = apply(change, edits);
+    DefinitionsFile file = new DefinitionsFile(LABEL, edits.text());
+    ApplyRunner runner = new ApplyRunner(context, options, preview, Optional.of(current.number()));
+    String reason =
+        verb + " resource " + name + (options.reason().isEmpty() ? "" : ": " + options.reason());
+    try {
+      return runner.run(file, runner.dryRun(file), reason, alwaysAsk, committed);
+    } catch (CommandFailure e) {
+      if (e.error().kind() != Kind.CONFLICT) {
+        throw e;
+      }
+      // The daemon suggests comparing a file, but the user has none.
+      throw new CommandFailure(
+          Kind.CONFLICT,
+          RequestError.CONFIGURATION_CONFLICT,
+          e.error().message(),
+          Fix.advice("repeat the command"));
+    }
+  }
+
+  /** Fails if the change cannot be made to the current text. */
+  public void check(ResourceChange change) {
+    apply(change, edits(new Session(context).revision(Optional.empty())));
+  }
+
+  private static ResourceEdits edits(Revision current) {
+    return new ResourceEdits(
+        YamlEdit.of(current.yaml())
+            .orElseThrow(() -> manualEdit("the configuration is not valid YAML")));
+  }
+
+  private static boolean apply(ResourceChange change, ResourceEdits edits) {
+    try {
+      return change.apply(edits);
+    } catch (UnsafeEdit e) {
+      throw manualEdit(
+          "cannot change '"
+              + e.getMessage()
+              + "' without changing other settings; this setting may be a list, or may be shared"
+              + " through a YAML anchor");
+    }
+  }
+
+  public static CommandFailure manualEdit(String message) {
+    return new CommandFailure(
+        Kind.INVALID, RequestError.MANUAL_EDIT_REQUIRED, message, Fix.hactl("config", "edit"));
+  }
+}

@@ -1,0 +1,178 @@
+package ha.cli.command.vm;
+
+import ha.agents.libvirt.LibvirtDefinition;
+import ha.agents.vm.VmDefinition;
+import ha.agents.vm.VmParameters;
+import ha.agents.xen.XenDefinition;
+import ha.api.ApiError;
+import ha.api.Endpoints;
+import ha.api.job.VolumeError;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.cli.Session;
+import ha.cli.command.config.ResourceEditor;
+import ha.cli.command.support.PreviewOptions;
+import ha.cli.command.support.RequestOptions;
+import ha.cli.command.vm.DiskResources.DiskResource;
+import ha.model.ResourceId;
+import ha.model.message.Fix;
+import ha.model.system.TextFile;
+import ha.model.vm.HypervisorType;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hactl vm adopt}. */
+@Command(
+    name = "adopt",
+    description = {
+      "Put a VM that is running on this node under the control of the cluster, without a restart.",
+      "Its disks must be on volumes or file systems that the cluster manages."
+    })
+final class AdoptVmCommand implements Callable<Integer> {
+  private static final String CONNECT = "--connect=qemu:///system";
+
+  private final Context context;
+  private final LocalTools tools;
+
+  @Mixin private final RequestOptions options = new RequestOptions();
+  @Mixin private final PreviewOptions preview = new PreviewOptions();
+
+  @Parameters(paramLabel = "NAME", description = "Name of the libvirt or Xen domain.")
+  private ResourceId name = VmCommands.NONE;
+
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description = "For Xen: the file from which the VM was started (default: /etc/xen/NAME.cfg).")
+  private @Nullable Path config;
+
+  AdoptVmCommand(Context context) {
+    this.context = context;
+    this.tools = new LocalTools(context);
+  }
+
+  @Override
+  public Integer call() {
+    boolean xen = tools.output("xl", "domid", name.value()).isPresent();
+    VmDefinition vm = xen ? xenDefinition() : libvirtDefinition();
+    List<String> problems = vm.problems(name.value());
+    if (!problems.isEmpty()) {
+      throw unsupported(String.join("; ", problems), "change the VM, and repeat the command");
+    }
+    if (vm.hasPassword()) {
+      throw unsupported(
+          "its screen has a password, which every viewer could read in the configuration",
+          "keep the definition in a file, and add the VM with hactl resource add");
+    }
+    Map<String, Object> resource = resource(xen, storage(vm));
+    return new ResourceEditor(context, options, preview)
+        .run(
+            "adopted",
+            name,
+            edits -> {
+              edits.addAsBlock(name.value(), resource);
+              edits.setParameter(name.value(), VmParameters.DEFINITION, vm.text());
+              return true;
+            },
+            () -> release(xen));
+  }
+
+  private static Map<String, Object> resource(boolean xen, List<DiskResource> storage) {
+    Map<String, Object> resource = new LinkedHashMap<>();
+    resource.put("agent", xen ? HypervisorType.XEN_AGENT : HypervisorType.LIBVIRT_AGENT);
+    resource.put("depends-on", storage.stream().map(disk -> disk.id().value()).distinct().toList());
+    // Otherwise, the cluster could move the VM to a node with fewer resources immediately.
+    resource.put("stickiness", "1000");
+    if (storage.stream().allMatch(DiskResource::migratable)) {
+      resource.put("live-migration", "true");
+      resource.put("operations", Map.of("migrate_to", Map.of("on-fail", "stay")));
+    }
+    return resource;
+  }
+
+  private List<DiskResource> storage(VmDefinition vm) {
+    Session session = new Session(context);
+    DiskResources resources =
+        new DiskResources(session.definitions(), session.ask(Endpoints.MANAGED_VOLUMES).volumes());
+    if (vm.writableDisks().isEmpty()) {
+      throw unsupported("no writable disk was found", "add the VM with hactl resource add");
+    }
+    return vm.writableDisks().stream()
+        .map(disk ->
+            resources
+                .of(disk)
+                .orElseThrow(() ->
+                    unsupported(
+                        "its disk " + disk + " is not on storage that the cluster manages",
+                        "shut the VM down, and copy the disk with hactl vm create NEW-NAME --image "
+                            + disk
+                            + " --no-cloud-init")))
+        .toList();
+  }
+
+  private VmDefinition xenDefinition() {
+    Path file = config != null ? config : Path.of("/etc/xen/" + name + ".cfg");
+    try {
+      return new XenDefinition(TextFile.readAny(file).strip() + "\n");
+    } catch (IOException e) {
+      throw unsupported(file + " cannot be read", "name the VM's configuration with --config");
+    }
+  }
+
+  /** The XML of the running domain has its real disks, machine type and CPU model. */
+  private VmDefinition libvirtDefinition() {
+    boolean running =
+        tools
+            .output("virsh", CONNECT, "list", "--name")
+            .orElse("")
+            .lines()
+            .anyMatch(name.value()::equals);
+    return tools
+        .output("virsh", CONNECT, "dumpxml", "--migratable", "--security-info", name.value())
+        .filter(_ -> running)
+        .map(xml -> new LibvirtDefinition(xml.strip() + "\n"))
+        .orElseThrow(() ->
+            new CommandFailure(
+                ApiError.Kind.NOT_FOUND,
+                VolumeError.NO_SUCH_VM,
+                "neither libvirt nor Xen has a running VM named '" + name + "' on this node",
+                Fix.advice("run the command as root on the node that runs the VM")));
+  }
+
+  /** The hypervisor must not start the VM at the next boot. */
+  private void release(boolean xen) {
+    boolean persistent =
+        !xen
+            && tools
+                .output("virsh", CONNECT, "list", "--all", "--persistent", "--name")
+                .orElse(name.value())
+                .lines()
+                .anyMatch(name.value()::equals);
+    if (xen) {
+      context.err().println("If /etc/xen/auto has an entry for " + name + ", delete that entry.");
+    } else if (persistent
+        && tools.output("virsh", CONNECT, "undefine", "--keep-nvram", name.value()).isEmpty()) {
+      context
+          .err()
+          .println(
+              "libvirt still has its own definition. Run: virsh undefine --keep-nvram " + name);
+    }
+  }
+
+  private CommandFailure unsupported(String reason, String advice) {
+    return new CommandFailure(
+        ApiError.Kind.REFUSED,
+        VolumeError.VM_UNSUPPORTED,
+        "cannot adopt " + name + ": " + reason,
+        Fix.advice(advice));
+  }
+}

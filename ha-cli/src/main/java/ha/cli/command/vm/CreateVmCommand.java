@@ -1,0 +1,177 @@
+package ha.cli.command.vm;
+
+import ha.api.job.VolumeRequest;
+import ha.cli.Context;
+import ha.cli.Session;
+import ha.cli.command.volume.JobOptions;
+import ha.cli.command.volume.JobStarter;
+import ha.cli.command.volume.StorageOptions;
+import ha.cli.command.volume.StorageOptions.NodePairOptions;
+import ha.model.ResourceId;
+import ha.model.vm.DiskImage;
+import ha.model.vm.DiskImage.ImageFormat;
+import ha.model.vm.HypervisorType;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hactl vm create}. */
+@Command(
+    name = "create",
+    description = {
+      "Create a VM on its own replicated volume, and start it.",
+      "The source is a disk image (--image), an installation medium (--iso) or an existing volume"
+          + " (--volume)."
+    },
+    footer = {
+      "%nExample: a VM from a cloud image",
+      "  hactl vm create web --image debian.qcow2 --memory 4G --disk 40G \\",
+      "      --ssh-key ~/.ssh/id_ed25519.pub"
+    })
+final class CreateVmCommand implements Callable<Integer> {
+  private final Context context;
+
+  @Mixin private final JobOptions options = new JobOptions();
+  @Mixin private final NodePairOptions pair = new NodePairOptions();
+  @Mixin private final CloudInitOptions cloudInit = new CloudInitOptions();
+
+  @Parameters(paramLabel = "NAME", description = "Name of the VM. Its volume is named NAME-disk.")
+  private ResourceId name = VmCommands.NONE;
+
+  @Option(
+      names = "--image",
+      paramLabel = "FILE",
+      description = "Disk image or block device on this node to copy to the new volume.")
+  private @Nullable Path image;
+
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      description =
+          "Format of the image: raw, qcow2, vmdk, vhdx, vhd or vdi (default: the file extension).")
+  private @Nullable String format;
+
+  @Option(
+      names = "--iso",
+      paramLabel = "FILE",
+      description = "Installation medium, which must be at this path on both nodes.")
+  private @Nullable Path iso;
+
+  @Option(
+      names = "--volume",
+      paramLabel = "NAME",
+      description = "Existing volume to use as the disk, without changing it.")
+  private @Nullable ResourceId volume;
+
+  @Option(names = "--memory", paramLabel = "SIZE", description = "Memory (default: 2G).")
+  private String memory = "2G";
+
+  @Option(names = "--cpus", paramLabel = "NUMBER", description = "Virtual CPUs (default: 2).")
+  private int cpus = 2;
+
+  @Option(
+      names = "--disk",
+      paramLabel = "SIZE|[NODE=]DEVICE",
+      description =
+          "Size of the VM's disk (default: that of the image). If the nodes have no LVM volume"
+              + " group yet, repeat the option with a blank disk, such as --disk /dev/sdb.")
+  private List<String> disks = new ArrayList<>();
+
+  @Option(
+      names = {"--vg", "--volume-group"},
+      paramLabel = "NAME",
+      description = "Existing LVM volume group, as for hactl volume create.")
+  private @Nullable String volumeGroup;
+
+  @Option(
+      names = "--bridge",
+      paramLabel = "NAME",
+      description = "Network bridge (default: the only one that both nodes have).")
+  private @Nullable String bridge;
+
+  @Option(
+      names = "--hypervisor",
+      paramLabel = "kvm|xen|qemu",
+      description =
+          "Hypervisor (default: xen in a dom0, otherwise kvm). qemu is a slow emulation for"
+              + " trials.")
+  private @Nullable String hypervisor;
+
+  @Option(
+      names = "--cpu-model",
+      paramLabel = "MODEL",
+      description = "CPU model for KVM (default: the most capable one that both nodes support).")
+  private @Nullable String cpuModel;
+
+  @Option(names = "--no-start", description = "Add the VM as stopped.")
+  private boolean noStart;
+
+  CreateVmCommand(Context context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    List<String> devices = disks.stream().filter(disk -> disk.contains("/")).toList();
+    List<String> sizes = disks.stream().filter(disk -> !disk.contains("/")).toList();
+    if (sizes.size() > 1) {
+      throw StorageOptions.usage("--disk has more than one size", "give one size, such as 40G");
+    }
+    if (format != null && image == null) {
+      throw StorageOptions.usage("--format needs --image", "add --image FILE, or omit --format");
+    }
+    return new JobStarter(context, options)
+        .run(
+            new VolumeRequest.CreateVm(
+                name,
+                StorageOptions.bytes(memory),
+                cpus,
+                Optional.ofNullable(image).map(this::diskImage),
+                Optional.ofNullable(iso).map(CreateVmCommand::absolute),
+                Optional.ofNullable(volume),
+                sizes.stream().findFirst().map(StorageOptions::bytes),
+                StorageOptions.target(devices, volumeGroup, pair),
+                Optional.ofNullable(hypervisor).map(CreateVmCommand::hypervisor),
+                Optional.ofNullable(bridge),
+                Optional.ofNullable(cpuModel),
+                cloudInit.settings(image != null),
+                !noStart));
+  }
+
+  private static String absolute(Path path) {
+    return path.toAbsolutePath().normalize().toString();
+  }
+
+  /** The extension img is not accepted, because it is used for both raw and qcow2. */
+  private DiskImage diskImage(Path path) {
+    String wanted = format != null ? format : path.toString().replaceFirst("(?s).*\\.", "");
+    ImageFormat found =
+        Arrays.stream(ImageFormat.values())
+            .filter(known -> known.text().equalsIgnoreCase(wanted))
+            .findFirst()
+            .orElseThrow(() ->
+                StorageOptions.usage(
+                    format != null
+                        ? "'" + format + "' is not a supported image format"
+                        : "the name " + path + " does not show the format of the image",
+                    "set --format to raw, qcow2, vmdk, vhdx, vhd or vdi; Ubuntu's .img files are"
+                        + " qcow2, and a block device is usually raw"));
+    return new DiskImage(new Session(context).here(), absolute(path), found);
+  }
+
+  private static HypervisorType hypervisor(String text) {
+    return Arrays.stream(HypervisorType.values())
+        .filter(type -> type.text().equals(text))
+        .findFirst()
+        .orElseThrow(() ->
+            StorageOptions.usage("'" + text + "' is not a hypervisor", "use kvm, xen or qemu"));
+  }
+}

@@ -1,0 +1,121 @@
+package ha.cli.command.vm;
+
+import ha.agents.vm.VmDefinition;
+import ha.api.ResourceStatus;
+import ha.cli.text.Line;
+import ha.cli.text.Page;
+import ha.cli.text.Table;
+import ha.cli.text.Tone;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.ResourceId;
+import ha.model.Sizes;
+import ha.model.volume.ManagedVolume;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** Shows VMs. */
+final class VmView {
+  private VmView() {}
+
+  /** One VM, also as JSON. The sizes are absent if its definition cannot be read on this node. */
+  record VmSummary(
+      ResourceId name,
+      String agent,
+      ResourceStatus.State state,
+      Optional<NodeName> node,
+      Optional<NodeName> migratingTo,
+      Optional<Long> memoryBytes,
+      Optional<Integer> cpus,
+      List<VmDisk> disks,
+      Optional<String> file) {
+
+    static VmSummary of(ClusterVm vm) {
+      Optional<VmDefinition> definition = vm.definition();
+      return new VmSummary(
+          vm.name(),
+          vm.resource().agent().toString(),
+          vm.state(),
+          vm.node(),
+          vm.migrationTarget(),
+          definition.map(VmDefinition::memoryBytes).filter(bytes -> bytes > 0),
+          definition.map(VmDefinition::cpus),
+          vm.disks().stream().map(path -> VmDisk.of(path, vm.volumes())).toList(),
+          vm.file());
+    }
+
+    private Line stateLine() {
+      if (migratingTo.isPresent()) {
+        return Line.of(Tone.WARNING, "migrating to " + migratingTo.get());
+      }
+      return switch (state) {
+        case STARTED, UNPROMOTED, PROMOTED -> Line.of(Tone.GOOD, "running");
+        case STOPPED -> Line.of("stopped");
+        case FAILED -> Line.of(Tone.BAD, "failed");
+        case UNKNOWN -> Line.of(Tone.WARNING, "unknown");
+      };
+    }
+  }
+
+  /** A writable disk. The volume and the size are known for a volume that the cluster created. */
+  record VmDisk(String path, Optional<ResourceId> volume, Optional<Long> bytes) {
+    static VmDisk of(String path, List<ManagedVolume> volumes) {
+      Optional<ManagedVolume> own =
+          volumes.stream().filter(volume -> volume.device().equals(path)).findFirst();
+      return new VmDisk(path, own.map(ManagedVolume::name), own.map(ManagedVolume::bytes));
+    }
+
+    private String text() {
+      return volume.map(ResourceId::value).orElse(path)
+          + bytes.map(size -> " (" + Sizes.rounded(size) + ")").orElse("");
+    }
+  }
+
+  static void list(Page page, List<VmSummary> vms) {
+    if (vms.isEmpty()) {
+      page.remark("There are no VMs. To create one, run: hactl vm create NAME --image FILE");
+      return;
+    }
+    Table table =
+        new Table(Table.KEEP, Table.KEEP, Table.KEEP, 1, 1, 0)
+            .row(
+                Stream.of("vm", "state", "node", "memory", "CPUs", "disks")
+                    .map(title -> Line.of(Tone.FAINT, title))
+                    .toArray(Line[]::new));
+    for (VmSummary vm : vms) {
+      table.row(
+          Line.of(Tone.STRONG, vm.name().value()),
+          vm.stateLine(),
+          Line.of(vm.node().map(NodeName::value).orElse("-")),
+          Line.of(vm.memoryBytes().map(Sizes::rounded).orElse("-")),
+          Line.of(vm.cpus().map(String::valueOf).orElse("-")),
+          Line.of(Phrases.list(vm.disks().stream().map(VmDisk::text).toList())));
+    }
+    table.onto(page, 0);
+  }
+
+  static void show(Page page, VmSummary vm) {
+    page.add(
+        Line.of(Tone.STRONG, vm.name().value())
+            .plus(": ")
+            .plus(vm.stateLine())
+            .plus(
+                vm.node()
+                    .map(node -> (vm.migratingTo().isEmpty() ? " on " : " from ") + node)
+                    .orElse("")));
+    Table table = new Table(Table.KEEP, 0);
+    BiConsumer<String, String> row =
+        (title, value) -> table.row(Line.of(Tone.FAINT, title), Line.of(value));
+    row.accept("agent", vm.agent());
+    vm.memoryBytes().ifPresent(bytes -> row.accept("memory", Sizes.rounded(bytes)));
+    vm.cpus().ifPresent(cpus -> row.accept("CPUs", cpus.toString()));
+    vm.disks()
+        .forEach(disk ->
+            row.accept(
+                "disk", disk.text() + disk.volume().map(_ -> ", " + disk.path()).orElse("")));
+    row.accept("definition", vm.file().orElse("in the cluster configuration"));
+    table.onto(page, 2);
+  }
+}

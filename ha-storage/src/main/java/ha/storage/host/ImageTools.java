@@ -1,0 +1,95 @@
+package ha.storage.host;
+
+import ha.api.job.VmHost.InspectedImage;
+import ha.model.json.Json;
+import ha.model.vm.DiskImage;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Inspects and copies a disk image with {@code qemu-img}. */
+record ImageTools(StorageTools tools, DiskImage image) {
+  static final long CHUNK_BYTES = 256L << 20;
+  private static final Duration CHUNK_TIMEOUT = Duration.ofMinutes(30);
+
+  /** The other kinds of VMDK consist of a text file that can name any file of the host. */
+  private static final Set<String> SINGLE_FILE_VMDK = Set.of("monolithicSparse", "streamOptimized");
+
+  /** An image that refers to another file could copy the host's secrets into the guest. */
+  InspectedImage inspect() throws InterruptedException {
+    try {
+      Map<?, ?> info =
+          StorageTools.json(
+              tools.query(
+                  "qemu-img", "info", "--output=json", "-f", image.format().driver(), image.path()),
+              Map.class);
+      long bytes = info.get("virtual-size") instanceof Number size ? size.longValue() : 0;
+      return new InspectedImage(bytes, bytes == 0 ? Optional.of("it is empty") : obstacle(info));
+    } catch (IOException e) {
+      return new InspectedImage(0, Optional.of("it cannot be read: " + e.getMessage()));
+    }
+  }
+
+  private Optional<String> obstacle(Map<?, ?> info) {
+    Map<?, ?> data = map(map(info.get("format-specific")).get("data"));
+    if (info.containsKey("backing-filename")) {
+      return Optional.of("it depends on the backing file " + info.get("backing-filename"));
+    } else if (data.containsKey("data-file")) {
+      return Optional.of("it depends on the data file " + data.get("data-file"));
+    } else if (info.get("encrypted") instanceof Boolean encrypted && encrypted) {
+      return Optional.of("it is encrypted");
+    } else if (image.format() == DiskImage.ImageFormat.VMDK && !isSingleFile(data)) {
+      return Optional.of("it is a VMDK that refers to other files");
+    }
+    return Optional.empty();
+  }
+
+  /** The type is only a claim, so the extents are checked too. */
+  private boolean isSingleFile(Map<?, ?> vmdk) {
+    return SINGLE_FILE_VMDK.contains(String.valueOf(vmdk.get("create-type")))
+        && vmdk.get("extents") instanceof List<?> extents
+        && extents.stream().allMatch(extent -> image.path().equals(map(extent).get("filename")));
+  }
+
+  private static Map<?, ?> map(@Nullable Object value) {
+    return value instanceof Map<?, ?> map ? map : Map.of();
+  }
+
+  /** With {@code -S 0}, holes are written as zeros, and no block is discarded. */
+  void copy(String device, long offset, long length) throws IOException, InterruptedException {
+    Map<String, Object> source = Map.of("driver", image.format().driver(), "file", file());
+    Map<String, Object> target = Map.of("driver", "host_device", "filename", device);
+    tools.run(
+        CHUNK_TIMEOUT,
+        List.of(
+            "qemu-img",
+            "convert",
+            "-n",
+            "-S",
+            "0",
+            "-t",
+            "none",
+            "-f",
+            "raw",
+            "-O",
+            "raw",
+            slice(source, offset, length),
+            slice(target, offset, length)));
+  }
+
+  private Map<String, String> file() throws InterruptedException {
+    boolean device = tools.succeeds("test", "-b", image.path());
+    return Map.of("driver", device ? "host_device" : "file", "filename", image.path());
+  }
+
+  private static String slice(Map<String, Object> of, long offset, long length) {
+    return "json:"
+        + Json.text(
+            new TreeMap<>(Map.of("driver", "raw", "offset", offset, "size", length, "file", of)));
+  }
+}

@@ -1,0 +1,57 @@
+package ha.storage.host;
+
+import ha.api.job.VmHost.HypervisorFacts;
+import ha.model.vm.HypervisorType;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The {@code virsh} commands of jobs. */
+record LibvirtTools(StorageTools tools) {
+  private static final Pattern MACHINE = Pattern.compile("<machine>([\\w.-]+)</machine>");
+  private static final Pattern USABLE_CPU =
+      Pattern.compile("<model usable='yes'[^>]*>([\\w.-]+)</model>");
+  private static final Pattern GUEST_KIB = Pattern.compile("balloon\\.maximum=(\\d{1,15})");
+  private static final Pattern TOTAL_KIB = Pattern.compile("MemTotal: *(\\d{1,15})");
+  private static final Pattern AVAILABLE_KIB = Pattern.compile("MemAvailable: *(\\d{1,15})");
+
+  HypervisorFacts facts(HypervisorType type) throws IOException, InterruptedException {
+    String capabilities =
+        virsh("domcapabilities", "--virttype=" + type.text(), "--arch=x86_64", "--machine=q35");
+    String memory = tools.host().read("/proc/meminfo").orElse("");
+    return new HypervisorFacts(
+        words(virsh("list", "--all", "--name")),
+        StorageTools.found(MACHINE, capabilities)
+            .findFirst()
+            .orElseThrow(() -> new IOException("virsh domcapabilities reports no machine type")),
+        StorageTools.found(USABLE_CPU, capabilities).toList(),
+        StorageTools.sum(TOTAL_KIB, memory) << 10,
+        StorageTools.sum(AVAILABLE_KIB, memory) << 10,
+        StorageTools.sum(GUEST_KIB, virsh("domstats", "--balloon", "--list-active", "--nowait"))
+            << 10);
+  }
+
+  /** QEMU does not notice that a block device has grown. Xen does. */
+  void reportNewSize(String device) throws IOException, InterruptedException {
+    if (!tools.host().hasProgram("virsh")) {
+      return;
+    }
+    for (String uuid : words(virsh("list", "--uuid"))) {
+      if (words(virsh("domblklist", uuid)).contains(device)) {
+        String bytes = tools.query("blockdev", "--getsize64", device).strip();
+        virsh("blockresize", uuid, device, bytes + "B");
+      }
+    }
+  }
+
+  private String virsh(String... arguments) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of("virsh", "--connect=qemu:///system", "--quiet"));
+    command.addAll(List.of(arguments));
+    return tools.query(command);
+  }
+
+  private static List<String> words(String text) {
+    return Pattern.compile("\\s+").splitAsStream(text).filter(word -> !word.isEmpty()).toList();
+  }
+}

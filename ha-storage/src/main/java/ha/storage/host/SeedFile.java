@@ -1,0 +1,38 @@
+package ha.storage.host;
+
+import ha.model.vm.CloudInitSeed;
+import java.io.IOException;
+import java.util.Map;
+
+/** Writes and deletes this node's copy of a cloud-init seed. */
+record SeedFile(StorageTools tools, CloudInitSeed seed) {
+
+  /** An existing file is complete, and a running guest may be using it. */
+  void write() throws IOException, InterruptedException {
+    if (tools.succeeds("test", "-e", seed.path())) {
+      return;
+    }
+    tools.run("mkdir", "-p", sources());
+    for (Map.Entry<String, String> file : seed.files().entrySet()) {
+      tools.host().write(sources() + "/" + file.getKey(), file.getValue());
+    }
+    tools.run("xorrisofs", "-quiet", "-V", "CIDATA", "-J", "-r", "-o", partial(), sources());
+    tools.run("chmod", "600", partial());
+    tools.run("sync", partial());
+    tools.run("rm", "-r", sources());
+    tools.run("mv", partial(), seed.path());
+    tools.run("sync", "-f", seed.path());
+  }
+
+  void delete() throws IOException, InterruptedException {
+    tools.run("rm", "-rf", seed.path(), partial(), sources());
+  }
+
+  private String sources() {
+    return seed.path() + ".d";
+  }
+
+  private String partial() {
+    return seed.path() + ".new";
+  }
+}

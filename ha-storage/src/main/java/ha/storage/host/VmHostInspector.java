@@ -1,0 +1,104 @@
+package ha.storage.host;
+
+import ha.api.job.VmHost;
+import ha.api.job.VmHost.HypervisorFacts;
+import ha.api.job.VmHost.VmQuery;
+import ha.model.NodeName;
+import ha.model.vm.DiskImage;
+import ha.model.vm.HypervisorType;
+import ha.storage.vm.NewDomain;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Finds out what a node has for a new VM. It changes nothing. */
+record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
+  private static final Pattern TOTAL_MIB = Pattern.compile("(?m)^total_memory *: *(\\d{1,12})");
+  private static final Pattern FREE_MIB = Pattern.compile("(?m)^free_memory *: *(\\d{1,12})");
+
+  /** The rows of {@code xl list}, except that of dom0. */
+  private static final Pattern DOMAIN_NAME = Pattern.compile("(?m)^(\\S+) +[1-9]\\d* ");
+
+  private static final Pattern DOMAIN_MIB = Pattern.compile("(?m)^\\S+ +[1-9]\\d* +(\\d{1,12}) ");
+
+  VmHost inspect() throws IOException, InterruptedException {
+    boolean dom0 = tools.host().read("/proc/xen/capabilities").orElse("").contains("control_d");
+    HypervisorType type = query.hypervisor().orElse(dom0 ? HypervisorType.XEN : HypervisorType.KVM);
+    Optional<DiskImage> image = query.image().filter(file -> file.node().equals(node));
+    List<String> missing = missingPackages(type, image.isPresent());
+    Optional<String> problem = Optional.empty();
+    Optional<HypervisorFacts> facts = Optional.empty();
+    if (type == HypervisorType.KVM && !tools.succeeds("test", "-c", "/dev/kvm")) {
+      problem = Optional.of("/dev/kvm does not exist");
+    } else if (missing.isEmpty()) {
+      try {
+        facts =
+            Optional.of(type == HypervisorType.XEN ? xen() : new LibvirtTools(tools).facts(type));
+      } catch (IOException e) {
+        problem = Optional.of(String.valueOf(e.getMessage()));
+      }
+    }
+    return new VmHost(
+        type,
+        missing,
+        problem,
+        facts,
+        bridges(),
+        image.isPresent() && missing.isEmpty()
+            ? Optional.of(new ImageTools(tools, image.get()).inspect())
+            : Optional.empty(),
+        isoBytes());
+  }
+
+  private List<String> missingPackages(HypervisorType type, boolean hasImage)
+      throws InterruptedException {
+    StorageHost host = tools.host();
+    List<String> missing = new ArrayList<>();
+    if (type != HypervisorType.XEN && !host.hasProgram("virsh")) {
+      missing.addAll(List.of("libvirt-daemon-system", "qemu-system-x86"));
+    }
+    if (type == HypervisorType.XEN
+        && query.iso().isEmpty()
+        && !tools.succeeds("test", "-f", NewDomain.XEN_BOOT_LOADER)) {
+      missing.add("grub-xen-host");
+    }
+    if (hasImage && !host.hasProgram("qemu-img")) {
+      missing.add("qemu-utils");
+    }
+    if (query.cloudInit() && !host.hasProgram("xorrisofs")) {
+      missing.add("xorriso");
+    }
+    return missing;
+  }
+
+  private HypervisorFacts xen() throws IOException, InterruptedException {
+    String info = tools.query("xl", "info");
+    String list = tools.query("xl", "list");
+    return new HypervisorFacts(
+        StorageTools.found(DOMAIN_NAME, list).toList(),
+        "",
+        List.of(),
+        StorageTools.sum(TOTAL_MIB, info) << 20,
+        StorageTools.sum(FREE_MIB, info) << 20,
+        StorageTools.sum(DOMAIN_MIB, list) << 20);
+  }
+
+  private List<String> bridges() throws IOException, InterruptedException {
+    List<String> bridges = new ArrayList<>();
+    for (String device : tools.host().list("/sys/class/net")) {
+      if (!tools.host().list("/sys/class/net/" + device + "/bridge").isEmpty()) {
+        bridges.add(device);
+      }
+    }
+    return bridges.stream().sorted().toList();
+  }
+
+  private Optional<Long> isoBytes() throws IOException, InterruptedException {
+    String path = query.iso().orElse("");
+    return !path.isEmpty() && tools.succeeds("test", "-f", path)
+        ? Optional.of(Long.valueOf(tools.query("stat", "-L", "-c", "%s", "--", path).strip()))
+        : Optional.empty();
+  }
+}
