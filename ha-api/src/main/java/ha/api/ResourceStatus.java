@@ -5,6 +5,7 @@ import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.Score;
 import ha.model.ledger.ClusterRecord.TimeoutFact;
+import ha.model.vm.MigrationProgress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -97,9 +98,14 @@ public record ResourceStatus(
    * @param deadline when it will be given up (UTC); absent where only the agent says how long it
    *     may take
    * @param target of a migration
+   * @param progress of a migration, if the agent reports it
    */
   public record InFlight(
-      String operation, Instant since, Optional<Instant> deadline, Optional<NodeName> target) {}
+      String operation,
+      Instant since,
+      Optional<Instant> deadline,
+      Optional<NodeName> target,
+      Optional<MigrationProgress> progress) {}
 
   /**
    * Failures of one operation on one node.

@@ -10,6 +10,7 @@ import ha.agents.AgentResult.Kind;
 import ha.agents.AgentResult.Ok;
 import ha.agents.AgentSettings;
 import ha.agents.AgentTable;
+import ha.agents.ClusterView;
 import ha.agents.Observer;
 import ha.agents.ResourceAgent;
 import ha.agents.ResourceNotes;
@@ -23,6 +24,7 @@ import ha.agents.command.Following;
 import ha.agents.libvirt.DomainStatus.Active;
 import ha.agents.libvirt.DomainStatus.Inactive;
 import ha.agents.libvirt.DomainStatus.Phase;
+import ha.agents.vm.MigrationWatch;
 import ha.agents.vm.VmParameters;
 import ha.model.system.PrivateFiles;
 import ha.model.system.TextFile;
@@ -52,12 +54,14 @@ public final class LibvirtAgent implements ResourceAgent {
 
   private final ActiveMark startPending;
   private final QemuProcesses processes;
+  private final ClusterView cluster;
   private final HungGuests hangs;
 
   public LibvirtAgent(AgentSettings settings, Path system) {
     this.scratchDirectory = settings.runDirectory().resolve("libvirt-xml");
     this.remembered = new ResourceNotes(settings.runDirectory().resolve("libvirt"));
     this.startPending = new ActiveMark(settings, "libvirt-starting");
+    this.cluster = settings.cluster();
     this.processes = new QemuProcesses(system.resolve("proc"));
     this.hangs = new HungGuests(new StorageStall(system));
   }
@@ -177,7 +181,9 @@ public final class LibvirtAgent implements ResourceAgent {
     if (!(status instanceof Active active) || active.phase() != Phase.RUNNING) {
       return AgentResult.failed("not migrated: " + status.describe());
     }
-    LiveMigration migration = new LiveMigration(call, domain.withUuid(active.uuid()), host);
+    LiveMigration migration =
+        new LiveMigration(
+            call, domain.withUuid(active.uuid()), host, new MigrationWatch(call, cluster));
     return AgentResult.inOrder(
         () -> migration.run(processes, scratchFile(call)), () -> forget(call));
   }
@@ -185,6 +191,7 @@ public final class LibvirtAgent implements ResourceAgent {
   /** The cluster calls this only after {@link #migrateTo} has seen the source's QEMU exit. */
   @Override
   public AgentResult migrateFrom(AgentCall call) throws InterruptedException {
+    MigrationWatch.forget(call);
     ManagedDomain domain = domain(call);
     Virsh virsh = Virsh.local(call);
     while (true) {

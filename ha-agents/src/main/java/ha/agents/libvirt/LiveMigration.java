@@ -3,8 +3,12 @@ package ha.agents.libvirt;
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.ToolRun.Answer;
+import ha.agents.Tools;
+import ha.agents.command.Command;
+import ha.agents.command.Following;
 import ha.agents.libvirt.DomainStatus.Active;
 import ha.agents.libvirt.DomainStatus.Phase;
+import ha.agents.vm.MigrationWatch;
 import ha.agents.vm.VmParameters;
 import ha.model.MonoTime;
 import java.nio.file.Path;
@@ -31,9 +35,13 @@ final class LiveMigration {
   private final String host;
   private final Virsh source;
   private final Virsh target;
+  private final MigrationWatch watch;
+  private volatile Optional<MonoTime> suspended = Optional.empty();
+  private Optional<Duration> pause = Optional.empty();
 
-  LiveMigration(AgentCall call, ManagedDomain domain, String host) {
+  LiveMigration(AgentCall call, ManagedDomain domain, String host, MigrationWatch watch) {
     this.call = call;
+    this.watch = watch;
     this.domain = domain;
     this.uuid = domain.uuid().orElseThrow();
     this.host = host;
@@ -47,6 +55,24 @@ final class LiveMigration {
   }
 
   AgentResult run(QemuProcesses processes, Path scratch) throws InterruptedException {
+    List<String> words =
+        source.commandLine("event", "--loop", "--event=lifecycle", "--domain=" + uuid);
+    AgentResult result;
+    try (Following _ =
+        call.commands().follow(Command.of(words, Tools.environment()), this::onEvent)) {
+      result = watch.run(() -> migrate(processes, scratch), new MigrationJob(source, uuid));
+    }
+    pause.ifPresent(watch::reportPause);
+    return result;
+  }
+
+  private void onEvent(String line) {
+    if (suspended.isEmpty() && line.contains("Suspended")) {
+      suspended = Optional.of(call.clock().now());
+    }
+  }
+
+  private AgentResult migrate(QemuProcesses processes, Path scratch) throws InterruptedException {
     List<String> problems = problems(scratch);
     if (!problems.isEmpty()) {
       return AgentResult.failed(
@@ -64,9 +90,9 @@ final class LiveMigration {
       return rollBack(result.reason());
     }
     result = new DomainStop(call, domain, processes, false).destroy(status);
-    if (result instanceof AgentResult.Ok) {
-      // Shortens the pause. If this fails, migrate_from resumes the domain.
-      target.run("resume", uuid);
+    // Shortens the pause. If this fails, migrate_from resumes the domain.
+    if (result instanceof AgentResult.Ok && target.run("resume", uuid).written().isPresent()) {
+      pause = suspended.map(call.clock().now()::since);
     }
     return result;
   }

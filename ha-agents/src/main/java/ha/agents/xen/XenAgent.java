@@ -11,10 +11,12 @@ import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.TimedOut;
 import ha.agents.AgentSettings;
 import ha.agents.AgentTable;
+import ha.agents.ClusterView;
 import ha.agents.ResourceAgent;
 import ha.agents.ResourceNotes;
 import ha.agents.Seen;
 import ha.agents.WrongParameter;
+import ha.agents.vm.MigrationWatch;
 import ha.agents.vm.VmParameters;
 import ha.agents.xen.Domain.State;
 import ha.model.NodeName;
@@ -53,9 +55,11 @@ public final class XenAgent implements ResourceAgent {
   private final ResourceNotes met;
 
   private final MemoryUtilization memory;
+  private final ClusterView cluster;
 
   public XenAgent(AgentSettings settings, Path system) {
     this.system = system;
+    this.cluster = settings.cluster();
     this.written = settings.runDirectory().resolve("xen-definitions");
     this.remembered = new ResourceNotes(settings.runDirectory().resolve("xen"));
     this.met = new ResourceNotes(settings.runDirectory().resolve("xen-met"));
@@ -383,7 +387,11 @@ public final class XenAgent implements ResourceAgent {
       return AgentResult.failed("not migrated: " + domain.get().sentence());
     }
     AgentResult result =
-        new Migration(call, identity.get(), host.get()).run(domain.get(), disks(call));
+        new MigrationWatch(call, cluster)
+            .run(
+                () ->
+                    new Migration(call, identity.get(), host.get()).run(domain.get(), disks(call)),
+                new SaveHelper(system, domain.get().id(), domain.get().memoryMib() << 20));
     return result instanceof Ok ? forget(call) : result;
   }
 
@@ -393,6 +401,7 @@ public final class XenAgent implements ResourceAgent {
 
   @Override
   public AgentResult migrateFrom(AgentCall call) throws InterruptedException {
+    MigrationWatch.forget(call);
     Optional<DomainIdentity> identity = identity(call);
     if (identity.isEmpty()) {
       return AgentResult.invalid(VmParameters.problem(call, METADATA).orElse("parameter 'name'"));

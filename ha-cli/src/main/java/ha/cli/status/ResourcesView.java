@@ -277,7 +277,11 @@ final class ResourcesView {
     return instance
         .running()
         .map(r ->
-            Line.of(Tone.FAINT, " for " + Times.rough(Duration.between(r.since(), status.at()))))
+            Line.of(
+                Tone.FAINT,
+                " for "
+                    + Times.rough(Duration.between(r.since(), status.at()))
+                    + r.progress().map(p -> ", " + MigrationText.of(p)).orElse("")))
         .orElse(Line.EMPTY);
   }
 }

@@ -37,6 +37,7 @@ import ha.model.ledger.EntryLimits;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OwedPower;
 import ha.model.ledger.Position;
+import ha.model.vm.MigrationProgress;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -377,6 +378,7 @@ public final class Controller {
           local.recorded(view.record().node(self).incarnation(), e.attribute(), e.value());
         }
         if (FenceCheckResult.isAttribute(e.attribute())
+            || MigrationProgress.isAttribute(e.attribute())
             || e.attribute().equals(OwedPower.ATTRIBUTE)) {
           return; // no decision follows from it
         }

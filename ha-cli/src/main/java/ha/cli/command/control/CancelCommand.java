@@ -27,8 +27,8 @@ import picocli.CommandLine.Parameters;
     name = "cancel",
     description = {
       "Cancel a pending restart, move or fence request, or list these requests.",
-      "Actions that have already started are not undone. A fence that the cluster has already"
-          + " ordered cannot be canceled."
+      "Except for a live migration, actions that have already started are not undone. A fence that"
+          + " the cluster has already ordered cannot be canceled."
     })
 public final class CancelCommand implements Callable<Integer> {
   private final Context context;
@@ -39,8 +39,8 @@ public final class CancelCommand implements Callable<Integer> {
       paramLabel = "[REQUEST]",
       hideParamSyntax = true,
       description =
-          "restart/RESOURCE, move/RESOURCE or fence/NODE. Omit this argument to list the pending"
-              + " requests.")
+          "restart/RESOURCE, move/RESOURCE, fence/NODE, or migration/VM to abort a running live"
+              + " migration. Omit this argument to list the pending requests.")
   private List<String> words = List.of();
 
   public CancelCommand(Context context) {

@@ -1,12 +1,18 @@
 package ha.cli.command.control;
 
+import ha.api.Endpoints;
+import ha.api.NodeAttributes;
 import ha.api.Order;
+import ha.api.Reply;
 import ha.cli.Context;
+import ha.cli.Session;
 import ha.cli.command.support.RequestOptions;
 import ha.cli.command.support.RequestRunner;
 import ha.cli.command.support.Verdict;
+import ha.cli.status.MigrationText;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.vm.MigrationProgress;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -59,9 +65,28 @@ public final class MigrateCommand implements Callable<Integer> {
     // Where it ran counts only if any other place will do.
     SortedSet<NodeName> before =
         target.isPresent() ? new TreeSet<>() : Verdict.running(runner.session().status(), resource);
+    Verdict.Test moved = Verdict.moved(resource, target, before);
     return runner.runAskingOnTerminal(
         new Order.MigrateOrder(resource, target, Optional.empty(), options.reason()),
         "Move " + resource + "?",
-        Verdict.moved(resource, target, before));
+        status -> withPause(runner.session(), resource, moved.of(status)));
+  }
+
+  private Verdict withPause(Session session, ResourceId resource, Verdict verdict) {
+    if (!verdict.ok()
+        || context.json()
+        || !(session.attempt(Endpoints.ATTRIBUTES)
+            instanceof Reply.Done<NodeAttributes>(NodeAttributes all))) {
+      return verdict;
+    }
+    return MigrationProgress.lastPause(all.nodes(), resource)
+        .map(pause ->
+            new Verdict(
+                true,
+                verdict.text()
+                    + "; in its last live migration, it was "
+                    + MigrationText.pause(pause),
+                verdict.causes()))
+        .orElse(verdict);
   }
 }

@@ -2,25 +2,33 @@ package ha.cli.command.support;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
+import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.ProgressPage;
 import ha.api.ProgressPage.ProgressEvent;
 import ha.api.Queries;
 import ha.api.Reply;
+import ha.api.ResourceStatus;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.Session;
+import ha.cli.status.MigrationText;
 import ha.cli.text.Line;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
 import ha.model.Durations;
+import ha.model.ResourceId;
+import ha.model.vm.MigrationProgress;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /** Follows what the cluster does until it has settled. */
 record Progress(Context context, Session session) {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration BETWEEN_UPDATES = Duration.ofSeconds(3);
   private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
 
   /**
@@ -32,6 +40,7 @@ record Progress(Context context, Session session) {
    * @throws CommandFailure if the daemon refuses to tell
    */
   boolean awaitSettled(String cursor, Duration limit) {
+    Map<ResourceId, MigrationProgress> shown = new HashMap<>();
     long end = System.nanoTime() + limit.toNanos();
     String since = cursor;
     Duration longest = Duration.ZERO; // There may be nothing to wait for, and no news ever.
@@ -41,7 +50,7 @@ record Progress(Context context, Session session) {
         return false;
       }
       Duration patience = Durations.min(left, longest);
-      longest = PATIENCE;
+      longest = isWatched() ? BETWEEN_UPDATES : PATIENCE;
       Queries.OfProgress query = new Queries.OfProgress(Optional.of(since), Optional.of(patience));
       switch (session.attempt(Endpoints.PROGRESS, query, patience)) {
         case Reply.Done<ProgressPage>(ProgressPage page) -> {
@@ -50,6 +59,9 @@ record Progress(Context context, Session session) {
             return true;
           }
           since = page.cursor();
+          if (page.events().isEmpty() && !patience.isZero()) {
+            showMigrations(shown);
+          }
         }
         case Reply.Failed<ProgressPage>(ApiError error) -> {
           if (error.kind() != Kind.UNREACHABLE && error.kind() != Kind.NO_QUORUM) {
@@ -61,9 +73,39 @@ record Progress(Context context, Session session) {
     }
   }
 
+  private boolean isWatched() {
+    return !context.json() && context.surroundings().outputIsTerminal();
+  }
+
+  /** Prints the live migrations whose progress differs from the one that was {@code shown}. */
+  private void showMigrations(Map<ResourceId, MigrationProgress> shown) {
+    if (!isWatched()
+        || !(session.attempt(Endpoints.STATUS)
+            instanceof Reply.Done<ClusterStatus>(ClusterStatus status))) {
+      return;
+    }
+    for (ResourceStatus resource : status.allResources()) {
+      resource.instances().stream()
+          .flatMap(
+              instance -> instance.running().flatMap(ResourceStatus.InFlight::progress).stream())
+          .forEach(progress -> {
+            MigrationProgress before = shown.put(resource.id(), progress);
+            String hint =
+                before == null
+                    ? "; to abort, run: hactl cancel " + MigrationProgress.requestKey(resource.id())
+                    : "";
+            if (!progress.equals(before)) {
+              String text = resource.id() + ": " + MigrationText.of(progress) + hint;
+              context.print(
+                  context.page().add(Line.of(Tone.FAINT, " ".repeat(12) + "· "), Line.of(text)));
+            }
+          });
+    }
+  }
+
   /** One line an event; nothing where nobody looks on. */
   private void show(ProgressEvent event) {
-    if (context.json() || !context.surroundings().outputIsTerminal()) {
+    if (!isWatched()) {
       return;
     }
     Line mark =

@@ -103,10 +103,9 @@ record ClusterVm(
     return status.flatMap(known -> StatusLookup.activeOn(known).stream().findFirst());
   }
 
-  /** The target of a migration that is in progress. */
-  Optional<NodeName> migrationTarget() {
+  Optional<ResourceStatus.InFlight> migration() {
     return instances().stream()
-        .flatMap(instance -> instance.running().flatMap(ResourceStatus.InFlight::target).stream())
+        .flatMap(instance -> instance.running().filter(op -> op.target().isPresent()).stream())
         .findFirst();
   }
 

@@ -2,6 +2,7 @@ package ha.cli.command.vm;
 
 import ha.agents.vm.VmDefinition;
 import ha.api.ResourceStatus;
+import ha.cli.status.MigrationText;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Table;
@@ -10,6 +11,7 @@ import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Sizes;
+import ha.model.vm.MigrationProgress;
 import ha.model.volume.ManagedVolume;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +29,7 @@ final class VmView {
       ResourceStatus.State state,
       Optional<NodeName> node,
       Optional<NodeName> migratingTo,
+      Optional<MigrationProgress> progress,
       Optional<Long> memoryBytes,
       Optional<Integer> cpus,
       List<VmDisk> disks,
@@ -39,7 +42,8 @@ final class VmView {
           vm.resource().agent().toString(),
           vm.state(),
           vm.node(),
-          vm.migrationTarget(),
+          vm.migration().flatMap(ResourceStatus.InFlight::target),
+          vm.migration().flatMap(ResourceStatus.InFlight::progress),
           definition.map(VmDefinition::memoryBytes).filter(bytes -> bytes > 0),
           definition.map(VmDefinition::cpus),
           vm.disks().stream().map(path -> VmDisk.of(path, vm.volumes())).toList(),
@@ -48,7 +52,11 @@ final class VmView {
 
     private Line stateLine() {
       if (migratingTo.isPresent()) {
-        return Line.of(Tone.WARNING, "migrating to " + migratingTo.get());
+        return Line.of(
+            Tone.WARNING,
+            "migrating to "
+                + migratingTo.get()
+                + progress.map(p -> " (" + MigrationText.of(p) + ")").orElse(""));
       }
       return switch (state) {
         case STARTED, UNPROMOTED, PROMOTED -> Line.of(Tone.GOOD, "running");

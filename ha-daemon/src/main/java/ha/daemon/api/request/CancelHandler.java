@@ -10,6 +10,7 @@ import ha.daemon.api.view.ApiView;
 import ha.daemon.call.Considered.ToRecord;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
+import ha.model.definition.ResourceDefinition;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeFact;
@@ -19,13 +20,21 @@ import ha.model.message.Fix;
 import ha.model.plan.PlannedAction;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.snapshot.Standing;
+import ha.model.vm.MigrationProgress;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Withdraws a pending restart, move or fence request. */
+/** Withdraws a pending restart, move or fence request, or aborts a live migration. */
 record CancelHandler(ApiView situation, Definitions definitions, String author) {
   ToRecord cancel(Order.CancelOrder order) throws Refusal {
     String key = order.request();
+    for (ResourceDefinition.Primitive vm : definitions.primitives()) {
+      if (key.equals(MigrationProgress.requestKey(vm.id()))) {
+        return accepted(
+            new MigrationCancellation(situation, vm, author).entries(order.reason()),
+            "canceling the live migration of " + vm.id());
+      }
+    }
     OperatorOverride request =
         situation
             .record()

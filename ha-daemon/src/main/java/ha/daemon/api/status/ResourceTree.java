@@ -27,6 +27,7 @@ import ha.model.ledger.ClusterRecord.TimeoutFact;
 import ha.model.plan.Problem;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.Standing;
+import ha.model.vm.MigrationProgress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -163,7 +164,7 @@ final class ResourceTree {
   }
 
   /** Instances that are, or are about to be, something on {@code node}, by the resources' names. */
-  private static Map<String, List<Instance>> instances(NodeName node, NodeReport report) {
+  private Map<String, List<Instance>> instances(NodeName node, NodeReport report) {
     Map<ResourceId, List<OperationRecord>> history = new TreeMap<>();
     for (OperationRecord record : report.history()) {
       history.computeIfAbsent(record.resource(), r -> new ArrayList<>(2)).add(record);
@@ -183,7 +184,7 @@ final class ResourceTree {
       if (state != State.STOPPED || (flight.isPresent() && !probing)) {
         found
             .computeIfAbsent(id.base(), name -> new ArrayList<>(1))
-            .add(new Instance(id, Optional.of(node), state, flight.map(ResourceTree::shown)));
+            .add(new Instance(id, Optional.of(node), state, flight.map(f -> shown(f, node))));
       }
     });
     return found;
@@ -195,14 +196,17 @@ final class ResourceTree {
         : one;
   }
 
-  private static ResourceStatus.InFlight shown(InFlight flight) {
+  private ResourceStatus.InFlight shown(InFlight flight, NodeName node) {
     return new ResourceStatus.InFlight(
         flight.operation(),
         flight.since(),
         flight.action().timeOpen()
             ? Optional.empty()
             : Optional.of(flight.since().plus(flight.action().timeout())),
-        flight.action().migrationTarget());
+        flight.action().migrationTarget(),
+        Optional.ofNullable(situation.record().attributes().get(node))
+            .flatMap(attributes -> MigrationProgress.of(attributes, flight.resource()))
+            .filter(progress -> progress.isRunning() && flight.operation().equals("migrate_to")));
   }
 
   private List<Failure> failures(Primitive primitive) {

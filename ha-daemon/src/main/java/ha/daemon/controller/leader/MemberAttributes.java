@@ -7,6 +7,7 @@ import ha.daemon.controller.state.WatchdogReport;
 import ha.model.NodeName;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
+import ha.model.vm.MigrationProgress;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -37,7 +38,7 @@ final class MemberAttributes {
       return;
     }
     LedgerEntry changed = new LedgerEntry.AttributeChanged(step.wall(), node, name, value, "agent");
-    if (FenceCheckResult.isAttribute(name)) {
+    if (FenceCheckResult.isAttribute(name) || MigrationProgress.isAttribute(name)) {
       entries.note(List.of(changed), step);
     } else {
       entries.append(changed, step);

@@ -106,7 +106,8 @@ final class ClusterFactsTest {
         Optional.of(node),
         state,
         operation.map(o ->
-            new ResourceStatus.InFlight(o, Instant.EPOCH, Optional.empty(), Optional.empty())));
+            new ResourceStatus.InFlight(
+                o, Instant.EPOCH, Optional.empty(), Optional.empty(), Optional.empty())));
   }
 
   private ClusterStatus status() {

@@ -1,0 +1,111 @@
+package ha.agents.vm;
+
+import ha.agents.AgentCall;
+import ha.agents.AgentResult;
+import ha.agents.ClusterView;
+import ha.model.MonoTime;
+import ha.model.json.Json;
+import ha.model.vm.MigrationProgress;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Reports the progress of a live migration, and aborts it on request. It runs on the source. */
+public final class MigrationWatch {
+  private static final Duration INTERVAL = Duration.ofSeconds(2);
+
+  /** The hypervisor's side of a running migration. */
+  public interface MemoryTransfer {
+    /** Empty if the transfer has not started, or has ended. */
+    Optional<TransferState> state() throws InterruptedException;
+
+    /** Asks the hypervisor to give up. It may be too late for that. */
+    void abort() throws InterruptedException;
+  }
+
+  /** The sizes are in bytes. */
+  public record TransferState(long total, long remaining) {}
+
+  private final AgentCall call;
+  private final ClusterView cluster;
+  private final String id = UUID.randomUUID().toString();
+  private volatile boolean canceled;
+  private volatile boolean ended;
+
+  public MigrationWatch(AgentCall call, ClusterView cluster) {
+    this.call = call;
+    this.cluster = cluster;
+  }
+
+  /** For the target, whose own report is of an earlier migration. */
+  public static void forget(AgentCall call) {
+    call.attributes().set(MigrationProgress.attribute(call.resource()), Optional.empty());
+  }
+
+  /** Runs {@code migration}, and watches its transfer until it has returned. */
+  public AgentResult run(AgentResult.Part migration, MemoryTransfer transfer)
+      throws InterruptedException {
+    report(0, Optional.empty(), Optional.empty());
+    Thread watcher = Thread.ofVirtual().name("migration-watch").start(() -> watch(transfer));
+    try {
+      AgentResult result = migration.run();
+      return canceled && result instanceof AgentResult.Failed
+          ? AgentResult.failed("canceled on request; " + result.reason())
+          : result;
+    } finally {
+      ended = true;
+      watcher.interrupt();
+      watcher.join(); // A late abort could hit a later migration.
+      forget(call);
+    }
+  }
+
+  public void reportPause(Duration pause) {
+    report(100, Optional.empty(), Optional.of(pause));
+  }
+
+  private void watch(MemoryTransfer transfer) {
+    Optional<TransferState> before = Optional.empty();
+    MonoTime then = call.clock().now();
+    try {
+      while (!ended && call.pause(INTERVAL)) {
+        canceled = canceled || isCancelRequested();
+        if (canceled) {
+          transfer.abort();
+        }
+        Optional<TransferState> state = transfer.state().filter(known -> known.total() > 0);
+        MonoTime now = call.clock().now();
+        if (state.isPresent()) {
+          long left = state.get().remaining();
+          long copied = before.map(earlier -> earlier.remaining() - left).orElse(0L);
+          double millis = now.since(then).toMillis();
+          report(
+              Math.clamp(100 - 100 * left / state.get().total(), 0, 99),
+              copied > 0
+                  ? Optional.of(Duration.ofSeconds((long) Math.ceil(millis * left / copied / 1000)))
+                  : Optional.empty(),
+              Optional.empty());
+        }
+        before = state;
+        then = now;
+      }
+    } catch (InterruptedException e) {
+      // The migration has ended.
+    }
+  }
+
+  private boolean isCancelRequested() {
+    String name = MigrationProgress.cancelAttribute(call.resource());
+    return cluster
+        .picture()
+        .flatMap(all -> all.attribute(call.node(), name))
+        .equals(Optional.of(id));
+  }
+
+  private void report(int percent, Optional<Duration> remaining, Optional<Duration> pause) {
+    call.attributes()
+        .set(
+            MigrationProgress.attribute(call.resource()),
+            Optional.of(Json.text(new MigrationProgress(id, percent, remaining, pause))));
+  }
+}

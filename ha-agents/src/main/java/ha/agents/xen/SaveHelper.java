@@ -1,0 +1,57 @@
+package ha.agents.xen;
+
+import ha.agents.vm.MigrationWatch.MemoryTransfer;
+import ha.agents.vm.MigrationWatch.TransferState;
+import ha.model.system.OptionalFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The process with which {@code xl} sends a domain's memory. Xen has no query for the progress, so
+ * it is derived from the bytes that this process has written. The first pass copies all memory.
+ *
+ * @param system the root directory
+ */
+record SaveHelper(Path system, int domain, long memoryBytes) implements MemoryTransfer {
+  private static final Pattern WRITTEN = Pattern.compile("(?m)^wchar: (\\d{1,18})$");
+
+  @Override
+  public Optional<TransferState> state() {
+    return process()
+        .flatMap(process -> OptionalFiles.anyText(process.resolve("io")))
+        .flatMap(io -> WRITTEN.matcher(io).results().findFirst())
+        .map(written -> Math.max(0, memoryBytes - Long.parseLong(written.group(1))))
+        .map(left -> new TransferState(memoryBytes, left));
+  }
+
+  /** On SIGTERM the helper fails cleanly, and {@code xl} then resumes the domain on this host. */
+  @Override
+  public void abort() {
+    process()
+        .flatMap(process -> ProcessHandle.of(Long.parseLong(process.getFileName().toString())))
+        .ifPresent(ProcessHandle::destroy);
+  }
+
+  /** The arguments are the mode, two file descriptors and the domain (libxl_save_callout.c). */
+  private Optional<Path> process() {
+    try (Stream<Path> all = Files.list(system.resolve("proc"))) {
+      return all.filter(process -> process.getFileName().toString().matches("\\d+"))
+          .filter(process -> {
+            List<String> words = OptionalFiles.words(process.resolve("cmdline")).orElse(List.of());
+            return words.size() > 4
+                && words.getFirst().endsWith("/libxl-save-helper")
+                && words.get(1).equals("--save-domain")
+                && words.get(4).equals(Integer.toString(domain));
+          })
+          .findFirst();
+    } catch (IOException | UncheckedIOException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package ha.daemon.api.request;
+
+import ha.api.ApiError.Kind;
+import ha.api.Refusal;
+import ha.api.RequestError;
+import ha.daemon.api.view.ApiView;
+import ha.model.NodeName;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.OptionNames;
+import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
+import ha.model.message.Fix;
+import ha.model.vm.MigrationProgress;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Asks the source of a running live migration to abort it. */
+record MigrationCancellation(ApiView situation, Primitive vm, String author) {
+
+  List<LedgerEntry> entries(String reason) throws Refusal {
+    for (Map.Entry<NodeName, SortedMap<String, String>> node :
+        situation.record().attributes().entrySet()) {
+      Optional<MigrationProgress> running =
+          MigrationProgress.of(node.getValue(), vm.id()).filter(MigrationProgress::isRunning);
+      if (running.isPresent()) {
+        requireStay();
+        return entries(node.getKey(), running.get().id(), reason);
+      }
+    }
+    throw new Refusal(
+        Kind.NOT_FOUND,
+        RequestError.NO_SUCH_REQUEST,
+        "no Xen or libvirt migration of '" + vm.id() + "' is running",
+        Fix.hactl("status"));
+  }
+
+  private List<LedgerEntry> entries(NodeName source, String id, String reason) {
+    Instant at = situation.at();
+    List<LedgerEntry> entries = new ArrayList<>();
+    String attribute = MigrationProgress.cancelAttribute(vm.id());
+    entries.add(new LedgerEntry.AttributeChanged(at, source, attribute, Optional.of(id), author));
+    String move =
+        new OperatorOverride.Move(vm.id(), Optional.empty(), Optional.empty(), Optional.empty())
+            .key();
+    if (situation.record().override(move).isPresent()) {
+      entries.add(new LedgerEntry.OverrideLifted(at, move, author, reason));
+    }
+    return entries;
+  }
+
+  /** An aborted migration is a failed one, which by default restarts the VM. */
+  private void requireStay() throws Refusal {
+    if (vm.operations().stream()
+        .filter(operation -> operation.name().equals("migrate_to"))
+        .noneMatch(operation ->
+            AttributeSet.says(operation.options(), OptionNames.Operation.ON_FAIL, "stay"))) {
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.MIGRATION_NOT_CANCELABLE,
+          "canceling the migration would restart '" + vm.id() + "'",
+          Fix.advice("first add this to the resource: operations: {migrate_to: {on-fail: stay}}"));
+    }
+  }
+}
