@@ -321,7 +321,8 @@ final class Samples {
                         "migrate_to",
                         ago(Duration.ofSeconds(3)),
                         Optional.empty(),
-                        Optional.of(ALICE))))),
+                        Optional.of(ALICE),
+                        Optional.empty())))),
         List.of(),
         List.of(),
         List.of());
