@@ -89,7 +89,12 @@ type Instance = {
   id: string;
   node: string | null;
   state: "STOPPED" | "STARTED" | "UNPROMOTED" | "PROMOTED" | "FAILED" | "UNKNOWN";
-  running: { operation: string; since: Instant; target: string | null } | null;
+  running: {
+    operation: string;
+    since: Instant;
+    target: string | null;
+    progress?: { percent: number; remaining: string | null } | null;
+  } | null;
 };
 
 type Failure = {
@@ -245,7 +250,13 @@ type JobStep = { action: string; nodes: string[] };
 
 type Job = {
   id: number;
-  plan: { kind: string; volumes: ManagedVolume[]; steps: JobStep[]; rollback: JobStep[] };
+  plan: {
+    kind: string;
+    volumes: ManagedVolume[];
+    steps: JobStep[];
+    rollback: JobStep[];
+    vm?: { name: string } | null;
+  };
   author: string;
   started: Instant;
   state: string;
@@ -275,6 +286,7 @@ type Answers = {
   "config/revisions": { revisions: Revision[] };
   "config/apply": { findings: Finding[]; diff: string; plan: PlanSummary };
   "managed-volumes": { volumes: ManagedVolume[] };
+  attributes: { nodes: Record<string, Record<string, string>> };
   jobs: { jobs: Job[] };
   "jobs/start": { job: Job | null; diff: string; warnings: string[] };
   "jobs/cancel": Job;

@@ -110,6 +110,7 @@ class ConsolePagesTest {
       {"orders", "No overrides are active"},
       {"definitions/3", "agent: stateful"},
       {"volumes", "No jobs have run"},
+      {"vms", "The cluster has no VMs"},
       {"node/bob", "Put the node in standby first"},
       {"resource/web", "web runs on " + cluster.webNode()},
     };
@@ -242,6 +243,22 @@ class ConsolePagesTest {
     browser.click("Cancel job 7");
     browser.click("Cancel the job");
     browser.awaitText("dialog .refusal", "no-such-job");
+  }
+
+  /** The cluster has no hypervisor, so the daemon refuses the request that it has understood. */
+  @Test
+  void vmFormIsCheckedByTheDaemon(TestCluster cluster) {
+    Browser browser = loggedIn(cluster, "alice");
+    browser.go("vms");
+    browser.click("Create");
+    browser.tabTo("Name");
+    browser.press("web", Keys.TAB, "/root/noble.img", Keys.ENTER);
+    browser.awaitText("dialog .refusal", "format");
+    browser.tabTo("Image format");
+    browser.press("qcow2", Keys.ENTER);
+    browser.awaitText("dialog .refusal", "vm-exists");
+    assertThat(browser.barriers()).isEmpty();
+    browser.photograph("console-vm-form");
   }
 
   private static void append(Browser browser, String text) {

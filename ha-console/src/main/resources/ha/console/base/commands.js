@@ -11,6 +11,16 @@ export const migrate = (resource, to) => ({
   role: "OPERATOR",
 });
 
+/** @type {(vm: string) => Command} */
+export const cancelMigration = (vm) => ({
+  label: "Cancel migration",
+  title: `Cancel the migration of ${vm}`,
+  meaning: "The VM keeps running on its current node, unless the migration is almost complete.",
+  line: ["cancel", `migration/${vm}`],
+  order: { type: "CancelOrder", request: `migration/${vm}` },
+  role: "OPERATOR",
+});
+
 /** @type {(resource: string) => Command} */
 export const start = (resource) => ({
   label: "Start",

@@ -8,6 +8,7 @@ import { Orders } from "./orders.js";
 import { Overview } from "./overview.js";
 import { ResourcePage } from "./resource.js";
 import { Timeline } from "./timeline.js";
+import { Vms } from "./vms.js";
 import { Volumes } from "./volumes.js";
 
 /**
@@ -27,6 +28,7 @@ export const PAGES = [
   { path: "orders", view: Orders, label: "Overrides" },
   { path: "definitions", view: Definitions, label: "Configuration", role: "OPERATOR" },
   { path: "volumes", view: Volumes, label: "Volumes" },
+  { path: "vms", view: Vms, label: "VMs" },
   { path: "node", view: NodePage },
   { path: "resource", view: ResourcePage },
 ];

@@ -1,17 +1,18 @@
 // The volumes that the cluster has created, and the jobs that change them.
 
 import { useAnswer } from "../base/answer.js";
-import { get, post } from "../base/api.js";
+import { get } from "../base/api.js";
 import { el, h, table, useState } from "../base/dom.js";
-import { may, silentSince } from "../base/live.js";
+import { may } from "../base/live.js";
 import { allResources, nameOf } from "../base/looks.js";
 import { resourceLink } from "../base/route.js";
 import { ago } from "../base/time.js";
-import { field, uncertain } from "../parts/command-dialog.js";
-import { dialogButton, diff } from "../parts/config-editor.js";
-import { Jobs, stepText } from "../parts/jobs.js";
-import { closeButton, Modal } from "../parts/modal.js";
-import { answered, heading, nothing, panel, refused } from "../parts/panel.js";
+import { field } from "../parts/command-dialog.js";
+import { dialogButton } from "../parts/config-editor.js";
+import { gibBytes, JobForm } from "../parts/job-form.js";
+import { Jobs } from "../parts/jobs.js";
+import { Modal } from "../parts/modal.js";
+import { answered, heading, nothing, panel } from "../parts/panel.js";
 import { signed } from "../parts/signs.js";
 
 const GIB = 2 ** 30;
@@ -89,23 +90,12 @@ function VolumeTable({ status, open }) {
 
 /** @param {VolumeTask & { onStarted: () => void }} props */
 function VolumeForm({ verb, volume, onStarted }) {
-  const [values, setValues] = useState({
-    name: volume ?? "",
-    size: "",
-    nodes: "",
-    group: "",
-    typed: "",
-    reason: "",
-  });
-  const [plan, setPlan] = useState(
-    /** @type {Answers["jobs/start"] & { of: string } | undefined} */ (undefined),
-  );
-  const [sent, setSent] = useState(/** @type {boolean | Error} */ (false));
+  const [values, setValues] = useState({ name: volume ?? "", size: "", nodes: "", group: "" });
   const input = (/** @type {Content} */ label, /** @type {keyof typeof values} */ key) =>
     field(label, values[key], (text) => setValues({ ...values, [key]: text }));
   const [creates, removes] = [verb === "Create", verb === "Remove"];
   const sized = creates || verb === "Grow";
-  const bytes = Math.ceil(Number(values.size) * 1024) * 2 ** 20;
+  const bytes = gibBytes(values.size);
   const nodes = values.nodes.split(/[\s,]+/).filter(Boolean);
   const request = {
     type: `${verb}Volume`,
@@ -115,29 +105,7 @@ function VolumeForm({ verb, volume, onStarted }) {
       ? { nodes, volumeGroup: values.group.trim() || undefined, disks: {} }
       : undefined,
   };
-  // A change of any input invalidates the preview.
-  const previewed = plan?.of === JSON.stringify(request) && plan;
-  const ready =
-    sent !== true && !silentSince.value && !(previewed && removes && values.typed !== volume);
-  const onSubmit = (/** @type {Event} */ event) => {
-    event.preventDefault();
-    if (!ready) return;
-    if (sized && !(bytes > 0))
-      return setSent(new Error("the size must be a positive number, such as 20"));
-    setSent(true);
-    post("jobs/start", { request, dryRun: !previewed, reason: values.reason }).then(
-      (answer) => {
-        if (previewed) return onStarted();
-        setPlan({ ...answer, of: JSON.stringify(request) });
-        setSent(false);
-      },
-      (refusal) => setSent(previewed ? uncertain(refusal) : refusal),
-    );
-  };
-  const onClick = (/** @type {MouseEvent} */ event) => event.detail > 1 && event.preventDefault();
-  return el(
-    "form",
-    { onSubmit },
+  const fields = [
     removes && el("p.grave", "All data on both replicas is deleted. This cannot be undone."),
     creates && input("Name", "name"),
     sized && input(creates ? "Size in GiB" : "New total size in GiB", "size"),
@@ -145,28 +113,13 @@ function VolumeForm({ verb, volume, onStarted }) {
       input("Two nodes (optional in a two-node cluster)", "nodes"),
       input("Volume group (optional)", "group"),
     ],
-    previewed &&
-      el(
-        "div.preview",
-        { tabIndex: 0, role: "group", "aria-label": "Effect" },
-        previewed.warnings.map((warning) => el("p", signed("doubtful", warning))),
-        el(
-          "ol",
-          previewed.job?.plan.steps.map((step) => el("li", stepText(step))),
-        ),
-        previewed.diff && diff(previewed.diff),
-      ),
-    input("Reason, for the history (optional)", "reason"),
-    removes && previewed && input(["Type ", el("strong", volume), " to confirm"], "typed"),
-    el("div", { role: "alert" }, sent instanceof Error && refused(sent)),
-    el(
-      "div.buttons",
-      closeButton("Cancel"),
-      el(
-        "button.primary",
-        { class: removes && "grave", disabled: !ready, onClick },
-        previewed ? `${verb} ${request.name}` : "Preview",
-      ),
-    ),
-  );
+  ];
+  return h(JobForm, {
+    fields,
+    request,
+    problem: sized && !(bytes > 0) && "the size must be a positive number, such as 20",
+    action: `${verb} ${request.name}`,
+    confirm: removes ? volume : undefined,
+    onStarted,
+  });
 }

@@ -11,7 +11,11 @@ import { answered, nothing, refused } from "./panel.js";
 import { signed } from "./signs.js";
 
 /** @param {string} constant */
-const words = (constant) => constant.toLowerCase().replaceAll("_", " ");
+const words = (constant) =>
+  constant
+    .toLowerCase()
+    .replaceAll("_", " ")
+    .replace(/\bvm\b/, "VM");
 
 /** @param {Job} job */
 const isActive = ({ state }) => state === "RUNNING" || state === "ROLLING_BACK";
@@ -35,7 +39,7 @@ function JobItem({ job }) {
   const { id, plan, state, position, percent } = job;
   const active = isActive(job);
   const steps = state === "ROLLING_BACK" ? plan.rollback : plan.steps;
-  const title = `Job ${id}: ${words(plan.kind)} ${plan.volumes.map((v) => v.name).join(", ")}`;
+  const title = `Job ${id}: ${words(plan.kind)} ${plan.vm?.name ?? plan.volumes.map((v) => v.name).join(", ")}`;
   const progress = active
     ? `, step ${position + 1} of ${steps.length}${percent == null ? "" : `, ${percent}%`}`
     : "";

@@ -1,0 +1,78 @@
+// A form that starts a job. It shows the result of a dry run first.
+
+import { post } from "../base/api.js";
+import { el, useState } from "../base/dom.js";
+import { silentSince } from "../base/live.js";
+import { field, uncertain } from "./command-dialog.js";
+import { diff } from "./config-editor.js";
+import { stepText } from "./jobs.js";
+import { closeButton } from "./modal.js";
+import { refused } from "./panel.js";
+import { signed } from "./signs.js";
+
+/** A size in GiB as bytes, rounded up to whole MiB. @param {string} text */
+export const gibBytes = (text) => Math.ceil(Number(text) * 1024) * 2 ** 20;
+
+/**
+ * @param {object} props
+ * @param {Content} props.fields
+ * @param {object} props.request
+ * @param {string | false} [props.problem] why the input is invalid
+ * @param {string} props.action the label of the button after the preview
+ * @param {string} [props.confirm] the name to type, for a job that deletes data
+ * @param {() => void} props.onStarted
+ */
+export function JobForm({ fields, request, problem, action, confirm, onStarted }) {
+  const [reason, setReason] = useState("");
+  const [typed, setTyped] = useState("");
+  const [plan, setPlan] = useState(
+    /** @type {Answers["jobs/start"] & { of: string } | undefined} */ (undefined),
+  );
+  const [sent, setSent] = useState(/** @type {boolean | Error} */ (false));
+  // A change of any input invalidates the preview.
+  const previewed = plan?.of === JSON.stringify(request) && plan;
+  const ready = sent !== true && !silentSince.value && !(previewed && confirm && typed !== confirm);
+  const onSubmit = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    if (!ready) return;
+    if (problem) return setSent(new Error(problem));
+    setSent(true);
+    post("jobs/start", { request, dryRun: !previewed, reason }).then(
+      (answer) => {
+        if (previewed) return onStarted();
+        setPlan({ ...answer, of: JSON.stringify(request) });
+        setSent(false);
+      },
+      (refusal) => setSent(previewed ? uncertain(refusal) : refusal),
+    );
+  };
+  const onClick = (/** @type {MouseEvent} */ event) => event.detail > 1 && event.preventDefault();
+  return el(
+    "form",
+    { onSubmit },
+    fields,
+    previewed &&
+      el(
+        "div.preview",
+        { tabIndex: 0, role: "group", "aria-label": "Effect" },
+        previewed.warnings.map((warning) => el("p", signed("doubtful", warning))),
+        el(
+          "ol",
+          previewed.job?.plan.steps.map((step) => el("li", stepText(step))),
+        ),
+        previewed.diff && diff(previewed.diff),
+      ),
+    field("Reason, for the history (optional)", reason, setReason),
+    confirm && previewed && field(["Type ", el("strong", confirm), " to confirm"], typed, setTyped),
+    el("div", { role: "alert" }, sent instanceof Error && refused(sent)),
+    el(
+      "div.buttons",
+      closeButton("Cancel"),
+      el(
+        "button.primary",
+        { class: confirm && "grave", disabled: !ready, onClick },
+        previewed ? action : "Preview",
+      ),
+    ),
+  );
+}
