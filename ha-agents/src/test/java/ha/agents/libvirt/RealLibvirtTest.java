@@ -3,6 +3,7 @@ package ha.agents.libvirt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ha.agents.AgentCall;
 import ha.agents.AgentContract;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.Failed;
@@ -10,6 +11,8 @@ import ha.agents.AgentResult.NotRunning;
 import ha.agents.AgentResult.Ok;
 import ha.agents.AgentSettings;
 import ha.agents.Calls;
+import ha.agents.ClusterPicture;
+import ha.agents.ClusterView;
 import ha.agents.Needs;
 import ha.agents.Observer;
 import ha.agents.Operation;
@@ -17,6 +20,9 @@ import ha.agents.Watch;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.agents.command.Commands;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.vm.MigrationProgress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +31,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
@@ -56,6 +65,29 @@ final class RealLibvirtTest extends AgentContract {
 
   @SuppressWarnings("NullAway.Init")
   private Node bob;
+
+  private volatile boolean cancelOnProgress;
+
+  /** A leader that cancels alice's migration as soon as she has reported a remaining time. */
+  private final class Canceling implements ClusterView {
+    @Override
+    public Facts facts() {
+      return Facts.UNKNOWN;
+    }
+
+    @Override
+    public Optional<ClusterPicture> picture() {
+      AgentCall call = alice.calls.of(Operation.MIGRATE_TO);
+      return MigrationProgress.of(alice.calls.attributes, call.resource())
+          .filter(progress -> cancelOnProgress && progress.remaining().isPresent())
+          .map(
+              progress -> Map.of(MigrationProgress.cancelAttribute(call.resource()), progress.id()))
+          .map(own ->
+              new TreeMap<NodeName, SortedMap<String, String>>(
+                  Map.of(call.node(), new TreeMap<>(own))))
+          .map(all -> new ClusterPicture(new TreeMap<>(), Optional.empty(), true, all, List.of()));
+    }
+  }
 
   /** One host with its own agent. */
   private record Node(LibvirtHost host, LibvirtAgent agent, Calls calls) {
@@ -111,7 +143,7 @@ final class RealLibvirtTest extends AgentContract {
     Path run = directory.resolve(name);
     return new Node(
         host,
-        new LibvirtAgent(AgentSettings.of(run, run), host.system()),
+        new LibvirtAgent(AgentSettings.of(run, run).with(new Canceling()), host.system()),
         new Calls("libvirt", "web").with(parameters(name, peer)).running(host.commands()));
   }
 
@@ -316,6 +348,10 @@ final class RealLibvirtTest extends AgentContract {
     for (List<Node> way : List.of(List.of(alice, bob), List.of(bob, alice))) {
       assertThat(way.getFirst().run(Operation.MIGRATE_TO)).isEqualTo(AgentResult.OK);
       assertThat(way.getLast().host.virsh("domstate", "web")).isEqualTo("running");
+      assertThat(
+              MigrationProgress.of(way.getFirst().calls.attributes, new ResourceId("web"))
+                  .flatMap(MigrationProgress::pause))
+          .isPresent();
       assertThat(way.getLast().run(Operation.MIGRATE_FROM)).isEqualTo(AgentResult.OK);
       assertThat(way.getFirst().run(Operation.STOP)).isEqualTo(AgentResult.OK);
       assertRunsOnlyOn(way.getLast());
@@ -350,8 +386,7 @@ final class RealLibvirtTest extends AgentContract {
     assertThat(result.reason()).contains("the domain is running on bob");
   }
 
-  @Test
-  void abortsAMigrationThatTimesOut() throws Exception {
+  private void bootWithASlowMigration() throws Exception {
     // Zero pages migrate in no time. This filler takes a minute at 1 MiB/s.
     byte[] filler = new byte[60 << 20];
     Arrays.fill(filler, (byte) 1);
@@ -365,6 +400,15 @@ final class RealLibvirtTest extends AgentContract {
     writeXml(xml -> xml.replace(">16<", ">80<").replace("</domain>", loader + "</domain>"));
     boot();
     alice.host.virsh("migrate-setspeed", "web", "1");
+  }
+
+  @Test
+  void abortsAMigrationThatIsCanceledOrTimesOut() throws Exception {
+    bootWithASlowMigration();
+    cancelOnProgress = true;
+    assertFailed(alice.run(Operation.MIGRATE_TO), "canceled on request");
+    assertRunsOnlyOn(alice);
+    cancelOnProgress = false;
     intercept("migrate", (command, _) -> killOnceActive(command));
     assertFailed(alice.run(Operation.MIGRATE_TO), "the domain keeps running on this node");
     assertThat(alice.host.virsh("domjobinfo", "web")).contains("None");

@@ -6,11 +6,13 @@ import ha.api.Order;
 import ha.api.RequestError;
 import ha.model.Incarnation;
 import ha.model.Role;
+import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.StaysOff;
 import ha.model.plan.PlannedAction.FenceMode;
+import ha.model.vm.MigrationProgress;
 import ha.policy.Scheduler;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +32,31 @@ class CancelTest extends HandlerScene {
     assertThat(record.overrides())
         .extracting(o -> o.override().key())
         .containsExactly("restart/web");
+  }
+
+  @Test
+  void aLiveMigrationIsAbortedOnlyIfTheVmWouldKeepRunning() {
+    Order cancel = new Order.CancelOrder("migration/web", "");
+    assertThat(error(order(cancel, leading())).code())
+        .contains(RequestError.NO_SUCH_REQUEST.code());
+
+    submit(new Order.MigrateOrder(WEB, Optional.of(BOB), Optional.empty(), ""));
+    String progress =
+        Json.text(new MigrationProgress("m1", 40, Optional.empty(), Optional.empty()));
+    commit(
+        new LedgerEntry.AttributeChanged(
+            AT, ALICE, MigrationProgress.attribute(WEB), Optional.of(progress), "agent"));
+    assertThat(error(order(cancel, leading())).code())
+        .contains(RequestError.MIGRATION_NOT_CANCELABLE.code());
+
+    inForce =
+        read(
+            YAML.replace(
+                "agent: dummy", "agent: dummy, operations: {migrate_to: {on-fail: stay}}"));
+    submit(cancel);
+    assertThat(record.attributes().get(ALICE))
+        .containsEntry(MigrationProgress.cancelAttribute(WEB), "m1");
+    assertThat(record.overrides()).isEmpty();
   }
 
   @Test

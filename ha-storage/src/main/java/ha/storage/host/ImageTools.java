@@ -60,10 +60,13 @@ record ImageTools(StorageTools tools, DiskImage image) {
     return value instanceof Map<?, ?> map ? map : Map.of();
   }
 
-  /** With {@code -S 0}, holes are written as zeros, and no block is discarded. */
+  /**
+   * With {@code -S 0}, holes are written as zeros, and no block is discarded. qemu-img flushes at
+   * its end.
+   */
   void copy(String device, long offset, long length) throws IOException, InterruptedException {
-    Map<String, Object> source = Map.of("driver", image.format().driver(), "file", file());
-    Map<String, Object> target = Map.of("driver", "host_device", "filename", device);
+    Map<String, Object> source =
+        Map.of("driver", image.format().driver(), "file", file(image.path()));
     tools.run(
         CHUNK_TIMEOUT,
         List.of(
@@ -73,18 +76,18 @@ record ImageTools(StorageTools tools, DiskImage image) {
             "-S",
             "0",
             "-t",
-            "none",
+            "writeback",
             "-f",
             "raw",
             "-O",
             "raw",
             slice(source, offset, length),
-            slice(target, offset, length)));
+            slice(file(device), offset, length)));
   }
 
-  private Map<String, String> file() throws InterruptedException {
-    boolean device = tools.succeeds("test", "-b", image.path());
-    return Map.of("driver", device ? "host_device" : "file", "filename", image.path());
+  private Map<String, Object> file(String path) throws InterruptedException {
+    boolean device = tools.succeeds("test", "-b", path);
+    return Map.of("driver", device ? "host_device" : "file", "filename", path);
   }
 
   private static String slice(Map<String, Object> of, long offset, long length) {

@@ -191,7 +191,6 @@ public final class StepRunner {
       image.copy(volume.device(), offset, Math.min(ImageTools.CHUNK_BYTES, found.bytes() - offset));
       requireInSync("the image was copied");
     }
-    tools.run("sync", volume.device());
     drbd.changeRole("secondary");
     requireInSync("the image was copied");
   }

@@ -33,7 +33,7 @@ record DiskResources(Definitions definitions, List<ManagedVolume> volumes) {
         definitions.primitives().stream()
             .flatMap(one -> MountedFileSystem.of(one).stream())
             .filter(fs -> !fs.directory().isEmpty() && path.startsWith(real(fs.directory())))
-            .sorted(Comparator.comparing(fs -> -fs.directory().length()))
+            .sorted(Comparator.comparingInt(fs -> -fs.directory().length()))
             .map(MountedFileSystem::resource);
     return Stream.concat(drbd, mounts)
         .findFirst()

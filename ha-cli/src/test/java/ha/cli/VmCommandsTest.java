@@ -1,0 +1,301 @@
+package ha.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.api.ApplyAnswer;
+import ha.api.ApplyRequest;
+import ha.api.ClusterStatus;
+import ha.api.Endpoints;
+import ha.api.PlanSummary;
+import ha.api.ResourceStatus;
+import ha.api.job.JobMessages.JobAnswer;
+import ha.api.job.JobMessages.JobRequest;
+import ha.api.job.JobMessages.ManagedVolumeList;
+import ha.api.job.VolumeRequest;
+import ha.model.ResourceId;
+import ha.model.job.Job;
+import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
+import ha.model.job.JobResult;
+import ha.model.job.JobState;
+import ha.model.job.JobStep;
+import ha.model.ledger.Revision;
+import ha.model.vm.DiskImage;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.VerifyState;
+import ha.model.yaml.YamlReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code hactl vm}. In the sample cluster, vm1 runs on bob. */
+class VmCommandsTest extends CommandTest {
+  private static final ResourceId DISK = new ResourceId("vm1-disk");
+  private static final String YAML =
+      """
+      cluster: {name: test, fencing: false}
+      nodes:
+        alice: {links: [10.0.0.1]}
+        bob: {links: [10.0.0.2]}
+      resources:
+        vm1-disk:
+          agent: drbd
+          with: {resource: vm1-disk}
+          promotable: {clone-max: 2, notify: true, promote-for-migration: true}
+        images: {agent: filesystem, with: {device: /dev/drbd1, directory: /srv/images, type: ext4}}
+        vm1:
+          agent: xen
+          depends-on: vm1-disk
+          with:
+            migration-hosts: bob=192.168.9.2
+            definition: |
+              name = "vm1"
+              memory = 2048  # for the database
+              vcpus = 2
+              disk = ["format=raw,vdev=xvda,access=rw,target=/dev/drbd100", "/s.iso,raw,xvdb,ro"]
+        vm2:
+          agent: libvirt
+          with:
+            definition: |
+              <domain><name>vm2</name><memory>1048576</memory><currentMemory>524288</currentMemory>
+              <vcpu placement='static' current='1'>2</vcpu></domain>
+        vm3: {agent: xen, with: {config: /nowhere/vm3.cfg}}
+      """;
+  private static final ManagedVolume VOLUME =
+      new ManagedVolume(
+          DISK,
+          "0123456789abcdef",
+          40L << 30,
+          41L << 30,
+          100,
+          7900,
+          List.of(),
+          Optional.empty(),
+          true,
+          VerifyState.NONE,
+          Optional.empty());
+
+  @BeforeEach
+  void daemonAcceptsEverything() {
+    daemon().on(Endpoints.CONFIG, _ -> new Revision(12, Samples.NOW, YAML, "root", ""));
+    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(VOLUME)));
+    daemon()
+        .on(
+            Endpoints.APPLY,
+            request ->
+                new ApplyAnswer(
+                    12,
+                    new YamlReader().read(request.file(), request.yaml()).findings(),
+                    "+changed\n",
+                    PlanSummary.EMPTY,
+                    Optional.of(13L).filter(_ -> !request.dryRun()),
+                    Optional.of("7.41")));
+    JobPlan plan =
+        new JobPlan(
+            JobPlan.JobKind.REMOVE,
+            List.of(VOLUME),
+            List.of(new JobStep(JobAction.FORGET, DISK, List.of())),
+            List.of(),
+            0,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    Job done =
+        new Job(
+            4,
+            plan,
+            "root",
+            Samples.NOW,
+            Samples.NOW,
+            JobState.DONE,
+            0,
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            JobResult.NONE);
+    daemon().on(Endpoints.START_JOB, _ -> new JobAnswer(Optional.of(done), "", List.of()));
+  }
+
+  @Test
+  void listsAndShows() throws IOException {
+    Golden.check(
+        "vm-list",
+        vm("list").out() + vm("show vm1").out() + vm("show vm3").out() + vm("show images").err());
+  }
+
+  @Test
+  void createNamesThisNodeAndTheFormat() throws IOException {
+    Path key =
+        Files.writeString(directory().resolve("key.pub"), "# mine\r\nssh-ed25519 AAAAC3 me\r\n");
+    assertThat(
+            vm("create web --image /root/d.QCOW2 --disk 40G --disk bob=/dev/sdb --ssh-key " + key)
+                .code())
+        .isZero();
+    var request = (VolumeRequest.CreateVm) jobs().getFirst();
+    assertThat(request.image())
+        .contains(new DiskImage(Samples.ALICE, "/root/d.QCOW2", DiskImage.ImageFormat.QCOW2));
+    assertThat(request.diskBytes()).contains(40L << 30);
+    assertThat(request.target().disk(Samples.BOB)).contains("/dev/sdb");
+    assertThat(request.cloudInit().orElseThrow().sshKeys())
+        .containsExactly("ssh-ed25519 AAAAC3 me");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "create web --image noble.img",
+        "create web --image d.raw --format qed",
+        "create web --image d.raw --memory 4096",
+        "create web --image d.raw --disk 1G --disk 2G",
+        "create web --image d.raw --user me --no-cloud-init",
+        "resize vm1",
+        "resize vm1 --cpus 0",
+        "resize vm1 --disk 50G --memory 1G"
+      })
+  void rejectsUnclearOptions(String arguments) {
+    assertThat(vm(arguments).code()).isEqualTo(ExitCode.USAGE);
+    assertThat(jobs()).isEmpty();
+    assertThat(commits()).isEmpty();
+  }
+
+  @Test
+  void aPrivateKeyIsNeitherSentNorPrinted() throws IOException {
+    Path key =
+        Files.writeString(
+            directory().resolve("key"), "-----BEGIN OPENSSH PRIVATE KEY-----\nc2VjcmV0\n");
+    Run run = vm("create web --image d.raw --ssh-key " + key);
+    assertThat(run.code()).isEqualTo(ExitCode.USAGE);
+    assertThat(run.out() + run.err()).doesNotContain("c2VjcmV0");
+    assertThat(jobs()).isEmpty();
+  }
+
+  @Test
+  void resizeChangesOnlyTheSizes() {
+    vm("resize vm1 --memory 8G --cpus 4");
+    vm("resize vm2 --memory 2G --cpus 3");
+    assertThat(commits())
+        .containsExactly(
+            YAML.replace("2048", "8192").replace("vcpus = 2", "vcpus = 4"),
+            YAML.replace(">1048576", " unit='MiB'>2048")
+                .replace(">524288", " unit='MiB'>2048")
+                .replace(" current='1'>2", ">3"));
+    assertThat(vm("resize vm3 --cpus 4").err()).contains("/nowhere/vm3.cfg");
+    vm("resize vm1 --disk +10G");
+    assertThat(jobs()).containsExactly(new VolumeRequest.GrowVolume(DISK, 50L << 30));
+  }
+
+  @Test
+  void disksAreDeletedOnlyByNameAndAfterTheStop() {
+    assertThat(vm("remove vm1 --delete-disks --yes").code()).isNotZero();
+    assertThat(vm("remove vm1 --delete-disks --confirm vm2").code()).isNotZero();
+    assertThat(orders()).isEmpty();
+    // The VM does not stop.
+    assertThat(vm("remove vm1 --delete-disks --confirm vm1").code()).isNotZero();
+    assertThat(commits()).isEmpty();
+
+    ResourceStatus stopped =
+        Samples.primitive(
+            "vm1",
+            "xen",
+            new ResourceStatus.Instance(
+                new ResourceId("vm1"),
+                Optional.empty(),
+                ResourceStatus.State.STOPPED,
+                Optional.empty()));
+    ClusterStatus healthy = Samples.healthy();
+    clusterIs(
+        Samples.cluster(
+            healthy.quorum(),
+            healthy.leader(),
+            healthy.nodes(),
+            List.of(stopped),
+            List.of(),
+            List.of()));
+    assertThat(vm("remove vm1 --yes").out()).contains("hactl volume remove vm1-disk");
+    assertThat(commits().getLast()).contains("vm1-disk:").doesNotContain("vm1:");
+    assertThat(jobs()).isEmpty();
+    assertThat(vm("remove vm1 --delete-disks --confirm vm1").code()).isZero();
+    assertThat(jobs()).containsExactly(new VolumeRequest.RemoveVolume(DISK));
+  }
+
+  @Test
+  void theConsoleOfAnotherNodeIsOpenedOverSsh() throws IOException {
+    tool("ssh", "");
+    assertThat(vm("console vm1").code()).isZero();
+    assertThat(calls()).isEqualTo("ssh -t root@192.168.9.2 xl console vm1\n");
+    assertThat(vm("console vm2").err()).contains("vm2 is not running");
+  }
+
+  @Test
+  void adoptsAGuestOnClusterStorage() throws IOException {
+    libvirtRuns(
+        "<disk><source dev='/dev/drbd100'/></disk><disk><source file='/d.iso'/><readonly/></disk>");
+    vm("adopt db --yes");
+    assertThat(commits().getLast().substring(YAML.length()))
+        .contains("depends-on: [vm1-disk]", "live-migration: true", "definition: |\n");
+    assertThat(calls()).endsWith("undefine --keep-nvram db\n");
+
+    libvirtRuns("<disk><source file='/srv/images/db.raw'/></disk>");
+    vm("adopt db --yes");
+    assertThat(commits().getLast().substring(YAML.length()))
+        .contains("depends-on: [images]")
+        .doesNotContain("live-migration");
+  }
+
+  @Test
+  void adoptRefusesLocalDisksAndPasswords() throws IOException {
+    libvirtRuns("<disk><source file='/srv/images2/db.raw'/></disk>");
+    assertThat(vm("adopt db --yes").err()).contains("/srv/images2/db.raw");
+    libvirtRuns("<disk><source dev='/dev/drbd100'/></disk><graphics type='vnc' passwd='x'/>");
+    assertThat(vm("adopt db --yes").err()).contains("password");
+    assertThat(vm("adopt other --yes").err()).contains("no-such-vm");
+    assertThat(commits()).isEmpty();
+    assertThat(calls()).doesNotContain("undefine");
+  }
+
+  private void libvirtRuns(String devices) throws IOException {
+    tool("xl", "exit 1");
+    tool(
+        "virsh",
+        """
+        case $2 in
+          list) printf 'db\\n\\n' ;;
+          dumpxml) echo "<domain><name>db</name><uuid>5d1c7a40-0000-4000-8000-0000000000aa</uuid>
+          <devices>%s</devices></domain>" ;;
+        esac
+        """
+            .formatted(devices));
+  }
+
+  private void tool(String name, String script) throws IOException {
+    String text = "#!/bin/sh\necho " + name + " \"$@\" >>'" + directory() + "/calls'\n" + script;
+    assertThat(Files.writeString(directory().resolve(name), text).toFile().setExecutable(true))
+        .isTrue();
+  }
+
+  private String calls() throws IOException {
+    return Files.readString(directory().resolve("calls"));
+  }
+
+  private Run vm(String arguments) {
+    return run().env("PATH", directory().toString()).hactl(("vm " + arguments).split(" ", -1));
+  }
+
+  private List<VolumeRequest> jobs() {
+    return daemon().received(JobRequest.class).stream().map(JobRequest::request).toList();
+  }
+
+  private List<String> commits() {
+    return daemon().received(ApplyRequest.class).stream()
+        .filter(r -> !r.dryRun())
+        .map(ApplyRequest::yaml)
+        .toList();
+  }
+}
