@@ -127,6 +127,13 @@ def kvm_lose_link(run: Run) -> None:
     finish(run, boot, restarted=False)
 
 
-FAULTS: list[Callable[[Run], None]] = [kvm_cancel, kvm_kill, kvm_lose_source, kvm_lose_target, kvm_lose_link, xen_cancel]
+FAULTS: list[Callable[[Run], None]] = [
+    kvm_cancel,
+    kvm_kill,
+    kvm_lose_source,
+    kvm_lose_target,
+    kvm_lose_link,
+    xen_cancel,
+]
 for fault in FAULTS:
     scenario(fault.__name__.replace("_", "-"), "apart")(fault)

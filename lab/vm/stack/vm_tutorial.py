@@ -34,6 +34,7 @@ fence-devices:
 
 def create_cluster(lab: Lab, xen: bool) -> None:
     libvirt = "" if xen else "systemctl enable --now virtlogd.socket libvirtd; virsh domcapabilities >/dev/null"
+    lab.together(lambda node: node.must("rm -r ~root/.ssh /etc/ssh/ssh_known_hosts"))
     lab.together(lambda node: node.must(f"cat >/etc/had/cluster.yaml <<'END'\n{CLUSTER}END\n{libvirt}", TIMEOUT))
     lab.start_daemons()
 

@@ -287,6 +287,7 @@ type Answers = {
   "config/apply": { findings: Finding[]; diff: string; plan: PlanSummary };
   "managed-volumes": { volumes: ManagedVolume[] };
   attributes: { nodes: Record<string, Record<string, string>> };
+  "node-facts": { facts: Record<string, string>; log: string[] };
   jobs: { jobs: Job[] };
   "jobs/start": { job: Job | null; diff: string; warnings: string[] };
   "jobs/cancel": Job;

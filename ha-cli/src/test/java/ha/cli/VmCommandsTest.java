@@ -21,6 +21,7 @@ import ha.model.job.JobState;
 import ha.model.job.JobStep;
 import ha.model.ledger.Revision;
 import ha.model.vm.DiskImage;
+import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
 import ha.model.yaml.YamlReader;
@@ -75,7 +76,9 @@ class VmCommandsTest extends CommandTest {
           41L << 30,
           100,
           7900,
-          List.of(),
+          List.of(
+              new ManagedVolume.Backing(
+                  Samples.BOB, "192.168.9.2", "ha", "vm1-disk", Optional.empty())),
           Optional.empty(),
           true,
           VerifyState.NONE,
@@ -135,12 +138,13 @@ class VmCommandsTest extends CommandTest {
     Path key =
         Files.writeString(directory().resolve("key.pub"), "# mine\r\nssh-ed25519 AAAAC3 me\r\n");
     assertThat(
-            vm("create web --image /root/d.QCOW2 --disk 40G --disk bob=/dev/sdb --ssh-key " + key)
+            vm("create web --image /var/tmp/d.QCOW2 --disk 40G --disk bob=/dev/sdb --ssh-key "
+                    + key)
                 .code())
         .isZero();
     var request = (VolumeRequest.CreateVm) jobs().getFirst();
     assertThat(request.image())
-        .contains(new DiskImage(Samples.ALICE, "/root/d.QCOW2", DiskImage.ImageFormat.QCOW2));
+        .contains(new DiskImage(Samples.ALICE, "/var/tmp/d.QCOW2", DiskImage.ImageFormat.QCOW2));
     assertThat(request.diskBytes()).contains(40L << 30);
     assertThat(request.target().disk(Samples.BOB)).contains("/dev/sdb");
     assertThat(request.cloudInit().orElseThrow().sshKeys())
@@ -186,6 +190,9 @@ class VmCommandsTest extends CommandTest {
             YAML.replace(">1048576", " unit='MiB'>2048")
                 .replace(">524288", " unit='MiB'>2048")
                 .replace(" current='1'>2", ">3"));
+    assertThat(daemon().received(JobRequest.class).getFirst().request())
+        .isEqualTo(
+            new VolumeRequest.CheckVmMemory(List.of(Samples.BOB), HypervisorType.XEN, 8L << 30));
     assertThat(vm("resize vm3 --cpus 4").err()).contains("/nowhere/vm3.cfg");
     vm("resize vm1 --disk +10G");
     assertThat(jobs()).containsExactly(new VolumeRequest.GrowVolume(DISK, 50L << 30));
@@ -239,7 +246,8 @@ class VmCommandsTest extends CommandTest {
         "<disk><source dev='/dev/drbd100'/></disk><disk><source file='/d.iso'/><readonly/></disk>");
     vm("adopt db --yes");
     assertThat(commits().getLast().substring(YAML.length()))
-        .contains("depends-on: [vm1-disk]", "live-migration: true", "definition: |\n");
+        .contains(
+            "depends-on: [vm1-disk]", "live-migration: true", "bob=192.168.9.2", "definition: |\n");
     assertThat(calls()).endsWith("undefine --keep-nvram db\n");
 
     libvirtRuns("<disk><source file='/srv/images/db.raw'/></disk>");
@@ -258,6 +266,21 @@ class VmCommandsTest extends CommandTest {
     assertThat(vm("adopt other --yes").err()).contains("no-such-vm");
     assertThat(commits()).isEmpty();
     assertThat(calls()).doesNotContain("undefine");
+  }
+
+  @Test
+  void adoptRefusesAXenFileThatDiffersFromTheRunningGuest() throws IOException {
+    tool("xl", "echo '{\"uuid\": \"1111\", \"disks\": [{\"pdev_path\": \"/dev/drbd100\"}]}'");
+    Path file = directory().resolve("db.cfg");
+    String config = "name = 'db'\nuuid = '%s'\ndisk = ['%s,raw,xvda,rw']\n";
+    Files.writeString(file, config.formatted("2222", "/dev/drbd100"));
+    assertThat(vm("adopt db --yes --config " + file).err()).contains("UUID 2222");
+    Files.writeString(file, config.formatted("1111", "/srv/images/db.raw"));
+    assertThat(vm("adopt db --yes --config " + file).err()).contains("/dev/drbd100");
+    assertThat(commits()).isEmpty();
+    Files.writeString(file, config.formatted("1111", "/dev/drbd100"));
+    vm("adopt db --yes --config " + file);
+    assertThat(commits()).hasSize(1);
   }
 
   private void libvirtRuns(String devices) throws IOException {
@@ -289,7 +312,10 @@ class VmCommandsTest extends CommandTest {
   }
 
   private List<VolumeRequest> jobs() {
-    return daemon().received(JobRequest.class).stream().map(JobRequest::request).toList();
+    return daemon().received(JobRequest.class).stream()
+        .filter(r -> !r.dryRun())
+        .map(JobRequest::request)
+        .toList();
   }
 
   private List<String> commits() {

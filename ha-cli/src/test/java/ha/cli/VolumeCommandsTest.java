@@ -147,7 +147,7 @@ class VolumeCommandsTest extends CommandTest {
 
   @Test
   void verifyFailsIfTheReplicasDiffer() {
-    jobEndsWith(JobKind.VERIFY, new JobResult(Optional.of(8192L), List.of()));
+    jobEndsWith(JobKind.VERIFY, new JobResult(Optional.of(8192L), List.of(), List.of()));
     Run run = run().hactl("volume", "verify", "web");
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
     assertThat(run.out()).contains("differed by 8 KiB");
@@ -182,7 +182,7 @@ class VolumeCommandsTest extends CommandTest {
             sequential(JobAction.MEASURE_ONE_WRITER, Samples.ALICE, 100, 10_000),
             sequential(JobAction.MEASURE_TWO_WRITERS, Samples.ALICE, 90, 11_000),
             sequential(JobAction.MEASURE_TWO_WRITERS, Samples.BOB, 110, 9000));
-    jobEndsWith(JobKind.BENCH, new JobResult(Optional.empty(), measurements));
+    jobEndsWith(JobKind.BENCH, new JobResult(Optional.empty(), measurements, List.of()));
     Golden.check("volume-bench", run().hactl("volume", "bench", "--yes").out());
     assertThat(
             Json.read(run().hactl("volume", "bench", "--yes", "-o", "json").out(), Job.class)

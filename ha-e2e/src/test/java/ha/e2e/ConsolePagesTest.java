@@ -252,13 +252,26 @@ class ConsolePagesTest {
     browser.go("vms");
     browser.click("Create");
     browser.tabTo("Name");
-    browser.press("web", Keys.TAB, "/root/noble.img", Keys.ENTER);
+    browser.press("web", Keys.TAB, "/var/tmp/noble.img", Keys.ENTER);
     browser.awaitText("dialog .refusal", "format");
     browser.tabTo("Image format");
     browser.press("qcow2", Keys.ENTER);
     browser.awaitText("dialog .refusal", "vm-exists");
     assertThat(browser.barriers()).isEmpty();
     browser.photograph("console-vm-form");
+  }
+
+  @Test
+  void nodePageShowsLoadAndLog(TestCluster cluster) {
+    Browser browser = loggedIn(cluster, "alice");
+    browser.go("node/bob");
+    browser.awaitText("dd", "GiB available");
+    browser.run("document.querySelector('pre.diff').parentElement.open = true");
+    browser.awaitText("pre.diff", "INFO");
+    assertThat(browser.texts("dd"))
+        .noneMatch(text -> text.contains("NaN") || text.contains("undefined"));
+    browser.run("document.querySelector('pre.diff').scrollIntoView()");
+    browser.photograph("console-node-load");
   }
 
   private static void append(Browser browser, String text) {

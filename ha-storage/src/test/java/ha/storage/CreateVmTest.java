@@ -45,7 +45,7 @@ final class CreateVmTest {
   private String name = "web";
   private long memory = 4 * GIB;
   private Optional<DiskImage> image =
-      Optional.of(new DiskImage(BOB, "/root/debian.qcow2", DiskImage.ImageFormat.QCOW2));
+      Optional.of(new DiskImage(BOB, "/var/tmp/debian.qcow2", DiskImage.ImageFormat.QCOW2));
   private Optional<String> iso = Optional.empty();
   private Optional<ResourceId> volume = Optional.empty();
   private Optional<Long> diskBytes = Optional.of(40 * GIB);
@@ -66,7 +66,11 @@ final class CreateVmTest {
         .contains(new JobStep(JobAction.COPY_IMAGE, DISK, List.of(BOB)))
         .extracting(JobStep::action)
         .containsSubsequence(
-            JobAction.INITIALIZE, JobAction.COPY_IMAGE, JobAction.PROTECT, JobAction.ADD_VM);
+            JobAction.CHECK_SSH,
+            JobAction.INITIALIZE,
+            JobAction.COPY_IMAGE,
+            JobAction.PROTECT,
+            JobAction.ADD_VM);
     assertThat(finish().step().orElseThrow().action()).isEqualTo(JobAction.WAIT_UNTIL_VM_STARTED);
     leader.states.put(List.of(new ResourceId("web"), ALICE), State.STARTED);
     assertThat(finish().state()).isEqualTo(JobState.DONE);
@@ -133,6 +137,7 @@ final class CreateVmTest {
     submit(false);
     assertThat(finish().state()).isEqualTo(JobState.DONE);
     assertThat(leader.record.override("target-role/web")).isPresent();
+    String mac = leader.yaml().replaceFirst("(?s).*(mac address='[^']+').*", "$1");
     assertRefused("already has a resource named 'web'");
 
     name = "second";
@@ -145,6 +150,7 @@ final class CreateVmTest {
     assertThat(submit(true).job().orElseThrow().plan().steps())
         .extracting(JobStep::action)
         .containsExactly(JobAction.ADD_VM);
+    assertThat(definition()).contains(mac);
   }
 
   @Test
@@ -240,6 +246,7 @@ final class CreateVmTest {
             Optional.empty(),
             Optional.empty(),
             cloudInit,
+            start,
             start);
     var alice =
         new HypervisorFacts(

@@ -54,6 +54,11 @@ public final class LibvirtDefinition implements VmDefinition {
   }
 
   @Override
+  public List<String> macAddresses() {
+    return xml.root().attributes("devices/interface/mac", "address");
+  }
+
+  @Override
   public boolean hasPassword() {
     return !xml.root().attributes("devices/graphics", "passwd").isEmpty();
   }

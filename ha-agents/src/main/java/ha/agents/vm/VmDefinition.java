@@ -11,6 +11,8 @@ public interface VmDefinition {
 
   int cpus();
 
+  List<String> macAddresses();
+
   /** The files and block devices to which the guest can write. */
   List<String> writableDisks();
 

@@ -3,9 +3,17 @@ package ha.agents.xen;
 import ha.agents.vm.VmDefinition;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** An {@code xl} configuration, for {@code hactl vm}. */
 public record XenDefinition(String text) implements VmDefinition {
+  private static final Pattern RUNNING_DISK = Pattern.compile("\"pdev_path\": *\"([^\"]+)\"");
+  private static final Pattern MAC_ADDRESS = Pattern.compile("(?m)mac *= *([\\p{XDigit}:]{17})");
+
+  @Override
+  public List<String> macAddresses() {
+    return MAC_ADDRESS.matcher(text).results().map(match -> match.group(1)).toList();
+  }
 
   @Override
   public long memoryBytes() {
@@ -42,6 +50,27 @@ public record XenDefinition(String text) implements VmDefinition {
   @Override
   public VmDefinition withCpus(int count) {
     return with("vcpus|maxvcpus", count);
+  }
+
+  /**
+   * Why this text is not the one from which a domain was started.
+   *
+   * @param running the output of {@code xl list --long} for that domain
+   */
+  public Optional<String> difference(String running) {
+    DomainConfig config = DomainConfig.read(text);
+    return config
+        .uuid()
+        .filter(uuid -> !running.contains(uuid))
+        .map(uuid -> "the running VM does not have the UUID " + uuid)
+        .or(() ->
+            RUNNING_DISK
+                .matcher(running)
+                .results()
+                .map(match -> match.group(1))
+                .filter(disk -> !config.disks().contains(disk))
+                .findFirst()
+                .map(disk -> "the running VM also has the disk " + disk));
   }
 
   private VmDefinition with(String keys, long value) {

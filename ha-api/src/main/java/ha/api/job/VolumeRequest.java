@@ -49,6 +49,10 @@ public sealed interface VolumeRequest {
     return StorageTarget.DEFAULT;
   }
 
+  default Optional<VmHost.VmQuery> vmQuery() {
+    return Optional.empty();
+  }
+
   record CreateVolume(
       ResourceId name,
       long bytes,
@@ -80,12 +84,31 @@ public sealed interface VolumeRequest {
       Optional<String> bridge,
       Optional<String> cpuModel,
       Optional<CloudInitSettings> cloudInit,
+      boolean setUpSsh,
       boolean start)
       implements VolumeRequest {
-    public VmHost.VmQuery query() {
-      return new VmHost.VmQuery(hypervisor, image, iso, cloudInit.isPresent());
+    @Override
+    public Optional<VmHost.VmQuery> vmQuery() {
+      return Optional.of(new VmHost.VmQuery(hypervisor, image, iso, cloudInit.isPresent()));
     }
   }
+
+  /** Starts no job. It is refused if one of these nodes is too small for a VM with this memory. */
+  record CheckVmMemory(List<NodeName> nodes, HypervisorType hypervisor, long memoryBytes)
+      implements VolumeRequest {
+    public CheckVmMemory {
+      nodes = List.copyOf(nodes);
+    }
+
+    @Override
+    public Optional<VmHost.VmQuery> vmQuery() {
+      return Optional.of(
+          new VmHost.VmQuery(Optional.of(hypervisor), Optional.empty(), Optional.empty(), false));
+    }
+  }
+
+  /** Sets up SSH for live migration between the two nodes of a volume. */
+  record SetUpSsh(ResourceId name) implements VolumeRequest {}
 
   record GrowVolume(ResourceId name, long bytes) implements VolumeRequest {}
 

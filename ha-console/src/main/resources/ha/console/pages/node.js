@@ -4,11 +4,13 @@ import { useAnswer } from "../base/answer.js";
 import { get } from "../base/api.js";
 import { confirmOff, fence, fenceTest, maintenance } from "../base/commands.js";
 import { el, h } from "../base/dom.js";
+import { may } from "../base/live.js";
 import { nodeLook } from "../base/looks.js";
 import { age, ago } from "../base/time.js";
 import { Lately } from "../parts/events.js";
 import { Explanation } from "../parts/explanation.js";
 import { FenceChecks } from "../parts/fence-checks.js";
+import { NodeLoad } from "../parts/node-load.js";
 import { offer } from "../parts/offer.js";
 import { OverrideList, overridesOf } from "../parts/overrides.js";
 import { answered, heading, panel } from "../parts/panel.js";
@@ -57,6 +59,7 @@ export function NodePage({ status, name }) {
         "div.stack",
         holds && panel("Fencing", FenceChecks, { name }, offer(fenceTest(name))),
         panel("Host", Host, { node, status }),
+        member && may("OPERATOR") && panel("Load and log", NodeLoad, { name }),
         panel("Recent events", Lately, { node: name }),
       ),
     ),

@@ -113,6 +113,7 @@ function VmForm({ status, onStarted }) {
     target: { nodes: values.nodes.split(/[\s,]+/).filter(Boolean), disks: {} },
     bridge: values.bridge.trim() || undefined,
     cloudInit: { sshKeys: [values.key.trim()].filter(Boolean), nameServers: [] },
+    setUpSsh: true,
     start: true,
   };
   const sized = request.memoryBytes > 0 && request.diskBytes > 0 && Number.isInteger(request.cpus);

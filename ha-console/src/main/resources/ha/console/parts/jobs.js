@@ -15,7 +15,7 @@ const words = (constant) =>
   constant
     .toLowerCase()
     .replaceAll("_", " ")
-    .replace(/\bvm\b/, "VM");
+    .replace(/\b(vm|ssh)\b/, (word) => word.toUpperCase());
 
 /** @param {Job} job */
 const isActive = ({ state }) => state === "RUNNING" || state === "ROLLING_BACK";

@@ -60,6 +60,14 @@ class CancelTest extends HandlerScene {
   }
 
   @Test
+  void theStopOfARemovedResourceCanBeCleared() {
+    submit(new Order.TargetRoleOrder(WEB, Role.STOPPED, Optional.empty(), ""));
+    inForce = read(YAML.replace("web:", "other:"));
+    submit(new Order.TargetRoleOrder(WEB, Role.STARTED, Optional.empty(), ""));
+    assertThat(record.overrides()).isEmpty();
+  }
+
+  @Test
   void lastingOverridesAreNotRequests() {
     commit(
         new LedgerEntry.OverrideSet(AT, new OperatorOverride.ReplicaBehind(WEB, BOB, 1), "x", ""));

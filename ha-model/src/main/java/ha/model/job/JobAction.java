@@ -19,6 +19,10 @@ public enum JobAction {
   ADD_RESOURCES("add %s to the cluster configuration", Trait.PLAIN),
   WAIT_UNTIL_STARTED("wait until the cluster has started %s", Trait.INTERRUPTIBLE),
 
+  CREATE_SSH_KEY(
+      "create an SSH key for live migration, unless root can already log in", Trait.INTERRUPTIBLE),
+  TRUST_SSH_KEY("add the other node's keys to ~root/.ssh, if necessary", Trait.PLAIN),
+  CHECK_SSH("check that root can log in to the other node", Trait.INTERRUPTIBLE),
   COPY_IMAGE("copy the image to %s", Trait.INTERRUPTIBLE),
   WRITE_SEED("write the cloud-init settings for the guest on %s", Trait.PLAIN),
   ADD_VM("add the VM on %s to the cluster configuration", Trait.PLAIN),

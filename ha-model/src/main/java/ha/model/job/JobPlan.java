@@ -41,7 +41,8 @@ public record JobPlan(
     REPLACE_DISK,
     REMOVE,
     BENCH,
-    CREATE_VM
+    CREATE_VM,
+    SETUP_SSH
   }
 
   /** Such as {@code volume create web}. */
@@ -49,8 +50,8 @@ public record JobPlan(
     if (vm.isPresent()) {
       return "vm create " + vm.get().name();
     }
-    String command = "volume " + Spelling.of(kind);
-    return kind == JobKind.BENCH || volumes.isEmpty()
+    String command = (kind == JobKind.SETUP_SSH ? "vm " : "volume ") + Spelling.of(kind);
+    return kind == JobKind.BENCH || kind == JobKind.SETUP_SSH || volumes.isEmpty()
         ? command
         : command + " " + volumes.getFirst().name();
   }

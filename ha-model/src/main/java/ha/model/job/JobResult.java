@@ -11,11 +11,24 @@ import java.util.stream.Stream;
  * @param differentBytes the result of a verification
  * @param measurements the results of a benchmark
  */
-public record JobResult(Optional<Long> differentBytes, List<Measurement> measurements) {
-  public static final JobResult NONE = new JobResult(Optional.empty(), List.of());
+public record JobResult(
+    Optional<Long> differentBytes, List<Measurement> measurements, List<SshIdentity> identities) {
+  public static final JobResult NONE = new JobResult(Optional.empty(), List.of(), List.of());
 
   public JobResult {
     measurements = List.copyOf(measurements);
+    identities = List.copyOf(identities);
+  }
+
+  /**
+   * The public SSH keys of a node.
+   *
+   * @param clientKey absent if root can already log in to the other node
+   */
+  public record SshIdentity(NodeName node, List<String> hostKeys, Optional<String> clientKey) {
+    public SshIdentity {
+      hostKeys = List.copyOf(hostKeys);
+    }
   }
 
   /** The write patterns of a benchmark. */
@@ -42,6 +55,7 @@ public record JobResult(Optional<Long> differentBytes, List<Measurement> measure
   public JobResult plus(JobResult more) {
     return new JobResult(
         more.differentBytes.or(() -> differentBytes),
-        Stream.concat(measurements.stream(), more.measurements.stream()).toList());
+        Stream.concat(measurements.stream(), more.measurements.stream()).toList(),
+        Stream.concat(identities.stream(), more.identities.stream()).toList());
   }
 }

@@ -5,6 +5,7 @@ import ha.model.ResourceId;
 import ha.model.vm.CloudInitSeed;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A DRBD volume that the cluster has created. It is part of the cluster state, not of the
@@ -56,12 +57,29 @@ public record ManagedVolume(
     return "/dev/drbd" + minor;
   }
 
+  /** True for the device, and for the links to it that udev creates. */
+  public boolean isAt(String path) {
+    String link = "/dev/drbd/by-res/" + name;
+    return List.of(device(), link, link + "/0").contains(path);
+  }
+
   public List<NodeName> nodes() {
     return replicas.stream().map(Backing::node).toList();
   }
 
   public Optional<Backing> on(NodeName node) {
     return replicas.stream().filter(replica -> replica.node().equals(node)).findFirst();
+  }
+
+  public Backing peerOf(Backing replica) {
+    return replicas.stream().filter(other -> !other.equals(replica)).findFirst().orElseThrow();
+  }
+
+  /** The value for the parameter {@code migration-hosts} that uses the replication link. */
+  public String migrationHosts() {
+    return replicas.stream()
+        .map(replica -> replica.node() + "=" + replica.address())
+        .collect(Collectors.joining(" "));
   }
 
   /** True if both nodes mount it, so that it always has two primaries. */

@@ -21,7 +21,7 @@ class VmReadinessTest {
             "Found for virtual machines: no partitions or file system on /dev/sdb.",
             "Only if this cluster will run virtual machines:",
             "  Install the missing packages: apt install qemu-system-x86 libvirt-daemon-system"
-                + " lvm2 drbd-utils",
+                + " lvm2 drbd-utils qemu-utils xorriso",
             "  The CPU has no vmx or svm flag. Enable virtualization in the firmware.",
             "  There is no network bridge for VMs. See \"Create a bridge\" in INSTALL.md."),
         VmReadiness.of(host.source()));
@@ -44,7 +44,7 @@ class VmReadinessTest {
         List.of(
             "Found for virtual machines: bridge br0.",
             "Only if this cluster will run virtual machines:",
-            "  Install the missing packages: dnf install lvm2 drbd-utils",
+            "  Install the missing packages: dnf install lvm2 drbd-utils qemu-img xorriso",
             "  /dev/kvm is missing. Run modprobe kvm_intel or modprobe kvm_amd. If that fails,"
                 + " enable virtualization in the firmware.",
             "  libvirt-guests can start and stop VMs without the cluster. Run: systemctl disable"
@@ -60,7 +60,7 @@ class VmReadinessTest {
             .file("/proc/xen/capabilities", "control_d\n")
             .file("/sys/class/net/xenbr0/bridge/stp_state", "0")
             .says("vgs", "  full     0\n  vg0   2559\n");
-    for (String program : List.of("xl", "vgs", "drbdadm")) {
+    for (String program : List.of("xl", "vgs", "drbdadm", "qemu-img", "xorrisofs")) {
       host.file("/usr/sbin/" + program, "");
     }
     assertEquals(

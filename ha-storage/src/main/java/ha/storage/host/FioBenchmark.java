@@ -128,7 +128,7 @@ record FioBenchmark(StorageTools tools, JobPlan plan, NodeName self) {
               latency.micros("50.000000"),
               latency.micros("99.000000")));
     }
-    return new JobResult(Optional.empty(), measurements);
+    return new JobResult(Optional.empty(), measurements, List.of());
   }
 
   private static String options(Workload workload) {

@@ -23,6 +23,9 @@ record ImageTools(StorageTools tools, DiskImage image) {
   /** An image that refers to another file could copy the host's secrets into the guest. */
   InspectedImage inspect() throws InterruptedException {
     try {
+      if (isOpenLogicalVolume()) {
+        return new InspectedImage(0, Optional.of("it is in use, for example by a running VM"));
+      }
       Map<?, ?> info =
           StorageTools.json(
               tools.query(
@@ -33,6 +36,19 @@ record ImageTools(StorageTools tools, DiskImage image) {
     } catch (IOException e) {
       return new InspectedImage(0, Optional.of("it cannot be read: " + e.getMessage()));
     }
+  }
+
+  /** qemu-img notices another QEMU through its locks, but not Xen or a mount. */
+  private boolean isOpenLogicalVolume() throws IOException, InterruptedException {
+    String[] query = {"dmsetup", "info", "--columns", "--noheadings", "-o", "open", image.path()};
+    return tools.succeeds("test", "-b", image.path())
+        && tools.succeeds(query)
+        && !tools.query(query).strip().equals("0");
+  }
+
+  /** Changes when the file is written or replaced. */
+  String version() throws IOException, InterruptedException {
+    return tools.query("stat", "-L", "-c", "%i %s %y", "--", image.path());
   }
 
   private Optional<String> obstacle(Map<?, ?> info) {

@@ -2,6 +2,7 @@ package ha.storage.host;
 
 import ha.api.job.VmHost.HypervisorFacts;
 import ha.model.vm.HypervisorType;
+import ha.model.volume.ManagedVolume;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,9 @@ record LibvirtTools(StorageTools tools) {
   private static final Pattern MACHINE = Pattern.compile("<machine>([\\w.-]+)</machine>");
   private static final Pattern USABLE_CPU =
       Pattern.compile("<model usable='yes'[^>]*>([\\w.-]+)</model>");
+  private static final Pattern DISK = Pattern.compile("(?s)<disk (.*?)</disk>");
+  private static final Pattern RAW = Pattern.compile("<driver [^>]*type='raw'");
+  private static final Pattern SOURCE = Pattern.compile("<source dev='([^']+)'");
   private static final Pattern GUEST_KIB = Pattern.compile("balloon\\.maximum=(\\d{1,15})");
   private static final Pattern TOTAL_KIB = Pattern.compile("MemTotal: *(\\d{1,15})");
   private static final Pattern AVAILABLE_KIB = Pattern.compile("MemAvailable: *(\\d{1,15})");
@@ -33,16 +37,27 @@ record LibvirtTools(StorageTools tools) {
   }
 
   /** QEMU does not notice that a block device has grown. Xen does. */
-  void reportNewSize(String device) throws IOException, InterruptedException {
+  void reportNewSize(ManagedVolume volume) throws IOException, InterruptedException {
     if (!tools.host().hasProgram("virsh")) {
       return;
     }
     for (String uuid : words(virsh("list", "--uuid"))) {
-      if (words(virsh("domblklist", uuid)).contains(device)) {
-        String bytes = tools.query("blockdev", "--getsize64", device).strip();
-        virsh("blockresize", uuid, device, bytes + "B");
+      for (String path : plainDisks(virsh("dumpxml", uuid))) {
+        if (volume.isAt(path)) {
+          String bytes = tools.query("blockdev", "--getsize64", path).strip();
+          virsh("blockresize", uuid, path, bytes + "B");
+        }
       }
     }
+  }
+
+  /** With a format such as qcow2 or LUKS, the guest's disk is not as large as its device. */
+  static List<String> plainDisks(String domainXml) {
+    return StorageTools.found(DISK, domainXml)
+        .filter(disk ->
+            RAW.matcher(disk).find() && !disk.contains("<encryption") && !disk.contains("<slices"))
+        .flatMap(disk -> StorageTools.found(SOURCE, disk))
+        .toList();
   }
 
   private String virsh(String... arguments) throws IOException, InterruptedException {

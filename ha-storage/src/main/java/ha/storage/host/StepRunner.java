@@ -26,6 +26,7 @@ public final class StepRunner {
   private static final String INCONSISTENT = "Inconsistent";
 
   private final JobPlan plan;
+  private final JobResult earlier;
   private final JobAction action;
   private final ManagedVolume volume;
   private final ManagedVolume.Backing replica;
@@ -39,6 +40,7 @@ public final class StepRunner {
   public StepRunner(StorageHost host, NodeName self, Job job, IntConsumer listener) {
     JobStep step = job.step().orElseThrow();
     this.plan = job.plan();
+    this.earlier = job.result();
     this.action = step.action();
     this.volume = plan.volume(step);
     this.replica = volume.on(self).orElseThrow();
@@ -73,9 +75,14 @@ public final class StepRunner {
       case CONNECT -> connect();
       case INITIALIZE -> initialize();
       case CREATE_FILE_SYSTEM -> createFileSystem();
+      case CREATE_SSH_KEY -> {
+        return new JobResult(Optional.empty(), List.of(), List.of(ssh().identity()));
+      }
+      case TRUST_SSH_KEY -> ssh().trust(earlier.identities());
+      case CHECK_SSH -> ssh().check();
       case COPY_IMAGE -> copyImage();
       case WRITE_SEED -> new SeedFile(tools, volume.seed().orElseThrow()).write();
-      case RESIZE_GUEST_DISK -> new LibvirtTools(tools).reportNewSize(volume.device());
+      case RESIZE_GUEST_DISK -> resizeGuestDisk();
       case DISCONNECT -> {
         lvm.requireUnused(volume, replica);
         drbd.down();
@@ -99,6 +106,7 @@ public final class StepRunner {
       case VERIFY -> {
         return new JobResult(
             Optional.of(new ReplicaComparison(tools, drbd, this::progress).differentBytes()),
+            List.of(),
             List.of());
       }
       case MEASURE_DISK,
@@ -108,18 +116,7 @@ public final class StepRunner {
           MEASURE_FILE_SYSTEM -> {
         return new FioBenchmark(tools, plan, replica.node()).measure(action);
       }
-      case ADD_RESOURCES,
-          ADD_VM,
-          WAIT_UNTIL_VM_STARTED,
-          WAIT_UNTIL_STARTED,
-          RECORD,
-          CLEAR_FAILURES,
-          RECORD_VERIFICATION,
-          REMOVE_RESOURCES,
-          STOP_RESOURCES,
-          RESTART_RESOURCES,
-          FORGET ->
-          throw new IOException(action + " is a step for the leader");
+      case JobAction other -> throw new IOException(other + " is a step for the leader");
     }
     return JobResult.NONE;
   }
@@ -178,6 +175,7 @@ public final class StepRunner {
   /** The image is checked again, because it may have been replaced since the job was planned. */
   private void copyImage() throws IOException, InterruptedException {
     ImageTools image = new ImageTools(tools, plan.vm().flatMap(PlannedVm::image).orElseThrow());
+    String version = image.version();
     InspectedImage found = image.inspect();
     if (found.obstacle().isPresent() || found.bytes() > volume.bytes()) {
       throw new IOException(
@@ -190,6 +188,9 @@ public final class StepRunner {
       progress((int) (100 * offset / found.bytes()));
       image.copy(volume.device(), offset, Math.min(ImageTools.CHUNK_BYTES, found.bytes() - offset));
       requireInSync("the image was copied");
+    }
+    if (!image.version().equals(version)) {
+      throw new IOException("the image has changed while it was copied");
     }
     drbd.changeRole("secondary");
     requireInSync("the image was copied");
@@ -229,6 +230,12 @@ public final class StepRunner {
     drbd.awaitPeer(
         "DRBD did not grow the device; compare the sizes of the logical volumes on both nodes",
         grown);
+  }
+
+  private void resizeGuestDisk() throws IOException, InterruptedException {
+    if (drbd.is(DrbdStatistics::isPrimary)) {
+      new LibvirtTools(tools).reportNewSize(volume);
+    }
   }
 
   private boolean isSynced() throws IOException, InterruptedException {
@@ -288,6 +295,11 @@ public final class StepRunner {
     if (volume.seed().isPresent()) {
       new SeedFile(tools, volume.seed().get()).delete();
     }
+  }
+
+  private MigrationSsh ssh() {
+    return new MigrationSsh(
+        tools, replica, volume.peerOf(replica), System.getProperty("user.home") + "/.ssh/");
   }
 
   private FileSystemTools fileSystem() {

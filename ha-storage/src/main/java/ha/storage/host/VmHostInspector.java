@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 
 /** Finds out what a node has for a new VM. It changes nothing. */
 record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
+  private static final String LIBVIRT = "libvirt-daemon-system";
   private static final Pattern TOTAL_MIB = Pattern.compile("(?m)^total_memory *: *(\\d{1,12})");
   private static final Pattern FREE_MIB = Pattern.compile("(?m)^free_memory *: *(\\d{1,12})");
 
@@ -32,7 +33,7 @@ record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
     Optional<HypervisorFacts> facts = Optional.empty();
     if (type == HypervisorType.KVM && !tools.succeeds("test", "-c", "/dev/kvm")) {
       problem = Optional.of("/dev/kvm does not exist");
-    } else if (missing.isEmpty()) {
+    } else if (!missing.contains(LIBVIRT)) {
       try {
         facts =
             Optional.of(type == HypervisorType.XEN ? xen() : new LibvirtTools(tools).facts(type));
@@ -49,7 +50,7 @@ record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
         image.isPresent() && missing.isEmpty()
             ? Optional.of(new ImageTools(tools, image.get()).inspect())
             : Optional.empty(),
-        isoBytes());
+        isoBytes(type));
   }
 
   private List<String> missingPackages(HypervisorType type, boolean hasImage)
@@ -57,7 +58,7 @@ record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
     StorageHost host = tools.host();
     List<String> missing = new ArrayList<>();
     if (type != HypervisorType.XEN && !host.hasProgram("virsh")) {
-      missing.addAll(List.of("libvirt-daemon-system", "qemu-system-x86"));
+      missing.addAll(List.of(LIBVIRT, "qemu-system-x86"));
     }
     if (type == HypervisorType.XEN
         && query.iso().isEmpty()
@@ -95,9 +96,19 @@ record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
     return bridges.stream().sorted().toList();
   }
 
-  private Optional<Long> isoBytes() throws IOException, InterruptedException {
+  /** libvirt gives the file to QEMU's unprivileged user, but not the directories above it. */
+  private Optional<Long> isoBytes(HypervisorType type) throws IOException, InterruptedException {
     String path = query.iso().orElse("");
-    return !path.isEmpty() && tools.succeeds("test", "-f", path)
+    String user = type == HypervisorType.XEN ? "0" : "65534";
+    return !path.isEmpty()
+            && tools.succeeds(
+                "setpriv",
+                "--reuid=" + user,
+                "--regid=" + user,
+                "--clear-groups",
+                "test",
+                "-f",
+                path)
         ? Optional.of(Long.valueOf(tools.query("stat", "-L", "-c", "%s", "--", path).strip()))
         : Optional.empty();
   }

@@ -5,7 +5,6 @@ import ha.api.Replica;
 import ha.api.ResourceStatus;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.Sha256;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
@@ -47,12 +46,6 @@ public record JobContext(
   /** The text of the active configuration. */
   public String yaml() {
     return record.revision().map(Revision::yaml).orElse("");
-  }
-
-  /** 64 hexadecimal digits that no other job, name or cluster gets. */
-  public String uniqueId(ResourceId name) {
-    return Sha256.hex(
-        definitions.cluster().name() + " " + name + " " + at + " " + record.position());
   }
 
   public boolean defines(ResourceId id) {

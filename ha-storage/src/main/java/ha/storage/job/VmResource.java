@@ -10,7 +10,6 @@ import ha.model.volume.ManagedVolume;
 import ha.model.yaml.syntax.YamlEdit;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Adds a new VM to the text of the configuration. */
@@ -29,10 +28,7 @@ public record VmResource(JobContext context, PlannedVm vm, ManagedVolume volume)
   /** {@code yaml} already has the volume. */
   public String addedTo(String yaml) throws Refusal {
     requireFreeName(context, vm.name());
-    String hosts =
-        volume.replicas().stream()
-            .map(replica -> replica.node() + "=" + replica.address())
-            .collect(Collectors.joining(" "));
+
     try {
       return YamlEdit.of(yaml)
           .orElseThrow(() -> new YamlEdit.UnsafeEdit(List.of()))
@@ -40,7 +36,7 @@ public record VmResource(JobContext context, PlannedVm vm, ManagedVolume volume)
           .put(at("depends-on"), volume.name().value())
           .put(at("live-migration"), "true")
           .put(at("operations"), Map.of("migrate_to", Map.of("on-fail", "stay")))
-          .put(at("with", "migration-hosts"), hosts)
+          .put(at("with", "migration-hosts"), volume.migrationHosts())
           .put(at("with", "definition"), vm.definition())
           .text();
     } catch (YamlEdit.UnsafeEdit e) {

@@ -9,6 +9,7 @@ import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.JobMessages.JobSubmission;
 import ha.api.job.VolumeError;
+import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.BenchVolumes;
 import ha.api.job.VolumeRequest.CreateVm;
 import ha.api.job.VolumeRequest.CreateVolume;
@@ -74,11 +75,16 @@ public final class JobPlanner {
         switch (request.request()) {
           case CreateVolume create -> Optional.of(create(create));
           case CreateVm create -> Optional.of(createVm(create));
+          case VolumeRequest.SetUpSsh ssh -> Optional.of(JobPlans.setUpSsh(idle(ssh.name())));
           case GrowVolume grow -> Optional.of(grow(grow));
           case VerifyVolume verify -> Optional.of(verify(verify));
           case ReplaceDisk replace -> Optional.of(replaceDisk(replace));
           case RemoveVolume remove -> Optional.of(remove(remove));
           case BenchVolumes bench -> Optional.of(bench(bench));
+          case VolumeRequest.CheckVmMemory check -> {
+            VmHosts.requireMemory(preflight.submission().hosts(), check);
+            yield Optional.empty();
+          }
           case ScheduleVerify schedule -> {
             schedule(schedule);
             yield Optional.empty();
@@ -118,7 +124,7 @@ public final class JobPlanner {
     check(new VmResource(context, planned.vm(), volume).addedTo(yaml));
     record(volume);
     warnings.addAll(planned.warnings());
-    return JobPlans.createVm(planned.vm(), volume);
+    return JobPlans.createVm(planned.vm(), volume, create.setUpSsh());
   }
 
   /** A second user would write to the disk without knowing of the first. */
@@ -214,8 +220,7 @@ public final class JobPlanner {
                 Preflight.invalid(
                     "the volume '" + volume.name() + "' has no replica on " + node,
                     "use --node " + Phrases.any(volume.nodes())));
-    ManagedVolume.Backing peer =
-        volume.replicas().stream().filter(other -> !other.equals(old)).findFirst().orElseThrow();
+    ManagedVolume.Backing peer = volume.peerOf(old);
     HostInventory host = preflight.storageHost(node, volume.fileSystem());
     if (volume.seed().isPresent()) {
       Preflight.requirePrograms(host, List.of("xorrisofs"));

@@ -71,15 +71,29 @@ final class JobPlans {
   }
 
   /** A complete volume exists already, and is used as it is. */
-  static JobPlan createVm(PlannedVm vm, ManagedVolume volume) {
+  static JobPlan createVm(PlannedVm vm, ManagedVolume volume, boolean setUpSsh) {
     JobPlans plan = new JobPlans();
     plan.vm = Optional.of(vm);
+    if (setUpSsh) {
+      plan.addSsh(volume);
+    }
     if (!volume.complete()) {
       plan.addVolume(volume, false);
     }
     plan.add(ADD_VM, volume, LEADER);
     plan.addIf(vm.start(), WAIT_UNTIL_VM_STARTED, volume, LEADER);
     return plan.of(JobKind.CREATE_VM, volume);
+  }
+
+  static JobPlan setUpSsh(ManagedVolume volume) {
+    JobPlans plan = new JobPlans();
+    plan.addSsh(volume);
+    return plan.of(JobKind.SETUP_SSH, volume);
+  }
+
+  private void addSsh(ManagedVolume volume) {
+    List.of(JobAction.CREATE_SSH_KEY, JobAction.TRUST_SSH_KEY, JobAction.CHECK_SSH)
+        .forEach(action -> add(action, volume, volume.nodes()));
   }
 
   private void addVolume(ManagedVolume volume, boolean configureOcfs2) {

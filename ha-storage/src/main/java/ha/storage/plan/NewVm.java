@@ -3,6 +3,7 @@ package ha.storage.plan;
 import ha.api.Refusal;
 import ha.api.job.VolumeRequest.CreateVm;
 import ha.model.ResourceId;
+import ha.model.Sha256;
 import ha.model.Sizes;
 import ha.model.vm.CloudInitSeed;
 import ha.model.vm.PlannedVm;
@@ -27,13 +28,8 @@ record NewVm(PlannedVm vm, ManagedVolume volume, List<String> warnings) {
             preflight,
             request,
             existing.isPresent() ? existing.get().nodes() : preflight.pair(request.target()));
-    String id = context.uniqueId(request.name()).substring(0, 32);
     String name = request.name().value();
-    Optional<CloudInitSeed> seed =
-        request
-            .cloudInit()
-            .map(settings -> new CloudInitFiles(hosts.hypervisor(), name, id, settings).seed());
-    ManagedVolume volume =
+    ManagedVolume disk =
         existing.isPresent()
             ? existing.get()
             : new NewVolumes(context, preflight, request.target())
@@ -41,8 +37,15 @@ record NewVm(PlannedVm vm, ManagedVolume volume, List<String> warnings) {
                     new ResourceId(name + "-disk"),
                     diskBytes(request, hosts),
                     Optional.empty(),
-                    Optional.empty())
-                .withSeed(seed);
+                    Optional.empty());
+    // The guest on the volume knows its MAC address, so a later VM on it must get the same one.
+    String id = Sha256.hex(disk.id()).substring(0, 32);
+    ManagedVolume volume =
+        request
+            .cloudInit()
+            .map(settings -> new CloudInitFiles(hosts.hypervisor(), name, id, settings).seed())
+            .map(seed -> disk.withSeed(Optional.of(seed)))
+            .orElse(disk);
     NewDomain domain =
         new NewDomain(
             hosts.hypervisor(),

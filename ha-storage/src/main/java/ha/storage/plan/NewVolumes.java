@@ -7,6 +7,7 @@ import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest.StorageTarget;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.Sha256;
 import ha.model.Sizes;
 import ha.model.message.Fix;
 import ha.model.volume.ManagedVolume;
@@ -117,7 +118,15 @@ final class NewVolumes {
             .filter(n -> !minors.contains(n))
             .findFirst()
             .orElseThrow();
-    String id = context.uniqueId(name);
+    String id =
+        Sha256.hex(
+            context.definitions().cluster().name()
+                + " "
+                + name
+                + " "
+                + context.at()
+                + " "
+                + context.record().position());
     ManagedVolume volume =
         new ManagedVolume(
             name,

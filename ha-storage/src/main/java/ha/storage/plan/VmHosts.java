@@ -2,10 +2,12 @@ package ha.storage.plan;
 
 import ha.api.ApiError.Kind;
 import ha.api.Refusal;
+import ha.api.job.HostInventory;
 import ha.api.job.VmHost;
 import ha.api.job.VmHost.HypervisorFacts;
 import ha.api.job.VmHost.InspectedImage;
 import ha.api.job.VolumeError;
+import ha.api.job.VolumeRequest.CheckVmMemory;
 import ha.api.job.VolumeRequest.CreateVm;
 import ha.model.NodeName;
 import ha.model.Phrases;
@@ -85,14 +87,30 @@ final class VmHosts {
           VolumeError.VM_EXISTS,
           node + " already has a VM named '" + vm.name() + "'",
           Fix.advice("choose another name for the new VM"),
-          Fix.hactl("vm", "list"));
+          Fix.advice(
+              "remove the old VM from that node's hypervisor, for example with virsh undefine"));
     }
-    if (found.memoryBytes() <= vm.memoryBytes()) {
+    requireMemory(node, found, vm.memoryBytes());
+    return found;
+  }
+
+  /** A node that does not report is not checked, so that it does not prevent a resize. */
+  static void requireMemory(List<HostInventory> hosts, CheckVmMemory check) throws Refusal {
+    for (HostInventory host : hosts) {
+      Optional<HypervisorFacts> found = host.vm().flatMap(VmHost::facts);
+      if (found.isPresent() && check.nodes().contains(host.node())) {
+        requireMemory(host.node(), found.get(), check.memoryBytes());
+      }
+    }
+  }
+
+  private static void requireMemory(NodeName node, HypervisorFacts host, long bytes)
+      throws Refusal {
+    if (host.memoryBytes() <= bytes) {
       throw unsuitable(
-          node + " has only " + Sizes.rounded(found.memoryBytes()) + " of memory",
+          node + " has only " + Sizes.rounded(host.memoryBytes()) + " of memory",
           Fix.advice("give the VM less memory"));
     }
-    return found;
   }
 
   HypervisorType hypervisor() {
@@ -167,8 +185,8 @@ final class VmHosts {
       throw unusable(
           "%s on %s cannot be used as a %s image, because %s"
               .formatted(image.path(), image.node(), image.format().text(), found.obstacle().get()),
-          "check the path and --format; if the image consists of several files and you trust it,"
-              + " merge them with qemu-img convert");
+          "check the path and --format, and stop what uses the image; if the image consists of"
+              + " several files and you trust it, merge them with qemu-img convert");
     }
     return found.bytes();
   }
@@ -179,8 +197,11 @@ final class VmHosts {
       throw unusable(
           path
               + " must be the same file on both nodes: "
-              + byNode(host -> host.isoBytes().map(n -> n + " bytes").orElse("no such file")),
-          "copy the file to this path on both nodes");
+              + byNode(host ->
+                  host.isoBytes()
+                      .map(n -> n + " bytes")
+                      .orElse("no such file that QEMU can reach")),
+          "copy the file to the same directory on both nodes, such as /var/lib/libvirt/images");
     }
   }
 

@@ -48,7 +48,7 @@ final class VmOptions {
     require(
         vm.image().stream().allMatch(image -> image.path().startsWith("/")),
         "the path of the image is not absolute",
-        "use a path such as /root/debian.qcow2");
+        "use a path such as /var/tmp/debian.qcow2");
     require(
         vm.iso().stream().allMatch(iso -> iso.matches("/[\\w.+@/-]+")),
         "the path of the ISO must be absolute, and may have only letters, digits and ._+@/-",

@@ -94,6 +94,19 @@ final class ImageToolsTest {
     assertThat(directory).isEmptyDirectory();
   }
 
+  @Test
+  void onlyRawDisksAreAsLargeAsTheirDevice() {
+    String disk =
+        "<disk type='block'>\n"
+            + "<driver name='qemu' type='%s'/>\n"
+            + "<source dev='%s' index='1'/>%s</disk>";
+    String xml =
+        disk.formatted("qcow2", "/dev/drbd1", "")
+            + disk.formatted("raw", "/dev/drbd2", "")
+            + disk.formatted("raw", "/dev/drbd3", "<encryption format='luks'/>");
+    assertThat(LibvirtTools.plainDisks(xml)).containsExactly("/dev/drbd2");
+  }
+
   private InspectedImage created(ImageFormat format, String options) throws Exception {
     tools.run("qemu-img", "create", "-f", format.driver(), "-o", options, path("image"), "1M");
     return image(path("image"), format).inspect();

@@ -18,11 +18,13 @@ import ha.model.ResourceId;
 import ha.model.message.Fix;
 import ha.model.system.TextFile;
 import ha.model.vm.HypervisorType;
+import ha.model.volume.ManagedVolume;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -62,8 +64,9 @@ final class AdoptVmCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    boolean xen = tools.output("xl", "domid", name.value()).isPresent();
-    VmDefinition vm = xen ? xenDefinition() : libvirtDefinition();
+    Optional<String> xenDomain = tools.output("xl", "list", "--long", name.value());
+    boolean xen = xenDomain.isPresent();
+    VmDefinition vm = xenDomain.map(this::xenDefinition).orElseGet(this::libvirtDefinition);
     List<String> problems = vm.problems(name.value());
     if (!problems.isEmpty()) {
       throw unsupported(String.join("; ", problems), "change the VM, and repeat the command");
@@ -73,13 +76,26 @@ final class AdoptVmCommand implements Callable<Integer> {
           "its screen has a password, which every viewer could read in the configuration",
           "keep the definition in a file, and add the VM with hactl resource add");
     }
-    Map<String, Object> resource = resource(xen, storage(vm));
+    List<ManagedVolume> volumes = new Session(context).ask(Endpoints.MANAGED_VOLUMES).volumes();
+    List<DiskResource> storage = storage(vm, volumes);
+    Map<String, Object> resource = resource(xen, storage);
+    Optional<String> hosts =
+        volumes.stream()
+            .filter(volume -> volume.name().equals(storage.getFirst().id()))
+            .map(ManagedVolume::migrationHosts)
+            .findFirst();
     return new ResourceEditor(context, options, preview)
         .run(
             "adopted",
             name,
             edits -> {
               edits.addAsBlock(name.value(), resource);
+              if (!preview.dryRun()) {
+                VmCommands.clearStop(context, name, options.reason());
+              }
+              if (hosts.isPresent()) {
+                edits.setParameter(name.value(), VmParameters.HOSTS, hosts.get());
+              }
               edits.setParameter(name.value(), VmParameters.DEFINITION, vm.text());
               return true;
             },
@@ -99,10 +115,8 @@ final class AdoptVmCommand implements Callable<Integer> {
     return resource;
   }
 
-  private List<DiskResource> storage(VmDefinition vm) {
-    Session session = new Session(context);
-    DiskResources resources =
-        new DiskResources(session.definitions(), session.ask(Endpoints.MANAGED_VOLUMES).volumes());
+  private List<DiskResource> storage(VmDefinition vm, List<ManagedVolume> volumes) {
+    DiskResources resources = new DiskResources(new Session(context).definitions(), volumes);
     if (vm.writableDisks().isEmpty()) {
       throw unsupported("no writable disk was found", "add the VM with hactl resource add");
     }
@@ -115,14 +129,21 @@ final class AdoptVmCommand implements Callable<Integer> {
                         "its disk " + disk + " is not on storage that the cluster manages",
                         "shut the VM down, and copy the disk with hactl vm create NEW-NAME --image "
                             + disk
-                            + " --no-cloud-init")))
+                            + " --format FORMAT --no-cloud-init")))
         .toList();
   }
 
-  private VmDefinition xenDefinition() {
+  /** With another UUID, the cluster would not recognize the VM, and would start a second copy. */
+  private VmDefinition xenDefinition(String running) {
     Path file = config != null ? config : Path.of("/etc/xen/" + name + ".cfg");
     try {
-      return new XenDefinition(TextFile.readAny(file).strip() + "\n");
+      XenDefinition definition = new XenDefinition(TextFile.readAny(file).strip() + "\n");
+      Optional<String> difference = definition.difference(running);
+      if (difference.isPresent()) {
+        throw unsupported(
+            difference.get(), "correct " + file + ", or restart the VM from that file");
+      }
+      return definition;
     } catch (IOException e) {
       throw unsupported(file + " cannot be read", "name the VM's configuration with --config");
     }

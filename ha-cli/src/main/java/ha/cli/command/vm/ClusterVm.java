@@ -95,7 +95,7 @@ record ClusterVm(
   /** The managed volumes that are disks of this VM, in the order of its definition. */
   List<ManagedVolume> volumes() {
     return disks().stream()
-        .flatMap(disk -> allVolumes.stream().filter(volume -> volume.device().equals(disk)))
+        .flatMap(disk -> allVolumes.stream().filter(volume -> volume.isAt(disk)))
         .toList();
   }
 

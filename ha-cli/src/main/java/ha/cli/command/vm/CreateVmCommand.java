@@ -111,6 +111,11 @@ final class CreateVmCommand implements Callable<Integer> {
       description = "CPU model for KVM (default: the most capable one that both nodes support).")
   private @Nullable String cpuModel;
 
+  @Option(
+      names = "--no-ssh-setup",
+      description = "Do not set up SSH between the nodes, which live migration needs.")
+  private boolean noSshSetup;
+
   @Option(names = "--no-start", description = "Add the VM as stopped.")
   private boolean noStart;
 
@@ -143,6 +148,7 @@ final class CreateVmCommand implements Callable<Integer> {
                 Optional.ofNullable(bridge),
                 Optional.ofNullable(cpuModel),
                 cloudInit.settings(image != null),
+                !noSshSetup,
                 !noStart));
   }
 

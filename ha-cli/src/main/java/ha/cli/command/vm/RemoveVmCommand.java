@@ -88,7 +88,12 @@ final class RemoveVmCommand implements Callable<Integer> {
     editor.check(removal);
     int code = stop(new RequestRunner(quiet, options), volumes);
     if (code == ExitCode.OK) {
-      code = editor.run("removed", name, removal, () -> {});
+      code =
+          editor.run(
+              "removed",
+              name,
+              removal,
+              () -> VmCommands.clearStop(context, name, options.reason()));
     }
     return code == ExitCode.OK ? finish(volumes) : code;
   }

@@ -14,11 +14,15 @@ import ha.cli.command.support.RequestOptions;
 import ha.cli.command.volume.JobOptions;
 import ha.cli.command.volume.JobStarter;
 import ha.cli.command.volume.StorageOptions;
+import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.message.Fix;
+import ha.model.vm.HypervisorType;
 import ha.model.vm.VmSizes;
 import ha.model.volume.ManagedVolume;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,7 +73,11 @@ final class ResizeVmCommand implements Callable<Integer> {
     if (disk != null) {
       return grow(vm, disk);
     }
-    String text = resized(vm).text();
+    VmDefinition resized = resized(vm);
+    String text = resized.text();
+    if (memory != null) {
+      requireMemory(vm, resized.memoryBytes());
+    }
     return new ResourceEditor(context, options, preview)
         .run(
             "resized",
@@ -79,6 +87,19 @@ final class ResizeVmCommand implements Callable<Integer> {
               return false;
             },
             () -> {});
+  }
+
+  /** Otherwise, the restart would stop a VM that cannot start again. */
+  private void requireMemory(ClusterVm vm, long bytes) {
+    List<NodeName> nodes =
+        Stream.concat(
+                vm.node().stream(),
+                vm.volumes().stream().flatMap(volume -> volume.nodes().stream()))
+            .distinct()
+            .toList();
+    HypervisorType hypervisor = vm.isXen() ? HypervisorType.XEN : HypervisorType.QEMU;
+    new JobStarter(context, JobOptions.of(options, preview))
+        .send(new VolumeRequest.CheckVmMemory(nodes, hypervisor, bytes), true);
   }
 
   private int grow(ClusterVm vm, String size) {

@@ -33,6 +33,7 @@ final class VmView {
       Optional<Long> memoryBytes,
       Optional<Integer> cpus,
       List<VmDisk> disks,
+      List<String> macAddresses,
       Optional<String> file) {
 
     static VmSummary of(ClusterVm vm) {
@@ -47,6 +48,7 @@ final class VmView {
           definition.map(VmDefinition::memoryBytes).filter(bytes -> bytes > 0),
           definition.map(VmDefinition::cpus),
           vm.disks().stream().map(path -> VmDisk.of(path, vm.volumes())).toList(),
+          definition.map(VmDefinition::macAddresses).orElse(List.of()),
           vm.file());
     }
 
@@ -71,7 +73,7 @@ final class VmView {
   record VmDisk(String path, Optional<ResourceId> volume, Optional<Long> bytes) {
     static VmDisk of(String path, List<ManagedVolume> volumes) {
       Optional<ManagedVolume> own =
-          volumes.stream().filter(volume -> volume.device().equals(path)).findFirst();
+          volumes.stream().filter(volume -> volume.isAt(path)).findFirst();
       return new VmDisk(path, own.map(ManagedVolume::name), own.map(ManagedVolume::bytes));
     }
 
@@ -123,6 +125,7 @@ final class VmView {
         .forEach(disk ->
             row.accept(
                 "disk", disk.text() + disk.volume().map(_ -> ", " + disk.path()).orElse("")));
+    vm.macAddresses().forEach(address -> row.accept("MAC address", address));
     row.accept("definition", vm.file().orElse("in the cluster configuration"));
     table.onto(page, 2);
   }

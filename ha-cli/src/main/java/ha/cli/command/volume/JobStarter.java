@@ -101,7 +101,7 @@ public record JobStarter(Context context, JobOptions options) {
     }
   }
 
-  JobAnswer send(VolumeRequest request, boolean dryRun) {
+  public JobAnswer send(VolumeRequest request, boolean dryRun) {
     return new Session(context)
         .ask(Endpoints.START_JOB, new JobRequest(request, dryRun, options.reason));
   }

@@ -5,6 +5,7 @@ import ha.cli.text.Page;
 import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
+import ha.model.Phrases;
 import ha.model.Sizes;
 import ha.model.job.Job;
 import ha.model.job.JobPlan;
@@ -184,6 +185,8 @@ final class JobView {
                       + name
                       + "' to the VM that uses it.");
       case CREATE_VM -> created(job.plan().vm().orElseThrow());
+      case SETUP_SSH ->
+          "root can log in between " + Phrases.all(volume.nodes()) + " for live migration";
       case GROW -> name + " has grown to " + Sizes.rounded(volume.bytes());
       case VERIFY ->
           different == 0

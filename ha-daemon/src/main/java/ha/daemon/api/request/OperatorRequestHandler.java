@@ -240,6 +240,13 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
   }
 
   private ToRecord targetRole(Order.TargetRoleOrder o) throws Refusal {
+    var stop = new OperatorOverride.TargetRole(o.resource(), Role.STOPPED, o.until());
+    if (o.role() == Role.STARTED
+        && isUndefined(o.resource())
+        && situation.record().override(stop.key()).isPresent()) {
+      // It would otherwise apply to the next resource with this name.
+      return lift(stop, o.reason(), "cleared the override of the removed " + o.resource(), "");
+    }
     ResourceDefinition resource = resource(whole(o.resource()));
     ResourceId id = resource.id();
     String word = o.role().name().toLowerCase(Locale.ROOT);
@@ -292,10 +299,14 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
   }
 
   /** Whether the resource is no longer configured, and may still have to be stopped. */
-  private boolean isRemoved(ResourceId id) {
+  private boolean isUndefined(ResourceId id) {
     return definitions.resources().values().stream()
-            .flatMap(resource -> resource.withParts().stream())
-            .noneMatch(part -> part.id().equals(id))
+        .flatMap(resource -> resource.withParts().stream())
+        .noneMatch(part -> part.id().equals(id));
+  }
+
+  private boolean isRemoved(ResourceId id) {
+    return isUndefined(id)
         && situation.record().removals().stream().anyMatch(one -> one.removed().contains(id));
   }
 

@@ -9,7 +9,6 @@ import ha.api.job.HostInventory;
 import ha.api.job.HostInventory.InventoryQuery;
 import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.JobMessages.JobSubmission;
-import ha.api.job.VmHost;
 import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest;
 import ha.daemon.call.ApiCall;
@@ -127,10 +126,7 @@ public final class JobRequests {
         request instanceof VolumeRequest.CreateVolume create
             ? create.fileSystem().map(VolumeFileSystem::directory)
             : Optional.empty();
-    Optional<VmHost.VmQuery> vm =
-        request instanceof VolumeRequest.CreateVm create
-            ? Optional.of(create.query())
-            : Optional.empty();
+
     ApiReply silent =
         ApiReply.failed(
             ApiError.Kind.TIMED_OUT,
@@ -146,7 +142,7 @@ public final class JobRequests {
             ApiCall.toNode(
                 name,
                 Endpoints.NODE_STORAGE,
-                new InventoryQuery(request.target().disk(name), mountPoint, vm),
+                new InventoryQuery(request.target().disk(name), mountPoint, request.vmQuery()),
                 author);
         asked.put(
             name,

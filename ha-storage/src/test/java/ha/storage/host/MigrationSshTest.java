@@ -1,0 +1,77 @@
+package ha.storage.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ha.agents.AgentSettings;
+import ha.agents.command.Command;
+import ha.agents.command.CommandOutcome;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.job.JobResult.SshIdentity;
+import ha.model.volume.ManagedVolume.Backing;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The changes to root's SSH files. The VM lab tests the login itself. */
+final class MigrationSshTest {
+  private static final NodeName ALICE = new NodeName("alice");
+  private static final NodeName BOB = new NodeName("bob");
+
+  @TempDir private Path home;
+  private int loginStatus;
+
+  @Test
+  void aLoginThatWorksIsLeftAlone() throws Exception {
+    SshIdentity own = ssh().identity();
+    assertThat(own.clientKey()).isEmpty();
+    ssh()
+        .trust(
+            List.of(own, new SshIdentity(BOB, List.of("ssh-ed25519 AAAAhost"), Optional.empty())));
+    ssh().check();
+    assertThat(home).isEmptyDirectory();
+  }
+
+  @Test
+  void existingLinesAreKeptAndNothingIsAddedTwice() throws Exception {
+    loginStatus = 255;
+    Files.writeString(home.resolve("ha-migration.pub"), "ssh-ed25519 AAAAalice root@alice\n");
+    Path shared = Files.writeString(home.resolve("shared"), "ssh-rsa AAAAadmin without a newline");
+    Files.createSymbolicLink(home.resolve("authorized_keys"), shared);
+    SshIdentity own = ssh().identity();
+    assertThat(own.clientKey()).contains("ssh-ed25519 AAAAalice");
+    var peer =
+        new SshIdentity(BOB, List.of("ssh-ed25519 AAAAhost"), Optional.of("ssh-ed25519 AAAAbob"));
+    ssh().trust(List.of(own, peer));
+    ssh().trust(List.of(own, peer));
+
+    assertThat(Files.readAllLines(shared))
+        .containsExactly(
+            "ssh-rsa AAAAadmin without a newline",
+            "restrict,pty,from=\"192.168.9.2\" ssh-ed25519 AAAAbob ha-migration@bob");
+    assertThat(home.resolve("known_hosts")).hasContent("192.168.9.2 ssh-ed25519 AAAAhost");
+    assertThat(Files.readString(home.resolve("config"))).containsOnlyOnce("Host 192.168.9.2\n");
+    assertThatThrownBy(ssh()::check)
+        .hasMessageContaining("root cannot log in to bob at 192.168.9.2");
+  }
+
+  private MigrationSsh ssh() {
+    return new MigrationSsh(
+        new StorageTools(new LocalStorageHost(this::run, "")),
+        new Backing(ALICE, "192.168.9.1", "ha", "web", Optional.empty()),
+        new Backing(BOB, "192.168.9.2", "ha", "web", Optional.empty()),
+        home + "/");
+  }
+
+  private CommandOutcome run(Command command, MonoTime deadline) throws InterruptedException {
+    return List.of("ssh", "sync").contains(command.arguments().getFirst())
+        ? new CommandOutcome.Exited(
+            command.arguments().contains("ssh") ? loginStatus : 0, "", Duration.ZERO)
+        : AgentSettings.nowhere().commands().run(command, deadline);
+  }
+}
