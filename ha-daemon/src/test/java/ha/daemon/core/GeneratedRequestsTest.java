@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.ApiError;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
+import ha.api.FencePeerRequest;
 import ha.api.Here;
 import ha.api.Order;
 import ha.api.OrderRequest;
@@ -72,6 +73,7 @@ final class GeneratedRequestsTest {
         throw new AssertionError("-Dseed=" + seed + ", after " + cluster.last, e);
       }
     }
+    new Cluster(FIRST_SEED).askAboutALostPeer();
     if (REQUESTS > PER_CLUSTER) {
       assertThat(succeeded)
           .as("endpoints whose handler was reached with a valid request")
@@ -189,6 +191,14 @@ final class GeneratedRequestsTest {
           new JobMessages.JobSubmission(
               new JobMessages.JobRequest(create, false, ""), hosts, new TreeMap<>()));
       sendValid(Endpoints.CANCEL_JOB, new JobMessages.JobCancel(1, false));
+    }
+
+    /** Random requests rarely name a peer, and are rarely sent by root. */
+    void askAboutALostPeer() {
+      bus.pass(Duration.ofSeconds(5));
+      sendValid(
+          Endpoints.FENCE_PEER,
+          new FencePeerRequest(Optional.empty(), NODES.get(1), Optional.empty(), Optional.empty()));
     }
 
     private void sendValid(Endpoint<?, ?> endpoint, Record request) {
