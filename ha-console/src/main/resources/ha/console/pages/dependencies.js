@@ -18,7 +18,7 @@ export function Dependencies({ status }) {
       "An arrow points from a resource to a resource that depends on it. A dashed arrow is an optional constraint.",
     ),
     panel("Dependency graph", Drawings, { asked, status }),
-    panel("All constraints between resources", Sentences, { asked }),
+    panel("All dependencies between resources", Sentences, { asked }),
   ];
 }
 
@@ -26,7 +26,9 @@ export function Dependencies({ status }) {
 function Drawings({ asked, status }) {
   return answered(asked, ({ dependencies }) => {
     const drawn = graphs(status.resources, dependencies);
-    return drawn.length ? drawn : nothing("No resource depends on another.");
+    return drawn.length
+      ? drawn
+      : nothing(dependencies.length ? "See the list below." : "No resource depends on another.");
   });
 }
 

@@ -6,10 +6,14 @@ import ha.api.Dependencies.Kind;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.Score;
+import ha.model.definition.AttributeSet;
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.OrderingKind;
 import ha.model.definition.Constraint.ResourceSet;
 import ha.model.definition.Definitions;
+import ha.model.definition.OptionNames;
+import ha.model.definition.ResourceDefinition;
+import ha.model.definition.SourcePosition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +37,13 @@ public final class DependencyPairs {
     }
     DependencyPairs pairs = new DependencyPairs(definitions.get());
     definitions.get().constraints().forEach(pairs::add);
+    definitions.get().resources().values().stream()
+        .flatMap(top -> top.withParts().stream())
+        .forEach(part -> {
+          if (part instanceof ResourceDefinition.Group group) {
+            pairs.addGroup(group);
+          }
+        });
     return new Dependencies(pairs.found.stream().limit(MOST).toList(), pairs.isFull());
   }
 
@@ -58,16 +69,32 @@ public final class DependencyPairs {
               doing(List.of(c.then().resource()), c.then().action()),
               doing(List.of(c.first().resource()), c.first().action()),
               c.kind(),
-              c);
+              c.position());
       case Constraint.Colocation c ->
           beside(
               being(List.of(c.dependent().resource()), c.dependent().role()),
               being(List.of(c.with().resource()), c.with().role()),
               c.score(),
-              c);
+              c.position());
       case Constraint.OrderSets c -> orderSets(c);
       case Constraint.ColocationSets c -> colocationSets(c);
       case Constraint.Location _, Constraint.Ticket _ -> {}
+    }
+  }
+
+  /** Each member of a group depends on the one before it. */
+  private void addGroup(ResourceDefinition.Group group) {
+    List<ResourceId> ids = group.members().stream().map(ResourceDefinition::id).toList();
+    Side starts = doing(ids, "start");
+    Side runs = being(ids, Optional.empty());
+    for (int i = 1; i < ids.size(); i++) {
+      SourcePosition at = group.members().get(i).position();
+      if (!AttributeSet.says(group.options(), OptionNames.Resource.ORDERED, "false")) {
+        after(starts.one(i), starts.one(i - 1), OrderingKind.MANDATORY, at);
+      }
+      if (!AttributeSet.says(group.options(), OptionNames.Resource.COLLOCATED, "false")) {
+        beside(runs.one(i), runs.one(i - 1), Score.INFINITY, at);
+      }
     }
   }
 
@@ -77,9 +104,9 @@ public final class DependencyPairs {
       Side all = doing(set.members(), set.action().orElse("start"));
       boolean chain = set.sequential() && all.size() > 0;
       for (int i = 1; chain && i < all.size(); i++) {
-        after(all.one(i), all.one(i - 1), set.kind().orElse(c.kind()), c);
+        after(all.one(i), all.one(i - 1), set.kind().orElse(c.kind()), c.position());
       }
-      after(chain ? all.one(0) : all, before, c.kind(), c);
+      after(chain ? all.one(0) : all, before, c.kind(), c.position());
       before = chain ? all.one(all.size() - 1) : all;
     }
   }
@@ -93,32 +120,33 @@ public final class DependencyPairs {
       boolean chain = set.sequential() && all.size() > 0;
       for (int i = 1; chain && i < all.size(); i++) {
         if (score.value() < 0) {
-          beside(all.one(i), all.part(0, i), score, c);
+          beside(all.one(i), all.part(0, i), score, c.position());
         } else if (set.listedOrder()) {
-          beside(all.one(i - 1), all.one(i), score, c);
+          beside(all.one(i - 1), all.one(i), score, c.position());
         } else {
-          beside(all.one(i), all.one(i - 1), score, c);
+          beside(all.one(i), all.one(i - 1), score, c.position());
         }
       }
-      beside(followers, chain ? all.one(all.size() - 1) : all, c.score(), c);
+      beside(followers, chain ? all.one(all.size() - 1) : all, c.score(), c.position());
       followers = chain ? all.one(0) : all;
     }
   }
 
-  private void after(Side then, Side first, OrderingKind kind, Constraint c) {
+  private void after(Side then, Side first, OrderingKind kind, SourcePosition at) {
     String link = kind == OrderingKind.SERIALIZE ? "not while" : "after";
-    pairs(then, link, first, Kind.AFTER, kind == OrderingKind.MANDATORY, c);
+    pairs(then, link, first, Kind.AFTER, kind == OrderingKind.MANDATORY, at);
   }
 
-  private void beside(Side dependent, Side with, Score score, Constraint c) {
+  private void beside(Side dependent, Side with, Score score, SourcePosition at) {
     if (score.value() > 0) {
-      pairs(dependent, "where", with, Kind.TOGETHER, score.isInfinite(), c);
+      pairs(dependent, "where", with, Kind.TOGETHER, score.isInfinite(), at);
     } else if (score.value() < 0) {
-      pairs(dependent, "elsewhere than", with, Kind.APART, score.isMinusInfinite(), c);
+      pairs(dependent, "elsewhere than", with, Kind.APART, score.isMinusInfinite(), at);
     }
   }
 
-  private void pairs(Side one, String link, Side other, Kind kind, boolean must, Constraint c) {
+  private void pairs(
+      Side one, String link, Side other, Kind kind, boolean must, SourcePosition at) {
     for (ResourceId resource : one.resources()) {
       for (ResourceId on : other.resources()) {
         if (isFull()) {
@@ -128,8 +156,7 @@ public final class DependencyPairs {
           String text =
               String.join(" ", resource.value(), one.verb(), link, on.value(), other.verb());
           found.add(
-              new Dependency(
-                  resource, kind, on, must, must ? text : text + ", if possible", c.position()));
+              new Dependency(resource, kind, on, must, must ? text : text + ", if possible", at));
         }
       }
     }

@@ -48,6 +48,16 @@ final class DependencyPairsTest extends HandlerScene {
   }
 
   @Test
+  void theMembersOfAGroupDependOnEachOther() {
+    inForce =
+        read(
+            YAML.replace("{agent: dummy}", "{group: {ip: {agent: dummy}, nginx: {agent: dummy}}}"));
+    assertThat(DependencyPairs.of(inForce).dependencies())
+        .extracting(Dependency::text)
+        .containsExactly("nginx starts after ip starts", "nginx runs where ip runs");
+  }
+
+  @Test
   void tagIsItsMembers() {
     assertThat(sentences("- order: [c, both]\n"))
         .containsExactly("a starts after c starts", "b starts after c starts");
