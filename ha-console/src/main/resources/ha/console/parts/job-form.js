@@ -1,7 +1,7 @@
 // A form that starts a job. It shows the result of a dry run first.
 
 import { post } from "../base/api.js";
-import { el, useState } from "../base/dom.js";
+import { el, useEffect, useRef, useState } from "../base/dom.js";
 import { silentSince } from "../base/live.js";
 import { field, uncertain } from "./command-dialog.js";
 import { diff } from "./config-editor.js";
@@ -29,6 +29,11 @@ export function JobForm({ fields, request, problem, action, confirm, onStarted }
     /** @type {Answers["jobs/start"] & { of: string } | undefined} */ (undefined),
   );
   const [sent, setSent] = useState(/** @type {boolean | Error} */ (false));
+  const buttons = useRef(/** @type {HTMLElement | null} */ (null));
+  // In a long form, the preview or the refusal would appear out of sight.
+  useEffect(() => {
+    if (plan || sent instanceof Error) buttons.current?.scrollIntoView({ block: "nearest" });
+  }, [plan, sent]);
   // A change of any input invalidates the preview.
   const previewed = plan?.of === JSON.stringify(request) && plan;
   const ready = sent !== true && !silentSince.value && !(previewed && confirm && typed !== confirm);
@@ -67,6 +72,7 @@ export function JobForm({ fields, request, problem, action, confirm, onStarted }
     el("div", { role: "alert" }, sent instanceof Error && refused(sent)),
     el(
       "div.buttons",
+      { ref: buttons },
       closeButton("Cancel"),
       el(
         "button.primary",

@@ -97,9 +97,12 @@ final class ImageToolsTest {
   @Test
   void onlyRawDisksAreAsLargeAsTheirDevice() {
     String disk =
-        "<disk type='block'>\n"
-            + "<driver name='qemu' type='%s'/>\n"
-            + "<source dev='%s' index='1'/>%s</disk>";
+        """
+        <disk type='block'>
+          <driver name='qemu' type='%s'/>
+          <source dev='%s' index='1'/>%s
+        </disk>
+        """;
     String xml =
         disk.formatted("qcow2", "/dev/drbd1", "")
             + disk.formatted("raw", "/dev/drbd2", "")

@@ -84,6 +84,15 @@ final class AdoptVmCommand implements Callable<Integer> {
             .filter(volume -> volume.name().equals(storage.getFirst().id()))
             .map(ManagedVolume::migrationHosts)
             .findFirst();
+    if (!context.json()) {
+      context.print(
+          context
+              .page()
+              .remark(
+                  "The preview lists a start of "
+                      + name
+                      + ". The cluster skips that start when it finds the running VM."));
+    }
     return new ResourceEditor(context, options, preview)
         .run(
             "adopted",
