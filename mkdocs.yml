@@ -47,7 +47,7 @@ nav:
           - docs/VOLUMES.md
           - docs/STORAGE.md
           - docs/VM-COMMANDS.md
-      - docs/VIRTUAL-MACHINES.md
+          - docs/VIRTUAL-MACHINES.md
           - docs/PACEMAKER.md
       - Operate:
           - docs/OPERATING.md
