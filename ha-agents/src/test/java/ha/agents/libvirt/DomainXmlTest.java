@@ -97,7 +97,7 @@ final class DomainXmlTest {
     "paused (I/O error), IO_ERROR",
     "paused (migrating), CHANGING",
     "in shutdown (user), CHANGING",
-    "paused (watchdog), CRASHED",
+    "paused (watchdog), WATCHDOG",
     "crashed (panicked), CRASHED"
   })
   void classifiesTheStatesOfVirsh(String state, Phase phase) {

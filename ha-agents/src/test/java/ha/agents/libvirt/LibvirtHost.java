@@ -4,10 +4,13 @@ import static org.awaitility.Awaitility.await;
 
 import ha.agents.Calls;
 import ha.agents.Tools;
+import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.agents.command.Commands;
+import ha.agents.command.Following;
 import ha.agents.command.MonoClock;
 import ha.agents.command.Signals;
+import ha.model.MonoTime;
 import ha.model.system.OptionalFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A real, unprivileged libvirt daemon with its own directories, which stands for one host. */
@@ -69,6 +73,21 @@ final class LibvirtHost implements AutoCloseable {
 
   /** Runs real programs, and keeps {@link #system} up to date. */
   Commands commands() {
+    Commands linking = linkingProcesses();
+    return new Commands() {
+      @Override
+      public CommandOutcome run(Command command, MonoTime deadline) throws InterruptedException {
+        return linking.run(command, deadline);
+      }
+
+      @Override
+      public Following follow(Command command, Consumer<String> lines) {
+        return Calls.runner().follow(command, lines);
+      }
+    };
+  }
+
+  private Commands linkingProcesses() {
     return (command, deadline) -> {
       CommandOutcome outcome = Calls.runner().run(command, deadline);
       for (ProcessHandle process : qemuProcesses()) {

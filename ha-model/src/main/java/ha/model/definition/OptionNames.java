@@ -77,7 +77,6 @@ public final class OptionNames {
     public static final String GLOBALLY_UNIQUE = "globally-unique";
     public static final String INTERLEAVE = "interleave";
     public static final String ORDERED = "ordered";
-    public static final String COLLOCATED = "collocated";
     public static final String NOTIFY = "notify";
     public static final String PROMOTABLE = "promotable";
     public static final String PROMOTED_MAX = "promoted-max";

@@ -191,9 +191,7 @@ public final class DefinedResources {
     AttributeSets.addMissing(options, r.definition.options(), context);
     if (r.isGroup()) { // what a clone says of its copies does not concern their members
       r.ordered = OptionValues.agrees(options, OptionNames.Resource.ORDERED, true);
-      r.together =
-          r.cloneOf().isPresent()
-              || OptionValues.agrees(options, OptionNames.Resource.COLLOCATED, true);
+      r.together = r.cloneOf().isPresent() || OptionValues.agrees(options, "collocated", true);
     }
     for (Resource outer = r.parent; outer != null; outer = outer.parent) {
       AttributeSets.addMissing(options, outer.definition.options(), context);

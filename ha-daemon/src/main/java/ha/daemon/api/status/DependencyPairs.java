@@ -92,7 +92,7 @@ public final class DependencyPairs {
       if (!AttributeSet.says(group.options(), OptionNames.Resource.ORDERED, "false")) {
         after(starts.one(i), starts.one(i - 1), OrderingKind.MANDATORY, at);
       }
-      if (!AttributeSet.says(group.options(), OptionNames.Resource.COLLOCATED, "false")) {
+      if (!AttributeSet.says(group.options(), "collocated", "false")) {
         beside(runs.one(i), runs.one(i - 1), Score.INFINITY, at);
       }
     }
