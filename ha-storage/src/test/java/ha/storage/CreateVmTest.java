@@ -29,6 +29,7 @@ import ha.model.ledger.ClusterRecord;
 import ha.model.vm.CloudInitSeed;
 import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -188,6 +189,16 @@ final class CreateVmTest {
       cloudInit = guest(address);
       assertRefused("is not an IP address with a prefix length");
     }
+  }
+
+  @Test
+  void refusesMoreKeysThanTheLogWouldStore() {
+    List<String> keys = Collections.nCopies(12, "ssh-rsa " + "A".repeat(716));
+    cloudInit =
+        Optional.of(
+            new CloudInitSettings(
+                Optional.empty(), keys, Optional.empty(), Optional.empty(), List.of()));
+    assertRefused("exceed 8 KiB");
   }
 
   private void useIso() {

@@ -5,6 +5,7 @@ import ha.api.job.VolumeRequest.CreateVm;
 import ha.model.ResourceId;
 import ha.model.Sha256;
 import ha.model.Sizes;
+import ha.model.ledger.EntryLimits;
 import ha.model.vm.CloudInitSeed;
 import ha.model.vm.PlannedVm;
 import ha.model.volume.ManagedVolume;
@@ -46,6 +47,11 @@ record NewVm(PlannedVm vm, ManagedVolume volume, List<String> warnings) {
             .map(settings -> new CloudInitFiles(hosts.hypervisor(), name, id, settings).seed())
             .map(seed -> disk.withSeed(Optional.of(seed)))
             .orElse(disk);
+    if (!EntryLimits.FIELDS.clamp(volume).equals(volume)) {
+      throw Preflight.invalid(
+          "the SSH keys and the other cloud-init settings exceed 8 KiB",
+          "give fewer keys with --ssh-key, and add the others in the guest");
+    }
     NewDomain domain =
         new NewDomain(
             hosts.hypervisor(),
