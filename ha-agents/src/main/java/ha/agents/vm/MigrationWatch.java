@@ -69,11 +69,12 @@ public final class MigrationWatch {
     MonoTime then = call.clock().now();
     try {
       while (!ended && call.pause(INTERVAL)) {
-        canceled = canceled || isCancelRequested();
-        if (canceled) {
+        Optional<TransferState> state = transfer.state().filter(known -> known.total() > 0);
+        // Before and after the transfer there is nothing to abort, so the leader is not queried.
+        if (state.isPresent() && (canceled || isCancelRequested())) {
+          canceled = true;
           transfer.abort();
         }
-        Optional<TransferState> state = transfer.state().filter(known -> known.total() > 0);
         MonoTime now = call.clock().now();
         if (state.isPresent()) {
           long left = state.get().remaining();
