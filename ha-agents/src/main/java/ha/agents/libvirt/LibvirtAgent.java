@@ -16,10 +16,8 @@ import ha.agents.ResourceAgent;
 import ha.agents.ResourceNotes;
 import ha.agents.Seen;
 import ha.agents.ToolRun.Answer;
-import ha.agents.Tools;
 import ha.agents.Watch;
 import ha.agents.WrongParameter;
-import ha.agents.command.Command;
 import ha.agents.command.Following;
 import ha.agents.libvirt.DomainStatus.Active;
 import ha.agents.libvirt.DomainStatus.Inactive;
@@ -100,11 +98,7 @@ public final class LibvirtAgent implements ResourceAgent {
     if (uuid.isEmpty()) {
       return Watch.NONE;
     }
-    List<String> words =
-        Virsh.local(call)
-            .commandLine("event", "--loop", "--event=lifecycle", "--domain=" + uuid.get());
-    Following events =
-        call.commands().follow(Command.of(words, Tools.environment()), _ -> observer.changed());
+    Following events = Virsh.local(call).followEvents(uuid.get(), _ -> observer.changed());
     return events::close;
   }
 

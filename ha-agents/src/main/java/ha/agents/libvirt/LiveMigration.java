@@ -3,8 +3,6 @@ package ha.agents.libvirt;
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.ToolRun.Answer;
-import ha.agents.Tools;
-import ha.agents.command.Command;
 import ha.agents.command.Following;
 import ha.agents.libvirt.DomainStatus.Active;
 import ha.agents.libvirt.DomainStatus.Phase;
@@ -55,11 +53,9 @@ final class LiveMigration {
   }
 
   AgentResult run(QemuProcesses processes, Path scratch) throws InterruptedException {
-    List<String> words =
-        source.commandLine("event", "--loop", "--event=lifecycle", "--domain=" + uuid);
+
     AgentResult result;
-    try (Following _ =
-        call.commands().follow(Command.of(words, Tools.environment()), this::onEvent)) {
+    try (Following _ = source.followEvents(uuid, this::onEvent)) {
       result = watch.run(() -> migrate(processes, scratch), new MigrationJob(source, uuid));
     }
     pause.ifPresent(watch::reportPause);

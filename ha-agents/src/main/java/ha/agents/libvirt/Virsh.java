@@ -4,11 +4,15 @@ import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.ToolRun;
 import ha.agents.ToolRun.Answer;
+import ha.agents.Tools;
+import ha.agents.command.Command;
+import ha.agents.command.Following;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Runs {@code virsh} against one libvirt daemon. Decisions use exit codes and documented output,
@@ -49,6 +53,12 @@ record Virsh(AgentCall call, String uri, Duration responseTimeout) {
 
   private Answer query(String... arguments) throws InterruptedException {
     return new ToolRun(call).readWithin(responseTimeout, commandLine(arguments));
+  }
+
+  /** Passes each start, pause or stop of a domain to {@code lines}, until it is closed. */
+  Following followEvents(String uuid, Consumer<String> lines) {
+    List<String> words = commandLine("event", "--loop", "--event=lifecycle", "--domain=" + uuid);
+    return call.commands().follow(Command.of(words, Tools.environment()), lines);
   }
 
   DomainStatus status(ManagedDomain domain) throws InterruptedException {
