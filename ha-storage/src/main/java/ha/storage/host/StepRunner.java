@@ -190,7 +190,9 @@ public final class StepRunner {
       requireInSync("the image was copied");
     }
     if (!image.version().equals(version)) {
-      throw new IOException("the image has changed while it was copied");
+      throw new IOException(
+          "the image has changed while it was copied; stop what writes to it, and repeat the"
+              + " command");
     }
     drbd.changeRole("secondary");
     requireInSync("the image was copied");

@@ -140,8 +140,12 @@ final class JobView {
     ManagedVolume volume = plan.volumes().getFirst();
     if (plan.vm().isPresent()) {
       return Line.of(
-              "if the VM is missing, repeat the command with --volume " + volume.name() + ": ")
+              "fix the cause; if the VM was not added, create it with --volume "
+                  + volume.name()
+                  + " instead of the source and disk options. To check, run: ")
           .plus(Tone.COMMAND, "hactl vm list");
+    } else if (plan.kind() == JobPlan.JobKind.SETUP_SSH) {
+      return Line.of("fix the cause, and repeat the command");
     }
     return plan.kind() == JobPlan.JobKind.GROW
         ? Line.of("fix the cause, and run: ")
