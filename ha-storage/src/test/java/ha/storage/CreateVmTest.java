@@ -35,7 +35,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What {@code hactl vm create} plans and refuses. */
+/** The plans and refusals of {@code hactl vm create}. */
 final class CreateVmTest {
   private static final long GIB = 1L << 30;
   private static final ResourceId DISK = new ResourceId("web-disk");

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What cloud-init sets up in a new guest.
+ * The cloud-init settings of a new guest.
  *
  * @param user absent: the image's default user
  * @param address with its prefix length; absent: DHCP

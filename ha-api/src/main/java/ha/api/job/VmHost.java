@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a node has for a new VM.
+ * A node's hypervisor, bridges and files, for the preflight checks of a new VM.
  *
  * @param missingPackages the Debian packages that it lacks for this VM
  * @param problem why the hypervisor cannot be used, as the end of a sentence
@@ -28,7 +28,7 @@ public record VmHost(
   }
 
   /**
-   * What to inspect.
+   * The parts of a request that a node must check.
    *
    * @param hypervisor absent: Xen in a dom0, otherwise KVM
    */

@@ -2,7 +2,7 @@ package ha.model.vm;
 
 import java.util.Locale;
 
-/** What runs a VM. */
+/** The supported hypervisors. */
 public enum HypervisorType {
   KVM,
   XEN,

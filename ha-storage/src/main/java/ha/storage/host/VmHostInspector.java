@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Finds out what a node has for a new VM. It changes nothing. */
+/** Inspects a node's hypervisor, bridges and files for a new VM. It changes nothing. */
 record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
   private static final String LIBVIRT = "libvirt-daemon-system";
   private static final Pattern TOTAL_MIB = Pattern.compile("(?m)^total_memory *: *(\\d{1,12})");

@@ -298,13 +298,13 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
             : "cleared the failures of " + Phrases.list(ids));
   }
 
-  /** Whether the resource is no longer configured, and may still have to be stopped. */
   private boolean isUndefined(ResourceId id) {
     return definitions.resources().values().stream()
         .flatMap(resource -> resource.withParts().stream())
         .noneMatch(part -> part.id().equals(id));
   }
 
+  /** Whether the resource is no longer configured, and may still have to be stopped. */
   private boolean isRemoved(ResourceId id) {
     return isUndefined(id)
         && situation.record().removals().stream().anyMatch(one -> one.removed().contains(id));
