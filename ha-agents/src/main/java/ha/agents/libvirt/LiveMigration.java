@@ -53,7 +53,6 @@ final class LiveMigration {
   }
 
   AgentResult run(QemuProcesses processes, Path scratch) throws InterruptedException {
-
     AgentResult result;
     try (Following _ = source.followEvents(uuid, this::onEvent)) {
       result = watch.run(() -> migrate(processes, scratch), new MigrationJob(source, uuid));
@@ -77,6 +76,17 @@ final class LiveMigration {
               + ": "
               + String.join("; ", problems));
     }
+    ResumeConnection connection = new ResumeConnection(target, Path.of(scratch + ".pipe"));
+    try {
+      connection.open();
+      return move(processes, connection);
+    } finally {
+      connection.close();
+    }
+  }
+
+  private AgentResult move(QemuProcesses processes, ResumeConnection connection)
+      throws InterruptedException {
     AgentResult result = source.markMigrating(uuid).result("virsh");
     if (result instanceof AgentResult.Ok) {
       result = transfer().result("virsh");
@@ -87,7 +97,7 @@ final class LiveMigration {
     }
     result = new DomainStop(call, domain, processes, false).destroy(status);
     // Shortens the pause. If this fails, migrate_from resumes the domain.
-    if (result instanceof AgentResult.Ok && target.run("resume", uuid).written().isPresent()) {
+    if (result instanceof AgentResult.Ok && connection.resume(uuid)) {
       pause = suspended.map(call.clock().now()::since);
     }
     return result;

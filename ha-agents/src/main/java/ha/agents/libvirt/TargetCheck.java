@@ -1,12 +1,11 @@
 package ha.agents.libvirt;
 
-import ha.agents.ToolRun.Answer;
 import ha.model.system.PrivateFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,26 +21,68 @@ record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {
   private static final Pattern AVAILABLE_KIB =
       Pattern.compile("(?m)^(?:free|buffers|cached) *: *(\\d{1,15}) KiB$");
 
+  private static final List<String> MEMORY = List.of("nodememstats");
+  private static final List<String> NETWORKS = List.of("net-list", "--name");
+  private static final List<String> INTERFACES = List.of("iface-list", "--all");
+  private static final List<String> DOMAINS = List.of("list", "--all", "--uuid", "--name");
+
   /** Empty if nothing prevents the migration. */
   List<String> problems(ManagedDomain domain, boolean checkMemory) throws InterruptedException {
-    DomainStatus status = target.status(domain);
+    String ours =
+        hasHostCpu() || xml.root().first("os/loader").isPresent()
+            ? source.read(capabilities().toArray(String[]::new)).orElse("")
+            : "";
+    try {
+      // A domain with the host's CPU needs every feature of the source, which libvirt does not
+      // check.
+      PrivateFiles.replace(scratch, hasHostCpu() ? ours : xml.text());
+    } catch (IOException e) {
+      return List.of("the CPU cannot be checked: " + e);
+    }
+    // Each connection costs an SSH login.
+    TargetAnswers answers =
+        new TargetAnswers(
+            target,
+            target.readAll(
+                List.of(MEMORY, NETWORKS, INTERFACES, capabilities(), cpuComparison(), DOMAINS)));
+    DomainStatus status = answers.status(domain);
     if (!(status instanceof DomainStatus.Inactive(Optional<String> clash))) {
       return List.of(status.describe());
     }
     List<String> problems = new ArrayList<>();
     clash.ifPresent(uuid -> problems.add("another domain has the same name and the UUID " + uuid));
     if (checkMemory) {
-      checkMemory(problems);
+      checkMemory(answers, problems);
     }
-    checkNetworks(problems);
-    checkHypervisor(problems);
+    checkNetworks(answers, problems);
+    checkHypervisor(answers, ours, problems);
     return problems;
   }
 
-  private void checkMemory(List<String> problems) throws InterruptedException {
+  /** A query without output is repeated on its own, to get its exit status and its error. */
+  private record TargetAnswers(Virsh target, Map<List<String>, String> outputs) {
+    Optional<String> read(List<String> query) throws InterruptedException {
+      String output = outputs.getOrDefault(query, "");
+      return output.isEmpty() ? target.read(query.toArray(String[]::new)) : Optional.of(output);
+    }
+
+    String error(List<String> query) throws InterruptedException {
+      return target.run(query.toArray(String[]::new)).result("virsh").reason();
+    }
+
+    DomainStatus status(ManagedDomain domain) throws InterruptedException {
+      String list = outputs.get(DOMAINS);
+      return list == null || list.contains(domain.name()) || list.contains(domain.uuid().orElse(""))
+          ? target.status(domain)
+          : new DomainStatus.Inactive(Optional.empty());
+    }
+  }
+
+  private void checkMemory(TargetAnswers answers, List<String> problems)
+      throws InterruptedException {
     long needed = xml.memoryBytes() >> 20;
-    target
-        .read("nodememstats")
+    answers
+        .read(MEMORY)
         .flatMap(stats ->
             AVAILABLE_KIB
                 .matcher(stats)
@@ -58,15 +99,16 @@ record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {
                     + " MiB"));
   }
 
-  private void checkNetworks(List<String> problems) throws InterruptedException {
+  private void checkNetworks(TargetAnswers answers, List<String> problems)
+      throws InterruptedException {
     for (LibvirtXml from : xml.root().all("devices/interface/source")) {
       Optional<String> network = from.attribute("network");
       Optional<String> bridge = from.attribute("bridge");
       if (network.isPresent()) {
-        if (lacks(target.read("net-list", "--name"), network.get())) {
+        if (lacks(answers.read(NETWORKS), network.get())) {
           problems.add("the libvirt network " + network.get() + " is not active");
         }
-      } else if (bridge.isPresent() && lacks(target.read("iface-list", "--all"), bridge.get())) {
+      } else if (bridge.isPresent() && lacks(answers.read(INTERFACES), bridge.get())) {
         problems.add("the bridge " + bridge.get() + " does not exist");
       }
     }
@@ -78,27 +120,29 @@ record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {
         && table.get().lines().noneMatch(row -> (row.strip() + " ").startsWith(name + " "));
   }
 
-  private void checkHypervisor(List<String> problems) throws InterruptedException {
-    Optional<String> theirs = target.read(forThisHypervisor("domcapabilities"));
+  private void checkHypervisor(TargetAnswers answers, String ours, List<String> problems)
+      throws InterruptedException {
+    Optional<String> theirs = answers.read(capabilities());
     if (theirs.isEmpty()) {
       problems.add(
           "the domain's emulator or machine type is not available: "
-              + target.run(forThisHypervisor("domcapabilities")).result("virsh").reason());
+              + answers.error(capabilities()));
       return;
     }
-    String ours = source.read(forThisHypervisor("domcapabilities")).orElse("");
     // libvirt lists only packaged firmware, so a custom file is in neither list.
     xml.root()
         .text("os/loader")
         .filter(file -> firmware(ours).contains(file) && !firmware(theirs.get()).contains(file))
         .ifPresent(file -> problems.add("the firmware " + file + " is not installed"));
-    // A domain with the host's CPU needs every feature of the source, which libvirt does not check.
-    boolean hostCpu =
-        xml.root().attributes("cpu", "mode").stream()
-            .anyMatch(List.of("host-passthrough", "maximum")::contains);
-    if (hostCpu || xml.root().first("cpu/model").isPresent()) {
-      checkCpu(hostCpu ? ours : xml.text(), problems);
+    if ((hasHostCpu() || xml.root().first("cpu/model").isPresent())
+        && answers.read(cpuComparison()).isEmpty()) {
+      problems.add("the CPU is not compatible: " + answers.error(cpuComparison()));
     }
+  }
+
+  private boolean hasHostCpu() {
+    return xml.root().attributes("cpu", "mode").stream()
+        .anyMatch(List.of("host-passthrough", "maximum")::contains);
   }
 
   private static List<String> firmware(String capabilities) {
@@ -111,21 +155,15 @@ record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {
     }
   }
 
-  private void checkCpu(String description, List<String> problems) throws InterruptedException {
-    try {
-      PrivateFiles.replace(scratch, description);
-      Answer answer =
-          target.run(forThisHypervisor("hypervisor-cpu-compare", "--error", "--file=" + scratch));
-      if (answer.written().isEmpty()) {
-        problems.add("the CPU is not compatible: " + answer.result("virsh").reason());
-      }
-      Files.delete(scratch);
-    } catch (IOException e) {
-      problems.add("the CPU cannot be checked: " + e);
-    }
+  private List<String> capabilities() {
+    return forThisHypervisor("domcapabilities");
   }
 
-  private String[] forThisHypervisor(String... command) {
+  private List<String> cpuComparison() {
+    return forThisHypervisor("hypervisor-cpu-compare", "--error", "--file=" + scratch);
+  }
+
+  private List<String> forThisHypervisor(String... command) {
     LibvirtXml root = xml.root();
     return Stream.of(
             Stream.of(command),
@@ -133,6 +171,6 @@ record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {
             root.attributes("os/type", "arch").stream().map("--arch="::concat),
             root.attributes("os/type", "machine").stream().map("--machine="::concat))
         .flatMap(words -> words)
-        .toArray(String[]::new);
+        .toList();
   }
 }

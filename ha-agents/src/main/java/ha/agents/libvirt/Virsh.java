@@ -11,8 +11,11 @@ import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Runs {@code virsh} against one libvirt daemon. Decisions use exit codes and documented output,
@@ -25,6 +28,8 @@ record Virsh(AgentCall call, String uri, Duration responseTimeout) {
 
   /** The namespace of a metadata element that is set for the duration of a migration. */
   private static final String MIGRATION_MARK = "urn:ha:migration";
+
+  private static final String SEPARATOR = "=end-of-query=";
 
   static Virsh local(AgentCall call) {
     return new Virsh(
@@ -49,6 +54,26 @@ record Virsh(AgentCall call, String uri, Duration responseTimeout) {
   /** The complete standard output of a command; empty if the command failed. */
   Optional<String> read(String... arguments) throws InterruptedException {
     return query(arguments).written();
+  }
+
+  /**
+   * Runs several queries over one connection, and returns the output of each. A failed query has no
+   * output. The map is empty if the last query has failed.
+   */
+  Map<List<String>, String> readAll(List<List<String>> queries) throws InterruptedException {
+    String script =
+        queries.stream()
+            .map(words ->
+                words.stream()
+                    .map(word -> "'" + word.replace("'", "'\\''") + "'")
+                    .collect(Collectors.joining(" ")))
+            .collect(Collectors.joining("; echo " + SEPARATOR + "; "));
+    String[] outputs = read(script).map(all -> all.split(SEPARATOR, -1)).orElse(new String[0]);
+    return outputs.length != queries.size()
+        ? Map.of()
+        : IntStream.range(0, outputs.length)
+            .boxed()
+            .collect(Collectors.toMap(queries::get, i -> outputs[i].strip()));
   }
 
   private Answer query(String... arguments) throws InterruptedException {

@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
@@ -361,9 +362,27 @@ final class RealLibvirtTest extends AgentContract {
   }
 
   @Test
+  void connectsOnceForTheChecksAndNotDuringThePause() throws Exception {
+    boot();
+    List<String> clients = new CopyOnWriteArrayList<>();
+    alice.calls.running((command, deadline) -> {
+      if (command.arguments().contains("--connect=" + bob.host.uri())) {
+        clients.add(command.arguments().getFirst());
+      }
+      return alice.host.commands().run(command, deadline);
+    });
+    assertThat(alice.run(Operation.MIGRATE_TO)).isEqualTo(AgentResult.OK);
+    assertThat(bob.host.virsh("domstate", "web")).isEqualTo("running");
+    assertThat(clients).containsExactly("virsh", "sh");
+  }
+
+  @Test
   void theTargetResumesTheGuestIfTheSourceCouldNot() throws Exception {
     boot();
-    intercept("resume", (_, _) -> new CommandOutcome.Exited(1, "error", Duration.ZERO));
+    alice.calls.running((command, deadline) ->
+        command.arguments().contains("sh") || command.arguments().contains("resume")
+            ? new CommandOutcome.Exited(1, "error", Duration.ZERO)
+            : alice.host.commands().run(command, deadline));
     assertThat(alice.run(Operation.MIGRATE_TO)).isEqualTo(AgentResult.OK);
     assertThat(bob.host.virsh("domstate", "web")).isEqualTo("paused");
     // If the source is lost now, a probe must not mistake the copy for a working VM.
