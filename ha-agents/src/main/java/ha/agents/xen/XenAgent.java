@@ -16,6 +16,7 @@ import ha.agents.ResourceAgent;
 import ha.agents.ResourceNotes;
 import ha.agents.Seen;
 import ha.agents.WrongParameter;
+import ha.agents.command.Following;
 import ha.agents.vm.MigrationWatch;
 import ha.agents.vm.VmParameters;
 import ha.agents.xen.Domain.State;
@@ -386,13 +387,26 @@ public final class XenAgent implements ResourceAgent {
     if (!domain.get().mayRun()) {
       return AgentResult.failed("not migrated: " + domain.get().sentence());
     }
-    AgentResult result =
-        new MigrationWatch(call, cluster)
-            .run(
-                () ->
-                    new Migration(call, identity.get(), host.get()).run(domain.get(), disks(call)),
-                new SaveHelper(system, domain.get().id(), domain.get().memoryMib() << 20));
-    return result instanceof Ok ? forget(call) : result;
+    return migrate(call, domain.get(), new Migration(call, identity.get(), host.get()));
+  }
+
+  private AgentResult migrate(AgentCall call, Domain domain, Migration migration)
+      throws InterruptedException {
+    MigrationWatch watch = new MigrationWatch(call, cluster);
+    PauseTimer timer = new PauseTimer();
+    try (Following _ =
+        call.commands()
+            .follow(PauseTimer.watch(domain.id()), _ -> timer.onEvent(call.clock().now()))) {
+      AgentResult result =
+          watch.run(
+              () -> migration.run(domain, disks(call)),
+              new SaveHelper(system, domain.id(), domain.memoryMib() << 20));
+      if (!(result instanceof Ok)) {
+        return result;
+      }
+    }
+    timer.pause().ifPresent(watch::reportPause);
+    return forget(call);
   }
 
   private List<String> disks(AgentCall call) {
