@@ -60,6 +60,19 @@ class CancelTest extends HandlerScene {
   }
 
   @Test
+  void stayFromTheOperationDefaultsAllowsACancellation() {
+    inForce = read(YAML + "defaults: {operations: {on-fail: stay}}\n");
+    String progress =
+        Json.text(new MigrationProgress("m1", 40, Optional.empty(), Optional.empty()));
+    commit(
+        new LedgerEntry.AttributeChanged(
+            AT, ALICE, MigrationProgress.attribute(WEB), Optional.of(progress), "agent"));
+    submit(new Order.CancelOrder("migration/web", ""));
+    assertThat(record.attributes().get(ALICE))
+        .containsEntry(MigrationProgress.cancelAttribute(WEB), "m1");
+  }
+
+  @Test
   void theStopOfARemovedResourceCanBeCleared() {
     submit(new Order.TargetRoleOrder(WEB, Role.STOPPED, Optional.empty(), ""));
     inForce = read(YAML.replace("web:", "other:"));

@@ -4,14 +4,15 @@ import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.daemon.api.view.ApiView;
+import ha.daemon.controller.state.FailureRules;
 import ha.model.NodeName;
-import ha.model.definition.AttributeSet;
-import ha.model.definition.OptionNames;
+import ha.model.OperationKey;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.message.Fix;
 import ha.model.vm.MigrationProgress;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,10 +56,9 @@ record MigrationCancellation(ApiView situation, Primitive vm, String author) {
 
   /** An aborted migration is a failed one, which by default restarts the VM. */
   private void requireStay() throws Refusal {
-    if (vm.operations().stream()
-        .filter(operation -> operation.name().equals("migrate_to"))
-        .noneMatch(operation ->
-            AttributeSet.says(operation.options(), OptionNames.Operation.ON_FAIL, "stay"))) {
+    OperationKey migration = new OperationKey(vm.id(), "migrate_to", Duration.ZERO);
+    if (!FailureRules.reaction(vm, migration, situation.whileLeading(), situation.at())
+        .equals(Optional.of("stay"))) {
       throw new Refusal(
           Kind.REFUSED,
           RequestError.MIGRATION_NOT_CANCELABLE,

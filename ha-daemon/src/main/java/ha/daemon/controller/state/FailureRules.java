@@ -2,6 +2,7 @@ package ha.daemon.controller.state;
 
 import ha.model.Durations;
 import ha.model.NodeName;
+import ha.model.OperationKey;
 import ha.model.ResourceId;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
@@ -132,23 +133,26 @@ public final class FailureRules {
   /** What {@code on-fail} says, with rules as of a time; empty if it is written nowhere. */
   public static Optional<String> reaction(
       OperationRecord result, IndexedDefinitions indexed, Instant at) {
-    Primitive primitive = indexed.primitive(result.resource()).orElse(null);
-    if (primitive == null) {
-      return Optional.empty();
-    }
+    return indexed
+        .primitive(result.resource())
+        .flatMap(primitive -> reaction(primitive, result.key(), indexed.definitions(), at));
+  }
+
+  /** The same for an operation that has not ended yet. */
+  public static Optional<String> reaction(
+      Primitive primitive, OperationKey key, Definitions definitions, Instant at) {
     List<AttributeSet> own =
         primitive.operations().stream()
-            .filter(
-                o -> o.name().equals(result.operation()) && o.interval().equals(result.interval()))
+            .filter(o -> o.name().equals(key.operation()) && o.interval().equals(key.interval()))
             .flatMap(o -> o.options().stream())
             .toList();
     RuleContext context =
         RuleContext.at(at)
             .forAgent(primitive.agent())
-            .forOperation(result.operation(), result.interval());
+            .forOperation(key.operation(), key.interval());
     Map<String, String> values = new TreeMap<>();
     AttributeSets.addMissing(values, own, context);
-    AttributeSets.addMissing(values, indexed.definitions().operationDefaults(), context);
+    AttributeSets.addMissing(values, definitions.operationDefaults(), context);
     return Optional.ofNullable(values.get(OptionNames.Operation.ON_FAIL));
   }
 
