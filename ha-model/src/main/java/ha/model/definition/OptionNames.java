@@ -18,6 +18,7 @@ public final class OptionNames {
     public static final String FENCE_ACTION = "fence-action";
     public static final String FENCE_TIMEOUT = "fence-timeout";
     public static final String STARTUP_FENCING = "startup-fencing";
+    public static final String MIGRATION_LIMIT = "migration-limit";
     public static final String CONCURRENT_FENCING = "concurrent-fencing";
     public static final String PRIORITY_FENCING_DELAY = "priority-fencing-delay";
     public static final String MAINTENANCE = "maintenance";

@@ -89,6 +89,17 @@ final class AliasesTest {
   }
 
   @Test
+  void theMigrationLimitNeedsUpgradedNodes() {
+    String text =
+        "cluster: {name: c, fencing: false, migration-limit: 2}\nnodes: {a: {links: [10.0.0.1]}}\n";
+    assertThat(new YamlReader().read("file", text).definitions()).isPresent();
+    assertThat(YamlReader.errorsBeforeUpgrade("file", text))
+        .singleElement()
+        .asString()
+        .contains("migration-limit");
+  }
+
+  @Test
   void aResourceOverridesItsTemplateUnderEitherName() {
     String file =
         file(

@@ -19,7 +19,7 @@ final class ImportedValues {
     return switch (option.kind()) {
       case Kind.Flag flag -> flag.readKindly(text);
       case Kind.Span _ -> Durations.readAny(text).flatMap(ImportedValues::duration);
-      case Kind.Whole _ -> count(text);
+      case Kind.Whole range -> count(text).flatMap(range::read);
       case Kind.Limit _ -> isInfinite(text) ? Optional.of(Score.INFINITY.toString()) : count(text);
       case Kind.Preference score -> score(text).map(Score::toString);
       case Kind.Word known -> word(known.words(), text);

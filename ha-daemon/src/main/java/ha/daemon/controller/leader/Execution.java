@@ -1,22 +1,16 @@
 package ha.daemon.controller.leader;
 
 import ha.api.ProgressPage.Kind;
-import ha.daemon.controller.event.ControllerEffect;
 import ha.daemon.controller.event.ControllerMessage;
 import ha.daemon.controller.event.Step;
 import ha.daemon.controller.plan.PreparedPlan;
 import ha.daemon.controller.plan.Transition;
 import ha.daemon.controller.state.ControllerView;
 import ha.daemon.controller.state.DeferredAction;
-import ha.daemon.controller.state.FenceRequests;
 import ha.daemon.controller.state.InFlight;
 import ha.daemon.controller.state.IncomingMigration;
-import ha.daemon.controller.state.Now;
-import ha.daemon.controller.state.ResultText;
 import ha.membership.agreement.AgreementEffect;
-import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.Build;
-import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -24,16 +18,14 @@ import ha.model.Term;
 import ha.model.history.OperationOutcome;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeFact;
-import ha.model.ledger.OperatorOverride;
-import ha.model.ledger.StaysOff;
 import ha.model.message.Fix;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
-import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.Standing;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -192,13 +184,47 @@ final class Execution {
       StartPreconditions preconditions = new StartPreconditions(view, transition, members);
       InFlightLimit limit = new InFlightLimit(transition.prepared(), members);
       BitSet ready = transition.ready();
+      List<Integer> queued = new ArrayList<>();
       for (int index = ready.nextSetBit(0); index >= 0; index = ready.nextSetBit(index + 1)) {
-        if (limit.allows(index) && begin(index, view, preconditions, step)) {
+        if (!limit.allows(index)) {
+          continue;
+        }
+        if (transition.action(index) instanceof PlannedAction.Operation o
+            && MigrationSlots.needsSlot(o)) {
+          queued.add(index);
+        } else if (begin(index, view, preconditions, step)) {
           progressed = true;
           limit.given(index);
         }
       }
+      // These come last, so that a migration keeps its slot from one of its steps to the next.
+      if (!progressed && !queued.isEmpty()) {
+        progressed = beginMigrationStep(queued, view, preconditions, step);
+      }
     }
+  }
+
+  /** Begins at most one of the actions. A VM whose volume is already promoted goes first. */
+  private boolean beginMigrationStep(
+      List<Integer> queued, ControllerView view, StartPreconditions preconditions, Step step) {
+    MigrationSlots slots = new MigrationSlots(view.definitions(), members.values());
+    queued.sort(Comparator.comparing(index -> !MigrationSlots.isMigration(operation(index))));
+    for (int index : queued) {
+      if (slots.isFreeFor(operation(index))) {
+        int blocked = held.size();
+        if (begin(index, view, preconditions, step)) {
+          return true;
+        }
+        if (held.size() == blocked) {
+          slots.occupy(operation(index)); // It only waits for a node's reply.
+        }
+      }
+    }
+    return false;
+  }
+
+  private PlannedAction.Operation operation(int index) {
+    return (PlannedAction.Operation) transition.action(index);
   }
 
   /** Returns whether the action began or is done; false leaves it waiting. */
@@ -209,7 +235,8 @@ final class Execution {
         return operate(index, o, view, preconditions, step);
       }
       case PlannedAction.Fence f -> {
-        return fence(index, f, view, step);
+        return new FenceDispatch(self, members, fences, entries, recordsCauses, transition)
+            .begin(index, f, view, step);
       }
       case PlannedAction.CancelRecurring c -> member(c.node()).ifPresent(m -> m.cancel(c, step));
       case PlannedAction.ReleaseNode r -> {
@@ -308,11 +335,14 @@ final class Execution {
     }
     NodeName node = action.migrationTarget().get();
     MemberState target = members.get(node);
-    if (target == null || target.prepared().remove(action.resource())) {
+    IncomingMigration arrival = IncomingMigration.of(action, source.incarnation());
+    // While the migration waited for a slot, a cleanup may have made the target forget it.
+    if (target == null
+        || (target.prepared().remove(action.resource())
+            && target.arrivals().of(action.resource()).equals(Optional.of(arrival)))) {
       return true;
     }
     if (!target.isAwaited(action.resource())) {
-      IncomingMigration arrival = IncomingMigration.of(action, source.incarnation());
       target.expect(arrival, step);
     }
     return false;
@@ -398,103 +428,5 @@ final class Execution {
     arrivals.forEach(a -> member.forget(a.resource(), step));
     overtaken |= !arrivals.isEmpty();
     return !arrivals.isEmpty();
-  }
-
-  // ---- fencing -------------------------------------------------------------------------------
-
-  private boolean fence(int index, PlannedAction.Fence fence, ControllerView view, Step step) {
-    NodeName node = fence.node();
-    if (!areCausesRecorded(node, view, step)) {
-      return false;
-    }
-    Optional<String> lost =
-        LossCause.why(node, view.record(), step.wall()).filter(_ -> fence.isNodeLost());
-    String reason = lost.orElse(fence.cause()) + price(fence);
-    if (node.equals(self)) {
-      boolean said = LossCause.askedFor(node, view.record()).isPresent();
-      return condemnSelf(index, reason, said, step);
-    }
-    Incarnation incarnation = view.record().node(node).incarnation();
-    LedgerEntry order = new LedgerEntry.FenceOrdered(step.wall(), node, incarnation, reason);
-    boolean isMember = members.containsKey(node);
-    if (isMember && !view.record().isFenceOrdered(node, incarnation)) {
-      // A member learns of it by the ledger, and only then lets its watchdog run out. A device that
-      // counts on that must not begin to count before.
-      if (entries.isEmpty()) {
-        entries.append(order, step);
-      }
-      return false;
-    }
-    transition.running(index);
-    Optional<FenceMode> ordered = orderedMode(node, view, step.now());
-    if (ordered.isEmpty() && fences.isOff(node, incarnation)) {
-      return true; // This plan was made before the device answered; the next one knows it.
-    }
-    // An expired request no longer causes a fence, but it still keeps the node off.
-    boolean staysOff = StaysOff.isRequested(view.record(), node);
-    FenceMode mode = staysOff ? FenceMode.OFF : ordered.orElse(fence.mode());
-    if (fences.want(node, incarnation, mode, reason, step)
-        && !view.record().isFenceOrdered(node, incarnation)) {
-      entries.append(order, step);
-    }
-    return true;
-  }
-
-  /**
-   * The failures that get a member fenced are committed first. Otherwise the node would try the
-   * same resource after its reboot, and be fenced again (safety rule S8).
-   */
-  private boolean areCausesRecorded(NodeName node, ControllerView view, Step step) {
-    List<LedgerEntry> causes =
-        member(node)
-            .filter(_ -> recordsCauses && members.size() > 1) // A lone leader is not fenced.
-            .map(member -> FenceCauses.unrecorded(node, member, view, step.wall()))
-            .orElse(List.of());
-    if (!causes.isEmpty() && entries.isEmpty()) {
-      entries.append(causes, step);
-    }
-    return causes.isEmpty();
-  }
-
-  /** What goes down with a node that is alive, so that people see what the fencing costs. */
-  private String price(PlannedAction.Fence fence) {
-    List<String> running =
-        member(fence.node()).stream()
-            .flatMap(member -> member.history().active().stream())
-            .map(ResourceId::value)
-            .toList();
-    return running.isEmpty() ? "" : "; this interrupts " + ResultText.few(running, ", ");
-  }
-
-  /** As whoever ordered it wants it; empty if nobody did, or if it was done. */
-  private static Optional<FenceMode> orderedMode(NodeName node, ControllerView view, Now now) {
-    return view.record()
-        .override("fence/" + node)
-        .filter(order -> !FenceRequests.isFulfilled(view.record(), node, order))
-        .filter(order -> order.override().isInForce(now.wall()))
-        .flatMap(order ->
-            order.override() instanceof OperatorOverride.FenceWanted wanted
-                ? Optional.of(wanted.mode())
-                : Optional.empty());
-  }
-
-  /** The others have to do it, and what this node has to switch on again comes first. */
-  private boolean condemnSelf(int index, String reason, boolean said, Step step) {
-    if (members.size() > 1 && !fences.isIdle()) {
-      return false;
-    }
-    if (members.size() > 1 && !said) {
-      if (entries.isEmpty()) {
-        entries.append(LossCause.asking(self, reason, step.wall()), step);
-      }
-      return false;
-    }
-    transition.running(index);
-    if (members.size() == 1) {
-      step.say("this node will not be fenced, because no other member could power it on again");
-    } else {
-      step.add(new ControllerEffect.ForAgreement(new AgreementEvent.Condemned(reason)));
-    }
-    return true;
   }
 }

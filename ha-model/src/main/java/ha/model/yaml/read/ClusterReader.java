@@ -6,6 +6,7 @@ import ha.model.definition.ClusterSettings;
 import ha.model.definition.DefinitionKeys;
 import ha.model.definition.DetectionBounds;
 import ha.model.definition.FenceDeviceDefinition;
+import ha.model.definition.OptionNames;
 import ha.model.definition.SourcePosition;
 import ha.model.key.Keys;
 import ha.model.yaml.syntax.FindingCode;
@@ -60,6 +61,10 @@ public final class ClusterReader {
             OptionReader.listedValues(fields.take("options"))
                 .flatMap(values -> values.entries().stream()))
         .forEach(entry -> fields.context.clusterPlaces.putIfAbsent(entry.key(), entry.position()));
+    String limit = OptionNames.Cluster.MIGRATION_LIMIT;
+    Optional.ofNullable(fields.context.clusterPlaces.get(limit))
+        .ifPresent(at ->
+            fields.context.findings.needsUpgrade(at, "the option '" + limit + "'", "remove it"));
     Keys options = DefinitionKeys.CLUSTER_OPTIONS;
     return OptionReader.options(fields, OPTIONS_ID, options, options);
   }

@@ -1,0 +1,132 @@
+package ha.daemon.controller.leader;
+
+import ha.daemon.controller.event.ControllerEffect;
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.plan.Transition;
+import ha.daemon.controller.state.ControllerView;
+import ha.daemon.controller.state.FenceRequests;
+import ha.daemon.controller.state.Now;
+import ha.daemon.controller.state.ResultText;
+import ha.membership.agreement.AgreementEvent;
+import ha.model.Incarnation;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.StaysOff;
+import ha.model.plan.PlannedAction;
+import ha.model.plan.PlannedAction.FenceMode;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * Starts the fence actions of one plan.
+ *
+ * @param recordsCauses the cluster's format can record why a member is fenced
+ */
+record FenceDispatch(
+    NodeName self,
+    SortedMap<NodeName, MemberState> members,
+    LeaderFencings fences,
+    PendingEntries entries,
+    boolean recordsCauses,
+    Transition transition) {
+
+  /** False leaves the action waiting. */
+  boolean begin(int index, PlannedAction.Fence fence, ControllerView view, Step step) {
+    NodeName node = fence.node();
+    if (!areCausesRecorded(node, view, step)) {
+      return false;
+    }
+    Optional<String> lost =
+        LossCause.why(node, view.record(), step.wall()).filter(_ -> fence.isNodeLost());
+    String reason = lost.orElse(fence.cause()) + price(fence);
+    if (node.equals(self)) {
+      boolean said = LossCause.askedFor(node, view.record()).isPresent();
+      return condemnSelf(index, reason, said, step);
+    }
+    Incarnation incarnation = view.record().node(node).incarnation();
+    LedgerEntry order = new LedgerEntry.FenceOrdered(step.wall(), node, incarnation, reason);
+    boolean isMember = members.containsKey(node);
+    if (isMember && !view.record().isFenceOrdered(node, incarnation)) {
+      // A member learns of it by the ledger, and only then lets its watchdog run out. A device that
+      // counts on that must not begin to count before.
+      if (entries.isEmpty()) {
+        entries.append(order, step);
+      }
+      return false;
+    }
+    transition.running(index);
+    Optional<FenceMode> ordered = orderedMode(node, view, step.now());
+    if (ordered.isEmpty() && fences.isOff(node, incarnation)) {
+      return true; // This plan was made before the device answered; the next one knows it.
+    }
+    // An expired request no longer causes a fence, but it still keeps the node off.
+    boolean staysOff = StaysOff.isRequested(view.record(), node);
+    FenceMode mode = staysOff ? FenceMode.OFF : ordered.orElse(fence.mode());
+    if (fences.want(node, incarnation, mode, reason, step)
+        && !view.record().isFenceOrdered(node, incarnation)) {
+      entries.append(order, step);
+    }
+    return true;
+  }
+
+  /**
+   * The failures that get a member fenced are committed first. Otherwise the node would try the
+   * same resource after its reboot, and be fenced again (safety rule S8).
+   */
+  private boolean areCausesRecorded(NodeName node, ControllerView view, Step step) {
+    List<LedgerEntry> causes =
+        Optional.ofNullable(members.get(node))
+            .filter(_ -> recordsCauses && members.size() > 1) // A lone leader is not fenced.
+            .map(member -> FenceCauses.unrecorded(node, member, view, step.wall()))
+            .orElse(List.of());
+    if (!causes.isEmpty() && entries.isEmpty()) {
+      entries.append(causes, step);
+    }
+    return causes.isEmpty();
+  }
+
+  /** What goes down with a node that is alive, so that people see what the fencing costs. */
+  private String price(PlannedAction.Fence fence) {
+    List<String> running =
+        Optional.ofNullable(members.get(fence.node())).stream()
+            .flatMap(member -> member.history().active().stream())
+            .map(ResourceId::value)
+            .toList();
+    return running.isEmpty() ? "" : "; this interrupts " + ResultText.few(running, ", ");
+  }
+
+  /** As whoever ordered it wants it; empty if nobody did, or if it was done. */
+  private static Optional<FenceMode> orderedMode(NodeName node, ControllerView view, Now now) {
+    return view.record()
+        .override("fence/" + node)
+        .filter(order -> !FenceRequests.isFulfilled(view.record(), node, order))
+        .filter(order -> order.override().isInForce(now.wall()))
+        .flatMap(order ->
+            order.override() instanceof OperatorOverride.FenceWanted wanted
+                ? Optional.of(wanted.mode())
+                : Optional.empty());
+  }
+
+  /** The others have to do it, and what this node has to switch on again comes first. */
+  private boolean condemnSelf(int index, String reason, boolean said, Step step) {
+    if (members.size() > 1 && !fences.isIdle()) {
+      return false;
+    }
+    if (members.size() > 1 && !said) {
+      if (entries.isEmpty()) {
+        entries.append(LossCause.asking(self, reason, step.wall()), step);
+      }
+      return false;
+    }
+    transition.running(index);
+    if (members.size() == 1) {
+      step.say("this node will not be fenced, because no other member could power it on again");
+    } else {
+      step.add(new ControllerEffect.ForAgreement(new AgreementEvent.Condemned(reason)));
+    }
+    return true;
+  }
+}
