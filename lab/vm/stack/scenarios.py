@@ -169,7 +169,7 @@ def standby(run):
     lab.wait("bob has the file system again", lambda: lab.bob.run("mountpoint -q /srv/xen")[0] == 0, 240)
     run.say("bob has the file system again")
     run.act("hactl migrate web --to bob")
-    lab.hactl(lab.alice, "migrate web --to bob --yes --timeout 10min --reason lab", timeout=700)
+    run.say(lab.hactl(lab.alice, "migrate web --to bob --yes --timeout 10min --reason lab", timeout=700).splitlines()[-1])
     whole(run, 60, {"web": "bob", "mail": "alice"})
     begun = [m for m in DOMAINS if records.latest(m).boot != boots[m]]
     if begun:

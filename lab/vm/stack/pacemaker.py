@@ -1,0 +1,110 @@
+"""Runs the VM of the tutorial under Corosync and Pacemaker, with VirtualDomain and ocf:linbit:drbd."""
+
+import re
+
+from stack import layout
+from stack.lab import Lab
+from stack.volume_faults import PATIENCE, VOLUME
+from stack.xen_tutorial import VM
+
+DOMAIN_FILE = f"/etc/{VM}.xml"
+HANDLERS = 'fence-peer "/usr/lib/drbd/crm-fence-peer.sh"; after-resync-target "/usr/lib/drbd/crm-unfence-peer.sh";'
+
+
+def corosync_conf(token_ms: int) -> str:
+    nodes = "".join(
+        f"node {{\nname: {name}\nnodeid: {n}\nring0_addr: 10.0.0.{n}\nring1_addr: 192.168.9.{n}\n}}\n"
+        for n, name in enumerate(layout.NODES, 1)
+    )
+    return (
+        f"totem {{\nversion: 2\ncluster_name: lab\ntoken: {token_ms}\ncrypto_cipher: aes256\ncrypto_hash: sha256\n}}\n"
+        f"nodelist {{\n{nodes}}}\n"
+        "quorum {\nprovider: corosync_votequorum\ntwo_node: 1\n}\n"
+        "logging {\nto_syslog: yes\n}\n"
+    )
+
+
+def fence_device(node: str) -> str:
+    """It has no delay, and does not sleep after a command. Both favor Pacemaker."""
+    values = {
+        "pcmk_host_list": node,
+        "ip": f"10.0.9.{layout.number(node)}",
+        "username": layout.BMC_USER,
+        "password": layout.BMC_PASSWORD,
+        "lanplus": "1",
+        "cipher": "3",
+        "privlvl": "operator",
+        "power_wait": "0",
+    }
+    pairs = "".join(f'<nvpair id="{node}-{key}" name="{key}" value="{value}"/>' for key, value in values.items())
+    return f"""\
+<primitive id="{node}-bmc" class="stonith" type="fence_ipmilan">
+  <instance_attributes id="{node}-parameters">{pairs}</instance_attributes>
+</primitive>"""
+
+
+# The monitor intervals are those that the agents recommend. With "off", a failover does not wait for the power-on.
+CONFIGURATION = f"""\
+<configuration>
+<crm_config><cluster_property_set id="cib-bootstrap-options">
+  <nvpair id="action" name="stonith-action" value="off"/>
+</cluster_property_set></crm_config>
+<nodes><node id="1" uname="alice"/><node id="2" uname="bob"/></nodes>
+<resources>
+  {fence_device("alice")}{fence_device("bob")}
+  <clone id="volume">
+    <meta_attributes id="volume-options">
+      <nvpair id="promotable" name="promotable" value="true"/><nvpair id="notify" name="notify" value="true"/>
+    </meta_attributes>
+    <primitive id="drbd" class="ocf" provider="linbit" type="drbd">
+      <instance_attributes id="drbd-parameters">
+        <nvpair id="drbd-resource" name="drbd_resource" value="{VOLUME}"/>
+      </instance_attributes>
+      <operations>
+        <op id="drbd-promoted" name="monitor" interval="10s" role="Promoted"/>
+        <op id="drbd-unpromoted" name="monitor" interval="20s" role="Unpromoted"/>
+      </operations>
+    </primitive>
+  </clone>
+  <primitive id="vm" class="ocf" provider="heartbeat" type="VirtualDomain">
+    <instance_attributes id="vm-parameters">
+      <nvpair id="vm-config" name="config" value="{DOMAIN_FILE}"/>
+      <nvpair id="vm-hypervisor" name="hypervisor" value="qemu:///system"/>
+    </instance_attributes>
+    <operations><op id="vm-monitor" name="monitor" interval="10s"/></operations>
+  </primitive>
+</resources>
+<constraints>
+  <rsc_colocation id="together" rsc="vm" with-rsc="volume" with-rsc-role="Promoted" score="INFINITY"/>
+  <rsc_order id="order" first="volume" first-action="promote" then="vm" then-action="start"/>
+</constraints>
+<rsc_defaults><meta_attributes id="resource-defaults">
+  <nvpair id="stickiness" name="resource-stickiness" value="100"/>
+</meta_attributes></rsc_defaults>
+<op_defaults><meta_attributes id="operation-defaults">
+  <nvpair id="timeout" name="timeout" value="120s"/>
+</meta_attributes></op_defaults>
+</configuration>
+"""
+
+
+def start(lab: Lab, token_ms: int) -> None:
+    script = f"""set -e
+cat >/etc/corosync/corosync.conf <<'END'
+{corosync_conf(token_ms)}END
+(umask 077; for i in $(seq 8); do cat /etc/had/key; done >/etc/corosync/authkey)
+sed -i 's|fence-peer .*|{HANDLERS}|' /etc/drbd.d/{VOLUME}.res
+systemctl enable --now pacemaker
+"""
+    lab.together(lambda node: node.must(script, PATIENCE))
+    lab.wait("Pacemaker is idle", lambda: is_idle(lab), PATIENCE, pause=3)
+    lab.alice.must(f"cibadmin --replace --scope configuration --xml-pipe <<'END'\n{CONFIGURATION}END")
+
+
+def is_idle(lab: Lab) -> bool:
+    """True if both nodes have joined, nothing is in progress, and DRBD's handler has removed its constraint."""
+    # While no controller is elected, crmadmin can loop forever at full CPU load.
+    state = lab.alice.run("cibadmin --query")[1]
+    if controller := re.search(r'dc-uuid="([12])"', state):
+        state += lab.alice.run(f"timeout -s KILL 10 crmadmin --status {layout.NODES[int(controller[1]) - 1]}")[1]
+    return bool("S_IDLE" in state and state.count('join="member"') == 2 and "drbd-fence-by-handler" not in state)
