@@ -42,6 +42,7 @@ nav:
       - Set up:
           - docs/INSTALL.md
           - docs/FENCING.md
+          - docs/REDFISH.md
           - docs/FENCE-TESTING.md
           - docs/WITNESS.md
           - docs/VOLUMES.md

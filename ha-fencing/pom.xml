@@ -8,7 +8,7 @@
   </parent>
   <artifactId>ha-fencing</artifactId>
   <name>ha-fencing</name>
-  <description>Fence devices: native IPMI, verified off, topology, delays; a simulated BMC</description>
+  <description>Fence devices: native IPMI and Redfish, verified off, topology, delays; a simulated BMC</description>
 
   <properties>
     <test.classes>concurrent</test.classes>
@@ -19,6 +19,7 @@
   <dependencies>
     <dependency><groupId>ha</groupId><artifactId>ha-model</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-posix</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -70,6 +70,16 @@ class CheckTest {
   }
 
   @Test
+  void aRedfishDeviceSharesThePowerAndNeedsACertificate() throws IOException {
+    Run run = checkWith("{agent: redfish, address: 10.0.9.1, user: ha, password-file: alice}");
+
+    assertThat(run.out())
+        .contains(
+            "every fence device of node 'alice' loses power",
+            "error: fence device 'alice-bmc': 'certificate'");
+  }
+
+  @Test
   void aNodeThatOnlyItsOwnControllerCanFenceIsWarnedOf() throws IOException {
     Run run = checkWith("{agent: ipmi, address: 10.0.9.1, user: ha, password-file: alice}");
 

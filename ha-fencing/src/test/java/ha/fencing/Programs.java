@@ -29,7 +29,7 @@ public final class Programs {
   /** Also where the system keeps what is meant for root, which is not in everybody's PATH. */
   private static Optional<String> find(String program) {
     return Stream.of("/usr/sbin", "/usr/bin", "/sbin", "/bin")
-        .map(d -> Path.of(d, program))
+        .map(d -> Path.of(d).resolve(program))
         .filter(Files::isExecutable)
         .map(Path::toString)
         .findFirst();

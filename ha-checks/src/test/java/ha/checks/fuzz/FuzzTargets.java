@@ -27,7 +27,8 @@ public final class FuzzTargets {
               Map.entry("keepalived", ImportTarget::keepalived),
               Map.entry("link", LinkTarget::new),
               Map.entry("log", LogTarget::new),
-              Map.entry("message", MessageTarget::new)));
+              Map.entry("message", MessageTarget::new),
+              Map.entry("redfish", RedfishTarget::new)));
 
   private FuzzTargets() {}
 

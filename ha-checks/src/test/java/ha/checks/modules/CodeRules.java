@@ -46,6 +46,7 @@ final class CodeRules {
     "ha.fencing.agent..",
     "ha.fencing.disk..",
     "ha.fencing.ipmi..",
+    "ha.fencing.redfish..",
     "ha.fencing.watchdog..",
     "ha.storage.host..",
     "ha.e2e.."

@@ -24,6 +24,8 @@ public enum Cause {
   PRIVILEGE(Kind.LASTING),
   /** Device and client have no allowed cipher suite in common. */
   CIPHER(Kind.LASTING),
+  /** The device presents a certificate other than the configured one. */
+  CERTIFICATE(Kind.LASTING),
   /** The device answers, but has no time or no session for us. */
   BUSY(Kind.TRANSIENT),
   /** The deadline passed before the operation was finished; the power state is unknown. */

@@ -1,9 +1,10 @@
 package ha.fencing.ipmi;
 
+import ha.fencing.device.BmcDevice;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
-import ha.fencing.device.FenceDevice;
 import ha.fencing.device.FenceResult;
+import ha.fencing.device.HostResolver;
 import ha.fencing.device.PowerState;
 import ha.fencing.device.Secret;
 import ha.fencing.device.Target;
@@ -21,7 +22,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** The BMC of one node, over IPMI 2.0. Thread-safe; one operation at a time per BMC. */
-public final class IpmiDevice implements FenceDevice {
+public final class IpmiDevice implements BmcDevice {
   private static final int LONGEST_SECRET = 20;
   private static final Duration TAKING = Duration.ofSeconds(2);
   private static final String TOO_LONG =
@@ -132,10 +133,7 @@ public final class IpmiDevice implements FenceDevice {
             what + ", and the previous password could not be restored: " + back.detail());
   }
 
-  /**
-   * The number of the machine that the BMC is in, as it tells it: in which order its bytes come
-   * differs between makers. Empty if it tells none in time.
-   */
+  @Override
   public Optional<byte[]> systemGuid(Deadline deadline) {
     AtomicReference<Optional<byte[]>> told = new AtomicReference<>(Optional.empty());
     FenceResult asked =
@@ -180,7 +178,8 @@ public final class IpmiDevice implements FenceDevice {
       if (password.length() > LONGEST_SECRET || kg.length() > LONGEST_SECRET) {
         return FenceResult.failed(Cause.BAD_CONFIGURATION, TOO_LONG);
       }
-      Optional<InetSocketAddress> address = bmc.resolve(settings, deadline);
+      Optional<InetSocketAddress> address =
+          HostResolver.resolve(settings.host(), settings.port(), deadline);
       if (address.isEmpty()) {
         return FenceResult.failed(
             Cause.UNREACHABLE, "host name '" + settings.host() + "' could not be resolved");

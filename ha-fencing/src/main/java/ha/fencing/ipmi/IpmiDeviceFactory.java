@@ -3,6 +3,7 @@ package ha.fencing.ipmi;
 import ha.fencing.device.DeviceBuild;
 import ha.fencing.device.DeviceFactory;
 import ha.fencing.device.DeviceParameters;
+import ha.fencing.device.HostResolver;
 import ha.fencing.ipmi.wire.Privilege;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.system.SecretFile;
@@ -29,7 +30,7 @@ public final class IpmiDeviceFactory implements DeviceFactory {
     }
     IpmiSettings settings =
         new IpmiSettings(
-            strip(in.text("address").orElse("")),
+            HostResolver.withoutBrackets(in.text("address").orElse("")),
             in.number("port"),
             user,
             in.file("password-file").orElse(directory),
@@ -59,9 +60,5 @@ public final class IpmiDeviceFactory implements DeviceFactory {
       warnings.add("the privilege level 'user' cannot control the power");
     }
     return warnings;
-  }
-
-  private static String strip(String host) {
-    return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
   }
 }

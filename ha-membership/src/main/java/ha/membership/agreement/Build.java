@@ -59,6 +59,9 @@ public record Build(String version, int needs, int knows) {
   /** From this format on a lease that is not configured follows the detection. */
   public static final int AUTOMATIC_LEASE = 5;
 
+  /** From this format on the configuration may use the fence agent {@code redfish}. */
+  public static final int REDFISH = 5;
+
   private static final int OLDEST = 0;
 
   /** A daemon from before there were formats. */

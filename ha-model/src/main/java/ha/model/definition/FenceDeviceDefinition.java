@@ -22,6 +22,9 @@ public record FenceDeviceDefinition(
   public static final Set<String> BUILT_IN =
       Collections.unmodifiableSet(new TreeSet<>(DeviceTrait.BUILT_IN.agents()));
 
+  /** The name of the built-in Redfish agent. */
+  public static final String REDFISH = "redfish";
+
   /** The {@code margin} of a self-fencing device that sets none, unless the lease needs more. */
   public static final Duration DEFAULT_MARGIN = Duration.ofSeconds(5);
 
@@ -30,6 +33,10 @@ public record FenceDeviceDefinition(
 
   public FenceDeviceDefinition {
     parameters = FixedMap.copyOf(parameters);
+  }
+
+  public boolean isRedfish() {
+    return agent.equals(REDFISH);
   }
 
   public boolean has(DeviceTrait trait) {

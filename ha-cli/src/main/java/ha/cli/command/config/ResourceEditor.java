@@ -37,10 +37,15 @@ public record ResourceEditor(Context context, RequestOptions options, PreviewOpt
     Revision current = new Session(context).revision(Optional.empty());
     ResourceEdits edits = edits(current);
     boolean alwaysAsk = apply(change, edits);
-    DefinitionsFile file = new DefinitionsFile(LABEL, edits.text());
+    return applyText(current, edits.text(), verb + " resource " + name, alwaysAsk, committed);
+  }
+
+  /** Applies an edited text of the current revision, and returns the exit code. */
+  public int applyText(
+      Revision current, String text, String summary, boolean alwaysAsk, Runnable committed) {
+    DefinitionsFile file = new DefinitionsFile(LABEL, text);
     ApplyRunner runner = new ApplyRunner(context, options, preview, Optional.of(current.number()));
-    String reason =
-        verb + " resource " + name + (options.reason().isEmpty() ? "" : ": " + options.reason());
+    String reason = summary + (options.reason().isEmpty() ? "" : ": " + options.reason());
     try {
       return runner.run(file, runner.dryRun(file), reason, alwaysAsk, committed);
     } catch (CommandFailure e) {

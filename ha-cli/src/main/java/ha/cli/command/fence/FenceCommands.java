@@ -40,13 +40,15 @@ public record FenceCommands(Context context) {
     return CommandGroup.of(
         "fence",
         "Show, test and control fencing.",
-        "use the subcommand 'history', 'test', 'confirm', 'now', 'clear', 'password' or 'disk'",
+        "use the subcommand 'history', 'test', 'confirm', 'now', 'clear', 'password', 'certificate'"
+            + " or 'disk'",
         new History(),
         new Confirm(),
         new FenceTestCommand(context),
         new Now(),
         new Clear(),
         new FencePasswordCommand(context),
+        new FenceCertificateCommand(context),
         new FenceDiskCommands(context).group());
   }
 

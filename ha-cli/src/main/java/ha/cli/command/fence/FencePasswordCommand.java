@@ -46,7 +46,7 @@ final class FencePasswordCommand implements Callable<Integer> {
   @Option(
       names = "--at-device",
       description =
-          "Also set the password on the device (ipmi agent only; the account must be an"
+          "Also set the password on the device (agents ipmi and redfish; an IPMI account must be an"
               + " administrator).")
   private boolean atDevice;
 

@@ -301,11 +301,16 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
       return Optional.empty();
     }
     String port =
-        Stream.of("port", "ipport", "plug", "systems-uri", "systems_uri")
+        Stream.of("port", "ipport", "plug", "system", "systems-uri", "systems_uri")
             .filter(given::containsKey)
-            .map(name -> " " + name + " " + given.get(name))
+            .map(name -> " " + name + " " + selector(name, given.getOrDefault(name, "")))
             .collect(Collectors.joining());
     return SharingChecks.address(device).map(address -> address + port);
+  }
+
+  /** A Redfish system can be written as an ID or as a path that ends with the ID. */
+  private static String selector(String name, String value) {
+    return name.equals("system") ? value.replaceAll("^.*/(?=.)|/$", "") : value;
   }
 
   /**

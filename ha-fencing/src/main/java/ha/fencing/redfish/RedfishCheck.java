@@ -1,0 +1,77 @@
+package ha.fencing.redfish;
+
+import ha.fencing.device.Cause;
+import ha.fencing.device.Deadline;
+import ha.fencing.device.FenceResult;
+import ha.fencing.redfish.https.RedfishFailure;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/** Checks without a power command that a power-off would be allowed. */
+record RedfishCheck(RedfishSystem system) {
+  private static final Set<String> READ_ONLY_ROLES =
+      Set.of("ReadOnly", "ReadOnlyUser", "NoAccess", "None");
+
+  FenceResult run() throws RedfishFailure {
+    SystemReading reading = system.firstReading(true);
+    system.resetTarget(reading);
+    // A slow BMC must not fail the check because of the optional requests.
+    Deadline optional = Deadline.after(system.deadline().remaining().dividedBy(2));
+    List<String> types = resetTypes(reading.resetAction(), optional);
+    // The list may depend on the current power state.
+    if (reading.state().equals("On") && !types.isEmpty() && !types.contains("ForceOff")) {
+      return FenceResult.failed(
+          Cause.BAD_CONFIGURATION,
+          "the BMC does not offer the reset type ForceOff; use another fence agent");
+    }
+    String role = role(optional);
+    if (READ_ONLY_ROLES.contains(role)) {
+      return FenceResult.failed(
+          Cause.PRIVILEGE,
+          "the role " + role + " cannot control the power; give the account the role Operator");
+    }
+    double delaySeconds = reading.json().path("PowerOffDelaySeconds").asDouble(0);
+    return FenceResult.read(
+        reading.power(),
+        "power "
+            + reading.power().name().toLowerCase(Locale.ROOT)
+            + (role.isEmpty()
+                ? ", logged in, but the account's role could not be read"
+                : ", logged in with the role %.40s".formatted(role))
+            + (delaySeconds > 0
+                ? "; warning: the BMC delays each power-off by "
+                    + delaySeconds
+                    + " s, so set its PowerOffDelaySeconds to 0"
+                : ""));
+  }
+
+  /** Empty if the BMC does not list them. */
+  private List<String> resetTypes(JsonNode action, Deadline deadline) {
+    JsonNode types = action.path("ResetType@Redfish.AllowableValues");
+    String info = RedfishResponse.text(action.path("@Redfish.ActionInfo"));
+    if (types.isEmpty() && !info.isEmpty()) {
+      try {
+        for (JsonNode parameter :
+            system.client().get(info, deadline).require().path("Parameters")) {
+          if (RedfishResponse.text(parameter.path("Name")).equals("ResetType")) {
+            types = parameter.path("AllowableValues");
+          }
+        }
+      } catch (RedfishFailure e) {
+        return List.of();
+      }
+    }
+    return types.valueStream().map(RedfishResponse::text).toList();
+  }
+
+  /** Empty if the account may not read it. */
+  private String role(Deadline deadline) {
+    try {
+      return RedfishAccount.find(system.client(), system.settings().user(), deadline).role();
+    } catch (RedfishFailure e) {
+      return "";
+    }
+  }
+}

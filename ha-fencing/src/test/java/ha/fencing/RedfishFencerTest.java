@@ -1,0 +1,57 @@
+package ha.fencing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import ha.fencing.redfish.RedfishFixture;
+import ha.fencing.redfish.sim.RedfishQuirk;
+import ha.model.Incarnation;
+import ha.model.plan.PlannedAction.FenceMode;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Complete fences over Redfish. */
+class RedfishFencerTest extends RedfishFixture {
+  private final Fencer fencer = new Fencer(FencerSettings.DEFAULT, (_, _) -> {});
+  private final Story story = new Story();
+
+  @AfterEach
+  void stop() {
+    fencer.close();
+  }
+
+  private FenceHandle fence(FenceMode mode, Duration timeout) {
+    return fencer.fence(Story.request(7, mode, Duration.ZERO, timeout, List.of(device())), story);
+  }
+
+  @Test
+  void aRebootEndsWithThePowerOn() {
+    enable(RedfishQuirk.REFUSES_EARLY_POWER_ON);
+    fence(FenceMode.REBOOT, LONG);
+    assertThat(story.end().confirmed()).isTrue();
+    assertThat(bmc.commands()).containsExactly("ForceOff", "On", "On");
+    assertThat(power.isOn()).isTrue();
+  }
+
+  @Test
+  void aCommandThatActsAfterTheTimeoutIsNoticed() {
+    bmc.behavior.powerOffDelay = SHORT;
+    fence(FenceMode.OFF, SHORT);
+    assertThat(story.end().confirmed()).isTrue();
+    assertThat(power.isOn()).isFalse();
+  }
+
+  @Test
+  void aFenceThatIsCanceledDuringASlowLoginSendsNothing() {
+    bmc.behavior.responseTime = Duration.ofSeconds(1);
+    int before = bmc.requests();
+    FenceHandle handle = fence(FenceMode.REBOOT, LONG);
+    await().atMost(LONG).until(() -> bmc.requests() > before);
+    handle.cancel(new Incarnation(8));
+    bmc.behavior.responseTime = Duration.ZERO;
+    assertThat(story.end().ending()).isEqualTo(FenceOutcome.Ending.CANCELLED);
+    await().during(Duration.ofSeconds(2)).until(() -> bmc.commands().isEmpty());
+  }
+}
