@@ -22,6 +22,17 @@ public record FenceSuccessor(String agent, Map<String, String> parameters, Strin
   private static final String PARTITIONS =
       "set the parameter 'managed' to the name of the managed system, and map each node to its"
           + " partition with 'host-map: \"NODE:PARTITION;NODE:PARTITION\"'";
+  private static final FenceSuccessor REDFISH =
+      of(
+          "redfish",
+          "ip=address ipaddr=address ipport=port username=user login=user password"
+              + " passwd=password systems_uri=system systems-uri=system",
+          "set 'certificate' to the output of: hactl fence certificate --address ADDRESS");
+  private static final FenceSuccessor WATCHDOG =
+      of(
+          "watchdog",
+          "",
+          "stop sbd on each node, and add 'watchdog: /dev/watchdog' to each node's" + " had.yaml");
 
   /** Parameters are written {@code FORMER=PRESENT}, or once where the name stays. */
   private static FenceSuccessor of(String agent, String parameters, String advice) {
@@ -38,12 +49,7 @@ public record FenceSuccessor(String agent, Map<String, String> parameters, Strin
         switch (agent) {
           case "external/sbd" -> of("disk", "sbd_device=device", DISK);
           case "fence_sbd" -> of("disk", "devices=device", DISK);
-          case "fence_watchdog" ->
-              of(
-                  "watchdog",
-                  "",
-                  "stop sbd on each node, and add 'watchdog: /dev/watchdog' to each node's"
-                      + " had.yaml");
+          case "fence_watchdog" -> WATCHDOG;
           case "external/ipmi" ->
               of(
                   "ipmi",
@@ -51,6 +57,7 @@ public record FenceSuccessor(String agent, Map<String, String> parameters, Strin
                   "");
           case "ipmilan" ->
               of("ipmi", "ipaddr=address port login=user password priv=privilege", "");
+          case "fence_redfish" -> REDFISH;
           case "external/riloe" ->
               of(
                   "fence_ilo",

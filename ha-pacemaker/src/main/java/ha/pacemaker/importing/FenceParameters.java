@@ -86,6 +86,8 @@ final class FenceParameters {
     });
     if (agent.equals("disk")) {
       disk();
+    } else if (agent.equals(FenceDeviceDefinition.REDFISH)) {
+      RedfishImport.splitPort(taken);
     }
     if (!FenceDeviceDefinition.BUILT_IN.contains(agent)) {
       plugs(served);

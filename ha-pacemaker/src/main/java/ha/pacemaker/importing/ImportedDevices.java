@@ -242,7 +242,8 @@ final class ImportedDevices {
     DeviceId id = new DeviceId(resource.id().value());
     String type = resource.agent().type();
     SourcePosition position = resource.position();
-    Optional<FenceSuccessor> successor = FenceSuccessor.of(type);
+    Optional<FenceSuccessor> successor =
+        FenceSuccessor.of(type).filter(_ -> !RedfishImport.needsExternalAgent(type, given));
     Optional<UnreliableFenceAgent> unreliable =
         UnreliableFenceAgent.of(type).filter(u -> successor.isEmpty());
     String agent =

@@ -87,6 +87,41 @@ class FenceImportTest {
   }
 
   @Test
+  void fenceRedfishBecomesTheBuiltInAgentWherePossible() {
+    Imported imported =
+        imported(
+            TWO,
+            device(
+                "a",
+                "fence_redfish",
+                Map.of(
+                    "ip",
+                    "10.0.9.1:8443",
+                    "login",
+                    "ha",
+                    "passwd",
+                    "hunter2",
+                    "systems_uri",
+                    "/redfish/v1/Systems/1",
+                    "ssl_insecure",
+                    "1",
+                    "pcmk_host_list",
+                    "alice")),
+            device("b", "fence_redfish", Map.of("pcmk_host_map", "bob:10.0.9.2")));
+
+    assertThat(of(imported, "a").agent()).isEqualTo("redfish");
+    assertThat(of(imported, "a").parameters())
+        .containsExactly(
+            entry("address", "10.0.9.1"),
+            entry("password-file", "secrets/a"),
+            entry("port", "8443"),
+            entry("system", "/redfish/v1/Systems/1"),
+            entry("user", "ha"));
+    assertThat(toDo(imported)).anyMatch(n -> n.contains("hactl fence certificate --address"));
+    assertThat(of(imported, "b").agent()).isEqualTo("fence_redfish");
+  }
+
+  @Test
   void theSecretsOfADeviceGoIntoFilesOfTheirOwn() {
     Imported imported =
         imported(
