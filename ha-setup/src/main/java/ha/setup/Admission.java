@@ -1,11 +1,13 @@
 package ha.setup;
 
+import ha.membership.agreement.Build;
 import ha.membership.links.KnownKeys;
 import ha.membership.links.NodeKey;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
+import ha.setup.BmcProtocolChoice.ChosenProtocol;
 import ha.setup.JoinMessage.AskBmc;
 import ha.setup.JoinMessage.AskTime;
 import ha.setup.JoinMessage.BmcTold;
@@ -133,8 +135,7 @@ public final class Admission {
     terminals.check(
         "Each link carries full-size packets in both directions",
         () -> cluster.inForce() ? List.of(linksUntried()) : tryLinks(links));
-    BmcAccess theirs = bmcs();
-    String text = NodeYaml.withNode(cluster.read(), definitions(), there.name(), links, theirs);
+    String text = withCheckedBmcs(links);
     Definitions definitions = read(text);
     terminals.check(
         "No other program manages the cluster's resources",
@@ -231,15 +232,18 @@ public final class Admission {
     }
   }
 
-  /** Each side is to be able to switch the other off. */
-  private BmcAccess bmcs() throws SetupFailure {
+  /** Checks that each side can power off the other, and returns the new configuration. */
+  private String withCheckedBmcs(List<String> links) throws SetupFailure {
     String secret = FirstServer.secretOf(there.name());
     BmcAccess theirs = connection.ask(new AskBmc(""), BmcTold.class, PERSON).bmc();
     while (true) {
-      List<PreflightIssue> concerns = tryTheirs(theirs, secret);
+      ChosenProtocol chosen = tryTheirs(theirs, secret);
+      List<PreflightIssue> concerns = chosen.issues();
       if (PreflightIssue.refusal(concerns).isEmpty()) {
         terminals.check(here.name() + " can power off " + there.name(), () -> concerns);
-        break;
+        ownBmc(theirs);
+        String text = NodeYaml.withNode(cluster.read(), definitions(), there.name(), links, theirs);
+        return NodeYaml.withProtocol(text, there.name(), chosen.redfish());
       }
       PreflightIssue refusal = PreflightIssue.refusal(concerns).get();
       String complaint = refusal.cause();
@@ -247,19 +251,65 @@ public final class Admission {
       questions.dialogue().say(there.name() + " is asking for the settings again");
       theirs = connection.ask(new AskBmc(complaint), BmcTold.class, PERSON).bmc();
     }
-    ownBmc(theirs);
-    return theirs;
   }
 
-  private List<PreflightIssue> tryTheirs(BmcAccess theirs, String secret) throws SetupFailure {
+  private ChosenProtocol tryTheirs(BmcAccess theirs, String secret) throws SetupFailure {
     Optional<PreflightIssue> taken =
         NodeYaml.taken(definitions(), there.name(), theirs.address(), cluster.inForce());
     if (taken.isPresent()) {
-      return List.of(taken.get());
+      return new ChosenProtocol(Optional.empty(), List.of(taken.get()));
     }
     machine.keep(new SetupFile(secret, theirs.password() + "\n"));
-    return machine.tryBmc(
-        new TryBmc(theirs.address(), theirs.account(), secret, there, List.of(here)));
+    return choose(trial(theirs, there, here), machine::tryBmc, machine::bmcCertificate);
+  }
+
+  private List<PreflightIssue> tryOwn(BmcAccess own) throws SetupFailure {
+    TryBmc trial = trial(own, here, there);
+    if (cluster.inForce()) {
+      return done(trial); // A join does not change the device of a running node.
+    }
+    ChosenProtocol chosen =
+        choose(
+            trial,
+            this::done,
+            (address, port) ->
+                connection
+                    .ask(
+                        new JoinMessage.AskCertificate(address, port),
+                        JoinMessage.CertificateRead.class,
+                        WORK)
+                    .fingerprint());
+    if (PreflightIssue.refusal(chosen.issues()).isEmpty()
+        && !chosen.redfish().equals(trial.redfish())) {
+      cluster.write(
+          NodeYaml.withProtocol(cluster.read(), here.name(), chosen.redfish()),
+          "BMC protocol of " + here.name());
+    }
+    return chosen.issues();
+  }
+
+  private TryBmc trial(BmcAccess bmc, HostFacts owner, HostFacts other) throws SetupFailure {
+    return new TryBmc(
+        bmc.address(),
+        bmc.account(),
+        FirstServer.secretOf(owner.name()),
+        owner,
+        List.of(other),
+        NodeYaml.redfish(definitions(), owner.name()));
+  }
+
+  private ChosenProtocol choose(
+      TryBmc trial,
+      BmcProtocolChoice.BmcTester tester,
+      BmcProtocolChoice.CertificateReader certificates)
+      throws SetupFailure {
+    if (there.knowsFormat() >= Build.REDFISH) {
+      return new BmcProtocolChoice(questions, tester, certificates).choose(trial);
+    }
+    if (trial.redfish().isPresent()) {
+      throw JoinConnection.otherVersion();
+    }
+    return new ChosenProtocol(Optional.empty(), tester.test(trial));
   }
 
   private void ownBmc(BmcAccess theirs) throws SetupFailure {
@@ -271,7 +321,7 @@ public final class Admission {
       List<PreflightIssue> concerns =
           own.address().equalsIgnoreCase(theirs.address())
               ? List.of(NodeYaml.shared(own.address(), there.name(), here.name(), false))
-              : done(new TryBmc(own.address(), own.account(), secret, here, List.of(there)));
+              : tryOwn(own);
       if (PreflightIssue.refusal(concerns).isEmpty() || questions.prepared() || cluster.inForce()) {
         terminals.check(there.name() + " can power off " + here.name(), () -> concerns);
         return;

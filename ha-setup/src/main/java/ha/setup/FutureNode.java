@@ -40,6 +40,9 @@ public interface FutureNode {
   /** Whether it could fence another machine; the password lies in a file beside the others. */
   List<PreflightIssue> tryBmc(TryBmc trial);
 
+  /** The fingerprint of a BMC's certificate; empty if the BMC does not offer HTTPS. */
+  Optional<String> bmcCertificate(String address, int port);
+
   /** Who else manages here what the cluster is to manage. */
   List<PreflightIssue> managers(Definitions definitions);
 

@@ -65,8 +65,24 @@ public sealed interface JoinMessage {
 
   /** Host: could you fence {@code owner}? The password lies in {@code passwordFile} by now. */
   record TryBmc(
-      String address, String account, String passwordFile, HostFacts owner, List<HostFacts> others)
-      implements JoinMessage {}
+      String address,
+      String account,
+      String passwordFile,
+      HostFacts owner,
+      List<HostFacts> others,
+      Optional<RedfishAccess> redfish)
+      implements JoinMessage {
+    /** The same check over Redfish, or over IPMI if the argument is empty. */
+    TryBmc over(Optional<RedfishAccess> protocol) {
+      return new TryBmc(address, account, passwordFile, owner, others, protocol);
+    }
+  }
+
+  /** Host: read the certificate of this BMC. Sent only to versions that support Redfish. */
+  record AskCertificate(String address, int port) implements JoinMessage {}
+
+  /** Applicant: the fingerprint; empty if the BMC does not offer HTTPS. */
+  record CertificateRead(Optional<String> fingerprint) implements JoinMessage {}
 
   /** Host: who else manages what these definitions name? */
   record LookForManagers(String definitions) implements JoinMessage {}

@@ -110,6 +110,8 @@ public final class JoiningServer {
         connection.say(new Done(List.of()));
       }
       case TryBmc trial -> connection.say(new Done(machine.tryBmc(trial)));
+      case JoinMessage.AskCertificate(String address, int port) ->
+          connection.say(new JoinMessage.CertificateRead(machine.bmcCertificate(address, port)));
       case LookForManagers(String text) ->
           connection.say(
               new Done(

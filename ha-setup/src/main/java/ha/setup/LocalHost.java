@@ -3,6 +3,11 @@ package ha.setup;
 import ha.agents.command.CommandJournal;
 import ha.agents.command.CommandRunner;
 import ha.fencing.ipmi.IpmiSettings;
+import ha.fencing.redfish.RedfishSettings;
+import ha.fencing.redfish.https.CertificatePin;
+import ha.fencing.redfish.https.HttpsOrigin;
+import ha.fencing.redfish.https.PinnedHttps;
+import ha.fencing.redfish.https.RedfishFailure;
 import ha.membership.links.KeyFile;
 import ha.membership.links.KnownKeys;
 import ha.membership.links.LinksException;
@@ -38,6 +43,7 @@ import java.util.Optional;
  */
 public record LocalHost(Path config) implements FutureNode {
   private static final int IPMI_PORT = 623;
+  private static final Duration HANDSHAKE_LIMIT = Duration.ofSeconds(5);
   private static final Duration BMC_LIMIT = Duration.ofSeconds(15);
 
   /**
@@ -168,7 +174,31 @@ public record LocalHost(Path config) implements FutureNode {
   }
 
   @Override
+  public Optional<String> bmcCertificate(String address, int port) {
+    try {
+      return Optional.of(
+          PinnedHttps.certificateOf(new HttpsOrigin(address, port), HANDSHAKE_LIMIT).toString());
+    } catch (RedfishFailure e) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
   public List<PreflightIssue> tryBmc(TryBmc trial) {
+    if (trial.redfish().isPresent()) {
+      RedfishAccess redfish = trial.redfish().get();
+      // An invalid fingerprint matches no certificate.
+      CertificatePin pin =
+          CertificatePin.parse(redfish.certificate()).orElse(new CertificatePin(""));
+      RedfishSettings settings =
+          RedfishSettings.of(
+              new HttpsOrigin(trial.address(), redfish.port()),
+              pin,
+              trial.account(),
+              path(trial.passwordFile()),
+              redfish.system());
+      return BmcTrial.of(settings, trial.owner(), trial.others(), BMC_LIMIT);
+    }
     return BmcTrial.of(
         IpmiSettings.of(trial.address(), IPMI_PORT, trial.account(), path(trial.passwordFile())),
         trial.owner(),

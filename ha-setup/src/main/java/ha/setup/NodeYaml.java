@@ -1,13 +1,17 @@
 package ha.setup;
 
+import ha.fencing.redfish.RedfishDeviceFactory;
+import ha.fencing.redfish.https.HttpsOrigin;
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.DeviceTrait;
 import ha.model.definition.FenceDeviceDefinition;
+import ha.model.definition.ParameterKeys;
 import ha.model.yaml.syntax.YamlEdit;
 import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.SetupCode;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,11 +37,18 @@ final class NodeYaml {
         .filter(device -> !device.id().value().equals(node + "-bmc"))
         .filter(device -> device.has(DeviceTrait.ONE_NODE_PER_ADDRESS))
         .filter(device -> !device.parameters().containsKey("host-map"))
-        .filter(device -> device.parameters().getOrDefault("port", IPMI_PORT).equals(IPMI_PORT))
+        .filter(NodeYaml::usesDefaultEndpoint)
         .filter(device -> address.equalsIgnoreCase(device.parameters().get("address")))
         .findFirst()
         .map(device ->
             shared(address, device.id().value().replaceFirst("-bmc$", ""), node, running));
+  }
+
+  private static boolean usesDefaultEndpoint(FenceDeviceDefinition device) {
+    return device.isRedfish()
+        ? RedfishDeviceFactory.origin(device).port() == HttpsOrigin.DEFAULT_PORT
+            && !device.parameters().containsKey("system")
+        : device.parameters().getOrDefault("port", IPMI_PORT).equals(IPMI_PORT);
   }
 
   /** Whoever fences one of two through the controller of the other switches off the wrong one. */
@@ -97,5 +108,44 @@ final class NodeYaml {
             text, List.of("fence-devices", device, "address"), YamlEdit.value(bmc.address()));
     return YamlEdit.replace(
         addressed, List.of("fence-devices", device, "user"), YamlEdit.value(bmc.account()));
+  }
+
+  /** The Redfish settings of a node's BMC; empty if it uses another agent. */
+  static Optional<RedfishAccess> redfish(Definitions definitions, String node) {
+    return Optional.ofNullable(definitions.fenceDevices().get(new DeviceId(node + "-bmc")))
+        .filter(FenceDeviceDefinition::isRedfish)
+        .map(device ->
+            new RedfishAccess(
+                RedfishDeviceFactory.origin(device).port(),
+                device.parameters().getOrDefault("certificate", ""),
+                Optional.ofNullable(device.parameters().get("system"))));
+  }
+
+  /** The text in which a node's BMC uses Redfish, or IPMI if {@code redfish} is empty. */
+  static String withProtocol(String text, String node, Optional<RedfishAccess> redfish)
+      throws SetupFailure {
+    Definitions definitions = Admission.read(text);
+    String name = node + "-bmc";
+    FenceDeviceDefinition device = definitions.fenceDevices().get(new DeviceId(name));
+    if (device == null || redfish(definitions, node).equals(redfish)) {
+      return text;
+    }
+    String agent = redfish.isPresent() ? FenceDeviceDefinition.REDFISH : "ipmi";
+    Map<String, String> entries = new LinkedHashMap<>(Map.of("agent", agent));
+    for (String key : ParameterKeys.ofDevice(agent).names()) {
+      String value = device.parameters().get(key);
+      if (value != null && (device.agent().equals(agent) || !key.equals("port"))) {
+        entries.put(key, value);
+      }
+    }
+    redfish.ifPresent(access -> entries.put("certificate", access.certificate()));
+    try {
+      return YamlEdit.of(text).orElseThrow().put(List.of("fence-devices", name), entries).text();
+    } catch (YamlEdit.UnsafeEdit e) {
+      throw new SetupFailure(
+          SetupCode.SETUP_CONFIG_INVALID,
+          "cannot change the fence device " + name + " without changing other settings",
+          "set these keys of the device manually: " + entries);
+    }
   }
 }

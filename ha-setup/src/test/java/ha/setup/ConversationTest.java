@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
+import ha.model.json.Json;
 import ha.model.yaml.YamlReader;
 import ha.setup.Doubles.FakeMachine;
 import ha.setup.Doubles.FakePerson;
@@ -22,6 +23,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two servers become a cluster, over loopback; machines and people are made up. */
 class ConversationTest {
@@ -216,6 +219,53 @@ class ConversationTest {
     assertThat(alice.files.get("secrets/bob-bmc")).isEqualTo("right\n");
     assertThat(alice.files.get("secrets/alice-bmc")).isEqualTo("right\n");
     assertThat(bob.files.get("secrets/alice-bmc")).isEqualTo("right\n");
+  }
+
+  @Test
+  void redfishIsUsedWhereIpmiFails() throws Exception {
+    alice.redfishOnly.put("10.0.9.2", "sha256:b0b");
+    bob.redfishOnly.put("10.0.9.1", "sha256:a11ce");
+    atBob.answers("Password", "wrong", "right");
+    prepare();
+    bobJoins();
+    assertThat(atAlice.heard).anyMatch(s -> s.endsWith("certificate sha256:b0b"));
+    assertThat(atBob.heard)
+        .anyMatch(s -> s.endsWith("over Redfish, the password is wrong; over IPMI, no response"));
+    assertThat(bob.files.get(FirstServer.DEFINITIONS))
+        .isEqualTo(definitionsText())
+        .contains(
+            "alice-bmc: {agent: redfish", "bob-bmc: {agent: redfish", "sha256:a11ce", "sha256:b0b");
+
+    // Replacements of bob have another certificate, or only IPMI.
+    bobIsAway = true;
+    alice.redfishOnly.put("10.0.9.2", "sha256:2b0b");
+    bobJoins();
+    assertThat(definitionsText()).contains("sha256:2b0b", "sha256:a11ce");
+    alice.redfishOnly.clear();
+    bobJoins();
+    assertThat(definitionsText()).contains("bob-bmc: {agent: ipmi").doesNotContain("b0b");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, n", "4, y"})
+  void redfishNeedsATrustedCertificateAndAVersionThatHasIt(int format, String trust)
+      throws Exception {
+    bob.format = format;
+    alice.redfishOnly.put("10.0.9.2", "sha256:b0b");
+    atAlice.answers("Trust this", trust);
+    atBob.answers("this server's BMC", "10.0.9.2", "10.0.9.3");
+    prepare();
+    bobJoins();
+    assertThat(alice.tried).containsExactly("bob at ha@10.0.9.2", "bob at ha@10.0.9.3");
+    assertThat(definitionsText()).doesNotContain("redfish");
+  }
+
+  @Test
+  void aBmcCheckFromAnOlderVersionMeansIpmi() {
+    var trial = new JoinMessage.TryBmc("a", "ha", "p", bob.facts(), List.of(), Optional.empty());
+    String old = Json.text(trial).replace(",\"redfish\":null", "");
+    assertThat(old).doesNotContain("redfish");
+    assertThat(Json.read(old, JoinMessage.TryBmc.class)).isEqualTo(trial);
   }
 
   @Test

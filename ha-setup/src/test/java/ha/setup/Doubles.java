@@ -1,5 +1,6 @@
 package ha.setup;
 
+import ha.membership.agreement.Build;
 import ha.membership.links.KnownKeys;
 import ha.membership.links.NodeKey;
 import ha.model.definition.Definitions;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Machines and people that tests make up. */
 final class Doubles {
@@ -31,6 +33,11 @@ final class Doubles {
     final Map<String, String> files = Collections.synchronizedMap(new TreeMap<>());
     final List<String> tried = Collections.synchronizedList(new ArrayList<>());
     volatile String rightPassword = "right";
+    volatile int format = Build.NEWEST;
+
+    /** The certificates of the BMCs that offer only Redfish, by address. */
+    final Map<String, String> redfishOnly = new ConcurrentHashMap<>();
+
     volatile boolean started;
     volatile boolean loses;
     volatile KnownKeys known = KnownKeys.NONE;
@@ -43,6 +50,7 @@ final class Doubles {
     HostFacts facts() {
       return Machines.of(
           name,
+          format,
           Machines.at("eth0", "10.0.0." + number, 24, 1500),
           Machines.at("eth1", "192.168.9." + number, 24, 1500));
     }
@@ -109,8 +117,19 @@ final class Doubles {
     }
 
     @Override
+    public Optional<String> bmcCertificate(String address, int port) {
+      return Optional.ofNullable(redfishOnly.get(address));
+    }
+
+    @Override
     public List<PreflightIssue> tryBmc(TryBmc trial) {
       tried.add(trial.owner().name() + " at " + trial.account() + "@" + trial.address());
+      if (!trial
+          .redfish()
+          .map(RedfishAccess::certificate)
+          .equals(bmcCertificate(trial.address(), 443))) {
+        return List.of(PreflightIssue.refuses(SetupCode.BMC_UNUSABLE, "no response", ""));
+      }
       return files.getOrDefault(trial.passwordFile(), "").equals(rightPassword + "\n")
           ? List.of()
           : List.of(

@@ -1,5 +1,6 @@
 package ha.setup.preflight;
 
+import ha.fencing.device.BmcDevice;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceResult;
@@ -8,6 +9,8 @@ import ha.fencing.device.Target;
 import ha.fencing.ipmi.IpmiDevice;
 import ha.fencing.ipmi.IpmiSettings;
 import ha.fencing.ipmi.MachineUuid;
+import ha.fencing.redfish.RedfishDevice;
+import ha.fencing.redfish.RedfishSettings;
 import ha.model.DeviceId;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -15,6 +18,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Whether this machine could fence another one by its BMC. Switches nothing. */
@@ -31,12 +35,37 @@ public final class BmcTrial {
   public static List<PreflightIssue> of(
       IpmiSettings settings, HostFacts owner, List<HostFacts> others, Duration limit) {
     IpmiDevice device = new IpmiDevice(new DeviceId(owner.name() + "-bmc"), settings);
+    return check(
+        device, settings.host(), cause -> remedy(cause, settings.user()), owner, others, limit);
+  }
+
+  /** The same check over Redfish. */
+  public static List<PreflightIssue> of(
+      RedfishSettings settings, HostFacts owner, List<HostFacts> others, Duration limit) {
+    RedfishDevice device = new RedfishDevice(new DeviceId(owner.name() + "-bmc"), settings);
+    Function<Cause, String> remedies =
+        cause ->
+            switch (cause) {
+              case CERTIFICATE, CIPHER, BAD_CONFIGURATION ->
+                  "correct this, or configure the device manually as described in docs/REDFISH.md";
+              default -> remedy(cause, settings.user());
+            };
+    return check(device, settings.origin().host(), remedies, owner, others, limit);
+  }
+
+  private static List<PreflightIssue> check(
+      BmcDevice device,
+      String host,
+      Function<Cause, String> remedies,
+      HostFacts owner,
+      List<HostFacts> others,
+      Duration limit) {
     Deadline deadline = Deadline.after(limit);
-    String bmc = "the BMC of " + owner.name() + " at " + settings.host();
+    String bmc = "the BMC of " + owner.name() + " at " + host;
     FenceResult checked =
         device.monitor(new Target(new NodeName(owner.name()), Incarnation.UNKNOWN), deadline);
     if (checked.cause() == Cause.UNREACHABLE) {
-      return List.of(refusal(bmc, settings, checked));
+      return List.of(refusal(bmc, remedies, checked));
     }
     // Known of a BMC whose password is not, too: that may be another one's for this very reason.
     String guid = device.systemGuid(deadline).map(HexFormat.of()::formatHex).orElse("");
@@ -45,7 +74,7 @@ public final class BmcTrial {
       return List.of(whose.get());
     }
     if (!checked.success()) {
-      return List.of(refusal(bmc, settings, checked));
+      return List.of(refusal(bmc, remedies, checked));
     }
     return checked.power() == PowerState.OFF
         ? List.of(
@@ -57,22 +86,23 @@ public final class BmcTrial {
         : whose.stream().toList();
   }
 
-  private static PreflightIssue refusal(String bmc, IpmiSettings settings, FenceResult result) {
+  private static PreflightIssue refusal(
+      String bmc, Function<Cause, String> remedies, FenceResult result) {
     String cause = bmc + " cannot be used: " + result.detail();
-    return PreflightIssue.refuses(
-        SetupCode.BMC_UNUSABLE,
-        cause,
-        switch (result.cause()) {
-          case BAD_USER ->
-              "create the account " + settings.user() + " on the BMC, or enter another account";
-          case BAD_PASSWORD -> "enter the password that " + settings.user() + " has on the BMC";
-          case PRIVILEGE -> "give " + settings.user() + " operator privilege on the BMC";
-          case CIPHER -> "allow cipher suite 17 or 3 on the BMC";
-          case UNREACHABLE, TIMEOUT ->
-              "check the address and the cable, and make sure that IPMI over LAN is enabled on the"
-                  + " BMC";
-          default -> "try again; hactl fence test shows details once the cluster is running";
-        });
+    return PreflightIssue.refuses(SetupCode.BMC_UNUSABLE, cause, remedies.apply(result.cause()));
+  }
+
+  private static String remedy(Cause cause, String user) {
+    return switch (cause) {
+      case BAD_USER -> "create the account " + user + " on the BMC, or enter another account";
+      case BAD_PASSWORD -> "enter the password that " + user + " has on the BMC";
+      case PRIVILEGE -> "give " + user + " operator privilege on the BMC";
+      case CIPHER -> "allow cipher suite 17 or 3 on the BMC";
+      case UNREACHABLE, TIMEOUT ->
+          "check the address and the cable, and make sure that IPMI over LAN or Redfish is"
+              + " enabled on the BMC";
+      default -> "try again; hactl fence test shows details once the cluster is running";
+    };
   }
 
   /** Empty only if the system GUID matches the owner and no other server. */

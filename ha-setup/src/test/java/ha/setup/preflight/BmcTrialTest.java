@@ -7,6 +7,10 @@ import ha.fencing.ipmi.sim.BmcUser;
 import ha.fencing.ipmi.sim.MemoryPower;
 import ha.fencing.ipmi.sim.SimulatedBmc;
 import ha.fencing.ipmi.wire.Privilege;
+import ha.fencing.redfish.sim.SimulatedRedfish;
+import ha.setup.JoinMessage;
+import ha.setup.LocalHost;
+import ha.setup.RedfishAccess;
 import ha.setup.preflight.HostFacts.OwnBmc;
 import ha.setup.preflight.PreflightIssue.Severity;
 import java.io.IOException;
@@ -152,6 +156,28 @@ class BmcTrialTest {
             assertThat(c.remedy()).isEqualTo("enter the password that ha has on the BMC");
             assertThat(c.toString()).doesNotContain("guess");
           });
+    }
+  }
+
+  @Test
+  void redfishProvesTheOwnerToo() throws IOException {
+    try (SimulatedRedfish bmc = new SimulatedRedfish(new MemoryPower(true), "secret")) {
+      LocalHost host = new LocalHost(password.resolveSibling("had.yaml"));
+      int port = bmc.origin().port();
+      RedfishAccess access =
+          new RedfishAccess(
+              port, host.bmcCertificate("127.0.0.1", port).orElseThrow(), Optional.empty());
+      var trial =
+          new JoinMessage.TryBmc(
+              "127.0.0.1", "ha", "password", bob, List.of(alice), Optional.of(access));
+      assertUnproven(host.tryBmc(trial));
+      bmc.behavior.uuid = "10b8a76b-ad9d-d111-80b4-00c04fd430c8"; // bob's, in SMBIOS byte order
+      assertThat(host.tryBmc(trial)).isEmpty();
+      bmc.behavior.uuid = ALICE;
+      assertThat(host.tryBmc(trial))
+          .extracting(PreflightIssue::remedy)
+          .containsExactly("swap the addresses of the two BMCs");
+      assertThat(bmc.commands()).isEmpty();
     }
   }
 }

@@ -12,11 +12,16 @@ public final class Machines {
 
   /** A machine with those addresses, on which nothing was set up. */
   public static HostFacts of(String name, OwnAddress... addresses) {
+    return of(name, 2, addresses);
+  }
+
+  /** The same, with the newest format that its version supports. */
+  public static HostFacts of(String name, int format, OwnAddress... addresses) {
     return new HostFacts(
         name,
         "1.0",
         0,
-        2,
+        format,
         Optional.empty(),
         List.of(addresses),
         List.of(),
