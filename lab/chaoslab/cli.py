@@ -26,6 +26,7 @@ def parse(arguments: Sequence[str] | None) -> argparse.Namespace:
     add("--list", action="store_true", help="list the shapes, faults and cases")
     add("--shape", action="append", choices=rounds.SHAPES | rounds.MIXED_SHAPES, metavar="NAME", help="only this shape")
     add("--fault", action="append", choices=faults.KINDS, metavar="NAME", help="inject this fault in every round")
+    add("--redfish", action="store_true", help="fence over Redfish instead of IPMI; an --old build must support it")
     add("--latency", type=float, metavar="SECONDS", help="of every BMC (default: random from 0 to 10)")
     add("--detection", type=float, default=6, metavar="SECONDS", help="failure detection timeout (default: 6)")
     add("--first-cluster", type=int, default=1, metavar="N", help="skip the seed's earlier clusters")
@@ -54,7 +55,7 @@ def print_list() -> None:
 
 def run_case(name: str, build: Path, options: argparse.Namespace) -> list[str]:
     case = CASES[name]
-    with cluster.new_cluster(case.shape, build, case.detection) as tested:
+    with cluster.new_cluster(case.shape, build, case.detection, options.redfish) as tested:
         tested.lab.verbose = options.verbose
         try:
             own = case.script(tested)
@@ -88,6 +89,7 @@ def run(options: argparse.Namespace, totals: rounds.Totals) -> None:
         shapes=options.shape or (),
         faults=options.fault or (),
         latency=options.latency,
+        redfish=options.redfish,
         keep=options.keep,
         verbose=options.verbose,
     )

@@ -57,7 +57,9 @@ def timing(detection: float) -> dict[str, str]:
 class Cluster:
     """Change `config` as needed, then call boot(). After that, apply() activates changes."""
 
-    def __init__(self, lab: Lab, shape: Shape, build: Path, detection: float) -> None:
+    def __init__(self, lab: Lab, shape: Shape, build: Path, detection: float, redfish: bool = False) -> None:
+        device = had.redfish_device if redfish else had.ipmi_device
+        self.redfish = redfish
         self.lab = lab
         self.shape = shape
         self.build = build
@@ -72,7 +74,7 @@ class Cluster:
             "nodes": {node.name: self._node_config(node) for node in self.nodes},
             "fence-devices": {"self": {"agent": "watchdog"}}
             if shape.watchdog
-            else {f"{node.name}-bmc": had.ipmi_device(lab.bmcs[node]) for node in self.hosts},
+            else {f"{node.name}-bmc": device(lab.bmcs[node]) for node in self.hosts},
             "resources": self._default_resources(),
         }
         for name in ("control", "records"):
@@ -124,6 +126,8 @@ class Cluster:
             had.select_build(node, self.old_builds.get(node, self.build))
             if node in self.hosts and self.shape.watchdog:
                 had.add_setting(node, "watchdog", self.lab.add_watchdog(node))
+            elif node in self.hosts and self.redfish:
+                self.lab.bmcs[node].start_redfish()
             elif node in self.hosts:
                 self.lab.bmcs[node].start_ipmi()
             if disk_images:
@@ -221,10 +225,10 @@ class Cluster:
 
 
 @contextlib.contextmanager
-def new_cluster(shape: Shape, build: Path, detection: float) -> Iterator[Cluster]:
-    require(PACKAGES)
+def new_cluster(shape: Shape, build: Path, detection: float, redfish: bool = False) -> Iterator[Cluster]:
+    require(PACKAGES | ({"openssl": "openssl"} if redfish else {}))
     with Lab("chaos", shape.nodes, links=2) as lab:
-        cluster = Cluster(lab, shape, build, detection)
+        cluster = Cluster(lab, shape, build, detection, redfish)
         try:
             yield cluster
         except Exception:

@@ -42,6 +42,7 @@ class Settings:
     shapes: Sequence[str] = ()  # empty: all
     faults: Sequence[str] = ()  # empty: a random pair in each round
     latency: float | None = None  # None: random
+    redfish: bool = False  # instead of IPMI
     keep: bool = False
     verbose: bool = False
 
@@ -75,7 +76,8 @@ def run(settings: Settings, first_cluster: int, minutes: float, totals: Totals) 
     """Starts rounds until the time is over. A violation ends its cluster, and the run continues with the next."""
     deadline = time.monotonic() + minutes * 60
     for number, shape_name in itertools.islice(enumerate(shape_sequence(settings), 1), first_cluster - 1, None):
-        with new_cluster((SHAPES | MIXED_SHAPES)[shape_name], settings.build, settings.detection) as cluster:
+        shape = (SHAPES | MIXED_SHAPES)[shape_name]
+        with new_cluster(shape, settings.build, settings.detection, settings.redfish) as cluster:
             cluster.lab.verbose = settings.verbose
             details = _configure(cluster, shape_name, settings, random.Random(f"{settings.seed} {number}"))
             print(f"Cluster {number}: {shape_name}{details}", flush=True)

@@ -9,7 +9,7 @@ import threading
 import time
 from pathlib import Path
 
-from nslab import ipmi, network
+from nslab import ipmi, network, redfish
 from nslab.node import Node, address
 from nslab.power import Action, Cause, PowerLog
 from nslab.system import ENVIRONMENT, Undo
@@ -18,7 +18,7 @@ CHASSIS = Path(__file__).with_name("chassis")
 
 
 class Bmc:
-    """The fence agent fence_ns reaches it through a Unix socket. After start_ipmi() it also answers IPMI."""
+    """The fence agent fence_ns reaches it through a Unix socket. It can also answer IPMI or Redfish."""
 
     def __init__(self, node: Node, switches: network.Switches, log: PowerLog) -> None:
         self.node = node
@@ -47,10 +47,15 @@ class Bmc:
         return self._pending_cut is not None and self._pending_cut.is_alive()
 
     def start_ipmi(self) -> None:
+        self._start(ipmi.configure(self.directory, self.address, self.password, f"{CHASSIS} {self.socket}"), "ipmi_sim")
+
+    def start_redfish(self) -> None:
+        self._start(redfish.configure(self.directory, self.address, self.password), "redfish")
+
+    def _start(self, command: list[str], name: str) -> None:
         """Call this from the main thread: the kernel kills the simulator when the calling thread exits."""
         self._change_address("add")
-        command = ipmi.configure(self.directory, self.address, self.password, f"{CHASSIS} {self.socket}")
-        with open(self.directory / "ipmi_sim.log", "a") as output:
+        with open(self.directory / f"{name}.log", "a") as output:
             self._simulator = subprocess.Popen(
                 ["nsenter", f"--net={self._switches.namespace}", "setpriv", "--pdeathsig", "KILL", *command],
                 stdin=subprocess.DEVNULL,
@@ -70,7 +75,7 @@ class Bmc:
         self._server.server_close()
 
     def unplug(self) -> Undo:
-        """Makes the BMC unreachable over IPMI."""
+        """Makes the BMC unreachable over the network."""
 
         def change(step: int) -> None:
             with self.node.lock:

@@ -7,7 +7,7 @@ import socket
 from pathlib import Path
 from typing import Any
 
-from nslab import ipmi
+from nslab import ipmi, redfish
 from nslab.bmc import Bmc
 from nslab.lab import Lab
 from nslab.node import Node
@@ -76,6 +76,11 @@ def set_password(node: Node, bmc: Bmc, password: str) -> None:
 def ipmi_device(bmc: Bmc) -> dict[str, str]:
     """Returns the configuration of a fence device that uses the built-in IPMI client."""
     return {"agent": "ipmi", "address": bmc.address, "user": ipmi.USER, "password-file": f"secrets/{bmc.node.name}"}
+
+
+def redfish_device(bmc: Bmc) -> dict[str, str]:
+    """Returns the configuration of a fence device that uses the built-in Redfish client."""
+    return ipmi_device(bmc) | {"agent": "redfish", "certificate": redfish.fingerprint(bmc.directory)}
 
 
 def daemon_pid(node: Node) -> int | None:
