@@ -26,6 +26,7 @@ public record PowerLevel(NodeName node, List<DeviceId> devices, String key) {
   /** These parameters do not select the hardware, so a change keeps the evidence. */
   private static final Set<String> NEUTRAL =
       Set.of(
+          "certificate",
           "cipher",
           "connect-timeout",
           "delay",

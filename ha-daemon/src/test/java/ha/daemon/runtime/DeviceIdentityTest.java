@@ -19,6 +19,7 @@ import ha.daemon.runtime.fence.FenceAdapter;
 import ha.daemon.runtime.fence.MemberRole;
 import ha.fencing.ipmi.MachineUuid;
 import ha.fencing.ipmi.sim.BmcFaults;
+import ha.fencing.redfish.sim.SimulatedRedfish;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -475,5 +476,21 @@ class DeviceIdentityTest {
 
     member.untilShared(BOB, evidence -> evidence.fault().isEmpty());
     assertConfirmed(member.fence(BOB));
+  }
+
+  @Test
+  void aRedfishUuidIsProofThatOutlastsTheCertificate() throws IOException {
+    try (SimulatedRedfish bmc = new SimulatedRedfish(bob, "secret")) {
+      bmc.behavior.uuid = bob.uuid;
+      set(BOB, SharedEvidence.UUID, Optional.of(bob.uuid));
+      Member member = start(ALICE, ServerWithBmc.redfishConfig(bmc));
+      member.untilShared(BOB, evidence -> evidence.identity().proof() == Proof.GUID);
+      connected = false;
+      bmc.renewCertificate();
+      assertThat(PowerLevel.all(ServerWithBmc.redfishConfig(bmc)))
+          .isEqualTo(PowerLevel.all(member.definitions));
+      member.apply(ServerWithBmc.redfishConfig(bmc));
+      assertConfirmed(member.fence(BOB));
+    }
   }
 }

@@ -19,6 +19,7 @@ import ha.membership.agreement.Build;
 import ha.model.NodeName;
 import ha.model.definition.AlertDefinition;
 import ha.model.definition.Definitions;
+import ha.model.definition.FenceDeviceDefinition;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Removal;
@@ -207,6 +208,11 @@ public final class ApplyHandler {
         Build.SILENCES,
         next.cluster().range().written(),
         "a minimum or maximum for 'detection'",
+        s);
+    requireFormat(
+        Build.REDFISH,
+        next.fenceDevices().values().stream().anyMatch(FenceDeviceDefinition::isRedfish),
+        "the fence agent 'redfish'",
         s);
     requireFormat(Build.ALERTS, !next.alerts().isEmpty(), "'alerts'", s);
     requireFormat(

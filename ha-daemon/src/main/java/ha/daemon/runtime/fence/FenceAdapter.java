@@ -21,6 +21,7 @@ import ha.fencing.FenceTopology;
 import ha.fencing.Fencer;
 import ha.fencing.FencerSettings;
 import ha.fencing.NodeCheck;
+import ha.fencing.device.BmcDevice;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
 import ha.fencing.device.DeviceBuild;
@@ -29,9 +30,9 @@ import ha.fencing.device.FenceDevice;
 import ha.fencing.device.FenceResult;
 import ha.fencing.device.Target;
 import ha.fencing.disk.DiskDeviceFactory;
-import ha.fencing.ipmi.IpmiDevice;
 import ha.fencing.ipmi.IpmiWarmUp;
 import ha.fencing.ipmi.MachineUuid;
+import ha.fencing.redfish.RedfishWarmUp;
 import ha.fencing.watchdog.WatchdogDeviceFactory;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
@@ -278,15 +279,18 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
     DeviceFactories factories = factories(definitions);
     Map<DeviceId, FenceDevice> built = new TreeMap<>();
     Map<DeviceId, String> broken = new TreeMap<>();
-    Map<DeviceId, IpmiDevice> bmcs = new TreeMap<>();
+    Map<DeviceId, BmcDevice> bmcs = new TreeMap<>();
     definitions
         .fenceDevices()
         .forEach((id, definition) -> {
           switch (factories.build(definition, directory)) {
             case DeviceBuild.Built b -> {
               b.warnings().forEach(LOG::warn);
-              if (b.device() instanceof IpmiDevice bmc) {
+              if (b.device() instanceof BmcDevice bmc) {
                 bmcs.put(id, bmc);
+              }
+              if (definition.isRedfish()) {
+                RedfishWarmUp.start();
               }
               built.put(
                   id,

@@ -9,13 +9,13 @@ import ha.daemon.identity.PowerLevel;
 import ha.fencing.Fencer;
 import ha.fencing.FencerSettings;
 import ha.fencing.NodeCheck.DeviceCheck;
+import ha.fencing.device.BmcDevice;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceDevice;
 import ha.fencing.device.FenceResult;
 import ha.fencing.device.PowerState;
 import ha.fencing.device.Target;
-import ha.fencing.ipmi.IpmiDevice;
 import ha.fencing.ipmi.MachineUuid;
 import ha.membership.agreement.AgreementEvent.PeerPowerChecked.Power;
 import ha.model.DeviceId;
@@ -55,7 +55,7 @@ final class PowerReadings {
   private final Predicate<NodeName> speaks;
   private final DeviceIdentities identities;
   private final Optional<Definitions> defined;
-  private final Map<DeviceId, IpmiDevice> bmcs;
+  private final Map<DeviceId, BmcDevice> bmcs;
 
   /** Levels that have read their node as on, with the least time that this took. */
   private final Map<Level, Duration> proven;
@@ -77,7 +77,7 @@ final class PowerReadings {
       Predicate<NodeName> speaks,
       DeviceIdentities identities,
       Optional<Definitions> defined,
-      Map<DeviceId, IpmiDevice> bmcs,
+      Map<DeviceId, BmcDevice> bmcs,
       Map<Level, Duration> proven) {
     this.fencer = fencer;
     this.speaks = speaks;
@@ -90,11 +90,12 @@ final class PowerReadings {
   /**
    * For the devices that are built from these definitions; it knows all that this one does.
    *
-   * @param ipmi the devices that can report a system GUID
+   * @param withGuid the devices that can report a system GUID
    */
-  PowerReadings of(Definitions definitions, Map<DeviceId, IpmiDevice> ipmi) {
+  PowerReadings of(Definitions definitions, Map<DeviceId, BmcDevice> withGuid) {
     identities.use(definitions);
-    return new PowerReadings(fencer, speaks, identities, Optional.of(definitions), ipmi, proven);
+    return new PowerReadings(
+        fencer, speaks, identities, Optional.of(definitions), withGuid, proven);
   }
 
   private Device device(FenceDevice built) {

@@ -1,0 +1,25 @@
+package ha.daemon.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.api.ApplyRequest;
+import ha.api.Endpoints;
+import ha.daemon.call.ApiEffect;
+import ha.membership.agreement.Build;
+import ha.model.json.Json;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** An older daemon could not fence with a {@code redfish} device. */
+class RedfishUpgradeTest extends HandlerScene {
+  @Test
+  void theAgentIsRefusedUntilAllDaemonsHaveIt() {
+    String yaml = YAML.replace("fence_dummy", "redfish");
+    String body = Json.text(new ApplyRequest("new.yaml", yaml, false, Optional.empty(), ""));
+
+    assertThat(error(call(Endpoints.APPLY, "", body, leadingIn(Build.REDFISH - 1))).message())
+        .contains("'redfish' is not supported until every node runs a newer version");
+    assertThat(call(Endpoints.APPLY, "", body, leadingIn(Build.REDFISH)))
+        .anyMatch(ApiEffect.Commit.class::isInstance);
+  }
+}
