@@ -9,6 +9,7 @@ import ha.model.plan.Problem.Severity;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The cluster at one moment, as the answering node knows it.
@@ -101,6 +102,18 @@ public record ClusterStatus(
   /** Every resource of the tree, parents before children. */
   public List<ResourceStatus> allResources() {
     return resources.stream().flatMap(r -> r.all().stream()).toList();
+  }
+
+  /** The resource of that name. The name of an instance or a cloned resource finds the clone. */
+  public Optional<ResourceStatus> resource(ResourceId id) {
+    List<ResourceStatus> all = allResources();
+    return Stream.of(id.value(), id.base())
+        .flatMap(name -> all.stream().filter(r -> r.id().value().equals(name)))
+        .findFirst()
+        .or(() ->
+            all.stream()
+                .filter(r -> r.instances().stream().anyMatch(i -> i.id().base().equals(id.base())))
+                .findFirst());
   }
 
   /** The node of that name. */

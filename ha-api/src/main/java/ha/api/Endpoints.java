@@ -18,6 +18,8 @@ import ha.api.job.JobMessages.JobSubmission;
 import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.api.job.JobMessages.StepReply;
 import ha.api.job.JobMessages.StepReport;
+import ha.api.job.VmResizePlan;
+import ha.api.job.VmResizeRequest;
 import ha.model.definition.AccessRole;
 import ha.model.job.Job;
 import ha.model.ledger.Revision;
@@ -272,6 +274,16 @@ public final class Endpoints {
           ADMIN,
           SOCKET_ONLY,
           "a node's volume groups, DRBD resources and ports; used between daemons");
+
+  public static final Endpoint<VmResizeRequest, VmResizePlan> PLAN_VM_RESIZE =
+      post(
+          "/v1/vms/plan-resize",
+          VmResizeRequest.class,
+          VmResizePlan.class,
+          ADMIN,
+          ANY_DOOR,
+          "check new memory and CPU sizes of a VM, and return the edited configuration; changes"
+              + " nothing");
 
   public static final Endpoint<Queries.All, Dependencies> DEPENDENCIES =
       get("/v1/dependencies", Dependencies.class, VIEWER, "the dependencies between resources");

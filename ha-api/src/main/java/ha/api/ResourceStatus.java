@@ -6,7 +6,9 @@ import ha.model.Role;
 import ha.model.Score;
 import ha.model.ledger.ClusterRecord.TimeoutFact;
 import ha.model.vm.MigrationProgress;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,6 +25,7 @@ import java.util.stream.Stream;
  * @param failures counted and not yet expired
  * @param timeouts of its monitors that were no failures, counted until cleanup
  * @param children members of a group, or the group inside a clone
+ * @param vm present if the agent runs a virtual machine
  */
 public record ResourceStatus(
     ResourceId id,
@@ -34,13 +37,56 @@ public record ResourceStatus(
     List<Instance> instances,
     List<Failure> failures,
     List<TimeoutFact> timeouts,
-    List<ResourceStatus> children) {
+    List<ResourceStatus> children,
+    Optional<VmStatus> vm) {
   public ResourceStatus {
     timeouts = List.copyOf(timeouts);
     instances = List.copyOf(instances);
     failures = List.copyOf(failures);
     children = List.copyOf(children);
   }
+
+  /** A resource that is not a virtual machine. */
+  public ResourceStatus(
+      ResourceId id,
+      Kind kind,
+      String agent,
+      Role targetRole,
+      boolean managed,
+      String blocked,
+      List<Instance> instances,
+      List<Failure> failures,
+      List<TimeoutFact> timeouts,
+      List<ResourceStatus> children) {
+    this(
+        id,
+        kind,
+        agent,
+        targetRole,
+        managed,
+        blocked,
+        instances,
+        failures,
+        timeouts,
+        children,
+        Optional.empty());
+  }
+
+  /** The node on which it runs, or else a node on which it may be active. */
+  public Optional<NodeName> activeNode() {
+    return instances.stream()
+        .filter(instance -> instance.state() != State.STOPPED)
+        .sorted(Comparator.comparing(instance -> !instance.state().runs()))
+        .flatMap(instance -> instance.node().stream())
+        .findFirst();
+  }
+
+  /**
+   * The details of a virtual machine.
+   *
+   * @param lastMigrationPause how long the guest was paused in its last live migration, if measured
+   */
+  public record VmStatus(Optional<Duration> lastMigrationPause) {}
 
   /** This resource and all that it holds, parents before children. */
   public List<ResourceStatus> all() {

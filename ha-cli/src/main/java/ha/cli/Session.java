@@ -30,6 +30,7 @@ public final class Session {
           Endpoints.SITUATION,
           Endpoints.CONSOLE,
           Endpoints.START_JOB,
+          Endpoints.PLAN_VM_RESIZE,
           Endpoints.RENEW_KEY,
           Endpoints.FENCE_PASSWORD);
 

@@ -11,6 +11,8 @@ import ha.api.ResourceStatus;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.JobMessages.ManagedVolumeList;
+import ha.api.job.VmResizePlan;
+import ha.api.job.VmResizeRequest;
 import ha.api.job.VolumeRequest;
 import ha.model.ResourceId;
 import ha.model.job.Job;
@@ -21,7 +23,6 @@ import ha.model.job.JobState;
 import ha.model.job.JobStep;
 import ha.model.ledger.Revision;
 import ha.model.vm.DiskImage;
-import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
 import ha.model.yaml.YamlReader;
@@ -160,7 +161,6 @@ class VmCommandsTest extends CommandTest {
         "create web --image d.raw --disk 1G --disk 2G",
         "create web --image d.raw --user me --no-cloud-init",
         "resize vm1",
-        "resize vm1 --cpus 0",
         "resize vm1 --disk 50G --memory 1G"
       })
   void rejectsUnclearOptions(String arguments) {
@@ -181,19 +181,17 @@ class VmCommandsTest extends CommandTest {
   }
 
   @Test
-  void resizeChangesOnlyTheSizes() {
+  void resizeAppliesTheDaemonsEditToItsRevision() {
+    String edited = YAML.replace("2048", "8192");
+    daemon().on(Endpoints.PLAN_VM_RESIZE, _ -> new VmResizePlan(12, edited, 8L << 30, 4));
     vm("resize vm1 --memory 8G --cpus 4");
-    vm("resize vm2 --memory 2G --cpus 3");
-    assertThat(commits())
+    assertThat(daemon().received(VmResizeRequest.class))
         .containsExactly(
-            YAML.replace("2048", "8192").replace("vcpus = 2", "vcpus = 4"),
-            YAML.replace(">1048576", " unit='MiB'>2048")
-                .replace(">524288", " unit='MiB'>2048")
-                .replace(" current='1'>2", ">3"));
-    assertThat(daemon().received(JobRequest.class).getFirst().request())
-        .isEqualTo(
-            new VolumeRequest.CheckVmMemory(List.of(Samples.BOB), HypervisorType.XEN, 8L << 30));
-    assertThat(vm("resize vm3 --cpus 4").err()).contains("/nowhere/vm3.cfg");
+            new VmResizeRequest(new ResourceId("vm1"), Optional.of(8L << 30), Optional.of(4)));
+    assertThat(commits()).containsExactly(edited);
+    assertThat(daemon().received(ApplyRequest.class))
+        .allMatch(r -> r.base().equals(Optional.of(12L)));
+
     vm("resize vm1 --disk +10G");
     assertThat(jobs()).containsExactly(new VolumeRequest.GrowVolume(DISK, 50L << 30));
   }
@@ -236,7 +234,7 @@ class VmCommandsTest extends CommandTest {
   void theConsoleOfAnotherNodeIsOpenedOverSsh() throws IOException {
     tool("ssh", "");
     assertThat(vm("console vm1").code()).isZero();
-    assertThat(calls()).isEqualTo("ssh -t root@192.168.9.2 xl console vm1\n");
+    assertThat(calls()).isEqualTo("ssh -t root@192.168.9.2 xl console '--' vm1\n");
     assertThat(vm("console vm2").err()).contains("vm2 is not running");
   }
 

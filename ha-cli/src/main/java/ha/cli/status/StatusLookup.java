@@ -25,14 +25,7 @@ public final class StatusLookup {
    * does the name of what is cloned.
    */
   public static Optional<ResourceStatus> resource(ClusterStatus status, ResourceId id) {
-    List<ResourceStatus> all = status.allResources();
-    return Stream.of(id.value(), id.base())
-        .flatMap(name -> all.stream().filter(r -> r.id().value().equals(name)))
-        .findFirst()
-        .or(() ->
-            all.stream()
-                .filter(r -> r.instances().stream().anyMatch(i -> i.id().base().equals(id.base())))
-                .findFirst());
+    return status.resource(id);
   }
 
   /** Every instance of the resource and of what it holds. */
@@ -121,7 +114,8 @@ public final class StatusLookup {
                 r.instances().stream().filter(i -> i.node().equals(Optional.of(node))).toList(),
                 r.failures().stream().filter(f -> f.node().equals(node)).toList(),
                 r.timeouts().stream().filter(t -> t.node().equals(node)).toList(),
-                about(r.children(), node)))
+                about(r.children(), node),
+                r.vm()))
         .filter(r ->
             activeOn(r).contains(node)
                 || r.all().stream().anyMatch(part -> !part.failures().isEmpty()))

@@ -47,7 +47,7 @@ public final class AccessControl {
   }
 
   /** Why the caller may not do what takes that role. */
-  static Optional<ApiError> refusal(
+  public static Optional<ApiError> refusal(
       ApiCall call, AccessRole needed, Optional<Definitions> definitions) {
     Optional<AccessRole> has = role(call, definitions);
     if (has.isPresent() && has.get().includes(needed)) {

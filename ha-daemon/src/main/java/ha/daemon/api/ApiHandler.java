@@ -69,6 +69,7 @@ public final class ApiHandler {
   private static final List<Endpoint<?, ?>> AT_THE_NODE_ASKED =
       List.of(
           Endpoints.START_JOB,
+          Endpoints.PLAN_VM_RESIZE,
           Endpoints.RENEW_KEY,
           Endpoints.FENCE_PASSWORD,
           Endpoints.NODE_KEYS,

@@ -2,6 +2,7 @@ package ha.daemon.call;
 
 import ha.api.ApiError;
 import ha.api.ApiJson;
+import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.model.json.Json;
 import ha.model.message.Coded;
@@ -43,6 +44,14 @@ public record ApiReply(int status, String body) {
   /** Whether it is the answer to what was asked. */
   public boolean succeeded() {
     return status == OK;
+  }
+
+  /** Returns the answer, or throws the error. */
+  public <T> T orThrow(Class<T> type) throws Refusal {
+    if (!succeeded()) {
+      throw new Refusal(read(ApiError.class));
+    }
+    return read(type);
   }
 
   /**

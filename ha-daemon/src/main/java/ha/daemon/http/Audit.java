@@ -134,14 +134,24 @@ public final class Audit implements AutoCloseable {
 
   /** What a door has done, or has refused for that reason, without asking the loop. */
   public void atTheDoor(ApiCall call, String what, Optional<String> refusal) {
-    attempted(
-        entry(
-            call.user(),
-            call.browser(),
-            roles.apply(call),
-            new AuditAction(what, "", AuditAction.Effect.NONE),
-            refusal.isPresent() ? Result.REFUSED : Result.ALLOWED,
-            refusal.orElse("")));
+    Result result = refusal.isPresent() ? Result.REFUSED : Result.ALLOWED;
+    attempted(entry(call, what, result, refusal.orElse("")));
+  }
+
+  /** Records a change that a listener has made without the loop. It is never rate-limited. */
+  void recordChange(ApiCall call, String what, String detail) {
+    AuditEntry entry = entry(call, what, Result.ALLOWED, detail);
+    thread.execute(() -> write(changes, entry));
+  }
+
+  /** Records an error that a listener has returned without the loop. */
+  void recordFailure(ApiCall call, String what, ApiReply reply) {
+    attempted(entry(call, what, result(reply), detail(reply)));
+  }
+
+  private AuditEntry entry(ApiCall call, String what, Result result, String detail) {
+    AuditAction action = new AuditAction(what, "", AuditAction.Effect.NONE);
+    return entry(call.user(), call.browser(), roles.apply(call), action, result, detail);
   }
 
   private AuditEntry entry(

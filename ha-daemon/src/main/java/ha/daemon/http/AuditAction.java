@@ -31,7 +31,12 @@ record AuditAction(String what, String reason, Effect effect) {
 
   /** These bring a body only to ask; what a device says of its peer stands in the history. */
   private static final List<Endpoint<?, ?>> ONLY_ASKING =
-      List.of(Endpoints.PREVIEW, Endpoints.WHAT_IF, Endpoints.FENCE_PEER, Endpoints.NODE_STORAGE);
+      List.of(
+          Endpoints.PREVIEW,
+          Endpoints.WHAT_IF,
+          Endpoints.FENCE_PEER,
+          Endpoints.NODE_STORAGE,
+          Endpoints.PLAN_VM_RESIZE);
 
   static AuditAction of(ApiCall call) {
     String name = (call.path().replaceFirst("^/v1/", "") + " " + call.query()).strip();

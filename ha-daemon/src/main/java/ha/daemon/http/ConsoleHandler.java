@@ -10,6 +10,7 @@ import ha.api.Here;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.call.DaemonError;
+import ha.daemon.http.SerialConsoles.SerialCaller;
 import ha.daemon.http.Sessions.Pass;
 import ha.model.key.Spelling;
 import ha.model.message.Fix;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.eclipse.jetty.http.HttpCookie;
 import org.eclipse.jetty.http.HttpFields;
@@ -40,6 +42,7 @@ final class ConsoleHandler extends Handler.Abstract {
 
   private static final String SESSION = "/v1/session";
   private static final String EVENTS = "/v1/events";
+  private static final String SERIAL = "/v1/vms/serial";
   private static final int LONGEST_LOGIN_BYTES = 1024;
 
   /** Requests under way, of all together: whoever reaches the port cannot fill the memory. */
@@ -66,6 +69,7 @@ final class ConsoleHandler extends Handler.Abstract {
   private final ListenerBackend backend;
   private final Sessions sessions;
   private final EventStreams streams;
+  private final SerialConsoles serial;
   private final Executor threads;
   private final ApiHttpHandler api;
   private final Pages pages = new Pages();
@@ -75,10 +79,15 @@ final class ConsoleHandler extends Handler.Abstract {
   private final String cookie;
 
   ConsoleHandler(
-      ListenerBackend backend, Sessions sessions, EventStreams streams, Executor threads) {
+      ListenerBackend backend,
+      Sessions sessions,
+      EventStreams streams,
+      SerialConsoles serial,
+      Executor threads) {
     this.backend = backend;
     this.sessions = sessions;
     this.streams = streams;
+    this.serial = serial;
     this.threads = threads;
     this.api =
         new ApiHttpHandler(backend::ask, backend::role, ApiHttpHandler.Timeouts.CONSOLE, threads);
@@ -119,6 +128,17 @@ final class ConsoleHandler extends Handler.Abstract {
       answer(logOut(browser, session.get(), response), response, callback);
     } else if (route.equals("GET " + EVENTS)) {
       stream(browser, session.get(), response, callback);
+    } else if (route.equals("POST " + SERIAL)) {
+      sendFailure(
+          serialCaller(browser, session.get())
+              .thenAccept(caller -> serial.open(caller, request, response, callback)),
+          response,
+          callback);
+    } else if (route.equals("POST " + SERIAL + "/input")) {
+      answer(
+          serialCaller(browser, session.get()).thenCompose(caller -> serial.input(caller, request)),
+          response,
+          callback);
     } else {
       api.take(request, caller(browser, session.get()), response, callback);
     }
@@ -131,6 +151,16 @@ final class ConsoleHandler extends Handler.Abstract {
         answer
             .exceptionally(ApiHttpHandler::failed)
             .thenAccept(reply -> ApiHttpHandler.send(reply, response, callback));
+  }
+
+  /** Answers only if the stream could not be started. */
+  private static void sendFailure(
+      CompletableFuture<Void> started, Response response, Callback callback) {
+    var _ =
+        started.exceptionally(failure -> {
+          ApiHttpHandler.send(ApiHttpHandler.failed(failure), response, callback);
+          return null;
+        });
   }
 
   // ---- who calls -----------------------------------------------------------------------------
@@ -157,6 +187,16 @@ final class ConsoleHandler extends Handler.Abstract {
   /** The least that anybody does here: as a call, whose rights can be asked for. */
   private CompletableFuture<ApiCall> looking(String browser, Pass session) {
     return caller(browser, session).thenApply(caller -> caller.call(Endpoints.STATUS));
+  }
+
+  private CompletableFuture<SerialCaller> serialCaller(String browser, Pass session) {
+    BooleanSupplier stillAdmin =
+        () ->
+            looking(browser, session)
+                .thenApply(call -> sessions.goesOn(session) && backend.adminRefusal(call).isEmpty())
+                .exceptionally(_ -> false)
+                .join();
+    return looking(browser, session).thenApply(call -> new SerialCaller(session, call, stillAdmin));
   }
 
   private ApiCall ofNobody(String browser) {
@@ -260,7 +300,7 @@ final class ConsoleHandler extends Handler.Abstract {
         () ->
             looking(browser, session)
                 .thenApply(call -> sessions.goesOn(session) && backend.refusal(call).isEmpty());
-    var _ =
+    CompletableFuture<Void> started =
         looking(browser, session)
             .thenAccept(call ->
                 backend
@@ -270,10 +310,7 @@ final class ConsoleHandler extends Handler.Abstract {
                           backend.audit().atTheDoor(call, "events", Optional.of(refusal.message()));
                           ApiHttpHandler.send(ApiReply.failed(refusal), response, callback);
                         },
-                        () -> streams.add(session.user(), allowed, response, callback)))
-            .exceptionally(failure -> {
-              ApiHttpHandler.send(ApiHttpHandler.failed(failure), response, callback);
-              return null;
-            });
+                        () -> streams.add(session.user(), allowed, response, callback)));
+    sendFailure(started, response, callback);
   }
 }

@@ -39,7 +39,8 @@ final class ConsoleServer implements AutoCloseable {
   private final SslContextFactory.Server tls = new SslContextFactory.Server();
   private final EventStreams streams;
 
-  private ConsoleServer(ListenerBackend backend, Sessions sessions, Duration beat) {
+  private ConsoleServer(
+      ListenerBackend backend, Sessions sessions, Duration beat, SerialConsoles serial) {
     QueuedThreadPool threads = new QueuedThreadPool(THREADS, 1);
     threads.setName("console");
     threads.setDaemon(true);
@@ -66,7 +67,7 @@ final class ConsoleServer implements AutoCloseable {
     server.addConnector(connector);
     server.addBean(new NetworkConnectionLimit(MOST_CONNECTIONS, connector));
     streams = new EventStreams(backend, beat);
-    server.setHandler(new ConsoleHandler(backend, sessions, streams, threads));
+    server.setHandler(new ConsoleHandler(backend, sessions, streams, serial, threads));
   }
 
   /** Jetty would let each connection send a mebibyte that nobody has asked for. */
@@ -88,10 +89,11 @@ final class ConsoleServer implements AutoCloseable {
       ServerCertificate certificate,
       ListenerBackend backend,
       Sessions sessions,
-      Duration beat)
+      Duration beat,
+      SerialConsoles serial)
       throws IOException {
     SSLContext context = certificate.context();
-    ConsoleServer opened = new ConsoleServer(backend, sessions, beat);
+    ConsoleServer opened = new ConsoleServer(backend, sessions, beat, serial);
     String host = address.getAddress().getHostAddress();
     opened.tls.setSslContext(context);
     opened.connector.setHost(host);

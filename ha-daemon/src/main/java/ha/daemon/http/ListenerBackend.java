@@ -42,6 +42,11 @@ public record ListenerBackend(
     return AccessControl.role(call, Optional.of(definitions.get()));
   }
 
+  /** The error for a caller who does not have the admin role at this moment. */
+  Optional<ApiError> adminRefusal(ApiCall call) {
+    return AccessControl.refusal(call, AccessRole.ADMIN, Optional.of(definitions.get()));
+  }
+
   /** Why the loop would refuse this call at this moment. */
   public Optional<ApiError> refusal(ApiCall call) {
     return AccessControl.refusal(call, Optional.of(definitions.get()));

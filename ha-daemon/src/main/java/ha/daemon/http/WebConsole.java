@@ -42,6 +42,7 @@ public final class WebConsole implements AutoCloseable {
   private final NodeConfig.Console config;
   private final ListenerBackend backend;
   private final Duration beat;
+  private final SerialConsoles serial;
   private final Sessions sessions;
   private final ConsoleIdentity identity;
   private final ScheduledExecutorService thread =
@@ -61,16 +62,24 @@ public final class WebConsole implements AutoCloseable {
       Path stateDirectory,
       ListenerBackend backend,
       InstantSource clock) {
-    this(config, stateDirectory, backend, clock, EventStreams.BEAT);
+    this(
+        config,
+        stateDirectory,
+        backend,
+        clock,
+        EventStreams.BEAT,
+        SerialConsoles.PtyLauncher.SYSTEM);
   }
 
-  /** With another time between two beats of a stream. */
+  /** With another heartbeat interval for streams, and another way to start serial consoles. */
   WebConsole(
       NodeConfig.Console config,
       Path stateDirectory,
       ListenerBackend backend,
       InstantSource clock,
-      Duration beat) {
+      Duration beat,
+      SerialConsoles.PtyLauncher launcher) {
+    this.serial = new SerialConsoles(backend, beat, launcher);
     this.beat = beat;
     this.config = config;
     this.backend = backend;
@@ -161,7 +170,7 @@ public final class WebConsole implements AutoCloseable {
     ServerCertificate certificate = identity.certificate();
     if (open.isEmpty()) {
       ConsoleServer server =
-          ConsoleServer.open(config.address(), certificate, backend, sessions, beat);
+          ConsoleServer.open(config.address(), certificate, backend, sessions, beat, serial);
       LOG.info("the web console is listening on port {}", server.port());
       open = Optional.of(new Open(server, certificate));
     } else if (!open.get().certificate().certificate().equals(certificate.certificate())) {
@@ -173,6 +182,7 @@ public final class WebConsole implements AutoCloseable {
 
   private void shut() {
     open.ifPresent(was -> {
+      serial.stopAll();
       was.server().close();
       LOG.info("the console is closed");
     });

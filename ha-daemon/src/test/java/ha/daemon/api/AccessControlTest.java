@@ -77,13 +77,13 @@ final class AccessControlTest {
         .isEqualTo(
             "situation node-facts node-lacks restart-daemon node-secrets key/renew key/accept"
                 + " fence-password node-alerts/test node-alerts/share node-alerts/relay jobs/start"
-                + " jobs/cancel jobs/submit jobs/report node-storage config config/apply"
-                + " orders/preview orders fence-peer audit console/close");
+                + " jobs/cancel jobs/submit jobs/report node-storage vms/plan-resize config"
+                + " config/apply orders/preview orders fence-peer audit console/close");
     assertThat(refused("anna", "staff"))
         .isEqualTo(
             "node-lacks restart-daemon node-secrets key/renew key/accept fence-password"
                 + " node-alerts/share node-alerts/relay jobs/start jobs/cancel jobs/submit"
-                + " jobs/report node-storage fence-peer audit");
+                + " jobs/report node-storage vms/plan-resize fence-peer audit");
     assertThat(refused("dora", "staff", "cluster")).isEmpty();
     assertThat(refused("eve", "users").split(" ")).hasSameSizeAs(Endpoints.ALL);
   }

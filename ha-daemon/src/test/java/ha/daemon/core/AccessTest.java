@@ -56,7 +56,7 @@ final class AccessTest {
       "node-lacks restart-daemon node-secrets key/renew key/accept fence-password fence-peer audit"
           + " apply TicketOrder ReplicaCurrentOrder FenceClearOrder FenceConfirmOrder"
           + " LeadAloneOrder node-alerts/share node-alerts/relay jobs/start jobs/cancel jobs/submit"
-          + " jobs/report node-storage";
+          + " jobs/report node-storage vms/plan-resize";
 
   private static final String NOT_IN_A_BROWSER =
       "node-lacks node-secrets key/renew key/accept fence-password fence-peer console console/close"

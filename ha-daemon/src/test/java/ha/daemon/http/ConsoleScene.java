@@ -16,6 +16,7 @@ import ha.model.json.Json;
 import ha.model.system.PrivateFiles;
 import ha.model.yaml.NodeConfig;
 import ha.model.yaml.YamlReader;
+import ha.posix.PtyProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -112,10 +113,15 @@ abstract class ConsoleScene {
         directory,
         backend,
         () -> now,
-        Duration.ofMillis(100));
+        Duration.ofMillis(100),
+        this::launch);
   }
 
-  private CompletableFuture<ApiReply> answer(ApiCall call) {
+  PtyProcess launch(List<String> command) throws IOException {
+    throw new IOException("this test must not run " + command);
+  }
+
+  CompletableFuture<ApiReply> answer(ApiCall call) {
     ApiReply reply = ApiReply.ok(call);
     if (call.path().equals(Endpoints.STATUS.path())) {
       int at = statuses.incrementAndGet();

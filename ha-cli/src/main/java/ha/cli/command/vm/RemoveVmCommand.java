@@ -67,7 +67,7 @@ final class RemoveVmCommand implements Callable<Integer> {
     }
     ClusterVm vm = ClusterVm.named(new Session(context), name);
     List<ResourceId> volumes = vm.volumes().stream().map(ManagedVolume::name).toList();
-    if (deleteDisks && (volumes.isEmpty() || volumes.size() != vm.disks().size())) {
+    if (deleteDisks && (volumes.isEmpty() || volumes.size() != vm.config().disks().size())) {
       throw new CommandFailure(
           ApiError.Kind.REFUSED,
           VolumeError.VM_UNSUPPORTED,

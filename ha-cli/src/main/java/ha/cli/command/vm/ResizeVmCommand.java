@@ -1,8 +1,9 @@
 package ha.cli.command.vm;
 
-import ha.agents.vm.VmDefinition;
-import ha.agents.vm.VmParameters;
 import ha.api.ApiError;
+import ha.api.Endpoints;
+import ha.api.job.VmResizePlan;
+import ha.api.job.VmResizeRequest;
 import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest;
 import ha.cli.CommandFailure;
@@ -14,15 +15,12 @@ import ha.cli.command.support.RequestOptions;
 import ha.cli.command.volume.JobOptions;
 import ha.cli.command.volume.JobStarter;
 import ha.cli.command.volume.StorageOptions;
-import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.ledger.Revision;
 import ha.model.message.Fix;
-import ha.model.vm.HypervisorType;
-import ha.model.vm.VmSizes;
 import ha.model.volume.ManagedVolume;
-import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,41 +67,21 @@ final class ResizeVmCommand implements Callable<Integer> {
           disk == null ? "no new size was given" : "--disk cannot be combined with other sizes",
           "use either --disk, or one or both of --memory and --cpus");
     }
-    ClusterVm vm = ClusterVm.named(new Session(context), name);
+    Session session = new Session(context);
     if (disk != null) {
-      return grow(vm, disk);
+      return grow(ClusterVm.named(session, name), disk);
     }
-    VmDefinition resized = resized(vm);
-    String text = resized.text();
-    if (memory != null) {
-      requireMemory(vm, resized.memoryBytes());
-    }
+    Optional<Long> bytes = Optional.ofNullable(memory).map(StorageOptions::bytes);
+    VmResizePlan plan =
+        session.ask(
+            Endpoints.PLAN_VM_RESIZE, new VmResizeRequest(name, bytes, Optional.ofNullable(cpus)));
+    Revision base = session.revision(Optional.of(plan.base()));
     return new ResourceEditor(context, options, preview)
-        .run(
-            "resized",
-            name,
-            edits -> {
-              edits.setParameter(name.value(), VmParameters.DEFINITION, text);
-              return false;
-            },
-            () -> {});
-  }
-
-  /** Otherwise, the restart would stop a VM that cannot start again. */
-  private void requireMemory(ClusterVm vm, long bytes) {
-    List<NodeName> nodes =
-        Stream.concat(
-                vm.node().stream(),
-                vm.volumes().stream().flatMap(volume -> volume.nodes().stream()))
-            .distinct()
-            .toList();
-    HypervisorType hypervisor = vm.isXen() ? HypervisorType.XEN : HypervisorType.QEMU;
-    new JobStarter(context, JobOptions.of(options, preview))
-        .send(new VolumeRequest.CheckVmMemory(nodes, hypervisor, bytes), true);
+        .applyText(base, plan.yaml(), "resized resource " + name, false, () -> {});
   }
 
   private int grow(ClusterVm vm, String size) {
-    if (vm.disks().size() != 1 || vm.volumes().size() != 1) {
+    if (vm.config().disks().size() != 1 || vm.volumes().size() != 1) {
       throw new CommandFailure(
           ApiError.Kind.REFUSED,
           VolumeError.VM_UNSUPPORTED,
@@ -116,34 +94,5 @@ final class ResizeVmCommand implements Callable<Integer> {
             + (size.startsWith("+") ? volume.bytes() : 0);
     return new JobStarter(context, JobOptions.of(options, preview))
         .run(new VolumeRequest.GrowVolume(volume.name(), bytes));
-  }
-
-  private VmDefinition resized(ClusterVm vm) {
-    if (vm.file().isPresent()) {
-      throw new CommandFailure(
-          ApiError.Kind.REFUSED,
-          VolumeError.VM_UNSUPPORTED,
-          name + " is defined in " + vm.file().get() + ", which the cluster does not change",
-          Fix.hactl("restart", name).after("edit that file on every node, and run"));
-    }
-    VmDefinition old =
-        vm.definition()
-            .orElseThrow(() -> ResourceEditor.manualEdit("the VM's definition is invalid"));
-    long bytes = memory == null ? old.memoryBytes() : StorageOptions.bytes(memory);
-    int count = cpus == null ? old.cpus() : cpus;
-    VmSizes.problem(bytes, count)
-        .ifPresent(problem -> {
-          throw StorageOptions.usage(problem, VmSizes.EXAMPLE);
-        });
-    try {
-      VmDefinition next = memory == null ? old : old.withMemory(bytes >> 20);
-      next = cpus == null ? next : next.withCpus(count);
-      if (next.memoryBytes() != bytes || next.cpus() != count) {
-        throw ResourceEditor.manualEdit("the VM's definition has no plain value to replace");
-      }
-      return next;
-    } catch (IllegalArgumentException e) {
-      throw ResourceEditor.manualEdit("cannot resize " + name + ": " + e.getMessage());
-    }
   }
 }

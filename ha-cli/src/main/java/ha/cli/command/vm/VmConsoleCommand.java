@@ -1,15 +1,12 @@
 package ha.cli.command.vm;
 
-import ha.agents.vm.VmParameters;
-import ha.api.ApiError;
-import ha.api.job.VolumeError;
+import ha.api.VmErrors;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.message.Fix;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -40,17 +37,11 @@ final class VmConsoleCommand implements Callable<Integer> {
   public Integer call() {
     Session session = new Session(context);
     ClusterVm vm = settled(session);
-    NodeName node =
-        vm.node()
-            .orElseThrow(() ->
-                new CommandFailure(
-                    ApiError.Kind.REFUSED,
-                    VolumeError.VM_NOT_RUNNING,
-                    name + " is not running",
-                    Fix.hactl("explain", name)));
+    NodeName node = vm.node().orElseThrow(() -> new CommandFailure(VmErrors.notRunning(name)));
     while (true) {
       context.err().println("Connecting to " + name + " on " + node + ". Press Ctrl+] to leave.");
-      int code = new LocalTools(context).interactive(command(vm, node, session.here()));
+      List<String> command = vm.config().consoleCommand(session.here(), node, List.of());
+      int code = new LocalTools(context).interactive(command);
       // A migration ends the connection.
       NodeName next = settled(session).node().orElse(node);
       if (next.equals(node)) {
@@ -70,18 +61,5 @@ final class VmConsoleCommand implements Callable<Integer> {
       vm = ClusterVm.named(session, name);
     }
     return vm;
-  }
-
-  private static List<String> command(ClusterVm vm, NodeName node, NodeName here) {
-    String uri = vm.parameter("connection").orElse("qemu:///system");
-    List<String> local =
-        vm.isXen()
-            ? List.of("xl", "console", vm.domainName())
-            : List.of("virsh", "--quiet", "--connect=" + uri, "console", "--", vm.domainName());
-    if (node.equals(here)) {
-      return local;
-    }
-    String host = VmParameters.host(vm.parameter(VmParameters.HOSTS), node).orElse(node.value());
-    return List.of("ssh", "-t", "root@" + host, Fix.run(local.toArray()).text());
   }
 }

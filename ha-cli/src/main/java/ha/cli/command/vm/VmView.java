@@ -37,19 +37,19 @@ final class VmView {
       Optional<String> file) {
 
     static VmSummary of(ClusterVm vm) {
-      Optional<VmDefinition> definition = vm.definition();
+      Optional<VmDefinition> definition = vm.config().definition();
       return new VmSummary(
           vm.name(),
-          vm.resource().agent().toString(),
+          vm.config().resource().agent().toString(),
           vm.state(),
           vm.node(),
           vm.migration().flatMap(ResourceStatus.InFlight::target),
           vm.migration().flatMap(ResourceStatus.InFlight::progress),
           definition.map(VmDefinition::memoryBytes).filter(bytes -> bytes > 0),
           definition.map(VmDefinition::cpus),
-          vm.disks().stream().map(path -> VmDisk.of(path, vm.volumes())).toList(),
+          vm.config().disks().stream().map(path -> VmDisk.of(path, vm.volumes())).toList(),
           definition.map(VmDefinition::macAddresses).orElse(List.of()),
-          vm.file());
+          vm.config().file());
     }
 
     private Line stateLine() {

@@ -15,6 +15,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.Score;
+import ha.model.definition.AgentTrait;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.OptionNames;
@@ -150,7 +151,15 @@ final class ResourceTree {
         instances,
         failures(primitive),
         timeouts.getOrDefault(primitive.id().value(), List.of()),
-        List.of());
+        List.of(),
+        vm(primitive));
+  }
+
+  private Optional<ResourceStatus.VmStatus> vm(Primitive primitive) {
+    return Optional.of(primitive)
+        .filter(resource -> resource.agent().has(AgentTrait.VIRTUAL_MACHINE))
+        .map(vm -> MigrationProgress.lastPause(situation.record().attributes(), vm.id()))
+        .map(ResourceStatus.VmStatus::new);
   }
 
   /** What goes on running where the daemon has left; nobody looks at it meanwhile. */

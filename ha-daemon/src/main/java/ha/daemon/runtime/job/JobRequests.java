@@ -4,11 +4,13 @@ import ha.api.ApiError;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.NodeStatus;
+import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.api.job.HostInventory;
 import ha.api.job.HostInventory.InventoryQuery;
 import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.JobMessages.JobSubmission;
+import ha.api.job.VmResizeRequest;
 import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest;
 import ha.daemon.call.ApiCall;
@@ -58,16 +60,24 @@ public final class JobRequests {
   }
 
   public static boolean takes(ApiCall call) {
-    return call.isTo(Endpoints.START_JOB) || call.isTo(Endpoints.NODE_STORAGE);
+    return call.isTo(Endpoints.START_JOB)
+        || call.isTo(Endpoints.NODE_STORAGE)
+        || call.isTo(Endpoints.PLAN_VM_RESIZE);
   }
 
   public ApiReply answer(ApiCall call) {
     try {
+      if (call.isTo(Endpoints.PLAN_VM_RESIZE)) {
+        return ApiReply.ok(
+            new VmResizePlanner(api, call.author()).plan(call.read(VmResizeRequest.class)));
+      }
       return call.isTo(Endpoints.START_JOB)
           ? start(call.read(JobRequest.class), call.author())
           : ApiReply.ok(
               new HostInspector(host)
                   .inventory(self, addresses(), call.read(InventoryQuery.class)));
+    } catch (Refusal e) {
+      return ApiReply.failed(e.error());
     } catch (IllegalArgumentException e) {
       return ApiReply.malformed(e);
     } catch (IOException | InterruptedException e) {

@@ -1,0 +1,139 @@
+package ha.daemon.runtime.job;
+
+import ha.agents.guest.ConfiguredVm;
+import ha.agents.vm.VmDefinition;
+import ha.agents.vm.VmParameters;
+import ha.api.ApiError;
+import ha.api.Endpoint;
+import ha.api.Endpoints;
+import ha.api.Refusal;
+import ha.api.RequestError;
+import ha.api.ResourceStatus;
+import ha.api.VmErrors;
+import ha.api.job.JobMessages.JobRequest;
+import ha.api.job.VmResizePlan;
+import ha.api.job.VmResizeRequest;
+import ha.api.job.VolumeError;
+import ha.api.job.VolumeRequest;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.daemon.runtime.config.ConfigLoader;
+import ha.model.NodeName;
+import ha.model.json.Json;
+import ha.model.ledger.Revision;
+import ha.model.message.Fix;
+import ha.model.vm.HypervisorType;
+import ha.model.vm.VmSizes;
+import ha.model.yaml.syntax.Yaml;
+import ha.model.yaml.syntax.YamlEdit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Edits the memory and the CPUs of a VM in the text of the configuration, for {@code hactl} and the
+ * web console. It applies nothing. It waits for other nodes, so the core must not call it.
+ */
+record VmResizePlanner(Function<ApiCall, CompletableFuture<ApiReply>> api, String author) {
+  VmResizePlan plan(VmResizeRequest request) throws Refusal {
+    Revision current = ask(Endpoints.CONFIG, "");
+    ConfiguredVm vm =
+        ConfigLoader.recorded(current.yaml())
+            .flatMap(definitions -> ConfiguredVm.named(definitions, request.vm()))
+            .orElseThrow(() -> new Refusal(VmErrors.notFound(request.vm())));
+    VmDefinition old = inlineDefinition(vm);
+    long bytes = request.memoryBytes().orElse(old.memoryBytes());
+    int cpus = request.cpus().orElse(old.cpus());
+    if (request.memoryBytes().isEmpty() && request.cpus().isEmpty()) {
+      return new VmResizePlan(current.number(), current.yaml(), bytes, cpus);
+    }
+    String yaml = edited(current.yaml(), vm.name().value(), resized(old, request, bytes, cpus));
+    if (request.memoryBytes().isPresent()) {
+      requireMemory(vm, bytes);
+    }
+    return new VmResizePlan(current.number(), yaml, bytes, cpus);
+  }
+
+  private static VmDefinition inlineDefinition(ConfiguredVm vm) throws Refusal {
+    if (vm.file().isPresent()) {
+      throw new Refusal(
+          ApiError.Kind.REFUSED,
+          VolumeError.VM_UNSUPPORTED,
+          vm.name() + " is defined in " + vm.file().get() + ", which the cluster does not change",
+          Fix.hactl("restart", vm.name()).after("edit that file on every node, and run"));
+    }
+    return vm.definition().orElseThrow(() -> manualEdit("the VM's definition is invalid"));
+  }
+
+  private static VmDefinition resized(
+      VmDefinition old, VmResizeRequest request, long bytes, int cpus) throws Refusal {
+    Optional<String> problem = VmSizes.problem(bytes, cpus);
+    if (problem.isPresent()) {
+      throw new Refusal(
+          ApiError.Kind.USAGE,
+          RequestError.INVALID_ARGUMENT,
+          problem.get(),
+          Fix.advice("use values such as 4 GiB of memory and 2 CPUs"));
+    }
+    try {
+      VmDefinition next = request.memoryBytes().isEmpty() ? old : old.withMemory(bytes >> 20);
+      next = request.cpus().isEmpty() ? next : next.withCpus(cpus);
+      if (next.memoryBytes() != bytes || next.cpus() != cpus) {
+        throw manualEdit("the VM's definition has no plain value to replace");
+      }
+      return next;
+    } catch (IllegalArgumentException e) {
+      throw manualEdit("cannot resize " + request.vm() + ": " + e.getMessage());
+    }
+  }
+
+  private static String edited(String yaml, String name, VmDefinition definition) throws Refusal {
+    YamlEdit edit =
+        YamlEdit.of(yaml).orElseThrow(() -> manualEdit("the configuration is not valid YAML"));
+    List<String> path = new ArrayList<>(List.of("resources"));
+    for (Yaml.Entry parent : edit.root().entries("resources")) {
+      if (parent.value().get("group").filter(members -> members.has(name)).isPresent()) {
+        path.addAll(List.of(parent.key(), "group"));
+      }
+    }
+    path.addAll(List.of(name, "with", VmParameters.DEFINITION));
+    try {
+      return edit.put(path, definition.text()).text();
+    } catch (YamlEdit.UnsafeEdit e) {
+      throw manualEdit(
+          "cannot change '"
+              + e.getMessage()
+              + "' without changing other settings; it may be shared through a YAML anchor");
+    }
+  }
+
+  /** Otherwise, the restart would stop a VM that cannot start again. */
+  private void requireMemory(ConfiguredVm vm, long bytes) throws Refusal {
+    Optional<NodeName> active =
+        ask(Endpoints.STATUS, "").resource(vm.name()).flatMap(ResourceStatus::activeNode);
+    Stream<NodeName> replicas =
+        vm.volumes(ask(Endpoints.MANAGED_VOLUMES, "").volumes()).stream()
+            .flatMap(volume -> volume.nodes().stream());
+    VolumeRequest check =
+        new VolumeRequest.CheckVmMemory(
+            Stream.concat(active.stream(), replicas).distinct().toList(),
+            vm.isXen() ? HypervisorType.XEN : HypervisorType.QEMU,
+            bytes);
+    ask(Endpoints.START_JOB, Json.text(new JobRequest(check, true, "")));
+  }
+
+  private <A> A ask(Endpoint<?, A> endpoint, String body) throws Refusal {
+    return api.apply(ApiCall.to(endpoint, body, author)).join().orThrow(endpoint.answer());
+  }
+
+  private static Refusal manualEdit(String message) {
+    return new Refusal(
+        ApiError.Kind.INVALID,
+        RequestError.MANUAL_EDIT_REQUIRED,
+        message,
+        Fix.hactl("config", "edit"));
+  }
+}
