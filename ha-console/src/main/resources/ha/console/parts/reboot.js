@@ -48,6 +48,7 @@ export function MayReboot({ node, status, whatIf }) {
   const here = allResources(status)
     .filter((r) => r.instances.some((i) => i.node === node.name))
     .map(nameOf);
+  const allManaged = allResources(status).every((resource) => resource.managed);
   const witness = status.witnesses.includes(node.name);
   const action = el(
     "div.tools",
@@ -97,7 +98,7 @@ export function MayReboot({ node, status, whatIf }) {
                 ? signed("ok", `You can reboot or power off ${node.name} now.`)
                 : node.standby || witness
                   ? signed("busy", "Wait until the cluster has finished.")
-                  : signed("doubtful", "Put the node in standby first."),
+                  : withoutStandby(!down.length && status.settled && allManaged),
           ),
           el(
             "ul.plain",
@@ -109,6 +110,19 @@ export function MayReboot({ node, status, whatIf }) {
       }),
   );
 }
+
+/** @param {boolean} safe */
+const withoutStandby = (safe) =>
+  safe
+    ? signed(
+        "next",
+        "A clean reboot is safe.",
+        el(
+          "span.aside",
+          "It moves or stops this node's resources. Put the node in standby first if you want to check the result.",
+        ),
+      )
+    : signed("doubtful", "Put the node in standby first.");
 
 /** @param {{ met: boolean, text: string }} condition @param {Sign} unmet */
 const item = ({ met, text }, unmet) =>

@@ -44,7 +44,7 @@ export function Truth({ status }) {
   const facts = [
     `from ${here}`,
     `leader ${leader}`,
-    `quorum with ${votes}`,
+    `quorum with ${votes}${2 * quorum.votes > quorum.total ? "" : ` (${quorum.reason})`}`,
     `revision ${status.revision}`,
   ];
   return el("div.truth", state({ sign: "well", words: "Live" }), el("span", joined(facts, " · ")));
