@@ -28,6 +28,7 @@
     <!-- Shipped inside ha-picocli and ha-console. Listed only for the SBOM; src/assembly/unpacked.xml excludes them. -->
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version><scope>runtime</scope></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>${preact.version}</version><scope>runtime</scope></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>xterm</artifactId><version>${xterm.version}</version><scope>runtime</scope></dependency>
   </dependencies>
 
   <build>

@@ -83,6 +83,7 @@ type ResourceStatus = {
   instances: Instance[];
   failures: Failure[];
   children: ResourceStatus[];
+  vm?: { lastMigrationPause: string | null } | null;
 };
 
 type Instance = {
@@ -286,7 +287,16 @@ type Answers = {
   "config/revisions": { revisions: Revision[] };
   "config/apply": { findings: Finding[]; diff: string; plan: PlanSummary };
   "managed-volumes": { volumes: ManagedVolume[] };
-  attributes: { nodes: Record<string, Record<string, string>> };
+  "vms/plan-resize": { base: number; yaml: string; memoryBytes: number; cpus: number };
+  "node-alerts": {
+    recipients: {
+      name: string;
+      channel: string;
+      pending: number;
+      delivered: Instant | null;
+      failure: string | null;
+    }[];
+  };
   "node-facts": { facts: Record<string, string>; log: string[] };
   jobs: { jobs: Job[] };
   "jobs/start": { job: Job | null; diff: string; warnings: string[] };

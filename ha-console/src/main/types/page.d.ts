@@ -1,6 +1,9 @@
 // Preact's scripts leave this in the window, and "preact", which its own types declare.
 declare const preactHooks: typeof import("preact/hooks");
 
+// Defined by the script of xterm.js.
+declare const Terminal: typeof import("xterm").Terminal;
+
 /** Whatever can stand in a page. */
 type Content = import("preact").ComponentChildren;
 

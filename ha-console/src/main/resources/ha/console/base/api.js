@@ -1,7 +1,7 @@
 // Calls of the daemon that served this page.
 
 /** No foreign page can send this along with our cookie. */
-export const HEADERS = { "X-Ha-Console": "1" };
+const HEADERS = { "X-Ha-Console": "1" };
 
 /** A little longer than the daemon takes to give a call up. */
 const PATIENCE_MS = 50_000;
@@ -17,20 +17,29 @@ export class Refusal extends Error {
   }
 }
 
-/** @param {string} method @param {string} path @param {object} [body] */
-async function call(method, path, body) {
+/** Returns a successful response, or throws a Refusal. @param {string} path @param {RequestInit} options */
+export async function request(path, options) {
   let response;
   try {
     response = await fetch(`/v1/${path}`, {
-      method,
-      headers: body ? { ...HEADERS, "Content-Type": "application/json" } : HEADERS,
-      body: body && JSON.stringify(body),
       signal: AbortSignal.timeout(PATIENCE_MS),
+      ...options,
+      headers: { ...HEADERS, ...options.headers },
     });
   } catch {
     throw new Refusal(0, { message: "the daemon does not respond" });
   }
   if (!response.ok) throw new Refusal(response.status, await response.json().catch(() => ({})));
+  return response;
+}
+
+/** @param {string} method @param {string} path @param {object} [body] */
+async function call(method, path, body) {
+  const response = await request(path, {
+    method,
+    headers: body && { "Content-Type": "application/json" },
+    body: body && JSON.stringify(body),
+  });
   return method === "DELETE" ? undefined : response.json();
 }
 

@@ -1,7 +1,8 @@
 // Who is logged in, what the daemon said last, and whether that is still to be believed.
 
-import { get, HEADERS, post, Refusal, remove } from "./api.js";
+import { get, post, Refusal, remove, request } from "./api.js";
 import { Cell } from "./cell.js";
+import { readEventStream } from "./event-stream.js";
 import { now, pause, setClock } from "./time.js";
 
 /** The daemon beats every 2 s. */
@@ -76,33 +77,20 @@ async function listen() {
   }
 }
 
-/**
- * Reads server-sent events until they end or fall silent. EventSource could neither send our
- * header nor notice a machine that has lost its power.
- * @param {AbortSignal} ended
- */
+/** @param {AbortSignal} ended */
 async function readEvents(ended) {
   const silent = new AbortController();
-  let watch = setTimeout(() => silent.abort(), STALE_AFTER_MS);
+  const timer = setTimeout(() => silent.abort(), STALE_AFTER_MS);
   const signal = AbortSignal.any([ended, silent.signal]);
-  const response = await fetch("/v1/events", { headers: HEADERS, signal });
-  if (!response.ok || !response.body) return;
-  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
-  let rest = "";
+  const response = await request("events", { signal });
+  clearTimeout(timer);
   lastBeat = "";
-  for (let part = await reader.read(); !part.done; part = await reader.read()) {
-    clearTimeout(watch);
-    watch = setTimeout(() => silent.abort(), STALE_AFTER_MS);
-    const events = (rest + part.value).split("\n\n");
-    rest = events.pop() ?? "";
-    events.forEach(take);
-  }
+  await readEventStream(response, STALE_AFTER_MS, take);
 }
 
-/** @param {string} event */
-function take(event) {
-  const data = [...event.matchAll(/(?:^|\n)data:([^\n]*)/g)].map((line) => line[1]).join("\n");
-  if (/^event: ?status$/m.test(event)) {
+/** @param {string} name @param {string} data */
+function take(name, data) {
+  if (name === "status") {
     /** @type {ClusterStatus} */
     const told = JSON.parse(data);
     setClock(told.at);

@@ -7,6 +7,7 @@ import { el, h } from "../base/dom.js";
 import { may } from "../base/live.js";
 import { nodeLook } from "../base/looks.js";
 import { age, ago } from "../base/time.js";
+import { AlertRecipients } from "../parts/alert-recipients.js";
 import { Lately } from "../parts/events.js";
 import { Explanation } from "../parts/explanation.js";
 import { FenceChecks } from "../parts/fence-checks.js";
@@ -60,6 +61,7 @@ export function NodePage({ status, name }) {
         holds && panel("Fencing", FenceChecks, { name }, offer(fenceTest(name))),
         panel("Host", Host, { node, status }),
         member && may("OPERATOR") && panel("Load and log", NodeLoad, { name }),
+        member && panel("Alert recipients", AlertRecipients, { name }),
         panel("Recent events", Lately, { node: name }),
       ),
     ),

@@ -7,6 +7,7 @@ import { NodePage } from "./node.js";
 import { Orders } from "./orders.js";
 import { Overview } from "./overview.js";
 import { ResourcePage } from "./resource.js";
+import { SerialPage } from "./serial.js";
 import { Timeline } from "./timeline.js";
 import { Vms } from "./vms.js";
 import { Volumes } from "./volumes.js";
@@ -31,4 +32,5 @@ export const PAGES = [
   { path: "vms", view: Vms, label: "VMs" },
   { path: "node", view: NodePage },
   { path: "resource", view: ResourcePage },
+  { path: "serial", view: SerialPage, role: "ADMIN" },
 ];

@@ -5,8 +5,8 @@ import { get } from "../base/api.js";
 import { cancelMigration, migrate, start, stop } from "../base/commands.js";
 import { el, h, table, useState } from "../base/dom.js";
 import { may } from "../base/live.js";
-import { allResources, nodesOf, resourceLook } from "../base/looks.js";
-import { resourceLink } from "../base/route.js";
+import { allResources, nameOf, nodesOf, resourceLook } from "../base/looks.js";
+import { address, resourceLink } from "../base/route.js";
 import { duration, precise, rough } from "../base/time.js";
 import { field } from "../parts/command-dialog.js";
 import { dialogButton } from "../parts/config-editor.js";
@@ -16,8 +16,8 @@ import { Modal } from "../parts/modal.js";
 import { offer } from "../parts/offer.js";
 import { heading, nothing, panel } from "../parts/panel.js";
 import { signed, state } from "../parts/signs.js";
+import { VmResize } from "../parts/vm-resize.js";
 
-const AGENTS = ["libvirt", "xen", "ocf:heartbeat:VirtualDomain", "ocf:heartbeat:Xen"];
 const FORMATS = ["raw", "qcow2", "vmdk", "vhdx", "vhd", "vdi"];
 
 /** @param {{ status: ClusterStatus }} props */
@@ -47,11 +47,12 @@ export function Vms({ status }) {
 
 /** @param {{ status: ClusterStatus }} props */
 function VmTable({ status }) {
-  const attributes = useAnswer(() => get("attributes")).answer?.nodes ?? {};
-  const vms = allResources(status).filter((resource) => AGENTS.includes(resource.agent));
+  const [resizing, setResizing] = useState("");
+  const vms = allResources(status).filter((resource) => resource.vm);
   if (!vms.length) return nothing("The cluster has no VMs.");
   const operator = may("OPERATOR");
-  return table(
+  const resized = vms.find((vm) => vm.id === resizing);
+  const rows = table(
     ["VM", "State", "Live migration", ...(operator ? ["Commands"] : [])],
     vms.map((vm) => {
       const running = vm.instances.find((instance) => instance.running?.target)?.running;
@@ -60,15 +61,27 @@ function VmTable({ status }) {
         : [
             offer(vm.targetRole === "STOPPED" ? start(vm.id) : stop(vm.id)),
             offer(nodesOf(vm).length > 0 && vm.managed && migrate(vm.id)),
+            may("ADMIN") && dialogButton("Resize", () => setResizing(vm.id)),
           ];
+      const serial =
+        may("ADMIN") && el("a", { href: address("serial", nameOf(vm)) }, "Serial console");
       return [
         resourceLink(vm.id),
         state(resourceLook(vm)),
-        running ? signed("busy", progressText(running)) : lastPause(attributes, vm.id),
-        ...(operator ? [el("div.tools", commands)] : []),
+        running ? signed("busy", progressText(running)) : lastPause(vm),
+        ...(operator ? [el("div.tools", commands, serial)] : []),
       ];
     }),
   );
+  return [
+    rows,
+    resized &&
+      h(VmResize, {
+        vm: nameOf(resized),
+        restarts: resized.managed && nodesOf(resized).length > 0,
+        onClose: () => setResizing(""),
+      }),
+  ];
 }
 
 /** @param {NonNullable<Instance["running"]>} running */
@@ -77,11 +90,9 @@ function progressText({ target, progress }) {
   return `to ${target}${progress ? `, ${progress.percent}% copied${left}` : ""}`;
 }
 
-/** @param {Answers["attributes"]["nodes"]} nodes @param {string} vm */
-function lastPause(nodes, vm) {
-  const [pause] = Object.values(nodes).flatMap(
-    (node) => JSON.parse(node[`#migration-progress-${vm}`] ?? "{}").pause ?? [],
-  );
+/** @param {ResourceStatus} resource */
+function lastPause({ vm }) {
+  const pause = vm?.lastMigrationPause;
   return pause ? `last paused for ${precise(duration(pause))}` : "none running";
 }
 

@@ -118,7 +118,7 @@ export function Rollback({ to, base, onClose }) {
 }
 
 /** @param {{ change: Change, showLine?: (line: number) => void, onApplied: () => void }} props */
-function Review({ change, showLine, onApplied }) {
+export function Review({ change, showLine, onApplied }) {
   const [reason, setReason] = useState("");
   const [sent, setSent] = useState(/** @type {boolean | Error} */ (false));
   const { file, yaml, base } = change;
@@ -157,7 +157,7 @@ function Review({ change, showLine, onApplied }) {
       answered(preview, (result) => [
         result.findings.map((one) => finding(one, showLine)),
         !firstError(result) &&
-          (result.diff ? [diff(result.diff), effect(result.plan)] : nothing("No changes.")),
+          (result.diff ? [effect(result.plan), diff(result.diff)] : nothing("No changes.")),
       ]),
     ),
     field("Reason, for the history (optional)", reason, setReason),
