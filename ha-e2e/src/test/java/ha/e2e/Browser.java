@@ -98,6 +98,10 @@ final class Browser implements AutoCloseable {
     new Actions(driver).sendKeys(keys).perform();
   }
 
+  void pressWithControl(String key) {
+    new Actions(driver).keyDown(Keys.CONTROL).sendKeys(key).keyUp(Keys.CONTROL).perform();
+  }
+
   /** Presses Tab until the focus is on what says so. */
   void tabTo(String text) {
     List<String> passed = new ArrayList<>();

@@ -36,6 +36,7 @@ class ConsolePagesTest {
         - order: [cache, site]
         - together: [site, cache]
       access: {viewer: user:nobody}
+      alerts: {team: {agent: /bin/true}}
       """;
 
   private Optional<Browser> started = Optional.empty();
@@ -265,6 +266,11 @@ class ConsolePagesTest {
   void nodePageShowsLoadAndLog(TestCluster cluster) {
     Browser browser = loggedIn(cluster, "alice");
     browser.go("node/bob");
+    browser.awaitText(".answer-line", "A clean reboot is safe");
+    browser.photograph("console-reboot");
+    browser.awaitText("dt", "team");
+    browser.run("scrollTo(0, document.body.scrollHeight)");
+    browser.photograph("console-alert-recipients");
     browser.awaitText("dd", "GiB available");
     browser.run("document.querySelector('pre.diff').parentElement.open = true");
     browser.awaitText("pre.diff", "INFO");
@@ -272,6 +278,16 @@ class ConsolePagesTest {
         .noneMatch(text -> text.contains("NaN") || text.contains("undefined"));
     browser.run("document.querySelector('pre.diff').scrollIntoView()");
     browser.photograph("console-node-load");
+  }
+
+  @Test
+  void membersOfAGroupShowTheirDependencies(TestCluster cluster) {
+    Browser browser = loggedIn(cluster, "alice");
+    for (String page : List.of("resource/server", "dependencies")) {
+      browser.go(page);
+      browser.awaitText("main", "server starts after address");
+    }
+    browser.photograph("console-dependencies");
   }
 
   private static void append(Browser browser, String text) {

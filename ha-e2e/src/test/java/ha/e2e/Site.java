@@ -324,7 +324,7 @@ record Site(
     }
   }
 
-  private static int freeTcpPort() throws IOException {
+  static int freeTcpPort() throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.ofLiteral(WEB_ADDRESS))) {
       return socket.getLocalPort();
     }

@@ -151,6 +151,11 @@ final class TestNode implements PowerSwitch, AutoCloseable {
 
   // ---- the daemon ----------------------------------------------------------------------------
 
+  /** From its next start on, the daemon has a libvirtd and an sshd of its own. */
+  synchronized void hasLibvirt() {
+    by = new LibvirtNodes(site).launcher(name);
+  }
+
   /** From its next start on the daemon is as one that knows no newer format. */
   synchronized void knows(int format) {
     flags = new String[] {"-Dha.format=" + format};
