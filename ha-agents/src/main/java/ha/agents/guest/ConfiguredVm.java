@@ -1,0 +1,106 @@
+package ha.agents.guest;
+
+import ha.agents.libvirt.LibvirtDefinition;
+import ha.agents.vm.VmDefinition;
+import ha.agents.vm.VmParameters;
+import ha.agents.xen.XenDefinition;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Shell;
+import ha.model.definition.AgentTrait;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.Definitions;
+import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.system.TextFile;
+import ha.model.vm.HypervisorType;
+import ha.model.volume.ManagedVolume;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** A resource that runs a VM, as the cluster configuration describes it. */
+public record ConfiguredVm(Primitive resource) {
+  /** Sorted by name. */
+  public static List<ConfiguredVm> all(Definitions definitions) {
+    return definitions.primitives().stream()
+        .filter(resource -> resource.agent().has(AgentTrait.VIRTUAL_MACHINE))
+        .sorted(Comparator.comparing(Primitive::id))
+        .map(ConfiguredVm::new)
+        .toList();
+  }
+
+  public static Optional<ConfiguredVm> named(Definitions definitions, ResourceId name) {
+    return all(definitions).stream().filter(vm -> vm.name().equals(name)).findFirst();
+  }
+
+  public ResourceId name() {
+    return resource.id();
+  }
+
+  public boolean isXen() {
+    return resource.agent().toString().toLowerCase(Locale.ROOT).endsWith(HypervisorType.XEN_AGENT);
+  }
+
+  Optional<String> parameter(String key) {
+    return AttributeSet.withoutRule(resource.parameters(), key);
+  }
+
+  /** The hypervisor's name for the VM. */
+  String domainName() {
+    return parameter("name").orElse(name().value());
+  }
+
+  /** Empty if the definition is in the cluster configuration. */
+  public Optional<String> file() {
+    return AgentTrait.VIRTUAL_MACHINE.parameter(resource);
+  }
+
+  /** Empty if it is invalid, or if it is a file that cannot be read on this node. */
+  public Optional<VmDefinition> definition() {
+    try {
+      Optional<String> inline = parameter(VmParameters.DEFINITION);
+      String text =
+          inline.isPresent() ? inline.get() : TextFile.readAny(Path.of(file().orElse("")));
+      return Optional.of(isXen() ? new XenDefinition(text) : new LibvirtDefinition(text));
+    } catch (IOException | IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  public List<String> disks() {
+    return definition().map(VmDefinition::writableDisks).orElse(List.of());
+  }
+
+  /** The managed volumes that are disks of this VM, in the order of its definition. */
+  public List<ManagedVolume> volumes(List<ManagedVolume> allVolumes) {
+    return disks().stream()
+        .flatMap(disk -> allVolumes.stream().filter(volume -> volume.isAt(disk)))
+        .toList();
+  }
+
+  /**
+   * The command that connects a terminal on {@code here} to the VM's serial console on {@code
+   * node}. Its exit ends the SSH connection, so the terminal never reaches a shell.
+   */
+  public List<String> consoleCommand(NodeName here, NodeName node, List<String> sshOptions) {
+    String uri = parameter("connection").orElse("qemu:///system");
+    List<String> local =
+        isXen()
+            ? List.of("xl", "console", "--", domainName())
+            : List.of("virsh", "--quiet", "--connect=" + uri, "console", "--", domainName());
+    if (node.equals(here)) {
+      return local;
+    }
+    String host = VmParameters.host(parameter(VmParameters.HOSTS), node).orElse(node.value());
+    List<String> remote = new ArrayList<>(List.of("ssh", "-t"));
+    remote.addAll(sshOptions);
+    remote.add("root@" + host);
+    remote.add(local.stream().map(Shell::word).collect(Collectors.joining(" ")));
+    return remote;
+  }
+}
