@@ -38,7 +38,10 @@ record DomainMonitor(
     MonoTime end = call.clock().now().plus(MAX_STATE_CHANGE);
     while (true) {
       DomainStatus status = virsh.status(domain);
-      Seen<List<ProcessView>> seen = processes.of(domain);
+      Seen<List<ProcessView>> seen =
+          status.is(Phase.RUNNING) && !call.interval().isZero()
+              ? processes.ofRunning(domain, call.clock().now())
+              : processes.of(domain);
       if (!(seen instanceof Seen.Known(List<ProcessView> qemu))) {
         return seen.problem();
       }

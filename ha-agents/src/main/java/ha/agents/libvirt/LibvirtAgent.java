@@ -18,7 +18,6 @@ import ha.agents.Seen;
 import ha.agents.ToolRun.Answer;
 import ha.agents.Watch;
 import ha.agents.WrongParameter;
-import ha.agents.command.Following;
 import ha.agents.libvirt.DomainStatus.Active;
 import ha.agents.libvirt.DomainStatus.Inactive;
 import ha.agents.libvirt.DomainStatus.Phase;
@@ -32,7 +31,9 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.xml.stream.XMLStreamException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +55,7 @@ public final class LibvirtAgent implements ResourceAgent {
   private final QemuProcesses processes;
   private final ClusterView cluster;
   private final HungGuests hangs;
+  private final Map<String, DomainWatches> watchesByUri = new ConcurrentHashMap<>();
 
   public LibvirtAgent(AgentSettings settings, Path system) {
     this.scratchDirectory = settings.runDirectory().resolve("libvirt-xml");
@@ -94,12 +96,11 @@ public final class LibvirtAgent implements ResourceAgent {
 
   @Override
   public Watch watch(AgentCall call, Observer observer) {
-    Optional<String> uuid = rememberedDomain(call).flatMap(ManagedDomain::uuid);
-    if (uuid.isEmpty()) {
-      return Watch.NONE;
-    }
-    Following events = Virsh.local(call).followEvents(uuid.get(), _ -> observer.changed());
-    return events::close;
+    ManagedDomain domain = domain(call);
+    Virsh virsh = Virsh.local(call);
+    return watchesByUri
+        .computeIfAbsent(virsh.uri(), _ -> new DomainWatches())
+        .add(virsh, domain.name(), processes.lastSeen(domain), observer);
   }
 
   @Override

@@ -4,19 +4,29 @@ import ha.agents.AgentResult;
 import ha.agents.Seen;
 import ha.agents.command.ProcFs;
 import ha.agents.command.ProcessView;
+import ha.model.MonoTime;
 import ha.model.system.OptionalFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds a domain's QEMU processes without libvirt, by their command lines. */
 final class QemuProcesses {
+  private static final Duration MAX_SCAN_AGE = Duration.ofSeconds(10);
+
+  private record SharedScan(MonoTime time, Map<String, List<ProcessView>> byUuid) {}
+
   private final Path proc;
+  private Optional<SharedScan> sharedScan = Optional.empty();
 
   /**
    * By domain name. A killed process loses its command line first, while its threads may still have
@@ -28,6 +38,7 @@ final class QemuProcesses {
     this.proc = proc;
   }
 
+  /** Scans all processes. Only this can prove that a domain has none. */
   Seen<List<ProcessView>> of(ManagedDomain domain) {
     try {
       List<ProcessView> found = new ArrayList<>();
@@ -36,7 +47,7 @@ final class QemuProcesses {
           found.add(process);
         }
       }
-      for (ProcessView earlier : lastSeen.getOrDefault(domain.name(), List.of())) {
+      for (ProcessView earlier : lastSeen(domain)) {
         if (found.stream().noneMatch(now -> now.pid() == earlier.pid()) && isExiting(earlier)) {
           found.add(earlier);
         }
@@ -48,8 +59,57 @@ final class QemuProcesses {
     }
   }
 
+  /**
+   * Like {@link #of}, but a second process may be found {@link #MAX_SCAN_AGE} late. The monitors of
+   * healthy domains share one scan, because a scan for each would have quadratic cost.
+   */
+  Seen<List<ProcessView>> ofRunning(ManagedDomain domain, MonoTime now) {
+    List<ProcessView> known = lastSeen(domain);
+    if (known.size() == 1
+        && new ProcFs(proc).find(known.getFirst().pid())
+            instanceof ProcFs.Found.There(ProcessView process)
+        && process.startTicks() == known.getFirst().startTicks()
+        && runs(process, domain)
+        && domain.uuid().filter(uuid -> isOnlyProcess(process, uuid, now)).isPresent()) {
+      return new Seen.Known<>(List.of(process));
+    }
+    return of(domain);
+  }
+
+  /** The result of the latest scan for this domain. The processes may have exited since. */
+  List<ProcessView> lastSeen(ManagedDomain domain) {
+    return lastSeen.getOrDefault(domain.name(), List.of());
+  }
+
+  private boolean isOnlyProcess(ProcessView process, String uuid, MonoTime now) {
+    try {
+      return recentScan(now).byUuid().getOrDefault(uuid, List.of()).stream()
+          .allMatch(other -> other.pid() == process.pid());
+    } catch (IOException e) {
+      return false; // The caller's own scan reports the error.
+    }
+  }
+
+  private synchronized SharedScan recentScan(MonoTime now) throws IOException {
+    if (sharedScan.filter(scan -> now.before(scan.time().plus(MAX_SCAN_AGE))).isEmpty()) {
+      Map<String, List<ProcessView>> byUuid =
+          new ProcFs(proc)
+              .alive().stream()
+                  .filter(QemuProcesses::isQemu)
+                  .collect(
+                      Collectors.groupingBy(
+                          qemu -> after("-uuid", commandLine(qemu)).toLowerCase(Locale.ROOT)));
+      sharedScan = Optional.of(new SharedScan(now, byUuid));
+    }
+    return sharedScan.orElseThrow();
+  }
+
+  private static boolean isQemu(ProcessView process) {
+    return process.name().startsWith("qemu") || process.name().equals("kvm");
+  }
+
   private boolean runs(ProcessView process, ManagedDomain domain) {
-    if (!process.name().startsWith("qemu") && !process.name().equals("kvm")) {
+    if (!isQemu(process)) {
       return false;
     }
     List<String> words = commandLine(process);

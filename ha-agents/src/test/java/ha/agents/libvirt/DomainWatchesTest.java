@@ -1,0 +1,91 @@
+package ha.agents.libvirt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import ha.agents.AgentResult;
+import ha.agents.Calls;
+import ha.agents.Observer;
+import ha.agents.Operation;
+import ha.agents.Watch;
+import ha.agents.command.Command;
+import ha.agents.command.CommandOutcome;
+import ha.agents.command.Commands;
+import ha.agents.command.Following;
+import ha.agents.command.ProcessView;
+import ha.model.MonoTime;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+final class DomainWatchesTest {
+  private final DomainWatches watches = new DomainWatches();
+  private final List<Consumer<String>> eventStreams = new ArrayList<>();
+  private final List<String> changedDomains = new CopyOnWriteArrayList<>();
+
+  @Test
+  void domainsShareOneEventStreamUntilTheLastWatchIsClosed() {
+    try (Watch _ = watch("web")) {
+      try (Watch _ = watch("web2")) {
+        assertThat(eventStreams).hasSize(1);
+        eventStreams.getFirst().accept("event 'lifecycle' for domain 'web2': Stopped Failed");
+      }
+      eventStreams.getFirst().accept("event 'lifecycle' for domain 'web2': Started Booted");
+      eventStreams.getFirst().accept("event 'lifecycle' for domain web: Suspended Paused");
+    }
+    assertThat(changedDomains).containsExactly("web2", "web");
+    assertThat(eventStreams).isEmpty();
+    try (Watch _ = watch("web")) {
+      assertThat(eventStreams).hasSize(1);
+    }
+  }
+
+  @Test
+  void noticesAnExitWithoutAnEvent() throws IOException {
+    Process qemu = new ProcessBuilder("cat").start();
+    try (Watch _ = watch("mail", view(ProcessHandle.current().pid()));
+        Watch _ = watch("web", view(qemu.pid()))) {
+      qemu.destroyForcibly();
+      await().atMost(Duration.ofMinutes(1)).until(() -> !changedDomains.isEmpty());
+      assertThat(changedDomains).containsExactly("web");
+    }
+  }
+
+  private static ProcessView view(long pid) {
+    return new ProcessView(pid, "qemu", 'S', 1, pid, pid, 0);
+  }
+
+  private Watch watch(String name, ProcessView... qemu) {
+    Commands commands =
+        new Commands() {
+          @Override
+          public CommandOutcome run(Command command, MonoTime deadline) {
+            throw new AssertionError(command);
+          }
+
+          @Override
+          public Following follow(Command command, Consumer<String> lines) {
+            eventStreams.add(lines);
+            return () -> eventStreams.remove(lines);
+          }
+        };
+    Observer observer =
+        new Observer() {
+          @Override
+          public void ended(AgentResult result) {
+            throw new AssertionError("only a monitor may decide that a domain has stopped");
+          }
+
+          @Override
+          public void changed() {
+            changedDomains.add(name);
+          }
+        };
+    Virsh virsh = Virsh.local(new Calls("libvirt", name).running(commands).of(Operation.MONITOR));
+    return watches.add(virsh, name, List.of(qemu), observer);
+  }
+}
