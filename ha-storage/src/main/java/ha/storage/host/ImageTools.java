@@ -3,6 +3,7 @@ package ha.storage.host;
 import ha.api.job.VmHost.InspectedImage;
 import ha.model.json.Json;
 import ha.model.vm.DiskImage;
+import ha.storage.host.StorageTools.StorageTask;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -10,11 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Inspects and copies a disk image with {@code qemu-img}. */
 record ImageTools(StorageTools tools, DiskImage image) {
-  static final long CHUNK_BYTES = 256L << 20;
+  private static final long CHUNK_BYTES = 256L << 20;
   private static final Duration CHUNK_TIMEOUT = Duration.ofMinutes(30);
 
   /** The other kinds of VMDK consist of a text file that can name any file of the host. */
@@ -23,7 +26,7 @@ record ImageTools(StorageTools tools, DiskImage image) {
   /** An image that refers to another file could copy the host's secrets into the guest. */
   InspectedImage inspect() throws InterruptedException {
     try {
-      if (isOpenLogicalVolume()) {
+      if (isOpenLogicalVolume() || isWritableByQemu()) {
         return new InspectedImage(0, Optional.of("it is in use, for example by a running VM"));
       }
       Map<?, ?> info =
@@ -38,7 +41,22 @@ record ImageTools(StorageTools tools, DiskImage image) {
     }
   }
 
-  /** qemu-img notices another QEMU through its locks, but not Xen or a mount. */
+  /**
+   * QEMU locks byte 100 of an image that it reads, and byte 101 of one that it may write. qemu-img
+   * ignores these locks if the image is raw.
+   */
+  private boolean isWritableByQemu() throws IOException, InterruptedException {
+    String[] stat =
+        tools.query("stat", "-L", "-c", "%d %i", "--", image.path()).strip().split(" ", 2);
+    long device = Long.parseLong(stat[0]);
+    long major = (device >> 8) & 0xfff;
+    long minor = (device & 0xff) | ((device >> 12) & 0xfff00);
+    Pattern lock =
+        Pattern.compile(" %02x:%02x:%s 10[01] 10[1-9]$".formatted(major, minor, stat[1]));
+    return tools.host().read("/proc/locks").orElse("").lines().anyMatch(lock.asPredicate());
+  }
+
+  /** Xen and mounts take no file locks. */
   private boolean isOpenLogicalVolume() throws IOException, InterruptedException {
     String[] query = {"dmsetup", "info", "--columns", "--noheadings", "-o", "open", image.path()};
     return tools.succeeds("test", "-b", image.path())
@@ -74,6 +92,22 @@ record ImageTools(StorageTools tools, DiskImage image) {
 
   private static Map<?, ?> map(@Nullable Object value) {
     return value instanceof Map<?, ?> map ? map : Map.of();
+  }
+
+  /** Fails unless the image still has this {@link #version} at the end. */
+  void copyAll(
+      String device, long bytes, String version, IntConsumer percent, StorageTask afterChunk)
+      throws IOException, InterruptedException {
+    for (long offset = 0; offset < bytes; offset += CHUNK_BYTES) {
+      percent.accept((int) (100 * offset / bytes));
+      copy(device, offset, Math.min(CHUNK_BYTES, bytes - offset));
+      afterChunk.run();
+    }
+    if (!version().equals(version)) {
+      throw new IOException(
+          "the image has changed while it was copied; stop what writes to it, and repeat the"
+              + " command");
+    }
   }
 
   /**

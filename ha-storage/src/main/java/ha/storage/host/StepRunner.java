@@ -11,6 +11,7 @@ import ha.model.job.JobResult;
 import ha.model.job.JobStep;
 import ha.model.vm.PlannedVm;
 import ha.model.volume.ManagedVolume;
+import ha.storage.host.StorageTools.StorageTask;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -63,62 +64,71 @@ public final class StepRunner {
     }
   }
 
+  /** Only a switch expression makes the compiler report an action without a handler. */
   private JobResult result() throws IOException, InterruptedException {
-    switch (action) {
-      case CREATE_VOLUME_GROUP -> lvm.createVolumeGroup(volume, replica);
-      case CREATE_LOGICAL_VOLUME -> lvm.createLogicalVolume(volume, replica);
-      case ZERO -> zero();
-      case CREATE_METADATA -> {
-        lvm.requireUnused(volume, replica);
-        drbd.createMetadata(replica);
-      }
-      case CONNECT -> connect();
-      case INITIALIZE -> initialize();
-      case CREATE_FILE_SYSTEM -> createFileSystem();
-      case CREATE_SSH_KEY -> {
-        return new JobResult(Optional.empty(), List.of(), List.of(ssh().identity()));
-      }
-      case TRUST_SSH_KEY -> ssh().trust(earlier.identities());
-      case CHECK_SSH -> ssh().check();
-      case COPY_IMAGE -> copyImage();
-      case WRITE_SEED -> new SeedFile(tools, volume.seed().orElseThrow()).write();
-      case RESIZE_GUEST_DISK -> resizeGuestDisk();
-      case DISCONNECT -> {
-        lvm.requireUnused(volume, replica);
-        drbd.down();
-      }
+    return switch (action) {
+      case CREATE_VOLUME_GROUP -> perform(() -> lvm.createVolumeGroup(volume, replica));
+      case CREATE_LOGICAL_VOLUME -> perform(() -> lvm.createLogicalVolume(volume, replica));
+      case ZERO -> perform(this::zero);
+      case CREATE_METADATA -> performIfUnused(() -> drbd.createMetadata(replica));
+      case CONNECT -> perform(this::connect);
+      case INITIALIZE -> perform(this::initialize);
+      case CREATE_FILE_SYSTEM -> perform(this::createFileSystem);
+      case CREATE_SSH_KEY -> new JobResult(Optional.empty(), List.of(), List.of(ssh().identity()));
+      case TRUST_SSH_KEY -> perform(() -> ssh().trust(earlier.identities()));
+      case CHECK_SSH -> perform(ssh()::check);
+      case COPY_IMAGE -> perform(this::copyImage);
+      case WRITE_SEED -> perform(new SeedFile(tools, volume.seed().orElseThrow())::write);
+      case RESIZE_GUEST_DISK -> perform(this::resizeGuestDisk);
+      case DISCONNECT -> performIfUnused(drbd::down);
       case WRITE_CONFIGURATION ->
-          drbd.writeConfiguration(file -> file.withFencing(tools.host().fenceHandler()));
-      case CONFIGURE_OCFS2 -> Ocfs2Files.install(tools, volume);
-      case PROTECT -> lvm.protect(volume, replica);
-      case EXTEND -> extend();
-      case RESIZE -> resize();
-      case GROW_FILE_SYSTEM -> {
-        StorageTools.await(fileSystem()::isMounted);
-        fileSystem().grow();
-      }
-      case ATTACH -> attach();
-      case WAIT_UNTIL_SYNCED -> StorageTools.await(this::isSynced);
-      case DELETE_REPLACED -> deleteReplaced();
-      case DELETE -> delete();
-      case DISCARD_CONFIGURATION -> discardConfiguration();
-      case DISCARD_LOGICAL_VOLUME -> lvm.discard(volume, replica);
-      case VERIFY -> {
-        return new JobResult(
-            Optional.of(new ReplicaComparison(tools, drbd, this::progress).differentBytes()),
-            List.of(),
-            List.of());
-      }
+          perform(
+              () -> drbd.writeConfiguration(file -> file.withFencing(tools.host().fenceHandler())));
+      case CONFIGURE_OCFS2 -> perform(() -> Ocfs2Files.install(tools, volume));
+      case PROTECT -> perform(() -> lvm.protect(volume, replica));
+      case EXTEND -> perform(this::extend);
+      case RESIZE -> perform(this::resize);
+      case GROW_FILE_SYSTEM -> perform(this::growFileSystem);
+      case ATTACH -> perform(this::attach);
+      case WAIT_UNTIL_SYNCED -> perform(() -> StorageTools.await(this::isSynced));
+      case DELETE_REPLACED -> perform(this::deleteReplaced);
+      case DELETE -> perform(this::delete);
+      case DISCARD_CONFIGURATION -> perform(this::discardConfiguration);
+      case DISCARD_LOGICAL_VOLUME -> perform(() -> lvm.discard(volume, replica));
+      case VERIFY ->
+          new JobResult(
+              Optional.of(new ReplicaComparison(tools, drbd, this::progress).differentBytes()),
+              List.of(),
+              List.of());
       case MEASURE_DISK,
           MEASURE_ONE_WRITER,
           MEASURE_TWO_WRITERS,
           MEASURE_BOTH_DIRECTIONS,
-          MEASURE_FILE_SYSTEM -> {
-        return new FioBenchmark(tools, plan, replica.node()).measure(action);
-      }
-      case JobAction other -> throw new IOException(other + " is a step for the leader");
-    }
+          MEASURE_FILE_SYSTEM ->
+          new FioBenchmark(tools, plan, replica.node()).measure(action);
+      case ADD_RESOURCES,
+          ADD_VM,
+          WAIT_UNTIL_STARTED,
+          WAIT_UNTIL_VM_STARTED,
+          RECORD,
+          RECORD_VERIFICATION,
+          CLEAR_FAILURES,
+          STOP_RESOURCES,
+          RESTART_RESOURCES,
+          REMOVE_RESOURCES,
+          FORGET ->
+          throw new IOException(action + " is a step for the leader");
+    };
+  }
+
+  private static JobResult perform(StorageTask task) throws IOException, InterruptedException {
+    task.run();
     return JobResult.NONE;
+  }
+
+  private JobResult performIfUnused(StorageTask task) throws IOException, InterruptedException {
+    lvm.requireUnused(volume, replica);
+    return perform(task);
   }
 
   private void progress(int value) {
@@ -184,16 +194,12 @@ public final class StepRunner {
     }
     initialize();
     drbd.changeRole("primary");
-    for (long offset = 0; offset < found.bytes(); offset += ImageTools.CHUNK_BYTES) {
-      progress((int) (100 * offset / found.bytes()));
-      image.copy(volume.device(), offset, Math.min(ImageTools.CHUNK_BYTES, found.bytes() - offset));
-      requireInSync("the image was copied");
-    }
-    if (!image.version().equals(version)) {
-      throw new IOException(
-          "the image has changed while it was copied; stop what writes to it, and repeat the"
-              + " command");
-    }
+    image.copyAll(
+        volume.device(),
+        found.bytes(),
+        version,
+        this::progress,
+        () -> requireInSync("the image was copied"));
     drbd.changeRole("secondary");
     requireInSync("the image was copied");
   }
@@ -232,6 +238,11 @@ public final class StepRunner {
     drbd.awaitPeer(
         "DRBD did not grow the device; compare the sizes of the logical volumes on both nodes",
         grown);
+  }
+
+  private void growFileSystem() throws IOException, InterruptedException {
+    StorageTools.await(fileSystem()::isMounted);
+    fileSystem().grow();
   }
 
   private void resizeGuestDisk() throws IOException, InterruptedException {

@@ -26,6 +26,12 @@ record StorageTools(StorageHost host) {
     boolean passes() throws IOException, InterruptedException;
   }
 
+  /** Work without a result. */
+  @FunctionalInterface
+  interface StorageTask {
+    void run() throws IOException, InterruptedException;
+  }
+
   void run(String... arguments) throws IOException, InterruptedException {
     run(TIMEOUT, List.of(arguments));
   }

@@ -97,7 +97,7 @@ record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
   }
 
   /** libvirt gives the file to QEMU's unprivileged user, but not the directories above it. */
-  private Optional<Long> isoBytes(HypervisorType type) throws IOException, InterruptedException {
+  Optional<Long> isoBytes(HypervisorType type) throws IOException, InterruptedException {
     String path = query.iso().orElse("");
     String user = type == HypervisorType.XEN ? "0" : "65534";
     return !path.isEmpty()

@@ -1,19 +1,31 @@
 package ha.storage.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.agents.AgentSettings;
+import ha.agents.command.CommandOutcome;
+import ha.agents.command.Commands;
 import ha.api.job.VmHost.InspectedImage;
+import ha.api.job.VmHost.VmQuery;
 import ha.model.NodeName;
 import ha.model.vm.CloudInitSeed;
 import ha.model.vm.DiskImage;
 import ha.model.vm.DiskImage.ImageFormat;
+import ha.model.vm.HypervisorType;
+import ha.storage.host.StorageTools.StorageTask;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,10 +33,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Images and seeds, with the real {@code qemu-img} and {@code xorriso}. */
 final class ImageToolsTest {
   private static final int MIB = 1 << 20;
+  private static final NodeName ALICE = new NodeName("alice");
+  private static final String IN_USE = "it is in use, for example by a running VM";
 
   private final StorageTools tools =
       new StorageTools(new LocalStorageHost(AgentSettings.nowhere().commands(), ""));
@@ -69,6 +84,74 @@ final class ImageToolsTest {
         .contains("it depends on the data file " + secret);
     assertThat(created(ImageFormat.VMDK, "subformat=monolithicFlat").obstacle())
         .contains("it is a VMDK that refers to other files");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"RAW", "QCOW2"})
+  void refusesAnImageThatQemuHasOpenForWriting(ImageFormat format) throws Exception {
+    tools.run("qemu-img", "create", "-f", format.driver(), path("image"), "1M");
+    ImageTools image = image(path("image"), format);
+    Process qemu = new ProcessBuilder("qemu-io", "-f", format.driver(), path("image")).start();
+    try {
+      assertThat(qemu.getInputStream().read()).as("the prompt of qemu-io").isPositive();
+      assertThat(image.inspect().obstacle()).contains(IN_USE);
+    } finally {
+      qemu.destroyForcibly().waitFor();
+    }
+    assertThat(image.inspect().obstacle()).isEmpty();
+  }
+
+  /** A test cannot rely on the device mapper, so the answers about the device are simulated. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 10})
+  void refusesALogicalVolumeThatIsOpen(int openCount) throws Exception {
+    Files.write(directory.resolve("lv"), new byte[MIB]);
+    Commands mapper =
+        (command, deadline) ->
+            List.of("test", "dmsetup").contains(command.arguments().getFirst())
+                ? new CommandOutcome.Exited(0, "  " + openCount + "\n", Duration.ZERO)
+                : AgentSettings.nowhere().commands().run(command, deadline);
+    var image =
+        new ImageTools(
+            new StorageTools(new LocalStorageHost(mapper, "")),
+            new DiskImage(ALICE, path("lv"), ImageFormat.RAW));
+    assertThat(image.inspect().obstacle())
+        .isEqualTo(Optional.of(IN_USE).filter(_ -> openCount > 0));
+  }
+
+  @Test
+  void failsIfTheImageIsWrittenOrReplacedDuringTheCopy() throws Exception {
+    Path file = Files.write(directory.resolve("image"), new byte[MIB]);
+    Path twin =
+        Files.setLastModifiedTime(
+            Files.copy(file, directory.resolve("twin")), FileTime.fromMillis(0));
+    String target = Files.copy(file, directory.resolve("target")).toString();
+    ImageTools image = image(file.toString(), ImageFormat.RAW);
+    image.copyAll(target, MIB, image.version(), _ -> {}, () -> {});
+    for (StorageTask change :
+        List.<StorageTask>of(
+            () -> Files.write(file, new byte[] {1}, StandardOpenOption.WRITE),
+            () -> Files.move(twin, file, StandardCopyOption.REPLACE_EXISTING))) {
+      Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+      assertThatThrownBy(() -> image.copyAll(target, MIB, image.version(), _ -> {}, change))
+          .hasMessageStartingWith("the image has changed while it was copied");
+    }
+  }
+
+  @Test
+  void findsAnIsoOnlyIfQemuCanReachIt() throws Exception {
+    assumeTrue(
+        System.getProperty("user.name").equals("root") || "true".equals(System.getenv("CI")),
+        "needs root to act as QEMU's user");
+    String iso = Files.write(directory.resolve("debian.iso"), new byte[MIB]).toString();
+    var inspector =
+        new VmHostInspector(
+            tools, ALICE, new VmQuery(Optional.empty(), Optional.empty(), Optional.of(iso), false));
+    tools.run("chmod", "go=", directory.toString(), iso);
+    assertThat(inspector.isoBytes(HypervisorType.KVM)).isEmpty();
+    assertThat(inspector.isoBytes(HypervisorType.XEN)).contains((long) MIB);
+    tools.run("chmod", "go=x", directory.toString());
+    assertThat(inspector.isoBytes(HypervisorType.KVM)).contains((long) MIB);
   }
 
   @Test
@@ -116,7 +199,7 @@ final class ImageToolsTest {
   }
 
   private ImageTools image(String path, ImageFormat format) {
-    return new ImageTools(tools, new DiskImage(new NodeName("alice"), path, format));
+    return new ImageTools(tools, new DiskImage(ALICE, path, format));
   }
 
   private String path(String name) {
