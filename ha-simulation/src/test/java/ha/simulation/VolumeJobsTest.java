@@ -3,10 +3,12 @@ package ha.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.Endpoints;
+import ha.api.job.CloudInitSettings;
 import ha.api.job.HostInventory;
 import ha.api.job.JobMessages.JobCancel;
 import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.JobMessages.JobSubmission;
+import ha.api.job.VmHost;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.StorageTarget;
 import ha.daemon.call.ApiReply;
@@ -15,6 +17,8 @@ import ha.model.ResourceId;
 import ha.model.job.Job;
 import ha.model.job.JobPlan.JobKind;
 import ha.model.job.JobState;
+import ha.model.vm.DiskImage;
+import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeFileSystem;
 import ha.simulation.cluster.Blueprint;
@@ -35,9 +39,21 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class VolumeJobsTest {
   private static final long GIB = 1L << 30;
   private static final int ALTERNATING = -1;
-  private static final ResourceId VOLUME = new ResourceId("data");
+  private static final ResourceId VOLUME = new ResourceId("web-disk");
+  private static final ResourceId VM = new ResourceId("web");
   private static final NodeName BOB = new NodeName("bob");
   private static final NodeName CAROL = new NodeName("carol");
+  private static final VmHost KVM_HOST =
+      new VmHost(
+          HypervisorType.KVM,
+          List.of(),
+          Optional.empty(),
+          Optional.of(
+              new VmHost.HypervisorFacts(
+                  List.of(), "pc-q35-7.2", List.of("qemu64"), 16 * GIB, 8 * GIB, 0)),
+          List.of("br0"),
+          Optional.of(new VmHost.InspectedImage(GIB, Optional.empty())),
+          Optional.empty());
 
   enum Trouble {
     POWER_LOSS_IN_STEP,
@@ -63,6 +79,10 @@ final class VolumeJobsTest {
         }
       }
     }
+    // Most steps of this job are those of CREATE, so fewer combinations are enough.
+    all.add(Arguments.of(JobKind.CREATE_VM, Trouble.POWER_LOSS_IN_STEP, 2, 0));
+    all.add(Arguments.of(JobKind.CREATE_VM, Trouble.POWER_LOSS_BEFORE_REPORT, 2, 1));
+    all.add(Arguments.of(JobKind.CREATE_VM, Trouble.STEP_FAILS_AND_POWER_LOSS, 2, ALTERNATING));
     return all.stream();
   }
 
@@ -138,23 +158,34 @@ final class VolumeJobsTest {
       assertThat(IntStream.range(0, steps))
           .as(where)
           .allMatch(step -> cluster.world.storage().isDone(job, part, step));
-      boolean exists = job.plan().kind() != (rolledBack ? JobKind.CREATE : JobKind.REMOVE);
+      boolean exists =
+          rolledBack ? !createsVolume(job.plan().kind()) : job.plan().kind() != JobKind.REMOVE;
       assertThat(cluster.record().volume(VOLUME).map(ManagedVolume::complete))
           .as(where)
           .isEqualTo(Optional.of(true).filter(_ -> exists));
     }
 
-    boolean configured =
-        cluster.leader().definitions().primitives().stream()
-            .anyMatch(resource -> resource.id().equals(VOLUME));
-    assertThat(configured)
+    // The health check has verified that a configured VM runs exactly once.
+    assertThat(isConfigured(cluster, VM))
+        .as(where)
+        .isEqualTo(job.plan().kind() == JobKind.CREATE_VM && job.state() == JobState.DONE);
+    assertThat(isConfigured(cluster, VOLUME))
         .as(where)
         .isEqualTo(cluster.record().volume(VOLUME).filter(ManagedVolume::complete).isPresent());
   }
 
+  private static boolean isConfigured(ScriptedCluster cluster, ResourceId id) {
+    return cluster.leader().definitions().primitives().stream()
+        .anyMatch(resource -> resource.id().equals(id));
+  }
+
+  private static boolean createsVolume(JobKind kind) {
+    return kind == JobKind.CREATE || kind == JobKind.CREATE_VM;
+  }
+
   private static ScriptedCluster prepared(JobKind kind, long seed, int nodes) {
     ScriptedCluster cluster = new ScriptedCluster(seed, nodes, VolumeJobsTest::small);
-    if (kind != JobKind.CREATE) {
+    if (!createsVolume(kind)) {
       if (kind == JobKind.REPLACE_DISK) {
         cluster.world.storage().loseDisk(BOB);
       }
@@ -193,6 +224,28 @@ final class VolumeJobsTest {
               disks,
               Optional.of(new VolumeFileSystem(VolumeFileSystem.Type.EXT4, "/srv/data")),
               Optional.empty());
+      case CREATE_VM ->
+          new VolumeRequest.CreateVm(
+              VM,
+              GIB,
+              1,
+              Optional.of(new DiskImage(BOB, "/srv/debian.qcow2", DiskImage.ImageFormat.QCOW2)),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              disks,
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.of(
+                  new CloudInitSettings(
+                      Optional.of("admin"),
+                      List.of(),
+                      Optional.empty(),
+                      Optional.empty(),
+                      List.of())),
+              true,
+              true);
       case GROW -> new VolumeRequest.GrowVolume(VOLUME, 2 * GIB);
       case REPLACE_DISK -> new VolumeRequest.ReplaceDisk(VOLUME, BOB, disks);
       case JobKind _ -> new VolumeRequest.RemoveVolume(VOLUME);
@@ -225,7 +278,7 @@ final class VolumeJobsTest {
                     false,
                     Optional.empty(),
                     new TreeMap<>(),
-                    Optional.empty()))
+                    Optional.of(KVM_HOST)))
             .toList();
     ApiReply reply =
         cluster.ask(
