@@ -22,6 +22,27 @@ def address(link: int, host: int) -> str:
     return f"10.{100 + link}.0.{host}"
 
 
+def enter_command(init: int) -> list[str]:
+    """Returns the prefix that runs a command in the node with this init process."""
+    return ["nsenter", f"--target={init}", "--mount", "--pid", "--uts", "--ipc", "--net", "--"]
+
+
+def init_pid(node_directory: Path) -> int | None:
+    """Finds a booted node of a lab that another process runs."""
+    try:
+        pid = int((node_directory / "init.pid").read_text())
+    except (OSError, ValueError):
+        return None
+    is_init = f"/{INIT.name}\0{node_directory}\0" in read_proc(pid, "cmdline")  # The PID may have been reused.
+    return pid if is_init and Path(f"/proc/{pid}/root/run/booted").exists() else None
+
+
+def cpu_seconds(root: int) -> float:
+    """Returns the CPU time of a process and its descendants, including those that have exited."""
+    fields = (read_proc(pid, "stat").rpartition(")")[2].split()[11:15] for pid in process_tree(root))
+    return sum(int(ticks) for own_and_children in fields for ticks in own_and_children) / os.sysconf("SC_CLK_TCK")
+
+
 class Node:
     def __init__(self, number: int, lab_directory: Path, switches: network.Switches, log: PowerLog) -> None:
         self.number = number
@@ -76,6 +97,7 @@ class Node:
             if not wait_until(lambda: read_proc(unshare.pid, children), 30, 0.002):
                 raise SetupError(f"{self.name} did not boot; see {self.directory}/log/boot.log")
             self.pid = int(read_proc(unshare.pid, children))
+            (self.directory / "init.pid").write_text(f"{self.pid}\n")
             self._connect()
             assert unshare.stdin
             unshare.stdin.write(b"boot\n")
@@ -161,8 +183,7 @@ class Node:
         pid = self.pid
         # Until init has mounted its own /run, the node sees the host's.
         if pid and self.path("/run/booted").exists():
-            enter = ("nsenter", "--target", pid, "--mount", "--pid", "--uts", "--ipc", "--net", "--")
-            return run(*enter, *command, check=check, stdin=stdin, timeout=timeout)
+            return run(*enter_command(pid), *command, check=check, stdin=stdin, timeout=timeout)
         if check:
             raise SetupError(f"cannot run {command[0]} on {self.name}: the node is not running")
         return subprocess.CompletedProcess([], 255, "", f"{self.name} is not running")
@@ -177,5 +198,5 @@ class Node:
 
     def cpu_seconds(self) -> float:
         """Returns the CPU time of everything that the node has run since it booted."""
-        fields = (read_proc(pid, "stat").rpartition(")")[2].split()[11:15] for pid in self.processes())
-        return sum(int(ticks) for own_and_children in fields for ticks in own_and_children) / os.sysconf("SC_CLK_TCK")
+        pid = self.pid
+        return cpu_seconds(pid) if pid else 0
