@@ -5,6 +5,7 @@ import ha.agents.Tools;
 import ha.agents.Watch;
 import ha.agents.command.Command;
 import ha.agents.command.Following;
+import ha.agents.command.Pause;
 import ha.agents.command.ProcessView;
 import ha.agents.command.Signals;
 import java.time.Duration;
@@ -70,7 +71,7 @@ final class DomainWatches {
   private void pollProcesses() {
     try {
       while (true) {
-        Thread.sleep(POLL);
+        Pause.of(POLL);
         for (WatchedDomain domain : domains) {
           if (domain.pids().removeIf(pid -> !Signals.exists(pid))) {
             domain.observer().changed();
