@@ -37,7 +37,7 @@ record DomainMonitor(
     Virsh virsh = Virsh.local(call);
     MonoTime end = call.clock().now().plus(MAX_STATE_CHANGE);
     while (true) {
-      DomainStatus status = virsh.status(domain);
+      DomainStatus status = virsh.status(domain, processes.probablyRuns(domain));
       Seen<List<ProcessView>> seen =
           status.is(Phase.RUNNING) && !call.interval().isZero()
               ? processes.ofRunning(domain, call.clock().now())

@@ -42,7 +42,7 @@ record DomainStop(
     Pause pause = new Pause();
     while (true) {
       boolean qemuRuns = !processes.of(domain).known().equals(Optional.of(List.of()));
-      DomainStatus status = virsh.status(domain);
+      DomainStatus status = virsh.status(domain, qemuRuns);
       if (status instanceof Active active && active.phase() == Phase.RUNNING) {
         giveUp = now().plus(libvirtTimeout);
         if (!now().before(nextPress)) {

@@ -111,7 +111,7 @@ public final class LibvirtAgent implements ResourceAgent {
   private AgentResult start(AgentCall call, DomainXml xml) throws InterruptedException {
     ManagedDomain domain = xml.domain(name(call));
     domain.reportUtilization(call);
-    DomainStatus status = Virsh.local(call).status(domain);
+    DomainStatus status = Virsh.local(call).status(domain, processes.probablyRuns(domain));
     if (status.is(Phase.RUNNING)) {
       remember(call, domain);
       return AgentResult.OK;

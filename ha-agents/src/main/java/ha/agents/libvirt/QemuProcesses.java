@@ -81,6 +81,11 @@ final class QemuProcesses {
     return lastSeen.getOrDefault(domain.name(), List.of());
   }
 
+  /** A cheap guess, which proves nothing. */
+  boolean probablyRuns(ManagedDomain domain) {
+    return lastSeen(domain).stream().anyMatch(process -> runs(process, domain));
+  }
+
   private boolean isOnlyProcess(ProcessView process, String uuid, MonoTime now) {
     try {
       return recentScan(now).byUuid().getOrDefault(uuid, List.of()).stream()

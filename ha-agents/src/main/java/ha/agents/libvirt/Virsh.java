@@ -88,7 +88,7 @@ record Virsh(AgentCall call, String uri, Duration responseTimeout) {
 
   DomainStatus status(ManagedDomain domain) throws InterruptedException {
     if (domain.uuid().isEmpty()) {
-      return statusFromList(domain, "virsh list failed");
+      return statusFromList(domain, Optional.of("virsh list failed"));
     }
     String uuid = domain.uuid().get();
     boolean enoughTime = hasTimeToDetectAHang();
@@ -101,12 +101,21 @@ record Virsh(AgentCall call, String uri, Duration responseTimeout) {
             ? new DomainStatus.Inactive(Optional.empty())
             : new DomainStatus.Active(uuid, state);
       }
-      case Answer.Exited failed -> statusFromList(domain, failed.words("virsh"));
+      case Answer.Exited failed -> statusFromList(domain, Optional.of(failed.words("virsh")));
     };
   }
 
-  /** Only a successful listing proves that libvirt does not have a domain. */
-  private DomainStatus statusFromList(ManagedDomain domain, String error)
+  /** The result does not depend on {@code probablyActive}, but a right guess saves one query. */
+  DomainStatus status(ManagedDomain domain, boolean probablyActive) throws InterruptedException {
+    return probablyActive ? status(domain) : statusFromList(domain, Optional.empty());
+  }
+
+  /**
+   * Only a successful listing proves that libvirt does not have a domain.
+   *
+   * @param error empty if the domain's state has not been queried yet
+   */
+  private DomainStatus statusFromList(ManagedDomain domain, Optional<String> error)
       throws InterruptedException {
     boolean enoughTime = hasTimeToDetectAHang();
     Answer answer = query("list", "--all", "--uuid", "--name");
@@ -115,7 +124,9 @@ record Virsh(AgentCall call, String uri, Duration responseTimeout) {
     }
     Optional<String> list = answer.written();
     if (list.isEmpty() || domain.uuid().filter(list.get()::contains).isPresent()) {
-      return new DomainStatus.Unreachable(error, list.isPresent());
+      return error.isEmpty()
+          ? status(domain)
+          : new DomainStatus.Unreachable(error.get(), list.isPresent());
     }
     Optional<String> sameName =
         list.get()
