@@ -38,7 +38,7 @@ record WordRules(Pattern word, String advice, List<Pattern> exceptions) implemen
               Pattern.compile(
                   "docs/(PACEMAKER|PCS-CRM|TUTORIAL-DRBD-XEN|SCHEDULER-DIFFERENCES)\\.md"),
               Pattern.compile(".*/(Cib|Pacemaker)\\w*\\.java"),
-              Pattern.compile("lab/make-cib|lab/peer/pacemaker\\.py"),
+              Pattern.compile("lab/make-cib|lab/(peer|vm/stack)/pacemaker\\.py"),
               // What ip(8) calls the bridge of a link.
               Pattern.compile("lab/nslab/network\\.py"),
               Pattern.compile(".*/FenceSuccessor\\.java"),
