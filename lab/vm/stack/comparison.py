@@ -10,10 +10,10 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from stack import layout, pacemaker, records
-from stack.lab import EMULATION, Lab
+from stack.lab import Lab
 from stack.machine import LabError, Machine
 from stack.scenarios import scenario, writes
-from stack.vm_tutorial import RECORDS_OFFSET, create_cluster
+from stack.vm_tutorial import RECORDS_OFFSET, create_cluster, set_timing
 from stack.volume_faults import PATIENCE, VOLUME
 from stack.xen_tutorial import DEVICE, VM, Run, boot_fresh_hosts, check_records
 
@@ -102,10 +102,7 @@ class Comparison:
         self.set_bootable(False)
         definition = lab.api(lab.alice, "/v1/jobs")["jobs"][-1]["plan"]["vm"]["definition"]
         lab.together(lambda node: node.must(f"cat >{pacemaker.DOMAIN_FILE} <<'END'\n{definition}END"))
-        file = layout.RUN / "comparison.yaml"
-        timing = f"detection: {DETECTION_MS}ms, heartbeat: {DETECTION_MS // 10}ms"
-        file.write_text(lab.hactl(lab.alice, "config show").replace(", ".join(EMULATION), timing))
-        lab.hactl(lab.alice, f"apply {file} --yes", PATIENCE)
+        set_timing(lab, f"detection: {DETECTION_MS}ms, heartbeat: {DETECTION_MS // 10}ms")
 
     def kill_guest(self, manager: Manager, phase: float) -> None:
         """The phase, from 0 to 1, spreads the kills over the monitor interval."""

@@ -1,12 +1,13 @@
 """Runs the commands of docs/TUTORIAL-VM.md on two blank hosts, with KVM or with Xen."""
 
+import re
 import shlex
 
 import tutorial
 
 from stack import layout, records
 from stack.lab import DOMAIN, EMULATION, Lab
-from stack.machine import LabError
+from stack.machine import LabError, Machine
 from stack.scenarios import scenario
 from stack.xen_tutorial import TIMEOUT, VM, Run, boot_fresh_hosts, check_records, execute, perform, read_steps
 
@@ -20,7 +21,7 @@ SUBSTITUTIONS = {
     "+10G": "+8M",
 }
 
-# The lab's BMCs cannot be found or set up from inside the hosts, so it writes what "hactl init" would.
+# An emulated Xen host stalls for longer than the default detection timeout, with which "hactl init" starts a cluster.
 CLUSTER = f"""\
 cluster: {{name: vms, {", ".join(EMULATION)}}}
 nodes:
@@ -33,10 +34,42 @@ fence-devices:
 
 
 def create_cluster(lab: Lab, xen: bool) -> None:
-    libvirt = "" if xen else "systemctl enable --now virtlogd.socket libvirtd; virsh domcapabilities >/dev/null"
     lab.together(lambda node: node.must("rm -r ~root/.ssh /etc/ssh/ssh_known_hosts"))
-    lab.together(lambda node: node.must(f"cat >/etc/had/cluster.yaml <<'END'\n{CLUSTER}END\n{libvirt}", TIMEOUT))
-    lab.start_daemons()
+    if xen:
+        lab.together(lambda node: node.must(f"cat >/etc/had/cluster.yaml <<'END'\n{CLUSTER}END"))
+        lab.start_daemons()
+        return
+    lab.together(prepare_kvm_host)
+    lab.alice.must("printf 'cluster: vms\\nlinks: 10.0.0.1, 192.168.9.1\\nadmit: bob\\n' >>answers.yaml")
+
+    def set_up(node: Machine) -> None:
+        if node is lab.alice:
+            node.must("set -o pipefail; hactl init --answers answers.yaml 2>&1 | tee setup.log", TIMEOUT)
+        else:
+            join = lab.alice.must("until grep -s '^ *hactl join' setup.log; do sleep 2; done").strip()
+            node.must(f"set -o pipefail; {join} --answers answers.yaml 2>&1 | tee setup.log", TIMEOUT)
+
+    lab.together(set_up)
+    set_timing(lab, ", ".join(EMULATION))
+
+
+def prepare_kvm_host(node: Machine) -> None:
+    """Removes the image's cluster key, and writes the answers that a user would type."""
+    node.must(
+        f"""set -e
+        systemctl enable --now virtlogd.socket libvirtd; virsh domcapabilities >/dev/null
+        mv /etc/had/secrets/{node.name}-bmc bmc-password; rm -r /etc/had/*
+        printf 'bmc-address: 10.0.9.{layout.number(node.name)}\\nbmc-password-file: %s\\n' ~/bmc-password >answers.yaml
+        """,
+        TIMEOUT,
+    )
+
+
+def set_timing(lab: Lab, settings: str) -> None:
+    file = layout.RUN / "cluster.yaml"
+    current = lab.hactl(lab.alice, "config show")
+    file.write_text(re.sub(r"(?m)^cluster: .*", f"cluster: {{name: vms, {settings}}}", current))
+    lab.hactl(lab.alice, f"apply {file} --yes", TIMEOUT)
 
 
 def create_on_emulated_xen(lab: Lab, command: tutorial.Command) -> None:
