@@ -4,6 +4,7 @@ import ha.model.ResourceId;
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.OrderingKind;
 import ha.model.definition.Constraint.ResourceSet;
+import ha.model.plan.ResourceProblems.LiveMigrationFailed;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,16 +22,29 @@ final class FailedMigrations {
     this.facts = facts;
   }
 
-  /** Leaves the resource alone, on that node. */
-  static void hold(Resource r, Node node, String why) {
+  /** A resource whose migration from {@code node} has failed, with {@code on-fail: stay}. */
+  record FailedSource(Resource resource, Node node, LiveMigrationFailed problem) {}
+
+  /** False if there is a second copy, to which {@code multiple-active} must be able to react. */
+  private boolean hold(Resource r, Node node, String why) {
+    if (r.active.stream().anyMatch(other -> other != node && other.online && !other.unclean)) {
+      return false;
+    }
     r.block(why);
     r.staysOn = node;
+    held.add(r);
+    return true;
   }
 
-  /** Holds whatever those that are held must be started after; once what runs where is known. */
+  /** Blocks these resources and their dependencies. All histories must have been read. */
   static void spread(DecisionFacts facts) {
     FailedMigrations migrations = new FailedMigrations(facts);
-    facts.all.stream().filter(r -> r.staysOn != null).forEach(migrations.held::add);
+    for (FailedSource failed : facts.failedMigrations) {
+      if (migrations.hold(failed.resource(), failed.node(), failed.problem().text())) {
+        HistoryReader.pinUnmanaged(failed.resource(), failed.node());
+        facts.warn(failed.resource(), failed.node(), failed.problem());
+      }
+    }
     while (!migrations.held.isEmpty()) {
       migrations.holdNeeds(migrations.held.remove());
     }
@@ -90,7 +104,6 @@ final class FailedMigrations {
     Node node = dependent.staysOn;
     if (node != null && needed.staysOn == null && needed.active.contains(node)) {
       hold(needed, node, dependent + " depends on this resource and stays on " + node);
-      held.add(needed);
     }
   }
 }

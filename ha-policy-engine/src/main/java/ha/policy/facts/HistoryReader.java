@@ -238,11 +238,8 @@ public final class HistoryReader {
       r.maintenance = true;
     }
     if (!r.managed) {
-      r.scores.add(
-          node.index,
-          Scores.INFINITY,
-          Reason.of("unmanaged", r.base() + " is unmanaged and stays on " + node));
-    } else if (r.active.size() > 1) {
+      pinUnmanaged(r, node);
+    } else if (r.active.size() > 1 && !isOnlyMigrating(r)) {
       multiplyActive(facts, r);
     }
     for (Resource up = r.parent; up != null; up = up.parent) {
@@ -250,6 +247,19 @@ public final class HistoryReader {
         up.active.add(node);
       }
     }
+  }
+
+  /** Between the two halves of a live migration, one copy counts as active on both nodes. */
+  private static boolean isOnlyMigrating(Resource r) {
+    return r.partialSent
+        && r.active.stream().allMatch(node -> node == r.partialSource || node == r.partialTarget);
+  }
+
+  static void pinUnmanaged(Resource r, Node node) {
+    r.scores.add(
+        node.index,
+        Scores.INFINITY,
+        Reason.of("unmanaged", r.base() + " is unmanaged and stays on " + node));
   }
 
   private static void multiplyActive(DecisionFacts facts, Resource r) {
