@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 final class MigrationSlots {
   private final long limit;
   private final Map<NodeName, Set<ResourceId>> migrating = new HashMap<>();
+
+  /** The steps before and after a transfer. They delay only the next promotion. */
   private final Map<NodeName, Set<ResourceId>> preparing = new HashMap<>();
 
   MigrationSlots(Definitions definitions, Collection<MemberState> members) {
@@ -33,7 +35,10 @@ final class MigrationSlots {
     for (MemberState member : members) {
       member.inFlight().stream()
           .map(InFlight::action)
-          .filter(action -> needsSlot(action) || notifiesVolume(action))
+          .filter(action ->
+              needsSlot(action)
+                  || notifiesVolume(action)
+                  || action.operation().equals("migrate_from"))
           .forEach(this::occupy);
     }
   }
