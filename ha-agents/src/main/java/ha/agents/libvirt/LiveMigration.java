@@ -150,7 +150,7 @@ final class LiveMigration {
     }
     return status.is(Phase.RUNNING) && hasNoJob()
         ? AgentResult.failed(
-            "migration failed, and the domain keeps running on this node: " + error)
+            "migration to " + host + " failed, and the domain keeps running on this node: " + error)
         : new AgentResult.Unknown(
             "migration failed (" + error + "); on this node, " + status.describe());
   }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ResumeConnection {
   private static final Logger LOG = LoggerFactory.getLogger(ResumeConnection.class);
+  private static final Duration FALLBACK_DELAY = Duration.ofSeconds(2);
 
   private final Virsh target;
   private final Path pipe;
@@ -57,17 +59,20 @@ final class ResumeConnection {
     }
   }
 
-  /** True if the domain runs. Uses a new connection if this one has failed. */
+  /** True if the domain runs. Uses a new connection if this one has failed or is slow. */
   boolean resume(String uuid) throws InterruptedException {
     try {
       if (input.isPresent()) {
         input.get().writeBytes("resume " + uuid + "; domstate " + uuid + "; quit\n");
-        client.join(target.responseTimeout());
+        client.join(FALLBACK_DELAY);
       }
     } catch (IOException e) {
       LOG.warn("Cannot write to {}: {}", pipe, e.toString());
     }
-    return resumed || target.run("resume", uuid).written().isPresent();
+    if (resumed) {
+      return true;
+    }
+    return target.run("resume", uuid).written().isPresent() || resumed;
   }
 
   void close() throws InterruptedException {
