@@ -95,7 +95,7 @@ class Comparison:
         lab = self.lab
         boot_fresh_hosts(lab, xen=False)
         lab.together(lambda node: node.must(LOG_API_CALLS))
-        create_cluster(lab, xen=False)
+        create_cluster(lab, xen=False, prepared=True)
         lab.wait("had is idle", lambda: HAD.is_idle(lab), PATIENCE, pause=2)
         size = "--memory 192M --cpus 1 --disk 32M --disk /dev/vdc"
         lab.hactl(lab.alice, f"vm create {VM} --image /var/tmp/debian.qcow2 {size} --no-cloud-init", PATIENCE)

@@ -33,13 +33,18 @@ fence-devices:
 """
 
 
-def create_cluster(lab: Lab, xen: bool) -> None:
-    lab.together(lambda node: node.must("rm -r ~root/.ssh /etc/ssh/ssh_known_hosts"))
-    if xen:
+def create_cluster(lab: Lab, xen: bool, prepared: bool) -> None:
+    libvirt = "" if xen else "systemctl enable --now virtlogd.socket libvirtd; virsh domcapabilities >/dev/null"
+    lab.together(lambda node: node.must(f"rm -r ~root/.ssh /etc/ssh/ssh_known_hosts\n{libvirt}", TIMEOUT))
+    if prepared:
         lab.together(lambda node: node.must(f"cat >/etc/had/cluster.yaml <<'END'\n{CLUSTER}END"))
         lab.start_daemons()
-        return
-    lab.together(prepare_kvm_host)
+    else:
+        init_and_join(lab)
+
+
+def init_and_join(lab: Lab) -> None:
+    lab.together(write_answers)
     lab.alice.must("printf 'cluster: vms\\nlinks: 10.0.0.1, 192.168.9.1\\nadmit: bob\\n' >>answers.yaml")
 
     def set_up(node: Machine) -> None:
@@ -53,11 +58,10 @@ def create_cluster(lab: Lab, xen: bool) -> None:
     set_timing(lab, ", ".join(EMULATION))
 
 
-def prepare_kvm_host(node: Machine) -> None:
+def write_answers(node: Machine) -> None:
     """Removes the image's cluster key, and writes the answers that a user would type."""
     node.must(
         f"""set -e
-        systemctl enable --now virtlogd.socket libvirtd; virsh domcapabilities >/dev/null
         mv /etc/had/secrets/{node.name}-bmc bmc-password; rm -r /etc/had/*
         printf 'bmc-address: 10.0.9.{layout.number(node.name)}\\nbmc-password-file: %s\\n' ~/bmc-password >answers.yaml
         """,
@@ -92,7 +96,7 @@ def follow_page(run: Run, xen: bool) -> None:
             else:
                 execute(run.lab, step, PAGE)
         elif step.words == ["create-cluster"]:
-            create_cluster(run.lab, xen)
+            create_cluster(run.lab, xen, prepared=xen)
         else:
             perform(run, step)
     boots = {record.boot for record in records.told(VM)}
