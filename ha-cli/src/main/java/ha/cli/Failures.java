@@ -91,8 +91,14 @@ record Failures(Context context) {
   }
 
   private static List<String> suggestions(UnmatchedArgumentException unmatched) {
-    return unmatched.getUnmatched().isEmpty()
-        ? List.of()
+    if (unmatched.getUnmatched().isEmpty()) {
+      return List.of();
+    }
+    String word = unmatched.getUnmatched().getFirst();
+    boolean appliesToAnyResource =
+        List.of("start", "stop", "restart", "move", "migrate").contains(word);
+    return appliesToAnyResource && unmatched.getCommandLine().getCommandName().equals("vm")
+        ? List.of("hactl " + word)
         : new ArrayList<>(unmatched.getSuggestions());
   }
 

@@ -135,6 +135,11 @@ class VmCommandsTest extends CommandTest {
   }
 
   @Test
+  void suggestsTheCommandsThatApplyToAnyResource() throws IOException {
+    assertThat(vm("migrate vm1").err()).contains("perhaps hactl migrate");
+  }
+
+  @Test
   void createNamesThisNodeAndTheFormat() throws IOException {
     Path key =
         Files.writeString(directory().resolve("key.pub"), "# mine\r\nssh-ed25519 AAAAC3 me\r\n");

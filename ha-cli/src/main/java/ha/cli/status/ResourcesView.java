@@ -254,7 +254,10 @@ final class ResourcesView {
   }
 
   private static boolean migrates(Instance instance) {
-    return instance.running().flatMap(InFlight::target).isPresent();
+    return instance
+        .running()
+        .filter(running -> running.operation().equals("migrate_to"))
+        .isPresent();
   }
 
   private static Line doing(InFlight running) {
@@ -264,12 +267,18 @@ final class ResourcesView {
           case "stop" -> "stopping";
           case "promote" -> "being promoted";
           case "demote" -> "being demoted";
-          case "migrate_to", "migrate_from" -> "migrating";
+          case "migrate_to" -> "migrating";
+          case "migrate_from" -> "completing its migration";
           case "monitor" -> "being probed";
           case "reload" -> "reloading";
           case String other -> "in " + other;
         };
-    String target = running.target().map(node -> " to " + node).orElse("");
+    String target =
+        running
+            .target()
+            .filter(_ -> running.operation().equals("migrate_to"))
+            .map(node -> " to " + node)
+            .orElse("");
     return Line.of(Tone.WARNING, verb + target);
   }
 

@@ -26,6 +26,9 @@ record ImageTools(StorageTools tools, DiskImage image) {
   /** An image that refers to another file could copy the host's secrets into the guest. */
   InspectedImage inspect() throws InterruptedException {
     try {
+      if (!tools.succeeds("test", "-e", image.path())) {
+        return new InspectedImage(0, Optional.of("it does not exist"));
+      }
       if (isOpenLogicalVolume() || isWritableByQemu()) {
         return new InspectedImage(0, Optional.of("it is in use, for example by a running VM"));
       }

@@ -152,7 +152,7 @@ public final class JobPlanner {
               + Sizes.rounded(volume.bytes())
               + " and cannot shrink to "
               + Sizes.rounded(grow.bytes()),
-          "give the new total size, or write --size +SIZE to add space");
+          "give the new total size, or put a plus sign before the size to add space");
     }
     NewVolumes.requireSize(grow.bytes(), Optional.empty());
     requireInSync(volume);

@@ -160,7 +160,7 @@ final class ImageToolsTest {
     assertThat(image(path("image"), ImageFormat.RAW).inspect().bytes()).isLessThan(MIB);
     assertThat(image(path("image"), ImageFormat.VDI).inspect().obstacle()).isPresent();
     assertThat(image(path("missing"), ImageFormat.RAW).inspect().obstacle().orElseThrow())
-        .contains("No such file");
+        .contains("it does not exist");
   }
 
   @Test

@@ -54,7 +54,12 @@ final class VmConsoleCommand implements Callable<Integer> {
   private ClusterVm settled(Session session) {
     ClusterVm vm = ClusterVm.named(session, name);
     if (vm.isChanging()) {
-      context.err().println("Waiting until " + name + " has started, stopped or migrated.");
+      context
+          .err()
+          .println(
+              "Waiting until "
+                  + name
+                  + " has started, stopped or migrated. Press Ctrl+C to leave.");
     }
     while (vm.isChanging()) {
       LockSupport.parkNanos(POLL.toNanos());

@@ -37,7 +37,9 @@ record MigrationCancellation(ApiView situation, Primitive vm, String author) {
         Kind.NOT_FOUND,
         RequestError.NO_SUCH_REQUEST,
         "no Xen or libvirt migration of '" + vm.id() + "' is running",
-        Fix.hactl("status"));
+        Fix.hactl("status"),
+        Fix.advice(
+            "to withdraw a migration that is still waiting, end the standby or cancel the move"));
   }
 
   private List<LedgerEntry> entries(NodeName source, String id, String reason) {
