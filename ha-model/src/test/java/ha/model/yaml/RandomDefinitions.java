@@ -446,7 +446,7 @@ final class RandomDefinitions {
           // Without it nothing may run anywhere, which is refused.
           option.name().equals(OptionNames.Cluster.SYMMETRIC) ? "true" : dice.of("true", "false");
       case Kind.Span _ -> dice.of("10s", "90s", "60s", "500ms", "2min", "1h", "7d", "0s");
-      case Kind.Whole _ -> Integer.toString(dice.upTo(9));
+      case Kind.Whole range -> Integer.toString(Math.max(range.least(), dice.upTo(9)));
       case Kind.Limit _ -> dice.of("INFINITY", "3", "0");
       case Kind.Preference _ -> dice.of("INFINITY", "-INFINITY", "0", "-7", "100");
       case Kind.Word word -> dice.pick(word.words());
