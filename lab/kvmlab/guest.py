@@ -84,7 +84,7 @@ class Guest:
         return len({record.boot for record in self.acknowledged()})
 
     def duplicates(self) -> list[int]:
-        """Each copy of a guest counts by itself, so a second copy or a resumed old copy repeats a number."""
+        """Each copy of a guest has its own counter, so a second copy or a resumed old copy repeats a number."""
         counts = collections.Counter(record.number for record in self.acknowledged())
         return [number for number, count in counts.items() if count > 1]
 

@@ -8,10 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/**
- * What this process knows of one BMC, whoever asks: one operation at a time, and the suite that
- * worked last. Thread-safe.
- */
+/** Serializes the operations on one BMC, and stores its last working cipher suite. Thread-safe. */
 final class Bmc {
   private static final Map<String, Bmc> KNOWN = new ConcurrentHashMap<>();
 

@@ -88,7 +88,7 @@ record FenceDispatch(
     return causes.isEmpty();
   }
 
-  /** What goes down with a node that is alive, so that people see what the fencing costs. */
+  /** Lists the running resources that the fence will interrupt. */
   private String price(PlannedAction.Fence fence) {
     List<String> running =
         Optional.ofNullable(members.get(fence.node())).stream()
@@ -98,7 +98,7 @@ record FenceDispatch(
     return running.isEmpty() ? "" : "; this interrupts " + ResultText.few(running, ", ");
   }
 
-  /** As whoever ordered it wants it; empty if nobody did, or if it was done. */
+  /** The mode of a pending fence request; empty if there is none. */
   private static Optional<FenceMode> orderedMode(NodeName node, ControllerView view, Now now) {
     return view.record()
         .override("fence/" + node)
@@ -110,7 +110,7 @@ record FenceDispatch(
                 : Optional.empty());
   }
 
-  /** The others have to do it, and what this node has to switch on again comes first. */
+  /** Asks the other members to fence this node, after its own fence actions have ended. */
   private boolean condemnSelf(int index, String reason, boolean said, Step step) {
     if (members.size() > 1 && !fences.isIdle()) {
       return false;
