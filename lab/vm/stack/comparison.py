@@ -18,7 +18,7 @@ from stack.volume_faults import PATIENCE, VOLUME
 from stack.xen_tutorial import DEVICE, VM, Run, boot_fresh_hosts, check_records
 
 DETECTION_MS = int(os.environ.get("LAB_HAD_MS", "2000"))
-TOKEN_MS = int(os.environ.get("LAB_COROSYNC_MS", "2000"))
+TOKEN_MS = int(os.environ.get("LAB_COROSYNC_MS", "3000"))  # At 2000, Corosync loses its token under load.
 RUNS = int(os.environ.get("LAB_RUNS", "2"))
 MONITOR_INTERVAL = 10  # seconds, in both stacks
 POLL = 8  # seconds; frequent queries would slow down the emulated host

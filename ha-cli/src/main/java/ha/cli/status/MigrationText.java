@@ -15,6 +15,6 @@ public final class MigrationText {
   }
 
   public static String pause(Duration pause) {
-    return "paused for " + Times.precise(pause);
+    return "paused for at most " + Times.precise(pause);
   }
 }

@@ -93,7 +93,7 @@ function progressText({ target, progress }) {
 /** @param {ResourceStatus} resource */
 function lastPause({ vm }) {
   const pause = vm?.lastMigrationPause;
-  return pause ? `last paused for ${precise(duration(pause))}` : "none running";
+  return pause ? `last paused for at most ${precise(duration(pause))}` : "none running";
 }
 
 /** @param {{ status: ClusterStatus, onStarted: () => void }} props */
