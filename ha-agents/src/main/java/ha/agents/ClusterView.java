@@ -1,6 +1,7 @@
 package ha.agents;
 
 import ha.model.FixedMap;
+import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.snapshot.Standing;
@@ -22,6 +23,14 @@ public interface ClusterView {
 
   /** What is known at this moment. */
   Facts facts();
+
+  /**
+   * Present during a cluster shutdown: the time at which a stop should use force, even if its own
+   * timeout is longer. It can appear or change while an operation runs. Returns immediately.
+   */
+  default Optional<MonoTime> shutdownDeadline() {
+    return Optional.empty();
+  }
 
   /** All that there is to know; empty without a leader, or without an answer in time. */
   default Optional<ClusterPicture> picture() {

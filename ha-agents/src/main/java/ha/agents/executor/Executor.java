@@ -110,6 +110,11 @@ public final class Executor implements AutoCloseable {
     post(new ExecutorEvent.QueueCancelled(reason));
   }
 
+  /** From now on, any number of resources may be changed at the same time. */
+  public void removeLimit() {
+    post(new ExecutorEvent.LimitRemoved());
+  }
+
   /** Tells whoever watches something that a node is off for certain. */
   public void nodeIsOff(NodeName node) {
     watches.nodeIsOff(node);

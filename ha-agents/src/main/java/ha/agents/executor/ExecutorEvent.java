@@ -22,6 +22,9 @@ public sealed interface ExecutorEvent {
   /** Every request whose agent has not begun is to be dropped. */
   record QueueCancelled(String reason) implements ExecutorEvent {}
 
+  /** From now on, any number of resources may be changed at the same time. */
+  record LimitRemoved() implements ExecutorEvent {}
+
   /** Nothing more is to begin. */
   record Closed() implements ExecutorEvent {}
 

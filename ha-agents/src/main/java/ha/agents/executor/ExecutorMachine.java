@@ -95,6 +95,7 @@ public final class ExecutorMachine {
       case ExecutorEvent.RecurringCancelled(OperationKey key) ->
           queue(key.resource()).recurring(key).ifPresent(r -> cancel(queue(key.resource()), r));
       case ExecutorEvent.QueueCancelled(String reason) -> cancelQueued(reason);
+      case ExecutorEvent.LimitRemoved ignored -> turns.removeLimit();
       case ExecutorEvent.Closed ignored -> close();
       case ExecutorEvent.AboutToBegin e -> begin(queue(e.job()), e.job(), e.permitted());
       case ExecutorEvent.Ended e -> ended(queue(e.job()), e.job(), e.result());

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 /** Whose turn it is; found without looking at the queues that have not changed. */
 final class ResourceTurns {
   private final int limit;
+  private boolean limitsChanges = true;
   private final Map<ResourceId, ExecutorJob> running = new TreeMap<>();
 
   /** Of each free queue what it would run next. */
@@ -26,6 +27,11 @@ final class ResourceTurns {
    */
   ResourceTurns(int limit) {
     this.limit = limit;
+  }
+
+  /** Monitors stay limited. */
+  void removeLimit() {
+    limitsChanges = false;
   }
 
   /** Takes note of how a queue is now. */
@@ -47,7 +53,7 @@ final class ResourceTurns {
    * keep a stop from running.
    */
   Optional<ExecutorJob> next() {
-    if (inOrder.isEmpty() || running.size() >= limit) {
+    if (inOrder.isEmpty() || (limitsChanges && running.size() >= limit)) {
       return Optional.empty();
     }
     long looking = running.values().stream().filter(ExecutorJob::looks).count();

@@ -2,6 +2,7 @@ package ha.agents.libvirt;
 
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
+import ha.agents.ClusterView;
 import ha.agents.Seen;
 import ha.agents.command.Pause;
 import ha.agents.command.ProcessView;
@@ -11,6 +12,7 @@ import ha.agents.libvirt.DomainStatus.Inactive;
 import ha.agents.libvirt.DomainStatus.OutOfTime;
 import ha.agents.libvirt.DomainStatus.Phase;
 import ha.agents.libvirt.DomainStatus.Unreachable;
+import ha.agents.vm.GuestShutdown;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.List;
@@ -28,14 +30,13 @@ record DomainStop(
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
-  AgentResult gracefully() throws InterruptedException {
-    return destroy(shutDown());
+  AgentResult gracefully(ClusterView cluster) throws InterruptedException {
+    return destroy(shutDown(cluster));
   }
 
   /** Returns the last status, when the guest has shut down or must be destroyed. */
-  private DomainStatus shutDown() throws InterruptedException {
+  private DomainStatus shutDown(ClusterView cluster) throws InterruptedException {
     Virsh virsh = Virsh.local(call);
-    Duration reserved = call.share(4, MAX_WAIT);
     Duration libvirtTimeout = call.share(6, MAX_WAIT);
     MonoTime giveUp = now().plus(libvirtTimeout);
     MonoTime nextPress = now();
@@ -56,7 +57,7 @@ record DomainStop(
           || !(startPending || (status instanceof Unreachable && qemuRuns))) {
         return status;
       }
-      if (!now().before(giveUp) || call.remaining().compareTo(reserved) <= 0) {
+      if (!now().before(giveUp) || !GuestShutdown.hasTimeLeft(call, cluster)) {
         return status;
       }
       pause.rest(call.remaining());

@@ -157,7 +157,7 @@ public final class LibvirtAgent implements ResourceAgent {
         () ->
             hangs.stopping(call)
                 ? stop.destroy(Virsh.local(call).status(domain))
-                : stop.gracefully(),
+                : stop.gracefully(cluster),
         () -> forget(call));
   }
 

@@ -97,10 +97,11 @@ public final class MigrationWatch {
 
   private boolean isCancelRequested() {
     String name = MigrationProgress.cancelAttribute(call.resource());
-    return cluster
-        .picture()
-        .flatMap(all -> all.attribute(call.node(), name))
-        .equals(Optional.of(id));
+    return cluster.shutdownDeadline().isPresent()
+        || cluster
+            .picture()
+            .flatMap(all -> all.attribute(call.node(), name))
+            .equals(Optional.of(id));
   }
 
   private void report(int percent, Optional<Duration> remaining, Optional<Duration> pause) {

@@ -17,6 +17,7 @@ import ha.agents.ResourceNotes;
 import ha.agents.Seen;
 import ha.agents.WrongParameter;
 import ha.agents.command.Following;
+import ha.agents.vm.GuestShutdown;
 import ha.agents.vm.MigrationWatch;
 import ha.agents.vm.VmParameters;
 import ha.agents.xen.Domain.State;
@@ -42,9 +43,6 @@ public final class XenAgent implements ResourceAgent {
 
   /** How long a domain may be between two states, such as after its system has rebooted. */
   private static final Duration PASSING = Duration.ofSeconds(8);
-
-  private static final int DESTROY_SHARE = 4;
-  private static final Duration MOST_FOR_DESTROY = Duration.ofSeconds(30);
 
   private final Path system;
   private final Path written;
@@ -321,9 +319,8 @@ public final class XenAgent implements ResourceAgent {
    */
   private AgentResult shutDown(AgentCall call, Hypervisor xen, DomainIdentity identity)
       throws InterruptedException {
-    Duration reserved = call.share(DESTROY_SHARE, MOST_FOR_DESTROY);
     int asked = -1;
-    while (call.remaining().compareTo(reserved) > 0) {
+    while (GuestShutdown.hasTimeLeft(call, cluster)) {
       Seen<List<Domain>> look = xen.look();
       if (!(look instanceof Seen.Known(List<Domain> domains))) {
         return look.problem();

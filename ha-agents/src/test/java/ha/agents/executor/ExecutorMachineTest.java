@@ -42,6 +42,17 @@ class ExecutorMachineTest {
     assertThat(executor.news()).contains("12.0 monitor a", "12.0 monitor b");
   }
 
+  @Test
+  void allStopsRunInParallelAfterTheLimitIsRemoved() {
+    for (String resource : "abcdef".split("")) {
+      executor.order("stop " + resource);
+    }
+    executor.pass(Duration.ofMillis(500));
+    executor.step(new ExecutorEvent.LimitRemoved());
+    executor.pass(LONG);
+    assertThat(executor.news()).contains("0.0 stop d", "0.5 stop e", "0.5 stop f");
+  }
+
   /** Of four places one is left for whatever changes something. */
   @Test
   void looksNeverTakeAllPlaces() {

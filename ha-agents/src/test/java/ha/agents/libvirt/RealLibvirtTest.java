@@ -11,8 +11,6 @@ import ha.agents.AgentResult.NotRunning;
 import ha.agents.AgentResult.Ok;
 import ha.agents.AgentSettings;
 import ha.agents.Calls;
-import ha.agents.ClusterPicture;
-import ha.agents.ClusterView;
 import ha.agents.Needs;
 import ha.agents.Observer;
 import ha.agents.Operation;
@@ -20,7 +18,7 @@ import ha.agents.Watch;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.agents.command.Commands;
-import ha.model.NodeName;
+import ha.agents.command.MonoClock;
 import ha.model.ResourceId;
 import ha.model.vm.MigrationProgress;
 import java.io.IOException;
@@ -32,8 +30,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -67,28 +63,7 @@ final class RealLibvirtTest extends AgentContract {
   @SuppressWarnings("NullAway.Init")
   private Node bob;
 
-  private volatile boolean cancelOnProgress;
-
-  /** A leader that cancels alice's migration as soon as she has reported a remaining time. */
-  private final class Canceling implements ClusterView {
-    @Override
-    public Facts facts() {
-      return Facts.UNKNOWN;
-    }
-
-    @Override
-    public Optional<ClusterPicture> picture() {
-      AgentCall call = alice.calls.of(Operation.MIGRATE_TO);
-      return MigrationProgress.of(alice.calls.attributes, call.resource())
-          .filter(progress -> cancelOnProgress && progress.remaining().isPresent())
-          .map(
-              progress -> Map.of(MigrationProgress.cancelAttribute(call.resource()), progress.id()))
-          .map(own ->
-              new TreeMap<NodeName, SortedMap<String, String>>(
-                  Map.of(call.node(), new TreeMap<>(own))))
-          .map(all -> new ClusterPicture(new TreeMap<>(), Optional.empty(), true, all, List.of()));
-    }
-  }
+  private final CancelingCluster cluster = new CancelingCluster(() -> alice.calls);
 
   /** One host with its own agent. */
   private record Node(LibvirtHost host, LibvirtAgent agent, Calls calls) {
@@ -116,6 +91,7 @@ final class RealLibvirtTest extends AgentContract {
 
   @Override
   protected Calls prepare() throws IOException {
+    cluster.shutdown = Optional.empty();
     disk = GuestDisk.create(shared.resolve("disk"), true);
     writeXml(UnaryOperator.identity());
     alice = node("alice", "bob");
@@ -144,7 +120,7 @@ final class RealLibvirtTest extends AgentContract {
     Path run = directory.resolve(name);
     return new Node(
         host,
-        new LibvirtAgent(AgentSettings.of(run, run).with(new Canceling()), host.system()),
+        new LibvirtAgent(AgentSettings.of(run, run).with(cluster), host.system()),
         new Calls("libvirt", "web").with(parameters(name, peer)).running(host.commands()));
   }
 
@@ -241,6 +217,18 @@ final class RealLibvirtTest extends AgentContract {
         instanceof Ok)) {
       assertThat(alice.run(Operation.FORCE_STOP)).isEqualTo(AgentResult.OK);
     }
+    assertThat(alice.host.qemuProcesses()).isEmpty();
+  }
+
+  @Test
+  void aClusterShutdownAbortsTheMigrationAndShortensTheStop() throws Exception {
+    GuestDisk.create(disk.file(), false);
+    bootWithASlowMigration();
+    cluster.shutdown = Optional.of(MonoClock.SYSTEM.now());
+    assertFailed(alice.run(Operation.MIGRATE_TO), "canceled on request");
+    AgentCall stop = alice.calls.of(Operation.STOP, Duration.ofMinutes(5));
+    assertThat(alice.agent.perform(stop)).isEqualTo(AgentResult.OK);
+    assertThat(stop.remaining()).isGreaterThan(Duration.ofMinutes(2));
     assertThat(alice.host.qemuProcesses()).isEmpty();
   }
 
@@ -424,10 +412,10 @@ final class RealLibvirtTest extends AgentContract {
   @Test
   void abortsAMigrationThatIsCanceledOrTimesOut() throws Exception {
     bootWithASlowMigration();
-    cancelOnProgress = true;
+    cluster.cancelOnProgress = true;
     assertFailed(alice.run(Operation.MIGRATE_TO), "canceled on request");
     assertRunsOnlyOn(alice);
-    cancelOnProgress = false;
+    cluster.cancelOnProgress = false;
     intercept("migrate", (command, _) -> killOnceActive(command));
     assertFailed(alice.run(Operation.MIGRATE_TO), "the domain keeps running on this node");
     assertThat(alice.host.virsh("domjobinfo", "web")).contains("None");
