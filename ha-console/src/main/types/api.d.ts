@@ -130,6 +130,7 @@ type OperatorOverride = { expires?: Instant | null } & (
   | { type: "Unmanaged" | "Restart"; resource: string }
   | { type: "Move"; resource: string; to: string | null }
   | { type: "ReplicaBehind"; resource: string; node: string }
+  | { type: "ClusterShutdown" }
   | { type: "Ticket"; ticket: string; standby: boolean }
 );
 

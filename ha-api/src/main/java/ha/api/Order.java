@@ -63,6 +63,12 @@ public sealed interface Order {
   /** Stops a resource, and what depends on it, and starts them again. */
   record RestartOrder(ResourceId resource, String reason) implements Order {}
 
+  /**
+   * Stops all resources and all daemons except witnesses. Without quorum, it stops only the node
+   * that received the request.
+   */
+  record ShutdownOrder(Duration deadline, boolean powerOff, String reason) implements Order {}
+
   /** Forgets failures and looks afresh; neither given: all of them. */
   record CleanupOrder(Optional<ResourceId> resource, Optional<NodeName> node, String reason)
       implements Order {}

@@ -33,6 +33,7 @@ class RecordsTest {
         new Order.TargetRoleOrder(WEB, Role.STOPPED, Optional.empty(), "restore"),
         new Order.RestartOrder(WEB, "new certificate"),
         new Order.CleanupOrder(Optional.empty(), Optional.empty(), ""),
+        new Order.ShutdownOrder(Duration.ofMinutes(5), true, ""),
         new Order.TicketOrder("site", Order.TicketOrder.State.GRANTED, UNTIL, "ours now"),
         new Order.FenceTestOrder(ALICE, ""),
         new Order.CancelOrder("restart/web", "not needed"),

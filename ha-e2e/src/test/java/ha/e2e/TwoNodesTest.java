@@ -62,6 +62,26 @@ class TwoNodesTest {
   }
 
   @Test
+  void aClusterShutdownMovesNothingAndEndsWithTheNextStart(TestCluster cluster) {
+    cluster.awaitWhole();
+    String leader = cluster.leader();
+    String follower = cluster.other(leader).name();
+    long starts = cluster.starts();
+    long fences = cluster.fencings(leader) + cluster.fencings(follower);
+
+    Tool.Result result = cluster.hactl(follower, "shutdown", "--all", "--no-poweroff", "--yes");
+
+    assertThat(result.exitCode()).as(result.said()).isZero();
+    assertThat(result.said()).contains(follower + " has left the cluster");
+    TestCluster.await(
+        "both daemons exit", () -> cluster.nodes().stream().noneMatch(TestNode::daemonIsAlive));
+    assertThat(cluster.starts()).isEqualTo(starts);
+    cluster.atOnce(TestNode::startDaemon);
+    assertThat(cluster.awaitWhole().overrides()).isEmpty();
+    assertThat(cluster.fencings(leader) + cluster.fencings(follower)).isEqualTo(fences);
+  }
+
+  @Test
   void fencingIsTriedOutWithoutSwitchingAnything(TestCluster cluster) {
     cluster.awaitWhole();
     String asked = cluster.leader();

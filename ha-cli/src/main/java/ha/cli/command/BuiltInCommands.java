@@ -19,6 +19,7 @@ import ha.cli.command.control.MaintenanceCommand;
 import ha.cli.command.control.MigrateCommand;
 import ha.cli.command.control.QuorumCommands;
 import ha.cli.command.control.ResourceCommands;
+import ha.cli.command.control.ShutdownCommand;
 import ha.cli.command.control.StandbyCommands;
 import ha.cli.command.control.TicketCommands;
 import ha.cli.command.drbd.DrbdFencePeerCommand;
@@ -79,6 +80,7 @@ public final class BuiltInCommands implements CommandCatalog {
           "standby",
           "unstandby",
           "maintenance",
+          "shutdown",
           "upgrade",
           "ticket",
           "fence",
@@ -135,6 +137,7 @@ public final class BuiltInCommands implements CommandCatalog {
       case "standby" -> new StandbyCommands(context).new Standby();
       case "unstandby" -> new StandbyCommands(context).new Unstandby();
       case "maintenance" -> new MaintenanceCommand(context);
+      case "shutdown" -> new ShutdownCommand(context);
       case "upgrade" -> new UpgradeCommand(context);
       case "ticket" -> TicketCommands.group(context);
       case "fence" -> new FenceCommands(context).group();

@@ -42,6 +42,7 @@ record OverridesView(ClusterStatus status, Supplier<ZoneId> zone) {
       case OperatorOverride.Standby o -> "standby " + o.node();
       case OperatorOverride.NodeMaintenance o -> "maintenance of " + o.node();
       case OperatorOverride.ClusterMaintenance o -> "maintenance of the cluster";
+      case OperatorOverride.ClusterShutdown _ -> "cluster shutdown, until the nodes have restarted";
       case OperatorOverride.TargetRole o ->
           o.resource() + " set to " + o.role().name().toLowerCase(Locale.ROOT);
       case OperatorOverride.Unmanaged o -> o.resource() + " unmanaged";

@@ -45,6 +45,8 @@ function read(o) {
           ", whose replica is out of date",
         ],
       };
+    case "ClusterShutdown":
+      return { what: "Cluster shutdown, until the nodes have restarted" };
     case "Ticket":
       return {
         what: `This site holds the ticket ${o.ticket}${o.standby ? ", on standby" : ""}`,

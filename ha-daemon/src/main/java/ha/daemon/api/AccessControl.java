@@ -84,6 +84,8 @@ public final class AccessControl {
       case Order.FenceOrder ignored -> AccessRole.OPERATOR;
       case Order.FenceTestOrder ignored -> AccessRole.OPERATOR;
       case Order.CancelOrder ignored -> AccessRole.OPERATOR;
+      // An operator could not start the cluster again.
+      case Order.ShutdownOrder ignored -> AccessRole.ADMIN;
       // The cluster cannot verify these, and a wrong one can corrupt data.
       case Order.TicketOrder ignored -> AccessRole.ADMIN;
       case Order.ReplicaCurrentOrder ignored -> AccessRole.ADMIN;

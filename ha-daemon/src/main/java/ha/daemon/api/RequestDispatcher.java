@@ -131,7 +131,7 @@ final class RequestDispatcher {
       Order order = call.read(OrderRequest.class).order();
       require(AccessControl.of(order), call, s);
       return endpoint.equals(Endpoints.ORDER)
-          ? order(order, call.author(), s)
+          ? order(order, call, s)
           : preview(order, call.author(), s);
     }
     return Considered.answered(question(endpoint, call.query(), s, lately));
@@ -245,8 +245,13 @@ final class RequestDispatcher {
 
   // ---- orders --------------------------------------------------------------------------------
 
-  private static Considered order(Order order, String author, ApiView s) throws Refusal {
+  private static Considered order(Order order, ApiCall call, ApiView s) throws Refusal {
+    String author = call.author();
     if (s.leading().isEmpty()) {
+      if (order instanceof Order.ShutdownOrder
+          && (s.leader().isPresent() || !call.askedAt().equals(s.self()))) {
+        throw s.noLeader(); // The leader has just changed, and the caller must retry.
+      }
       return new LeaderlessRequests(s, author).take(order);
     }
     Definitions definitions = s.definitions().orElseThrow(() -> noConfiguration(Kind.REFUSED));

@@ -2,6 +2,7 @@ package ha.daemon.call;
 
 import ha.model.NodeName;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.ShutdownRequest;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -28,6 +29,9 @@ public sealed interface ApiEffect {
 
   /** A person vouches, while nobody leads, that a node is off. */
   record VouchOff(NodeName node, String author, String reason) implements ApiEffect {}
+
+  /** Shut down this node, which has no leader. */
+  record ShutDownAlone(ShutdownRequest request) implements ApiEffect {}
 
   /** A person orders this node to lead without quorum. */
   record LeadAlone(String author, String reason) implements ApiEffect {}

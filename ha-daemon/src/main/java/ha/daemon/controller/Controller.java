@@ -15,6 +15,7 @@ import ha.daemon.controller.leader.StartupHold;
 import ha.daemon.controller.member.EarlyMessages;
 import ha.daemon.controller.member.FencingPriority;
 import ha.daemon.controller.member.LocalNode;
+import ha.daemon.controller.member.LocalShutdown;
 import ha.daemon.controller.member.StopWithoutLeader;
 import ha.daemon.controller.member.UncleanExit;
 import ha.daemon.controller.state.ControllerView;
@@ -60,9 +61,10 @@ public final class Controller {
   private final PendingPlans pendingPlans = new PendingPlans();
   private final Function<String, Optional<Definitions>> reader;
   private final LocalNode local;
+  private final LocalShutdown shutdown;
   private final FencingPriority claim = new FencingPriority();
   private final StartupHold hold;
-  private final StopWithoutLeader withoutLeader = new StopWithoutLeader();
+  private final StopWithoutLeader withoutLeader;
   private final UncleanExit exitUnclean = new UncleanExit();
   private final OverrideExpiry overrideLifter = new OverrideExpiry();
   private final RecheckTimer recheck = new RecheckTimer();
@@ -93,6 +95,8 @@ public final class Controller {
     this.self = self;
     this.reader = reader;
     this.local = new LocalNode(self, incarnation);
+    this.shutdown = new LocalShutdown(self, local);
+    this.withoutLeader = new StopWithoutLeader(shutdown);
     this.hold = new StartupHold(now.mono());
     this.view = view(record);
     withoutLeader.begin(now.mono());
@@ -165,6 +169,11 @@ public final class Controller {
     return leadership != null;
   }
 
+  /** The resources that may be active on this node. */
+  public Set<ResourceId> activeResources() {
+    return local.activeOrExpected();
+  }
+
   /** What may run on this node. */
   public NodeActivity holding() {
     return local.holding(view.indexed());
@@ -209,7 +218,11 @@ public final class Controller {
   private void handle(ControllerEvent event, Step step) {
     switch (event) {
       case CoreEvent.Tick ignored -> tick(step);
-      case ControllerEvent.Agreed e -> agreed(e.news(), step);
+      case ControllerEvent.Agreed e -> {
+        agreed(e.news(), step);
+        shutdown.follow(view, step);
+      }
+      case ControllerEvent.ShutdownRequested e -> shutdown.start(e.request(), view, step);
       case ControllerEvent.AppendEnded e -> {
         if (leadership != null) {
           leadership.appendEnded(e.token());
@@ -279,6 +292,7 @@ public final class Controller {
   private void tick(Step step) {
     clockSteps.since(step.now()).ifPresent(by -> clockWasSet(by, step));
     local.tick(step);
+    shutdown.tick(step);
     claim.changed(local, view.indexed()).ifPresent(step::add);
     if (leadership != null) {
       leadership.tick(view, step);

@@ -40,6 +40,7 @@ final class Fencings {
 
   private Optional<MonoTime> mayGoOffUntil = Optional.empty();
   private boolean excluded;
+  private boolean poweringOff;
   private long requests;
 
   /**
@@ -129,9 +130,15 @@ final class Fencings {
     });
   }
 
+  /** A node that is fenced while the whole cluster powers off must not boot on battery. */
+  void shuttingDown(CoreEffect.ShuttingDown e, List<CoreEffect> out) {
+    poweringOff = e.powerOff();
+    out.add(e);
+  }
+
   /** Sends a fence out. At the limit, the node is not powered on again. */
   private void start(CoreEffect.Fence e, PeerFencing rules, List<CoreEffect> out) {
-    FenceMode mode = e.mode();
+    FenceMode mode = poweringOff && e.mode() == FenceMode.REBOOT ? FenceMode.OFF : e.mode();
     if (mode == FenceMode.REBOOT && StaysOff.byLimit(rules.record(), e.node(), rules.at())) {
       mode = FenceMode.OFF;
       out.add(

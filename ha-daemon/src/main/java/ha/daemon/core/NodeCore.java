@@ -1,6 +1,5 @@
 package ha.daemon.core;
 
-import ha.api.ApiError;
 import ha.api.NodeStatus.LinkStatus;
 import ha.daemon.api.ApiHandler;
 import ha.daemon.api.Precondition;
@@ -10,7 +9,6 @@ import ha.daemon.api.view.LinkDiagnosis;
 import ha.daemon.blackbox.Note;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiEffect;
-import ha.daemon.call.ApiReply;
 import ha.daemon.call.Lane;
 import ha.daemon.controller.Controller;
 import ha.daemon.controller.event.ControllerEffect;
@@ -383,6 +381,7 @@ public final class NodeCore {
         detectionReview.redefined();
         out.add(e);
       }
+      case CoreEffect.ShuttingDown e -> fencings.shuttingDown(e, out);
       case CoreEffect.OfController e -> out.add(e);
       case ControllerEffect.ForAgreement e -> agreement(e.event());
       case ControllerEffect.Decide e -> {
@@ -422,34 +421,8 @@ public final class NodeCore {
   // ---- the API -------------------------------------------------------------------------------
 
   private void called(Calls.Origin origin, ApiCall call) {
-    NodeName cameIn = origin.from().orElse(self);
-    boolean witness = agreement.isWitness(cameIn);
-    Optional<ApiError> refusal = origin.refusal(call, cameIn, witness, controller.definitions());
-    if (refusal.isPresent()) {
-      calls.answer(calls.take(origin), ApiReply.failed(refusal.get()), out);
-      return;
-    }
-    Optional<NodeName> asked = ApiHandler.nodeThatKnows(call);
-    if (asked.equals(Optional.of(self))) {
-      long number = calls.take(origin);
-      ApiHandler.refusal(call, this::situation)
-          .ifPresentOrElse(
-              reply -> calls.answer(number, reply, out),
-              () -> out.add(new CoreEffect.GatherFacts(number, call)));
-      return;
-    }
-    boolean known =
-        asked.isPresent()
-            && agreement.view().peers().stream().anyMatch(p -> p.node().equals(asked.get()));
-    if (known && origin.isHere()) {
-      calls.forward(asked.get(), false, origin.number(), call, now, out);
-      return;
-    }
-    Optional<NodeName> leader = controller.leader().filter(node -> !node.equals(self));
-    boolean elsewhere = leader.isPresent() && asked.isEmpty() && ApiHandler.needsLeader(call);
-    if (elsewhere && origin.isHere() && !(witness && WitnessRights.answersItself(call))) {
-      calls.forward(leader.get(), true, origin.number(), call, now, out);
-    } else {
+    CallRouter router = new CallRouter(self, agreement, controller, calls, this::situation);
+    if (!router.divert(origin, call, now, out)) {
       handler(handler.call(calls.take(origin), call, this::situation, now));
     }
   }
@@ -467,6 +440,8 @@ public final class NodeCore {
         case ApiEffect.Bug e -> say(e.text());
         case ApiEffect.VouchOff e ->
             agreement(confirmations.add(e, agreement.view(), controller.record(), wall));
+        case ApiEffect.ShutDownAlone e ->
+            controller(new ControllerEvent.ShutdownRequested(e.request()));
         case ApiEffect.LeadAlone e ->
             agreement(new AgreementEvent.LeadAloneOrdered(e.author(), e.reason()));
       }

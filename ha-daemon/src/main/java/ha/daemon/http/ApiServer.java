@@ -2,6 +2,7 @@ package ha.daemon.http;
 
 import ha.api.ApiSocket;
 import ha.api.ExitReasonFile;
+import ha.api.ShutdownResult;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.fencing.watchdog.RealTimePriority;
@@ -117,6 +118,7 @@ public final class ApiServer implements AutoCloseable {
     ApiServer started = new ApiServer(server, socket);
     started.admit(false);
     ExitReasonFile.forget(socket);
+    ShutdownResult.delete(socket);
     return started;
   }
 

@@ -8,7 +8,6 @@ import ha.daemon.blackbox.FormerEnd;
 import ha.daemon.blackbox.Note;
 import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.controller.state.WatchdogReport;
 import ha.daemon.core.NodeCore;
 import ha.daemon.http.Listeners;
 import ha.daemon.runtime.agent.AgentAdapter;
@@ -19,6 +18,7 @@ import ha.daemon.runtime.config.LinkOverrides;
 import ha.daemon.runtime.fence.FenceAdapter;
 import ha.daemon.runtime.host.DaemonJars;
 import ha.daemon.runtime.host.HostMonitor;
+import ha.daemon.runtime.host.HostShutdown;
 import ha.daemon.runtime.host.ServiceNotifier;
 import ha.daemon.runtime.host.StateDiskCheck;
 import ha.daemon.runtime.job.JobAdapter;
@@ -29,10 +29,6 @@ import ha.daemon.runtime.messaging.MessageAdapter;
 import ha.daemon.runtime.metrics.MetricServer;
 import ha.daemon.secret.LocalClusterKeys;
 import ha.daemon.secret.SecretCalls;
-import ha.daemon.selffence.FenceDisks;
-import ha.daemon.selffence.NodeWatchdog;
-import ha.daemon.selffence.WatchdogFacts;
-import ha.daemon.selffence.WatchdogPromise;
 import ha.fencing.watchdog.RealTimePriority;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
@@ -44,6 +40,7 @@ import ha.membership.links.LinksException;
 import ha.membership.links.LinksTuning;
 import ha.model.MonoTime;
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.definition.Definitions;
 import ha.model.system.PrivateFiles;
@@ -70,10 +67,10 @@ public final class Daemon implements AutoCloseable {
 
   private final NodeConfig config;
   private final ServiceNotifier systemd = new ServiceNotifier(System.getenv(), LOG::warn);
+  private final HostShutdown hostShutdown = new HostShutdown();
   private final Bootstrap bootstrap;
   private final LedgerStore store;
-  private final Optional<NodeWatchdog> watchdog;
-  private final FenceDisks disks;
+  private final SelfFenceAdapter selfFence;
   private final BlackBox blackBox;
   private final Loop loop;
   private final AgentAdapter agents;
@@ -97,9 +94,6 @@ public final class Daemon implements AutoCloseable {
 
   /** Of the definitions' thread once the loop runs. */
   private Addresses addresses;
-
-  /** What was last told of the watchdog, by the loop's thread. */
-  private Optional<Duration> toldResetWithin = Optional.empty();
 
   /** A witness is not trusted to stop this daemon. */
   private final Set<NodeName> witnesses;
@@ -125,8 +119,7 @@ public final class Daemon implements AutoCloseable {
     addresses = Addresses.at(definitions, config.node(), overrides);
     quartz = new QuartzClock(config.node().value());
     blackBox = BlackBox.open(config.stateDirectory(), store.incarnation(), InstantSource.system());
-    watchdog = watchdog(config, blackBox);
-    disks = new FenceDisks(config.node(), store.incarnation());
+    selfFence = new SelfFenceAdapter(config, store.incarnation(), blackBox);
     relyOn(definitions);
     loop =
         new Loop(
@@ -161,39 +154,16 @@ public final class Daemon implements AutoCloseable {
     fences.use(definitions);
     doors = new Listeners(config, definitions, loop::call);
     metrics = config.metrics().map(at -> MetricServer.start(at, config.node(), loop::call));
-    WarmUp.beforeLinksOpen(watchdog.isPresent());
+    WarmUp.beforeLinksOpen(selfFence.hasWatchdog());
     // Last of all: from here on the others hear this node, and count on it.
     messages = new MessageAdapter(links, nodeKeys, loop::post, this::duplicate, this::failed);
     fences.hearBy(messages.links()::speaks);
   }
 
-  private static Optional<NodeWatchdog> watchdog(NodeConfig config, BlackBox blackBox)
-      throws CannotStart {
-    if (config.watchdog().isEmpty()) {
-      return Optional.empty();
-    }
-    NodeConfig.Watchdog wanted = config.watchdog().get();
-    try {
-      return Optional.of(
-          NodeWatchdog.open(wanted.path(), wanted.timeout(), config.runDirectory(), blackBox));
-    } catch (IOException e) {
-      throw new CannotStart("the watchdog cannot be used: " + e.getMessage());
-    }
-  }
-
   /** Adapts the watchdogs, systemd's and the node's own, to the configuration. */
   private void relyOn(Definitions definitions) {
     systemd.tolerate(definitions.cluster());
-    WatchdogPromise promise = WatchdogPromise.of(definitions, config.node());
-    watchdog.ifPresent(w -> {
-      w.relyOn(promise);
-      disks.use(definitions);
-    });
-    if (watchdog.isEmpty() && promise != WatchdogPromise.NOTHING) {
-      LOG.warn(
-          "the cluster uses watchdog fencing for this node, but no watchdog is configured: set"
-              + " 'watchdog' in had.yaml");
-    }
+    selfFence.use(definitions);
   }
 
   /** The others are told, for they know what was done to this node. */
@@ -221,26 +191,7 @@ public final class Daemon implements AutoCloseable {
     if (!loop.term().equals(Term.NONE)) {
       core.controller().definitions().ifPresent(d -> messages.defendAddresses(d.cluster()));
     }
-    watchdog.ifPresent(w -> {
-      w.tick(
-          now,
-          new WatchdogFacts(
-              core.mayAct(now),
-              core.holding(),
-              disks.readable(),
-              core.fenceOrdered(),
-              disks.message()));
-      if (w.isRunning()) {
-        disks.promise(core.life(), w.timeout());
-      }
-      Optional<Duration> within = w.resetWithin();
-      if (!within.equals(toldResetWithin)) {
-        toldResetWithin = within;
-        loop.post(
-            new CoreEvent.AttributeSet(
-                WatchdogReport.ATTRIBUTE, within.map(WatchdogReport::write)));
-      }
-    });
+    selfFence.loopIsAlive(core, now, loop);
   }
 
   private NodeCore core() {
@@ -297,15 +248,19 @@ public final class Daemon implements AutoCloseable {
     Thread links = Thread.ofVirtual().start(this::watchLinks);
     Thread.setDefaultUncaughtExceptionHandler(
         (thread, e) -> LOG.error("Bug: {} failed with an exception", thread, e));
+    Set<ResourceId> active = Set.of();
     try {
       RealTimePriority.lockMemory().ifPresent(LOG::info);
       RealTimePriority.comeFirst().ifPresent(LOG::warn);
-      loop.run(core());
+      NodeCore core = core();
+      loop.run(core);
+      active = core.controller().activeResources();
     } catch (RuntimeException | Error e) {
       failed(e);
     } finally {
       links.interrupt();
       close();
+      hostShutdown.complete(config, active);
       flushLog.run();
       ended.countDown();
     }
@@ -410,7 +365,15 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.WakeAt e -> quartz.set(e.moment(), () -> loop.post(new CoreEvent.WokenUp()));
       case CoreEffect.EndEverything e -> endEverything(e.reason());
       case CoreEffect.WatchdogsKnown e -> fences.know(e);
-      case CoreEffect.Exit e -> leave(e.recorded(), e.detail());
+      case CoreEffect.ShuttingDown e -> {
+        hostShutdown.request(e.powerOff());
+        agents.shuttingDown(e.guestDeadline());
+        Thread.startVirtualThread(jobs::close); // A step may have a volume open.
+      }
+      case CoreEffect.Exit e -> {
+        hostShutdown.left();
+        leave(e.recorded(), e.detail());
+      }
       case CoreEffect.NodeOff e -> agents.tell(executor -> executor.nodeIsOff(e.node()));
       case CoreEffect.StopsFailed e -> stopsFailed(e);
       case CoreEffect.GiveUp ignored ->
@@ -453,8 +416,7 @@ public final class Daemon implements AutoCloseable {
   private void leave(boolean recorded, String detail) {
     LOG.info("leaving: {}", detail);
     blackBox.note(Note.Kind.ENDED, detail);
-    disks.leave(recorded);
-    watchdog.ifPresent(w -> w.leave(recorded));
+    selfFence.leave(recorded);
     loop.stop();
   }
 

@@ -13,6 +13,7 @@ import ha.model.definition.AccessRole;
 import ha.model.definition.Definitions;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.yaml.YamlReader;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +45,7 @@ final class AccessControlTest {
           new Order.TargetRoleOrder(WEB, Role.STOPPED, Optional.empty(), ""),
           new Order.RestartOrder(WEB, ""),
           new Order.CleanupOrder(Optional.empty(), Optional.empty(), ""),
+          new Order.ShutdownOrder(Duration.ofMinutes(5), true, ""),
           new Order.TicketOrder("t", Order.TicketOrder.State.GRANTED, Optional.empty(), ""),
           new Order.FenceOrder(BOB, FenceMode.REBOOT, ""),
           new Order.FenceTestOrder(BOB, ""),
@@ -96,6 +98,7 @@ final class AccessControlTest {
     assertThat(ORDERS.stream().filter(o -> AccessControl.of(o) == AccessRole.ADMIN))
         .map(o -> o.getClass().getSimpleName())
         .containsExactly(
+            "ShutdownOrder",
             "TicketOrder",
             "ReplicaCurrentOrder",
             "FenceClearOrder",

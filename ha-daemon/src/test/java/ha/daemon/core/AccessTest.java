@@ -54,7 +54,7 @@ final class AccessTest {
 
   private static final String OF_ADMINS =
       "node-lacks restart-daemon node-secrets key/renew key/accept fence-password fence-peer audit"
-          + " apply TicketOrder ReplicaCurrentOrder FenceClearOrder FenceConfirmOrder"
+          + " apply ShutdownOrder TicketOrder ReplicaCurrentOrder FenceClearOrder FenceConfirmOrder"
           + " LeadAloneOrder node-alerts/share node-alerts/relay jobs/start jobs/cancel jobs/submit"
           + " jobs/report node-storage vms/plan-resize";
 
@@ -82,6 +82,7 @@ final class AccessTest {
         new Order.TargetRoleOrder(resource, Role.STOPPED, Optional.empty(), ""),
         new Order.RestartOrder(resource, ""),
         new Order.CleanupOrder(Optional.of(resource), Optional.empty(), ""),
+        new Order.ShutdownOrder(Duration.ZERO, true, ""), // Invalid, so the cluster stays up.
         new Order.TicketOrder("t", Order.TicketOrder.State.GRANTED, Optional.empty(), ""),
         new Order.FenceOrder(node, FenceMode.REBOOT, ""),
         new Order.FenceTestOrder(node, ""),

@@ -62,6 +62,9 @@ public record Build(String version, int needs, int knows) {
   /** From this format on the configuration may use the fence agent {@code redfish}. */
   public static final int REDFISH = 5;
 
+  /** From this format on the whole cluster can be shut down with one request. */
+  public static final int CLUSTER_SHUTDOWN = 5;
+
   private static final int OLDEST = 0;
 
   /** A daemon from before there were formats. */

@@ -1,13 +1,16 @@
 package ha.model.ledger;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import ha.model.FixedMap;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * What an operator ordered beyond the definitions. At most one of each {@link #key()}; the newer
@@ -46,6 +49,42 @@ public sealed interface OperatorOverride {
     @Override
     public String key() {
       return "maintenance";
+    }
+  }
+
+  /**
+   * All nodes except witnesses stop their resources and leave. From format 5 on.
+   *
+   * @param members the override ends with the first term that has none of these incarnations
+   */
+  record ClusterShutdown(ShutdownRequest request, SortedMap<NodeName, Incarnation> members)
+      implements OperatorOverride {
+    public ClusterShutdown {
+      members = FixedMap.copyOf(members);
+    }
+
+    /** The shutdown that is in progress. */
+    public static Optional<ClusterShutdown> in(ClusterRecord record) {
+      for (ClusterRecord.OverrideFact fact : record.overrides()) {
+        if (fact.override() instanceof ClusterShutdown shutdown) {
+          return Optional.of(shutdown);
+        }
+      }
+      return Optional.empty();
+    }
+
+    boolean endsWith(LedgerEntry.TermBegan term) {
+      return Collections.disjoint(members.entrySet(), term.members().entrySet());
+    }
+
+    @Override
+    public String key() {
+      return "shutdown";
+    }
+
+    @Override
+    public Optional<Instant> expires() {
+      return Optional.empty();
     }
   }
 

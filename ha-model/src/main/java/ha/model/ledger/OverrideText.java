@@ -1,5 +1,6 @@
 package ha.model.ledger;
 
+import ha.model.Durations;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import java.util.Locale;
@@ -16,6 +17,10 @@ final class OverrideText {
       case OperatorOverride.Unmanaged o -> "maintenance mode was turned on for " + o.resource();
       case OperatorOverride.ClusterMaintenance _ ->
           "maintenance mode was turned on for the cluster";
+      case OperatorOverride.ClusterShutdown o ->
+          "a shutdown of the cluster within "
+              + Durations.text(o.request().deadline())
+              + " was requested";
       case OperatorOverride.TargetRole o ->
           "the target role of "
               + o.resource()
@@ -41,6 +46,7 @@ final class OverrideText {
       case OperatorOverride.Unmanaged o -> "maintenance mode was turned off for " + o.resource();
       case OperatorOverride.ClusterMaintenance _ ->
           "maintenance mode was turned off for the cluster";
+      case OperatorOverride.ClusterShutdown _ -> "the shutdown of the cluster has ended";
       case OperatorOverride.TargetRole o ->
           o.resource() + " uses the target role from the configuration again";
       case OperatorOverride.Move o -> "the request to move " + o.resource() + " was canceled";

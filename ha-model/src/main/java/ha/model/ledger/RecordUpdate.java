@@ -175,6 +175,9 @@ final class RecordUpdate {
     term = e.term();
     leader = Optional.of(e.leader());
     members = e.members();
+    if (OperatorOverride.ClusterShutdown.in(former).filter(one -> one.endsWith(e)).isPresent()) {
+      overrides = without(overrides, o -> o.override() instanceof OperatorOverride.ClusterShutdown);
+    }
     members.forEach((node, incarnation) -> {
       NodeFact known = known(node);
       boolean same = known.standing() == Standing.MEMBER && known.incarnation().equals(incarnation);

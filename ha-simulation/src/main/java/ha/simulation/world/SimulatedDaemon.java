@@ -66,6 +66,7 @@ public final class SimulatedDaemon {
   private boolean stopped;
   private boolean dead;
   private boolean disowned;
+  private boolean powersOff;
 
   private SimulatedDaemon(
       World world, Machine machine, Dice dice, LedgerStore store, Incarnation life) {
@@ -344,6 +345,7 @@ public final class SimulatedDaemon {
         disowned = true;
         machine.note("is disowned: " + e.reason());
       }
+      case CoreEffect.ShuttingDown e -> powersOff = e.powerOff();
       case CoreEffect.Exit e -> exit(e);
       case CoreEffect.StopsFailed e -> machine.note("could not be stopped: " + e.resources());
       case CoreEffect.GiveUp ignored -> giveUp();
@@ -357,13 +359,20 @@ public final class SimulatedDaemon {
         "daemon leaves (" + (e.recorded() ? "recorded" : "unrecorded") + "): " + e.detail());
     world.observer().left(this, e.recorded());
     selfFencing.ifPresent(watchdog -> watchdog.leave(e.recorded()));
-    machine.daemonEnded(disowned);
+    ended(disowned);
   }
 
   private void giveUp() {
     machine.note("daemon ends without goodbye");
     selfFencing.ifPresent(watchdog -> watchdog.leave(false));
-    machine.daemonEnded(false);
+    ended(false);
+  }
+
+  private void ended(boolean failed) {
+    machine.daemonEnded(failed);
+    if (powersOff) {
+      machine.powerOff("cluster shutdown");
+    }
   }
 
   private void elsewhere(CoreEffect.Elsewhere effect) {

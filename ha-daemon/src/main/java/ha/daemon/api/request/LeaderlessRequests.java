@@ -18,7 +18,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The two requests that work without a leader: confirming that a node is off, and forcing quorum.
+ * The requests that work without a leader: confirming that a node is off, forcing quorum, and
+ * shutting down.
  */
 public record LeaderlessRequests(ApiView situation, String author) {
 
@@ -26,6 +27,7 @@ public record LeaderlessRequests(ApiView situation, String author) {
     return switch (order) {
       case Order.FenceConfirmOrder o -> confirm(o);
       case Order.LeadAloneOrder o -> leadAlone(o);
+      case Order.ShutdownOrder o -> new ShutdownHandler(situation, o, author).thisNode();
       case Order ignored -> throw situation.noLeader();
     };
   }

@@ -104,6 +104,8 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
       case Order.TargetRoleOrder o -> targetRole(o);
       case Order.RestartOrder o -> restart(o);
       case Order.CleanupOrder o -> cleanup(o);
+      case Order.ShutdownOrder o ->
+          new ShutdownHandler(situation, o, author).wholeCluster(definitions);
       case Order.TicketOrder o -> ticket(o);
       case Order.FenceOrder o -> fencing().fence(node(o.node()), o);
       case Order.FenceTestOrder o ->

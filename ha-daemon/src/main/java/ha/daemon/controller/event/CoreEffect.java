@@ -8,6 +8,7 @@ import ha.daemon.call.Considered;
 import ha.daemon.call.Lane;
 import ha.membership.agreement.AgreementEffect;
 import ha.model.Incarnation;
+import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.OperationKey;
 import ha.model.ResourceId;
@@ -95,6 +96,14 @@ public sealed interface CoreEffect {
    * Exit without goodbye, as a daemon does that dies: the others have to make sure of this node.
    */
   record GiveUp() implements OfController {}
+
+  /**
+   * A cluster shutdown has started on this node, or its settings have changed.
+   *
+   * @param guestDeadline guests that still run at this time are destroyed
+   * @param powerOff whether to power off the server when the daemon exits
+   */
+  record ShuttingDown(MonoTime guestDeadline, boolean powerOff) implements OfController {}
 
   /** Something that recipients may want to know; only where the definitions name any. */
   sealed interface ToTell extends OfController {

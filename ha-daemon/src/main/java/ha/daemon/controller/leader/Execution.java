@@ -11,6 +11,7 @@ import ha.daemon.controller.state.InFlight;
 import ha.daemon.controller.state.IncomingMigration;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.Build;
+import ha.membership.ledger.Electorate;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -18,6 +19,7 @@ import ha.model.Term;
 import ha.model.history.OperationOutcome;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeFact;
+import ha.model.ledger.OperatorOverride;
 import ha.model.message.Fix;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
@@ -383,6 +385,7 @@ final class Execution {
     if (overtaken
         || transition.awaitsProbeOn(node)
         || isChanging(node)
+        || awaitsClusterShutdown(node, view)
         || awaitsLostSource(member, view)
         || mayHaveReceived(member, step)) {
       return false;
@@ -411,6 +414,28 @@ final class Execution {
         .filter(action -> action.interval().isZero())
         .anyMatch(action ->
             action.node().equals(node) || action.migrationTarget().equals(Optional.of(node)));
+  }
+
+  /**
+   * In a cluster shutdown, all nodes stay until all resources have stopped: a node that left
+   * earlier could take the quorum away, or have the UPS cut the power. Then they leave together,
+   * while the quorum can still record that. Of two nodes, the leader leaves last, so that it gets
+   * the last-man record.
+   */
+  private boolean awaitsClusterShutdown(NodeName node, ControllerView view) {
+    if (OperatorOverride.ClusterShutdown.in(view.record()).isEmpty()) {
+      return false;
+    }
+    SortedMap<NodeName, MemberState> servers = new TreeMap<>(members);
+    servers.keySet().removeAll(view.definitions().witnesses());
+    return transition.awaitsOperations()
+        || !servers.values().stream().allMatch(MemberState::isLeaving)
+        || servers.keySet().stream().anyMatch(this::isChanging)
+        || (node.equals(self)
+            && Electorate.of(view.definitions())
+                .otherOfTwo(self)
+                .filter(peer -> members.containsKey(peer))
+                .isPresent());
   }
 
   /** A lost node can still complete its live migration, until it is fenced. */

@@ -192,7 +192,7 @@ public final class LocalNode {
    * What may run here, now or soon: only its source knows whether a live migration still brings it,
    * and this node can say goodbye but once (safety rule S2).
    */
-  SortedSet<ResourceId> activeOrExpected() {
+  public SortedSet<ResourceId> activeOrExpected() {
     SortedSet<ResourceId> all = new TreeSet<>(active());
     arrivals.list().forEach(arrival -> all.add(arrival.resource()));
     return all;

@@ -47,10 +47,15 @@ public final class StopWithoutLeader {
   /** Between looks that found nothing that can be stopped. */
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
+  private final LocalShutdown shutdown;
   private Optional<MonoTime> since = Optional.empty();
   private MonoTime nextLook = new MonoTime(0);
   private boolean left;
   private boolean disowned;
+
+  public StopWithoutLeader(LocalShutdown shutdown) {
+    this.shutdown = shutdown;
+  }
 
   public void begin(MonoTime now) {
     since = Optional.of(now);
@@ -78,9 +83,9 @@ public final class StopWithoutLeader {
   public void consider(
       LocalNode local, ControllerView view, NodeName self, PendingPlans pendingPlans, Step step) {
     boolean wanted =
-        local.isLeaving()
+        leavesNow(local, step)
             || (isOverdue(view, step.mono())
-                && NoQuorumPolicy.releasesResources(view.definitions()));
+                && (local.isLeaving() || NoQuorumPolicy.releasesResources(view.definitions())));
     if (!wanted || left || !local.isIdle() || step.mono().before(nextLook)) {
       return;
     }
@@ -102,9 +107,13 @@ public final class StopWithoutLeader {
     }
   }
 
+  private boolean leavesNow(LocalNode local, Step step) {
+    return local.isLeaving() && (disowned || !shutdown.isNeededByPeers(step.mono()));
+  }
+
   private void nothingToDo(LocalNode local, Step step) {
     nextLook = step.mono().plus(PAUSE);
-    if (keeps(local).isEmpty() && local.isLeaving()) {
+    if (keeps(local).isEmpty() && leavesNow(local, step)) {
       left = true;
       step.say("no resource runs here, and this node has no quorum, so the daemon is exiting");
       step.add(new ControllerEffect.Leave());
@@ -162,7 +171,8 @@ public final class StopWithoutLeader {
       progressed = false;
       for (int index : transition.ready().stream().toArray()) {
         switch (transition.action(index)) {
-          case PlannedAction.Operation o -> {
+          // No plan remembers a notification, so it would block the stop in every new plan.
+          case PlannedAction.Operation o when !o.operation().equals("notify") -> {
             transition.running(index);
             if (o.node().equals(self) && isSafe(o)) {
               found.add(o);

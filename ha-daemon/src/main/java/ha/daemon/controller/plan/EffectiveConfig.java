@@ -128,6 +128,7 @@ public final class EffectiveConfig {
       case OperatorOverride.NodeMaintenance ignored -> {}
       case OperatorOverride.FenceWanted ignored -> {}
       case OperatorOverride.Ticket ignored -> {}
+      case OperatorOverride.ClusterShutdown ignored -> {}
       case OperatorOverride.ClusterMaintenance ignored ->
           clusterOptions.addFirst(overriding(OptionNames.Cluster.MAINTENANCE, "true"));
       case OperatorOverride.TargetRole o -> targetRole(o.resource(), o.role());

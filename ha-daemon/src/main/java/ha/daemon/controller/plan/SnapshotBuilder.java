@@ -78,7 +78,7 @@ public final class SnapshotBuilder {
   private NodeState state(NodeName name, Optional<MemberFacts> member) {
     Standing standing =
         member
-            .map(m -> m.leaving() ? Standing.LEAVING : Standing.MEMBER)
+            .map(m -> m.leaving() || isShuttingDown(name) ? Standing.LEAVING : Standing.MEMBER)
             .orElseGet(() -> absent(name));
     return new NodeState(
         name,
@@ -87,6 +87,12 @@ public final class SnapshotBuilder {
         member.map(m -> history(name, m)).orElse(List.of()),
         failures(name),
         record.override("fence/" + name).filter(o -> !isFulfilled(name, o)).isPresent());
+  }
+
+  /** All nodes leave from the same plan on. Otherwise resources would move to the slowest one. */
+  private boolean isShuttingDown(NodeName name) {
+    return OperatorOverride.ClusterShutdown.in(record).isPresent()
+        && !definitions.witnesses().contains(name);
   }
 
   /** An order to fence is about the life that the node had then. */

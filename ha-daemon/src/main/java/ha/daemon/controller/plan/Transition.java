@@ -100,6 +100,16 @@ public final class Transition {
     return false;
   }
 
+  /** Whether any resource operation is still waiting or running. */
+  public boolean awaitsOperations() {
+    for (int i = 0; i < progress.length; i++) {
+      if (progress[i] != Progress.DONE && action(i) instanceof PlannedAction.Operation) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Whether something is still to be done on a node, or to it. */
   public boolean awaits(NodeName node) {
     for (int i = 0; i < progress.length; i++) {

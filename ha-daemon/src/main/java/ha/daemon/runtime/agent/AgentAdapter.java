@@ -16,6 +16,7 @@ import ha.daemon.controller.state.OperationNote;
 import ha.daemon.runtime.loop.Loop;
 import ha.daemon.runtime.loop.WorkThread;
 import ha.fencing.watchdog.RealTimePriority;
+import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Score;
@@ -66,6 +67,7 @@ public final class AgentAdapter implements AutoCloseable {
           Thread.ofPlatform().daemon().name("prerequisites-", 0).factory(),
           new ThreadPoolExecutor.DiscardPolicy());
 
+  private volatile Optional<MonoTime> guestDeadline = Optional.empty();
   private final Prerequisites prerequisites;
   private final AtomicReference<Optional<Definitions>> newest =
       new AtomicReference<>(Optional.empty());
@@ -80,7 +82,8 @@ public final class AgentAdapter implements AutoCloseable {
     this.node = config.node();
     this.loop = core::post;
     this.requests = new WorkThread(RealTimePriority.threads("requests"), fatal);
-    AgentSettings settings = settings(config).with(new ClusterFacts(config.node(), core::call));
+    AgentSettings settings =
+        settings(config).with(new ClusterFacts(config.node(), core::call, () -> guestDeadline));
     settings
         .journal()
         .endLeftovers()
@@ -201,6 +204,12 @@ public final class AgentAdapter implements AutoCloseable {
     startParameters.ended(action, end.result());
     journal.ended(end.record());
     return reloadable.noted(action, startParameters.checked(action, end.record()));
+  }
+
+  /** In a cluster shutdown, all guests must get the request to shut down immediately. */
+  public void shuttingDown(MonoTime deadline) {
+    guestDeadline = Optional.of(deadline);
+    tell(Executor::removeLimit);
   }
 
   public void cancelQueued() {

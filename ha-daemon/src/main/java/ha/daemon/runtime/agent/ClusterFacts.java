@@ -13,6 +13,7 @@ import ha.api.NodeStatus;
 import ha.api.ResourceStatus;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.json.Json;
@@ -33,14 +34,23 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * What agents may know of the cluster: the status that everybody else is given, too. Without an
  * answer in time nothing is known.
  */
-record ClusterFacts(NodeName self, Function<ApiCall, CompletableFuture<ApiReply>> api)
+record ClusterFacts(
+    NodeName self,
+    Function<ApiCall, CompletableFuture<ApiReply>> api,
+    Supplier<Optional<MonoTime>> shutdown)
     implements ClusterView {
   private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+  @Override
+  public Optional<MonoTime> shutdownDeadline() {
+    return shutdown.get();
+  }
 
   @Override
   public Facts facts() {

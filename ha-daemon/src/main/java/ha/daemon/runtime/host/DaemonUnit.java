@@ -19,11 +19,24 @@ public final class DaemonUnit {
    * @throws IOException if this daemon is not run by systemd, or systemd refuses
    */
   public static void restart() throws IOException {
+    requireMainProcess();
+    systemctl("restart", "--no-block", NAME);
+  }
+
+  /**
+   * Has systemd power off the server. Unlike {@code systemctl poweroff}, this ignores inhibitor
+   * locks. A daemon outside the unit, such as that of a demo, must never do this.
+   */
+  static void powerOffHost() throws IOException {
+    requireMainProcess();
+    systemctl("start", "--no-block", "--job-mode=replace-irreversibly", "poweroff.target");
+  }
+
+  private static void requireMainProcess() throws IOException {
     String main = systemctl("show", "--property=MainPID", "--value", NAME);
     if (!main.equals(Long.toString(ProcessHandle.current().pid()))) {
       throw new IOException("this daemon is not running as the systemd unit " + NAME);
     }
-    systemctl("restart", "--no-block", NAME);
   }
 
   private static String systemctl(String... arguments) throws IOException {
@@ -38,7 +51,8 @@ public final class DaemonUnit {
         new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     try {
       if (process.waitFor() != 0) {
-        throw new IOException("systemctl " + arguments[0] + " " + NAME + ": " + output);
+        throw new IOException(
+            "systemctl " + arguments[0] + " " + command.getLast() + " failed: " + output);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

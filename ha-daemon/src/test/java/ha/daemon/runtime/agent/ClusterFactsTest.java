@@ -145,7 +145,8 @@ final class ClusterFactsTest {
 
   @Test
   void pictureHasNodesAttributesAndCopies() {
-    ClusterPicture picture = new ClusterFacts(ALICE, this::answer).picture().orElseThrow();
+    ClusterPicture picture =
+        new ClusterFacts(ALICE, this::answer, Optional::empty).picture().orElseThrow();
     assertThat(picture.nodes()).containsOnlyKeys(ALICE, BOB);
     assertThat(picture.quorate()).isTrue();
     assertThat(picture.leader()).contains(BOB);
@@ -158,10 +159,16 @@ final class ClusterFactsTest {
 
   @Test
   void aCopyIsPresentUntilItIsBeingStopped() {
-    assertThat(new ClusterFacts(ALICE, this::answer).facts().present(new ResourceId("db:1")))
+    assertThat(
+            new ClusterFacts(ALICE, this::answer, Optional::empty)
+                .facts()
+                .present(new ResourceId("db:1")))
         .containsExactlyInAnyOrder(ALICE, BOB);
     changing = Optional.of("stop");
-    assertThat(new ClusterFacts(ALICE, this::answer).facts().present(new ResourceId("db")))
+    assertThat(
+            new ClusterFacts(ALICE, this::answer, Optional::empty)
+                .facts()
+                .present(new ResourceId("db")))
         .containsExactly(BOB);
   }
 
@@ -169,7 +176,7 @@ final class ClusterFactsTest {
   @Test
   void aCopyOnRecordAsBehindIsNotPresentUnlessItIsPromoted() {
     orders = List.of(behind(ALICE), behind(BOB));
-    Facts facts = new ClusterFacts(ALICE, this::answer).facts();
+    Facts facts = new ClusterFacts(ALICE, this::answer, Optional::empty).facts();
     assertThat(facts.present(new ResourceId("db"))).containsExactly(BOB);
     assertThat(facts.behind("db")).hasValue(3);
   }
@@ -181,7 +188,7 @@ final class ClusterFactsTest {
 
   @Test
   void aReplicaIsBehindOnceTheClusterSaysSo() {
-    ClusterFacts facts = new ClusterFacts(ALICE, this::answer);
+    ClusterFacts facts = new ClusterFacts(ALICE, this::answer, Optional::empty);
     Declaration first = facts.declareBehind("r0", BOB, Optional.empty(), Duration.ZERO);
     assertThat(first.inForce()).isFalse();
     assertThat(facts.declareBehind("r0", BOB, first.epoch(), Duration.ZERO).inForce()).isTrue();
@@ -193,23 +200,25 @@ final class ClusterFactsTest {
   /** It holds nothing, so nothing waits until it is off. */
   @Test
   void aWitnessIsNoneOfTheAgentsNodes() {
-    assertThat(new ClusterFacts(ALICE, this::answer).facts().nodes()).containsOnlyKeys(ALICE, BOB);
+    assertThat(new ClusterFacts(ALICE, this::answer, Optional::empty).facts().nodes())
+        .containsOnlyKeys(ALICE, BOB);
   }
 
   @Test
   void whoLeftAndKeepsSomethingRunningIsNeitherOffNorLost() {
     leader = Optional.of(ALICE);
     bob = Standing.LEFT;
-    assertThat(new ClusterFacts(ALICE, this::answer).facts().nodes())
+    assertThat(new ClusterFacts(ALICE, this::answer, Optional::empty).facts().nodes())
         .containsEntry(BOB, Standing.LEFT);
     kept = List.of(new ResourceId("images"));
-    assertThat(new ClusterFacts(ALICE, this::answer).facts().nodes())
+    assertThat(new ClusterFacts(ALICE, this::answer, Optional::empty).facts().nodes())
         .containsEntry(BOB, Standing.LEAVING);
-    assertThat(new ClusterFacts(ALICE, this::answer).picture().orElseThrow().nodes())
+    assertThat(
+            new ClusterFacts(ALICE, this::answer, Optional::empty).picture().orElseThrow().nodes())
         .as("what scripts are told")
         .containsEntry(BOB, Standing.LOST);
     bob = Standing.LOST;
-    assertThat(new ClusterFacts(ALICE, this::answer).facts().nodes())
+    assertThat(new ClusterFacts(ALICE, this::answer, Optional::empty).facts().nodes())
         .as("its maintenance is over")
         .containsEntry(BOB, Standing.LOST);
   }
@@ -217,10 +226,11 @@ final class ClusterFactsTest {
   @Test
   void withoutALeaderOrAnAnswerNothingIsKnown() {
     leader = Optional.empty();
-    assertThat(new ClusterFacts(ALICE, this::answer).picture()).isEmpty();
-    assertThat(new ClusterFacts(ALICE, this::answer).facts()).isEqualTo(Facts.UNKNOWN);
+    assertThat(new ClusterFacts(ALICE, this::answer, Optional::empty).picture()).isEmpty();
+    assertThat(new ClusterFacts(ALICE, this::answer, Optional::empty).facts())
+        .isEqualTo(Facts.UNKNOWN);
     leader = Optional.of(BOB);
     answers = false;
-    assertThat(new ClusterFacts(ALICE, this::answer).picture()).isEmpty();
+    assertThat(new ClusterFacts(ALICE, this::answer, Optional::empty).picture()).isEmpty();
   }
 }

@@ -1,0 +1,57 @@
+package ha.daemon.core;
+
+import ha.api.ApiError;
+import ha.daemon.api.ApiHandler;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.daemon.controller.Controller;
+import ha.daemon.controller.event.CoreEffect;
+import ha.membership.agreement.Agreement;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Refuses an API call, or passes it to another node or to this node's adapters. */
+record CallRouter(
+    NodeName self,
+    Agreement agreement,
+    Controller controller,
+    Calls calls,
+    Supplier<ApiView> situation) {
+  /** Returns false if this node's {@link ApiHandler} must answer the call. */
+  boolean divert(Calls.Origin origin, ApiCall call, MonoTime now, List<CoreEffect> out) {
+    NodeName cameIn = origin.from().orElse(self);
+    boolean witness = agreement.isWitness(cameIn);
+    Optional<ApiError> refusal = origin.refusal(call, cameIn, witness, controller.definitions());
+    if (refusal.isPresent()) {
+      calls.answer(calls.take(origin), ApiReply.failed(refusal.get()), out);
+      return true;
+    }
+    Optional<NodeName> asked = ApiHandler.nodeThatKnows(call);
+    if (asked.equals(Optional.of(self))) {
+      long number = calls.take(origin);
+      ApiHandler.refusal(call, situation)
+          .ifPresentOrElse(
+              reply -> calls.answer(number, reply, out),
+              () -> out.add(new CoreEffect.GatherFacts(number, call)));
+      return true;
+    }
+    boolean known =
+        asked.isPresent()
+            && agreement.view().peers().stream().anyMatch(p -> p.node().equals(asked.get()));
+    if (known && origin.isHere()) {
+      calls.forward(asked.get(), false, origin.number(), call, now, out);
+      return true;
+    }
+    Optional<NodeName> leader = controller.leader().filter(node -> !node.equals(self));
+    boolean elsewhere = leader.isPresent() && asked.isEmpty() && ApiHandler.needsLeader(call);
+    if (elsewhere && origin.isHere() && !(witness && WitnessRights.answersItself(call))) {
+      calls.forward(leader.get(), true, origin.number(), call, now, out);
+      return true;
+    }
+    return false;
+  }
+}
