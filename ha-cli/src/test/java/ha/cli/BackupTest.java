@@ -8,6 +8,7 @@ import ha.api.ConfigRevisions.ConfigRevision;
 import ha.api.Endpoints;
 import ha.api.FenceHistory;
 import ha.api.HistoryPage;
+import ha.api.LastBackup;
 import ha.model.ledger.Revision;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -82,6 +83,16 @@ class BackupTest extends CommandTest {
         Files.delete(each);
       }
     }
+  }
+
+  @Test
+  void onlyASuccessfulBackupIsRecorded() throws IOException {
+    Files.createFile(file);
+    assertThat(backup().code()).isEqualTo(ExitCode.USAGE);
+    assertThat(LastBackup.read(root.resolve("state"))).isEmpty();
+    Files.delete(file);
+    assertThat(backup().code()).isEqualTo(ExitCode.OK);
+    assertThat(LastBackup.read(root.resolve("state"))).contains(new LastBackup(Samples.NOW, 12));
   }
 
   @Test

@@ -5,6 +5,7 @@ import ha.api.ClusterStatus;
 import ha.api.ConfigRevisions;
 import ha.api.ConfigRevisions.ConfigRevision;
 import ha.api.Endpoints;
+import ha.api.LastBackup;
 import ha.api.Queries;
 import ha.api.RequestError;
 import ha.cli.CommandError;
@@ -84,6 +85,7 @@ public final class BackupCommand implements Callable<Integer> {
                   plain(node.stateDirectory().resolve("ledger")).toString()),
               files)
           .write(file);
+      recordBackup(node, status.revision());
     } catch (InvalidNodeConfig e) {
       throw new CommandFailure(
           Kind.USAGE, CommandError.BACKUP_FAILED, String.valueOf(e.getMessage()));
@@ -109,6 +111,17 @@ public final class BackupCommand implements Callable<Integer> {
                     "the backup contains the cluster key and passwords; store it where only you can"
                         + " read it"));
     return ExitCode.OK;
+  }
+
+  /** The backup itself is complete, so a failure is only a warning. */
+  private void recordBackup(NodeConfig node, long revision) {
+    try {
+      new LastBackup(context.now(), revision).write(node.stateDirectory());
+    } catch (IOException e) {
+      context
+          .err()
+          .println("warning: cannot record the backup for 'hactl doctor': " + e.getMessage());
+    }
   }
 
   /** What is printed with {@code -o json}. */
