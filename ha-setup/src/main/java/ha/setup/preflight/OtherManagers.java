@@ -140,7 +140,11 @@ public final class OtherManagers {
       boolean boots = state.filter(OtherManagers::boots).isPresent();
       if (i < MANAGERS.size()) {
         Manager manager = MANAGERS.get(i);
-        boolean runs = manager.always && state.filter(UnitState::up).isPresent();
+        // A unit that is a resource of this cluster is supposed to run.
+        boolean runs =
+            manager.always
+                && !managed.containsKey(names.get(i))
+                && state.filter(UnitState::up).isPresent();
         if ((boots || runs) && manager.matters(resources)) {
           found.add(manager(manager, runs));
         }
