@@ -99,6 +99,14 @@ public final class Endpoints {
           "a node's version, host details, latest log lines and black box (record of its last"
               + " events)");
 
+  public static final Endpoint<Queries.OfNode, NodeCheckup> NODE_CHECKUP =
+      get(
+          "/v1/node-checkup",
+          Queries.OfNode.class,
+          NodeCheckup.class,
+          OPERATOR,
+          "check a node's host for hactl doctor; changes nothing");
+
   /**
    * The node is named in the URL, {@code ?node=bob}. Requires the admin role, because agents run as
    * root with the caller's parameters.

@@ -22,6 +22,7 @@ import ha.cli.command.control.ResourceCommands;
 import ha.cli.command.control.ShutdownCommand;
 import ha.cli.command.control.StandbyCommands;
 import ha.cli.command.control.TicketCommands;
+import ha.cli.command.doctor.DoctorCommand;
 import ha.cli.command.drbd.DrbdFencePeerCommand;
 import ha.cli.command.drbd.DrbdResolveCommand;
 import ha.cli.command.drbd.DrbdStatusCommand;
@@ -44,6 +45,7 @@ import ha.cli.setup.InitCommand;
 import ha.cli.setup.JoinCommand;
 import ha.cli.situation.ExplainCommand;
 import ha.cli.situation.SimulateCommand;
+import ha.policy.actions.Cleanup;
 import java.util.List;
 
 /** The commands that come with {@code hactl}; each is made only when it is meant. */
@@ -54,6 +56,7 @@ public final class BuiltInCommands implements CommandCatalog {
           "join",
           "status",
           "explain",
+          "doctor",
           "history",
           "outages",
           "audit",
@@ -111,6 +114,7 @@ public final class BuiltInCommands implements CommandCatalog {
       case "join" -> new JoinCommand(context);
       case "status" -> new StatusCommand(context).spec();
       case "explain" -> new ExplainCommand(context).spec();
+      case "doctor" -> new DoctorCommand(context);
       case "history" -> new HistoryCommand(context);
       case "outages" -> new OutagesCommand(context);
       case "why-rebooted" -> new WhyRebootedCommand(context);
@@ -152,17 +156,20 @@ public final class BuiltInCommands implements CommandCatalog {
               "Run the agent of a resource manually.",
               "use the subcommand 'run RESOURCE OPERATION'",
               new AgentRunCommand(context));
-      case "drbd" ->
-          CommandGroup.of(
-              "drbd",
-              "Show and repair DRBD volumes.",
-              "use the subcommand 'status', 'resolve' or 'fence-peer'",
-              new DrbdStatusCommand(context),
-              new DrbdResolveCommand(context),
-              new DrbdFencePeerCommand(context));
+      case "drbd" -> drbd(context);
       case "completion" -> new CompletionCommand(context);
       case "version" -> new VersionCommand(context);
       default -> throw new IllegalArgumentException("no command " + name);
     };
+  }
+
+  private static Object drbd(Context context) {
+    return CommandGroup.of(
+        "drbd",
+        "Show and repair DRBD volumes.",
+        "use the subcommand 'status', 'resolve' or 'fence-peer'",
+        new DrbdStatusCommand(context),
+        new DrbdResolveCommand(context),
+        new DrbdFencePeerCommand(context));
   }
 }

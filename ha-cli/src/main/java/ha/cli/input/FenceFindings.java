@@ -71,6 +71,13 @@ final class FenceFindings {
     return findings.found;
   }
 
+  /** The nodes whose fence devices all lose power with them. It reads no files. */
+  static List<Finding> sharedPower(Definitions definitions) {
+    FenceFindings findings = new FenceFindings(definitions, Path.of(""));
+    definitions.nodes().values().forEach(findings::node);
+    return findings.found;
+  }
+
   private void device(FenceDeviceDefinition device) {
     for (Map.Entry<String, String> parameter : device.parameters().entrySet()) {
       if (parameter.getKey().replace('_', '-').endsWith("-file")) {

@@ -1,6 +1,7 @@
 package ha.cli.input;
 
 import ha.model.definition.Definitions;
+import ha.model.ledger.Revision;
 import ha.model.message.Code;
 import ha.model.yaml.HostName;
 import ha.model.yaml.NodeConfig;
@@ -48,6 +49,20 @@ public record OfflineCheck(List<Finding> findings, Optional<Definitions> definit
     List<Finding> all = new ArrayList<>(read.findings());
     read.definitions().ifPresent(d -> all.addAll(FenceFindings.of(d, directory(file))));
     return new OfflineCheck(all, read.definitions());
+  }
+
+  /**
+   * Checks the cluster's current configuration. It skips agents and secret files, which the daemons
+   * check on their own hosts.
+   */
+  public static List<Finding> ofActive(Revision revision) {
+    ReadResult read =
+        new YamlReader(new QuartzCron())
+            .lenient()
+            .read(Revision.label(revision.number()), revision.yaml());
+    List<Finding> all = new ArrayList<>(read.findings());
+    read.definitions().map(FenceFindings::sharedPower).ifPresent(all::addAll);
+    return all;
   }
 
   /**

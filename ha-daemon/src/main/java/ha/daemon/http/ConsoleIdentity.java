@@ -60,7 +60,7 @@ record ConsoleIdentity(NodeName node, NodeConfig.Console config, Path own) {
     return made;
   }
 
-  private static ServerCertificate read(Path certificate, Path key) throws IOException {
+  static ServerCertificate read(Path certificate, Path key) throws IOException {
     String where = key.equals(certificate) ? key.toString() : certificate + " with " + key;
     try {
       SecretFile.check(key);

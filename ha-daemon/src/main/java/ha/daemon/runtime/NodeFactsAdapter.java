@@ -3,6 +3,7 @@ package ha.daemon.runtime;
 import ha.api.ApiError;
 import ha.api.Endpoints;
 import ha.api.Here;
+import ha.api.NodeCheckup;
 import ha.api.NodeFacts;
 import ha.api.NodeLacks;
 import ha.api.NodeLacks.Lack;
@@ -18,7 +19,9 @@ import ha.daemon.call.DaemonError;
 import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.runtime.host.DaemonUnit;
+import ha.daemon.runtime.host.HostCheckup;
 import ha.daemon.runtime.host.InstalledVersion;
+import ha.daemon.runtime.host.SharedCheckup;
 import ha.daemon.runtime.job.JobRequests;
 import ha.daemon.runtime.logging.RecentLog;
 import ha.daemon.runtime.loop.Loop;
@@ -69,6 +72,7 @@ final class NodeFactsAdapter implements AutoCloseable {
   private final Loop loop;
   private final RecentLog log;
   private final Thread installed;
+  private final SharedCheckup checkup;
 
   /**
    * @param agents tells what this node lacks
@@ -88,6 +92,7 @@ final class NodeFactsAdapter implements AutoCloseable {
     this.blackBox = blackBox;
     this.agents = agents;
     this.loop = loop;
+    this.checkup = new SharedCheckup(() -> new HostCheckup(config, loop::call).run());
     this.log = RecentLog.begin(config.stateDirectory());
     this.installed =
         InstalledVersion.watch(
@@ -133,6 +138,8 @@ final class NodeFactsAdapter implements AutoCloseable {
   private ApiReply answer(ApiCall call) {
     if (call.isTo(Endpoints.RESTART_DAEMON)) {
       return restart(call);
+    } else if (call.isTo(Endpoints.NODE_CHECKUP)) {
+      return checkup.answer(NodeCheckup.TIMEOUT);
     } else if (SecretCalls.takes(call)) {
       return secrets.answer(call);
     } else if (JobRequests.takes(call)) {

@@ -38,6 +38,12 @@ record FactSource(Path root, Commands commands) {
     String remedy() {
       return remedy;
     }
+
+    /** The issue for a check that needed the program. */
+    PreflightIssue skipped(String subject) {
+      return PreflightIssue.unseen(
+          SetupCode.CHECK_SKIPPED, "cannot check " + subject + ": " + getMessage(), remedy);
+    }
   }
 
   /** This machine. */

@@ -1,5 +1,6 @@
 package ha.setup.preflight;
 
+import ha.api.NodeCheckup;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,10 @@ public record HostFacts(
    */
   public record OwnAddress(
       String port, String address, int prefix, int mtu, boolean lent, Optional<String> unfit) {
+    NodeCheckup.LinkInterface asLink(int number) {
+      return new NodeCheckup.LinkInterface(number, port, address, mtu);
+    }
+
     /** Whether another address is in its network. */
     public boolean neighbours(InetAddress other) {
       byte[] a = InetAddress.ofLiteral(address).getAddress();

@@ -1,5 +1,6 @@
 package ha.setup.preflight;
 
+import ha.api.NodeCheckup.LinkInterface;
 import ha.setup.preflight.HostFacts.OwnAddress;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -104,9 +105,11 @@ public final class HostPair {
               "the servers share only one network, so one failed cable or switch disconnects them",
               "connect them with a second cable and give that link its own addresses"));
     }
-    pairs.stream()
-        .filter(pair -> pair.here.mtu() != pair.there.mtu())
-        .forEach(pair -> concerns.add(packets(pair, here.name(), there.name())));
+    for (int i = 0; i < pairs.size(); i++) {
+      Pair pair = pairs.get(i);
+      mtu(here.name(), pair.here.asLink(i), there.name(), pair.there.asLink(i))
+          .ifPresent(concerns::add);
+    }
     return concerns;
   }
 
@@ -141,33 +144,38 @@ public final class HostPair {
                 "install the newer version on both servers"));
   }
 
-  /** Whoever sends the longer ones, such as DRBD, hangs. */
-  private static PreflightIssue packets(Pair pair, String here, String there) {
-    int common = Math.min(pair.here.mtu(), pair.there.mtu());
-    boolean first = pair.here.mtu() > common;
-    OwnAddress longer = first ? pair.here : pair.there;
-    return PreflightIssue.warns(
-        SetupCode.MTU_MISMATCH,
-        "packets between "
-            + pair.here.address()
-            + " and "
-            + pair.there.address()
-            + " are limited to "
-            + pair.here.mtu()
-            + " bytes on "
-            + here
-            + " and "
-            + pair.there.mtu()
-            + " on "
-            + there
-            + ", so large packets are lost",
-        "ip link set "
-            + longer.port()
-            + " mtu "
-            + common
-            + " on "
-            + (first ? here : there)
-            + ", and make this MTU permanent in that server's network settings");
+  /** Compares both ends of a link. A program that sends large packets, such as DRBD, would hang. */
+  public static Optional<PreflightIssue> mtu(
+      String here, LinkInterface own, String there, LinkInterface other) {
+    if (own.mtu() == other.mtu()) {
+      return Optional.empty();
+    }
+    int common = Math.min(own.mtu(), other.mtu());
+    boolean first = own.mtu() > common;
+    LinkInterface longer = first ? own : other;
+    return Optional.of(
+        PreflightIssue.warns(
+            SetupCode.MTU_MISMATCH,
+            "packets between "
+                + own.address()
+                + " and "
+                + other.address()
+                + " are limited to "
+                + own.mtu()
+                + " bytes on "
+                + here
+                + " and "
+                + other.mtu()
+                + " on "
+                + there
+                + ", so large packets are lost",
+            "ip link set "
+                + longer.name()
+                + " mtu "
+                + common
+                + " on "
+                + (first ? here : there)
+                + ", and make this MTU permanent in that server's network settings"));
   }
 
   /**

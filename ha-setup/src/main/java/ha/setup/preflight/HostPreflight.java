@@ -129,27 +129,36 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
               "there is only one network, so one failed cable or switch disconnects the nodes",
               "connect the servers with a second cable and give that link its own addresses"));
     }
+    sharedPort(source, links).ifPresent(concerns::add);
+    concerns.addAll(dynamicAddresses(links));
+    return concerns;
+  }
+
+  static Optional<PreflightIssue> sharedPort(FactSource source, List<OwnAddress> links) {
     Set<String> cables = new TreeSet<>();
     links.forEach(link -> cables.addAll(OwnNetworks.cables(source, link.port())));
     if (links.size() > 1 && cables.size() == 1) {
-      concerns.add(
+      return Optional.of(
           PreflightIssue.warns(
               SetupCode.SINGLE_NETWORK,
               "all networks of this server use the same physical port, " + cables.iterator().next(),
               "connect the servers with a second cable and give that link its own addresses"));
     }
-    links.stream()
+    return Optional.empty();
+  }
+
+  static List<PreflightIssue> dynamicAddresses(List<OwnAddress> links) {
+    return links.stream()
         .filter(OwnAddress::lent)
-        .forEach(link ->
-            concerns.add(
-                PreflightIssue.warns(
-                    SetupCode.DYNAMIC_ADDRESS,
-                    link.address()
-                        + " on "
-                        + link.port()
-                        + " is assigned by DHCP; the link fails if the address changes",
-                    "give " + link.port() + " a static address")));
-    return concerns;
+        .map(link ->
+            PreflightIssue.warns(
+                SetupCode.DYNAMIC_ADDRESS,
+                link.address()
+                    + " on "
+                    + link.port()
+                    + " is assigned by DHCP; the link fails if the address changes",
+                "give " + link.port() + " a static address"))
+        .toList();
   }
 
   private static Optional<OwnBmc> bmc() {
@@ -172,7 +181,7 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
         : List.of();
   }
 
-  private static long room(Path directory) {
+  static long room(Path directory) {
     Path there = directory;
     while (!Files.exists(there) && there.getParent() != null) {
       there = there.getParent();
@@ -184,7 +193,7 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
     }
   }
 
-  private static Optional<PreflightIssue> room(Path directory, long free) {
+  static Optional<PreflightIssue> room(Path directory, long free) {
     String cause = "there are only " + (free >> 20) + " MiB free for " + directory;
     String remedy = "free some space, or change state-directory in had.yaml";
     return free < TOO_LITTLE

@@ -1,6 +1,8 @@
 package ha.setup.preflight;
 
+import ha.api.DoctorFinding;
 import ha.model.message.Code;
+import ha.model.message.Fix;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,6 +39,18 @@ public record PreflightIssue(Optional<Code> code, Severity gravity, String cause
 
   public static PreflightIssue unseen(SetupCode code, String cause, String remedy) {
     return new PreflightIssue(Optional.of(code.code()), Severity.UNSEEN, cause, remedy);
+  }
+
+  /** The same issue on a live cluster. */
+  public DoctorFinding asFinding() {
+    DoctorFinding.Grade grade =
+        switch (gravity) {
+          case REFUSES -> DoctorFinding.Grade.CRITICAL;
+          case WARNS -> DoctorFinding.Grade.WARNING;
+          case UNSEEN -> DoctorFinding.Grade.NOT_CHECKED;
+        };
+    return new DoctorFinding(
+        grade, code.orElseThrow(), Optional.empty(), cause, List.of(Fix.advice(remedy)));
   }
 
   public PreflightIssue withRemedy(String other) {

@@ -59,8 +59,12 @@ public final class VmReadiness {
     return lines;
   }
 
+  static boolean isXenHost(FactSource source) {
+    return source.text("/proc/xen/capabilities").orElse("").contains("control_d");
+  }
+
   private void hypervisor() {
-    if (source.text("/proc/xen/capabilities").orElse("").contains("control_d")) {
+    if (isXenHost(source)) {
       found.add("Xen dom0");
       require("xl", "xen-utils-common", "xen");
       return;

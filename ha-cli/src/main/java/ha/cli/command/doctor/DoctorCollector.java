@@ -1,0 +1,60 @@
+package ha.cli.command.doctor;
+
+import ha.api.ApiError;
+import ha.api.ClusterStatus;
+import ha.api.Endpoints;
+import ha.api.NodeCheckup;
+import ha.api.NodeStatus;
+import ha.api.Queries;
+import ha.api.Reply;
+import ha.cli.Context;
+import ha.cli.Session;
+import ha.cli.input.OfflineCheck;
+import ha.model.NodeName;
+import ha.model.ledger.Revision;
+import ha.model.yaml.syntax.Finding;
+import ha.setup.doctor.DoctorFacts;
+import ha.setup.doctor.DoctorFacts.TimedCheckup;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Collects the facts through the local daemon, with GET requests only. */
+record DoctorCollector(Context context, Session session) {
+  DoctorFacts collect(ClusterStatus status) {
+    SortedMap<NodeName, CompletableFuture<TimedCheckup>> requests = new TreeMap<>();
+    for (NodeStatus node : status.nodes()) {
+      if (node.name().equals(status.answeredBy()) || isOnline(node)) {
+        requests.put(
+            node.name(),
+            CompletableFuture.supplyAsync(() -> checkup(node.name()), Thread::startVirtualThread));
+      }
+    }
+    Reply<List<Finding>> configuration =
+        switch (session.attempt(Endpoints.CONFIG, new Queries.OfRevision(Optional.empty()))) {
+          case Reply.Done<Revision>(Revision revision) ->
+              new Reply.Done<>(OfflineCheck.ofActive(revision));
+          case Reply.Failed<Revision>(ApiError error) -> new Reply.Failed<>(error);
+        };
+    SortedMap<NodeName, TimedCheckup> hosts = new TreeMap<>();
+    requests.forEach((node, request) -> hosts.put(node, request.join()));
+    return new DoctorFacts(status, configuration, hosts);
+  }
+
+  private static boolean isOnline(NodeStatus node) {
+    return switch (node.standing()) {
+      case MEMBER, JOINING, LEAVING -> true;
+      case LEFT, LOST, FENCED, UNSEEN -> false;
+    };
+  }
+
+  private TimedCheckup checkup(NodeName node) {
+    Instant sent = context.now();
+    Reply<NodeCheckup> reply =
+        session.attempt(Endpoints.NODE_CHECKUP, new Queries.OfNode(node), NodeCheckup.TIMEOUT);
+    return new TimedCheckup(sent, reply, context.now());
+  }
+}

@@ -1,0 +1,91 @@
+package ha.daemon.runtime.host;
+
+import ha.api.ApiError;
+import ha.api.DoctorFinding;
+import ha.api.Endpoints;
+import ha.api.NodeCheckup;
+import ha.api.RequestError;
+import ha.daemon.api.status.NodeProblems.NotEnabledAtBoot;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.daemon.call.DaemonError;
+import ha.daemon.http.ConsoleExpiry;
+import ha.model.definition.Definitions;
+import ha.model.json.Json;
+import ha.model.ledger.Revision;
+import ha.model.message.Coded;
+import ha.model.message.Fix;
+import ha.model.yaml.NodeConfig;
+import ha.model.yaml.YamlReader;
+import ha.setup.doctor.DoctorCode;
+import ha.setup.preflight.LiveHost;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Checks this host for {@code hactl doctor}.
+ *
+ * @param api sends a request to this daemon
+ */
+public record HostCheckup(NodeConfig config, Function<ApiCall, CompletableFuture<ApiReply>> api) {
+  /** Runs programs and reads files, so it may block. */
+  public ApiReply run() {
+    ApiReply revision = api.apply(ApiCall.to(Endpoints.CONFIG, "", "had@" + config.node())).join();
+    if (!revision.succeeded()) {
+      return revision;
+    }
+    return YamlReader.definitionsIn(
+            "configuration", Json.read(revision.body(), Revision.class).yaml())
+        .map(definitions -> ApiReply.ok(check(definitions)))
+        .orElseGet(() ->
+            ApiReply.failed(
+                ApiError.Kind.INVALID,
+                RequestError.NO_CONFIGURATION,
+                "the node cannot read the current configuration",
+                Fix.hactl("config", "show")));
+  }
+
+  private NodeCheckup check(Definitions definitions) {
+    List<DoctorFinding> findings = new ArrayList<>();
+    startAtBoot(new BootCheck(Path.of("/"))).ifPresent(findings::add);
+    Optional<Instant> console = Optional.empty();
+    try {
+      console = ConsoleExpiry.of(config.console());
+    } catch (IOException e) {
+      findings.add(
+          DoctorFinding.warning(
+              DaemonError.CONSOLE_UNAVAILABLE,
+              "the certificate of the web console cannot be used: " + e.getMessage(),
+              Fix.advice(
+                  "correct the files that 'console-certificate' and 'console-key' name in"
+                      + " had.yaml")));
+    }
+    return LiveHost.here(config, definitions).check(findings, console);
+  }
+
+  static Optional<DoctorFinding> startAtBoot(BootCheck boot) {
+    if (!boot.runsAsService()) {
+      return Optional.of(
+          DoctorFinding.warning(
+              DoctorCode.DAEMON_NOT_A_SERVICE,
+              "the daemon does not run as had.service, so it may not start after a crash or a"
+                  + " reboot",
+              Fix.run("systemctl", "enable", "--now", "had")
+                  .after("put the node in standby, stop the daemon, then run")));
+    }
+    return boot.run()
+        .map(problem ->
+            new DoctorFinding(
+                DoctorFinding.Grade.WARNING,
+                Coded.of(NotEnabledAtBoot.class),
+                Optional.empty(),
+                problem.text(),
+                List.of(Fix.advice(problem.remedy()))));
+  }
+}

@@ -1,0 +1,112 @@
+package ha.setup.doctor;
+
+import ha.api.ApiError;
+import ha.api.ClusterStatus;
+import ha.api.DoctorFinding;
+import ha.api.DoctorFinding.Grade;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.message.Code;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The output of {@code hactl doctor}.
+ *
+ * @param summary one line that starts with the state
+ * @param checked the nodes that ran their host checks
+ * @param findings the most serious first
+ * @param ignored the findings that do not affect the state
+ */
+public record DoctorReport(
+    DoctorState state,
+    String summary,
+    List<NodeName> checked,
+    List<DoctorFinding> findings,
+    List<DoctorFinding> ignored) {
+  private static final int MAX_CODES_IN_SUMMARY = 3;
+
+  /** The states of a Nagios plugin. */
+  public enum DoctorState {
+    OK,
+    WARNING,
+    CRITICAL,
+    UNKNOWN
+  }
+
+  public static DoctorReport of(DoctorFacts facts, Duration maxBackupAge, List<Code> ignore) {
+    List<DoctorFinding> all = new ArrayList<>(ClusterDiagnosis.of(facts));
+    HostDiagnosis.of(facts, maxBackupAge).stream()
+        .filter(finding -> !isInStatus(finding, facts.status()))
+        .forEach(all::add);
+    all.sort(
+        Comparator.comparing(DoctorFinding::severity)
+            .thenComparing(finding -> finding.code().value()));
+    List<DoctorFinding> ignored = all.stream().filter(f -> ignore.contains(f.code())).toList();
+    all.removeAll(ignored);
+    DoctorState state =
+        all.isEmpty()
+            ? DoctorState.OK
+            : switch (all.getFirst().severity()) {
+              case CRITICAL -> DoctorState.CRITICAL;
+              case WARNING -> DoctorState.WARNING;
+              case NOT_CHECKED -> DoctorState.UNKNOWN;
+            };
+    List<NodeName> checked = List.copyOf(facts.checkups().keySet());
+    String summary =
+        "%s: cluster %s: %s%s; %s of %s checked"
+            .formatted(
+                state,
+                facts.status().cluster(),
+                counts(all),
+                ignored.isEmpty() ? "" : "; " + ignored.size() + " ignored",
+                checked.size(),
+                Phrases.counted(facts.status().nodes().size(), "node"));
+    return new DoctorReport(state, summary, checked, List.copyOf(all), ignored);
+  }
+
+  /** The report if the local daemon did not provide the status. */
+  public static DoctorReport withoutStatus(ApiError error) {
+    DoctorFinding finding =
+        ClusterDiagnosis.failed(DoctorCode.CLUSTER_NOT_CHECKED, "the cluster", error);
+    return new DoctorReport(
+        DoctorState.UNKNOWN,
+        DoctorState.UNKNOWN + ": " + finding.text(),
+        List.of(),
+        List.of(finding),
+        List.of());
+  }
+
+  /**
+   * A host reports some problems to the leader too, but only if there is a leader and no older
+   * daemon.
+   */
+  private static boolean isInStatus(DoctorFinding finding, ClusterStatus status) {
+    return status.problems().stream()
+        .anyMatch(
+            p -> p.code().equals(Optional.of(finding.code())) && p.node().equals(finding.node()));
+  }
+
+  private static String counts(List<DoctorFinding> findings) {
+    if (findings.isEmpty()) {
+      return "no findings";
+    }
+    List<String> counts = new ArrayList<>();
+    for (Grade grade : Grade.values()) {
+      long count = findings.stream().filter(finding -> finding.severity() == grade).count();
+      if (count > 0) {
+        counts.add(
+            switch (grade) {
+              case CRITICAL -> count + " critical";
+              case WARNING -> Phrases.counted(count, "warning");
+              case NOT_CHECKED -> count + " not checked";
+            });
+      }
+    }
+    List<Code> codes = findings.stream().map(DoctorFinding::code).distinct().toList();
+    return String.join(", ", counts) + " (" + Phrases.few(codes, MAX_CODES_IN_SUMMARY, ", ") + ")";
+  }
+}
