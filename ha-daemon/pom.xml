@@ -22,6 +22,7 @@
     <dependency><groupId>ha</groupId><artifactId>ha-posix</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-api</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-storage</artifactId></dependency>
+    <dependency><groupId>ha</groupId><artifactId>ha-setup</artifactId></dependency>
     <dependency><groupId>ha</groupId><artifactId>ha-console</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.quartz-scheduler</groupId><artifactId>quartz</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId></dependency>

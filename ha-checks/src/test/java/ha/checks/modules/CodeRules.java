@@ -23,6 +23,7 @@ final class CodeRules {
     "ha.daemon.controller..",
     "ha.daemon.core..",
     "ha.daemon.api..",
+    "ha.setup.doctor..",
     "ha.model.definition..",
     "ha.model.detection..",
     "ha.model.history..",

@@ -55,6 +55,7 @@ public final class ApiHandler {
   static final List<Endpoint<?, ?>> ONE_NODES_OWN =
       List.of(
           Endpoints.NODE_FACTS,
+          Endpoints.NODE_CHECKUP,
           Endpoints.NODE_LACKS,
           Endpoints.NODE_STORAGE,
           Endpoints.RESTART_DAEMON,

@@ -77,10 +77,10 @@ final class AccessControlTest {
   void questionsTakeARole() {
     assertThat(refused("carl", "staff"))
         .isEqualTo(
-            "situation node-facts node-lacks restart-daemon node-secrets key/renew key/accept"
-                + " fence-password node-alerts/test node-alerts/share node-alerts/relay jobs/start"
-                + " jobs/cancel jobs/submit jobs/report node-storage vms/plan-resize config"
-                + " config/apply orders/preview orders fence-peer audit console/close");
+            "situation node-facts node-checkup node-lacks restart-daemon node-secrets key/renew"
+                + " key/accept fence-password node-alerts/test node-alerts/share node-alerts/relay"
+                + " jobs/start jobs/cancel jobs/submit jobs/report node-storage vms/plan-resize"
+                + " config config/apply orders/preview orders fence-peer audit console/close");
     assertThat(refused("anna", "staff"))
         .isEqualTo(
             "node-lacks restart-daemon node-secrets key/renew key/accept fence-password"

@@ -48,7 +48,7 @@ final class AccessTest {
 
   /** What is not named here a viewer may. */
   private static final String OF_OPERATORS =
-      "situation node-facts config console/close dry-run MigrateOrder StandbyOrder"
+      "situation node-facts node-checkup config console/close dry-run MigrateOrder StandbyOrder"
           + " MaintenanceOrder TargetRoleOrder RestartOrder CleanupOrder FenceOrder FenceTestOrder"
           + " CancelOrder node-alerts/test";
 

@@ -23,6 +23,7 @@ import ha.membership.ledger.MemoryDisk;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
+import ha.model.job.Job;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.EntryLimits;
@@ -190,7 +191,11 @@ final class GeneratedRequestsTest {
           Endpoints.SUBMIT_JOB,
           new JobMessages.JobSubmission(
               new JobMessages.JobRequest(create, false, ""), hosts, new TreeMap<>()));
-      sendValid(Endpoints.CANCEL_JOB, new JobMessages.JobCancel(1, false));
+      Job job =
+          sendValid(Endpoints.CANCEL_JOB, new JobMessages.JobCancel(1, false)).read(Job.class);
+      sendValid(
+          Endpoints.REPORT_STEP,
+          new JobMessages.StepReport(job.stepId(), new JobMessages.StepOutcome.StepReady()));
     }
 
     /** Random requests rarely name a peer, and are rarely sent by root. */
@@ -201,10 +206,11 @@ final class GeneratedRequestsTest {
           new FencePeerRequest(Optional.empty(), NODES.get(1), Optional.empty(), Optional.empty()));
     }
 
-    private void sendValid(Endpoint<?, ?> endpoint, Record request) {
+    private ApiReply sendValid(Endpoint<?, ?> endpoint, Record request) {
       ApiReply reply = bus.answers(bus.call(ALICE, endpoint, "", Json.text(request))).getFirst();
       assertThat(reply.succeeded()).as(reply.body()).isTrue();
       succeeded.add(endpoint.path());
+      return reply;
     }
 
     /** This endpoint needs maintenance mode, which random requests rarely turn on. */
