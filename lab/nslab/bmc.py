@@ -12,6 +12,7 @@ from pathlib import Path
 from nslab import ipmi, network, redfish
 from nslab.node import Node, address
 from nslab.power import Action, Cause, PowerLog
+from nslab.sensors import Sensors
 from nslab.system import ENVIRONMENT, Undo
 
 CHASSIS = Path(__file__).with_name("chassis")
@@ -39,6 +40,8 @@ class Bmc:
         self._pending_cut: threading.Timer | None = None
         self._simulator: subprocess.Popen[bytes] | None = None
         self.directory.mkdir()
+        self.sensors = Sensors(self.directory)
+        self.sensors.repair_all()
         self._server = _Server(self)
         threading.Thread(target=self._server.serve_forever, args=(0.1,), daemon=True).start()
 

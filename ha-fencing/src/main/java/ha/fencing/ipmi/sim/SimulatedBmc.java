@@ -24,6 +24,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * until closed.
  */
 public final class SimulatedBmc implements AutoCloseable {
+  public final SimulatedSensors sensors = new SimulatedSensors();
+
   private final DatagramSocket socket;
   private final BmcPower power;
   private final BmcSessions sessions;

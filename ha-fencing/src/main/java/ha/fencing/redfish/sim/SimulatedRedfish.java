@@ -1,6 +1,7 @@
 package ha.fencing.redfish.sim;
 
 import ha.fencing.ipmi.sim.PowerSwitch;
+import ha.fencing.ipmi.sim.SimulatedSensors;
 import ha.fencing.redfish.https.CertificatePin;
 import ha.fencing.redfish.https.HttpMessage;
 import ha.fencing.redfish.https.HttpsOrigin;
@@ -21,6 +22,7 @@ public final class SimulatedRedfish implements AutoCloseable {
   private static final int IDLE_MILLIS = 30_000;
 
   public final RedfishBehavior behavior = new RedfishBehavior();
+  public final SimulatedSensors sensors = new SimulatedSensors();
 
   private final AtomicInteger connections = new AtomicInteger();
   private final AtomicInteger requests = new AtomicInteger();

@@ -1,0 +1,5 @@
+/** Reads the condition of disks, RAID arrays, memory and network bonds from Linux. */
+@NullMarked
+package ha.agents.hardware;
+
+import org.jspecify.annotations.NullMarked;
