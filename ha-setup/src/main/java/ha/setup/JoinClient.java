@@ -1,5 +1,6 @@
 package ha.setup;
 
+import ha.fencing.redfish.https.PinTrustManager;
 import ha.setup.JoinMessage.Knock;
 import ha.setup.JoinMessage.Known;
 import ha.setup.preflight.HostFacts;
@@ -10,15 +11,12 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * The applicant's side of a door.
@@ -83,63 +81,9 @@ record JoinClient(Known host, JoinConnection connection) {
 
   private static SSLContext context(String fingerprint) throws GeneralSecurityException {
     SSLContext context = SSLContext.getInstance("TLSv1.3");
-    context.init(null, new TrustManager[] {new PinnedCertificate(fingerprint)}, null);
+    // A join code has room only for the start of the SHA-256 fingerprint.
+    TrustManager pinned = new PinTrustManager(pin -> pin.hex().startsWith(fingerprint));
+    context.init(null, new TrustManager[] {pinned}, null);
     return context;
-  }
-
-  /** Trusts one certificate, whatever is written in it. */
-  private static final class PinnedCertificate extends X509ExtendedTrustManager {
-    private final String fingerprint;
-
-    PinnedCertificate(String fingerprint) {
-      this.fingerprint = fingerprint;
-    }
-
-    private void check(X509Certificate[] chain) throws CertificateException {
-      if (!JoinCode.fingerprint(chain[0]).equals(fingerprint)) {
-        throw new CertificateException("the certificate does not match the join code");
-      }
-    }
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type)
-        throws CertificateException {
-      check(chain);
-    }
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
-        throws CertificateException {
-      check(chain);
-    }
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
-        throws CertificateException {
-      check(chain);
-    }
-
-    @Override
-    public X509Certificate[] getAcceptedIssuers() {
-      return new X509Certificate[0];
-    }
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type)
-        throws CertificateException {
-      throw new CertificateException("client certificates are not supported");
-    }
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
-        throws CertificateException {
-      checkClientTrusted(chain, type);
-    }
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
-        throws CertificateException {
-      checkClientTrusted(chain, type);
-    }
   }
 }

@@ -8,13 +8,13 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Trusts one server certificate. Names and dates are ignored, because BMCs have self-signed
- * certificates and often a wrong clock.
+ * Trusts one server certificate. Names and dates are ignored, because BMCs and new nodes have
+ * self-signed certificates and often a wrong clock.
  */
-final class PinTrustManager extends X509ExtendedTrustManager {
+public final class PinTrustManager extends X509ExtendedTrustManager {
   private final Predicate<CertificatePin> trusted;
 
-  PinTrustManager(Predicate<CertificatePin> trusted) {
+  public PinTrustManager(Predicate<CertificatePin> trusted) {
     this.trusted = trusted;
   }
 
