@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -40,6 +41,8 @@ final class BmcLink implements AutoCloseable {
   /** So many pings at a time, since they may be lost as well. */
   private static final int PINGS = 4;
 
+  private static final long CANCEL_POLL_MILLIS = 10;
+
   private static final Duration FIRST_PATIENCE = Duration.ofSeconds(4);
   private static final Duration LONGEST_PATIENCE = Duration.ofSeconds(12);
 
@@ -58,6 +61,7 @@ final class BmcLink implements AutoCloseable {
   private boolean heard;
   private boolean refused;
   private int sent;
+  private Optional<BooleanSupplier> canceled = Optional.empty();
 
   BmcLink(InetSocketAddress bmc, Deadline deadline, Duration connectTimeout) throws IpmiFailure {
     this.deadline = deadline;
@@ -77,6 +81,17 @@ final class BmcLink implements AutoCloseable {
 
   Deadline deadline() {
     return deadline;
+  }
+
+  /** Makes exchanges fail as soon as the condition is true. {@link #send} keeps working. */
+  void cancelWhen(BooleanSupplier condition) {
+    canceled = Optional.of(condition);
+  }
+
+  private void throwIfCanceled() throws IpmiFailure {
+    if (canceled.isPresent() && canceled.get().getAsBoolean()) {
+      throw IpmiFailure.ended(Cause.CANCELLED, "canceled");
+    }
   }
 
   /** Whether anything but answers to pings came back. */
@@ -117,6 +132,7 @@ final class BmcLink implements AutoCloseable {
       Deadline end,
       Duration longestSilence)
       throws IpmiFailure {
+    throwIfCanceled();
     long wait = learnedNanos > 0 ? learnedNanos : waitNanos;
     long first = System.nanoTime();
     byte[] datagram = message.get();
@@ -214,9 +230,11 @@ final class BmcLink implements AutoCloseable {
   private <T> Optional<T> receive(
       Deadline until, Function<Frame, Optional<T>> accept, boolean orPong) throws IpmiFailure {
     while (!until.passed() && !(orPong && pings.answered())) {
+      throwIfCanceled();
       try {
         long millis = TimeUnit.NANOSECONDS.toMillis(until.remainingNanos());
-        socket.setSoTimeout((int) Math.max(1, millis));
+        boolean polls = canceled.isPresent();
+        socket.setSoTimeout((int) Math.max(1, polls ? Math.min(millis, CANCEL_POLL_MILLIS) : millis));
         DatagramPacket packet = new DatagramPacket(buffer, buffer.length);
         socket.receive(packet);
         Optional<Frame> frame = Frame.parse(Arrays.copyOf(buffer, packet.getLength()));
@@ -233,7 +251,9 @@ final class BmcLink implements AutoCloseable {
           }
         }
       } catch (SocketTimeoutException e) {
-        return Optional.empty();
+        if (canceled.isEmpty()) {
+          return Optional.empty();
+        }
       } catch (IOException e) {
         throwIfInterrupted();
         refused = true;

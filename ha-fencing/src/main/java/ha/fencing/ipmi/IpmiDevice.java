@@ -1,5 +1,6 @@
 package ha.fencing.ipmi;
 
+import ha.fencing.BmcSensors;
 import ha.fencing.device.BmcDevice;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
@@ -9,6 +10,7 @@ import ha.fencing.device.PowerState;
 import ha.fencing.device.Secret;
 import ha.fencing.device.Target;
 import ha.fencing.ipmi.wire.Privilege;
+import ha.fencing.sensors.SensorGate;
 import ha.model.DeviceId;
 import ha.model.system.SecretFile;
 import java.net.InetSocketAddress;
@@ -22,7 +24,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** The BMC of one node, over IPMI 2.0. Thread-safe; one operation at a time per BMC. */
-public final class IpmiDevice implements BmcDevice {
+public final class IpmiDevice implements BmcDevice, BmcSensors {
   private static final int LONGEST_SECRET = 20;
   private static final Duration TAKING = Duration.ofSeconds(2);
   private static final String TOO_LONG =
@@ -31,12 +33,19 @@ public final class IpmiDevice implements BmcDevice {
   private final DeviceId id;
   private final IpmiSettings settings;
   private final Bmc bmc;
+  private final SensorGate gate;
+  private final IpmiSensors sensors = new IpmiSensors();
+
+  private interface LinkOperation<T> {
+    T run(BmcLink link, Login login) throws IpmiFailure;
+  }
 
   /** A device; nothing is sent or read yet. */
   public IpmiDevice(DeviceId id, IpmiSettings settings) {
     this.id = id;
     this.settings = settings;
     this.bmc = Bmc.at(settings);
+    this.gate = SensorGate.of(settings.address());
   }
 
   @Override
@@ -147,6 +156,21 @@ public final class IpmiDevice implements BmcDevice {
     return asked.success() ? told.get() : Optional.empty();
   }
 
+  @Override
+  public Result readSensors(Deadline deadline) {
+    return gate.read(read -> {
+      try {
+        return connected(
+            settings, deadline, (_, login) -> sensors.read(login.openIfFree(read::isCanceled)));
+      } catch (IpmiFailure e) {
+        return new Failed(e.why(), e.detail());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return new Failed(Cause.CANCELLED, "interrupted");
+      }
+    });
+  }
+
   /**
    * Runs an operation when it is its turn.
    *
@@ -154,6 +178,7 @@ public final class IpmiDevice implements BmcDevice {
    */
   private FenceResult run(
       IpmiSettings as, Deadline deadline, Function<IpmiOperation, FenceResult> operation) {
+    gate.suspendReads();
     try {
       if (!bmc.enter(deadline)) {
         return FenceResult.failed(
@@ -167,32 +192,43 @@ public final class IpmiDevice implements BmcDevice {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return FenceResult.failed(Cause.CANCELLED, "interrupted");
+    } finally {
+      gate.resumeReads();
     }
   }
 
   private FenceResult entered(
       IpmiSettings as, Deadline deadline, Function<IpmiOperation, FenceResult> operation)
       throws InterruptedException {
+    try {
+      return connected(as, deadline, (link, login) -> {
+        try (IpmiOperation current = new IpmiOperation(link, login, settings.settle())) {
+          return operation.apply(current);
+        }
+      });
+    } catch (IpmiFailure e) {
+      return FenceResult.failed(e.why(), e.detail());
+    }
+  }
+
+  private <T> T connected(IpmiSettings as, Deadline deadline, LinkOperation<T> operation)
+      throws IpmiFailure, InterruptedException {
     try (Secret password = Secret.read(as.passwordFile());
         Secret kg = kg()) {
       if (password.length() > LONGEST_SECRET || kg.length() > LONGEST_SECRET) {
-        return FenceResult.failed(Cause.BAD_CONFIGURATION, TOO_LONG);
+        throw IpmiFailure.ended(Cause.BAD_CONFIGURATION, TOO_LONG);
       }
       Optional<InetSocketAddress> address =
           HostResolver.resolve(settings.host(), settings.port(), deadline);
       if (address.isEmpty()) {
-        return FenceResult.failed(
+        throw IpmiFailure.ended(
             Cause.UNREACHABLE, "host name '" + settings.host() + "' could not be resolved");
       }
-      try (BmcLink link = new BmcLink(address.get(), deadline, as.connectTimeout());
-          IpmiOperation current =
-              new IpmiOperation(link, new Login(link, bmc, as, password, kg), settings.settle())) {
-        return operation.apply(current);
+      try (BmcLink link = new BmcLink(address.get(), deadline, as.connectTimeout())) {
+        return operation.run(link, new Login(link, bmc, as, password, kg));
       }
     } catch (SecretFile.Unusable e) {
-      return FenceResult.failed(Cause.BAD_CONFIGURATION, String.valueOf(e.getMessage()));
-    } catch (IpmiFailure e) {
-      return FenceResult.failed(e.why(), e.detail());
+      throw IpmiFailure.ended(Cause.BAD_CONFIGURATION, String.valueOf(e.getMessage()));
     }
   }
 

@@ -293,11 +293,7 @@ final class IpmiOperation implements AutoCloseable {
   }
 
   private PowerState power() throws IpmiFailure {
-    byte[] data = inSession(s -> s.call(Codes.CHASSIS, Codes.GET_CHASSIS_STATUS));
-    if (data.length < 1) {
-      throw IpmiFailure.ended(Cause.FAILED, "chassis status is empty");
-    }
-    boolean on = (data[0] & 1) != 0;
+    boolean on = inSession(IpmiSession::isPoweredOn);
     seenOn |= on;
     return on ? PowerState.ON : PowerState.OFF;
   }

@@ -55,7 +55,7 @@ final class IpmiSession {
     while (true) {
       Message answer;
       try {
-        answer = ask(networkFunction, command, data);
+        answer = askOnce(0, networkFunction, command, data);
       } catch (IpmiFailure e) {
         throw busy && link.deadline().passed() ? busyToTheEnd() : e;
       }
@@ -78,10 +78,19 @@ final class IpmiSession {
     return IpmiFailure.ended(Cause.BUSY, "the BMC stayed busy until the timeout");
   }
 
-  private Message ask(int networkFunction, int command, int... data) throws IpmiFailure {
+  boolean isPoweredOn() throws IpmiFailure {
+    byte[] data = call(Codes.CHASSIS, Codes.GET_CHASSIS_STATUS);
+    if (data.length < 1) {
+      throw IpmiFailure.ended(Cause.FAILED, "chassis status is empty");
+    }
+    return (data[0] & 1) != 0;
+  }
+
+  /** Returns the first response of a logical unit, whatever its completion code. */
+  Message askOnce(int lun, int networkFunction, int command, int... data) throws IpmiFailure {
     Message request = request(networkFunction, command, data);
     // Each try is a new message of the session; whichever is answered first counts.
-    return link.exchange(() -> seal(request), frame -> answer(frame, request));
+    return link.exchange(() -> seal(request.bytes(lun)), frame -> answer(frame, request));
   }
 
   /**
@@ -90,7 +99,7 @@ final class IpmiSession {
    * @return the completion code: whatever it is, only the power state tells what came of it
    */
   int powerUp() throws IpmiFailure {
-    int code = ask(Codes.CHASSIS, Codes.CHASSIS_CONTROL, Codes.POWER_UP).completion();
+    int code = askOnce(0, Codes.CHASSIS, Codes.CHASSIS_CONTROL, Codes.POWER_UP).completion();
     if (code == Codes.INSUFFICIENT_PRIVILEGE) {
       throw refused(Codes.CHASSIS_CONTROL, code);
     }
@@ -115,7 +124,7 @@ final class IpmiSession {
    */
   Sent powerDown() throws IpmiFailure {
     Message request = request(Codes.CHASSIS, Codes.CHASSIS_CONTROL, Codes.POWER_DOWN);
-    byte[] datagram = seal(request);
+    byte[] datagram = seal(request.bytes());
     lastDown = Optional.of(request);
     lastDownDatagram = datagram;
     lateAnswer = OptionalInt.empty();
@@ -166,7 +175,7 @@ final class IpmiSession {
       id[i] = (bmcSession >> (8 * i)) & 0xff;
     }
     try {
-      link.send(seal(request(Codes.APPLICATION, Codes.CLOSE_SESSION, id)));
+      link.send(seal(request(Codes.APPLICATION, Codes.CLOSE_SESSION, id).bytes()));
     } catch (IpmiFailure e) {
       return; // It will expire there by itself.
     }
@@ -177,8 +186,8 @@ final class IpmiSession {
     return Message.request(networkFunction, command, requestSequence, Bytes.of(data));
   }
 
-  private byte[] seal(Message request) {
-    return cipher.seal(Codes.IPMI, bmcSession, ++sessionSequence, request.bytes());
+  private byte[] seal(byte[] request) {
+    return cipher.seal(Codes.IPMI, bmcSession, ++sessionSequence, request);
   }
 
   private Optional<Message> answer(Frame frame, Message request) {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Opens sessions on one BMC: handshake after handshake until one succeeds, a cause is certain, or
@@ -52,12 +53,29 @@ final class Login {
   }
 
   /**
+   * A session for work of low priority, which neither waits for a free session nor retries. The
+   * cancellation applies only after the handshake, because a half-open session cannot be closed.
+   */
+  IpmiSession openIfFree(BooleanSupplier canceled) throws IpmiFailure {
+    if (canceled.getAsBoolean()) {
+      throw IpmiFailure.ended(Cause.CANCELLED, "canceled");
+    }
+    IpmiSession session = open(false);
+    link.cancelWhen(canceled);
+    return session;
+  }
+
+  /**
    * A session with the wanted privilege.
    *
    * <p>Not every BMC says by name that it does not know a suite. So after any refusal the other one
    * is tried, once; if that does not help either, the first refusal meant what it said.
    */
   IpmiSession open() throws IpmiFailure {
+    return open(true);
+  }
+
+  private IpmiSession open(boolean retry) throws IpmiFailure {
     List<CipherSuite> suites = choice.inOrder(bmc.suite());
     CipherSuite suite = suites.getFirst();
     Optional<IpmiFailure> first = Optional.empty();
@@ -80,6 +98,9 @@ final class Login {
         } else if (first.isPresent() && (e.why() == Cause.CIPHER || e.why() == first.get().why())) {
           failure = first.get();
           suite = suites.getFirst();
+        }
+        if (!retry) {
+          throw failure;
         }
         pauseAfter(failure);
       }

@@ -32,6 +32,7 @@ record RedfishCheck(RedfishSystem system) {
           Cause.PRIVILEGE,
           "the role " + role + " cannot control the power; give the account the role Operator");
     }
+    detectOpenBmc(reading, optional);
     double delaySeconds = reading.json().path("PowerOffDelaySeconds").asDouble(0);
     return FenceResult.read(
         reading.power(),
@@ -45,6 +46,17 @@ record RedfishCheck(RedfishSystem system) {
                     + delaySeconds
                     + " s, so set its PowerOffDelaySeconds to 0"
                 : ""));
+  }
+
+  /** The manager's ID is a build option of OpenBMC's bmcweb, but its name and OEM key are not. */
+  private void detectOpenBmc(SystemReading reading, Deadline deadline) {
+    try {
+      JsonNode manager = system.client().follow(reading.json().at("/Links/ManagedBy/0"), deadline);
+      boolean named = RedfishResponse.text(manager.path("Name")).equals("OpenBmc Manager");
+      system.knownOpenBmc().set(named || manager.path("Oem").has("OpenBmc"));
+    } catch (RedfishFailure e) {
+      // The result of the previous check remains valid.
+    }
   }
 
   /** Empty if the BMC does not list them. */

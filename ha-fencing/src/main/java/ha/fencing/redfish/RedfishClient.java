@@ -8,11 +8,13 @@ import ha.fencing.device.Secret;
 import ha.fencing.redfish.https.HttpMessage;
 import ha.fencing.redfish.https.PinnedHttps;
 import ha.fencing.redfish.https.RedfishFailure;
+import ha.fencing.sensors.SensorRead;
 import ha.model.json.Json;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -33,6 +35,7 @@ final class RedfishClient implements AutoCloseable {
   private final PinnedHttps https;
   private Map<String, String> credentials;
   private String session = "";
+  private Optional<SensorRead> sensorRead = Optional.empty();
 
   private record RedfishRequest(
       String method, String link, Map<String, String> headers, String body) {
@@ -52,6 +55,11 @@ final class RedfishClient implements AutoCloseable {
     this.credentials =
         Map.of(
             "Authorization", "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8)));
+  }
+
+  /** Sends nothing but the logout after the read has been canceled. */
+  void cancelWith(SensorRead read) {
+    sensorRead = Optional.of(read);
   }
 
   RedfishResponse get(String link, Deadline deadline) throws RedfishFailure {
@@ -149,6 +157,9 @@ final class RedfishClient implements AutoCloseable {
         request.method().equals("GET") ? Set.of(301, 302, 303, 307, 308) : Set.of(307, 308);
     String link = request.link();
     for (int i = 0; i <= MAX_REDIRECTS; i++) {
+      if (sensorRead.isPresent() && sensorRead.get().isCanceled()) {
+        throw new RedfishFailure(Cause.CANCELLED, "canceled");
+      }
       String path = settings.origin().target(link);
       HttpMessage message =
           new HttpMessage(request.method() + " " + path + " HTTP/1.1", headers, request.body());
@@ -164,6 +175,7 @@ final class RedfishClient implements AutoCloseable {
   /** Logs out in the background, so that a failover does not wait for it. */
   @Override
   public void close() {
+    sensorRead = Optional.empty();
     if (!session.isEmpty()) {
       Thread.ofVirtual().name("redfish-logout").start(this::logOut);
     }

@@ -1,5 +1,6 @@
 package ha.fencing.redfish;
 
+import ha.fencing.BmcSensors;
 import ha.fencing.device.BmcDevice;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
@@ -7,22 +8,26 @@ import ha.fencing.device.FenceResult;
 import ha.fencing.device.Secret;
 import ha.fencing.device.Target;
 import ha.fencing.redfish.https.RedfishFailure;
+import ha.fencing.sensors.SensorGate;
 import ha.model.DeviceId;
 import ha.model.system.SecretFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /** The BMC of one node, over Redfish. Thread-safe. */
-public final class RedfishDevice implements BmcDevice {
+public final class RedfishDevice implements BmcDevice, BmcSensors {
   /** A BMC may need a moment before it accepts a new password. */
   private static final Duration PASSWORD_DELAY = Duration.ofSeconds(2);
 
   private final DeviceId id;
   private final RedfishSettings settings;
+  private final SensorGate gate;
+  private final AtomicBoolean knownOpenBmc = new AtomicBoolean();
   private final AtomicReference<Optional<SystemReading>> latest =
       new AtomicReference<>(Optional.empty());
 
@@ -34,6 +39,7 @@ public final class RedfishDevice implements BmcDevice {
   public RedfishDevice(DeviceId id, RedfishSettings settings) {
     this.id = id;
     this.settings = settings;
+    this.gate = SensorGate.of(settings.origin().toString());
   }
 
   @Override
@@ -121,15 +127,36 @@ public final class RedfishDevice implements BmcDevice {
             "the BMC accepted the new password, but the login with it failed: " + login.detail());
   }
 
+  @Override
+  public Result readSensors(Deadline deadline) {
+    return gate.read(read -> {
+      try (Secret password = Secret.read(settings.passwordFile());
+          RedfishClient client = new RedfishClient(settings, password)) {
+        client.cancelWith(read);
+        // A copy, so that a sensor read never changes which system is fenced.
+        AtomicReference<Optional<SystemReading>> known = new AtomicReference<>(latest.get());
+        RedfishSystem system = new RedfishSystem(client, settings, known, knownOpenBmc, deadline);
+        return new RedfishSensors(system).read(read);
+      } catch (SecretFile.Unusable e) {
+        return new Failed(Cause.BAD_CONFIGURATION, String.valueOf(e.getMessage()));
+      } catch (RedfishFailure e) {
+        return new Failed(e.reason(), e.detail());
+      }
+    });
+  }
+
   private FenceResult run(Path passwordFile, Deadline deadline, SystemOperation operation) {
     FenceResult result;
+    gate.suspendReads();
     try (Secret password = Secret.read(passwordFile);
         RedfishClient client = new RedfishClient(settings, password)) {
-      result = operation.run(new RedfishSystem(client, settings, latest, deadline));
+      result = operation.run(new RedfishSystem(client, settings, latest, knownOpenBmc, deadline));
     } catch (SecretFile.Unusable e) {
       result = FenceResult.failed(Cause.BAD_CONFIGURATION, String.valueOf(e.getMessage()));
     } catch (RedfishFailure e) {
       result = e.result();
+    } finally {
+      gate.resumeReads();
     }
     return result.cause() == Cause.CERTIFICATE
         ? FenceResult.failed(

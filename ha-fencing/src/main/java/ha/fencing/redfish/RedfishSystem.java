@@ -6,6 +6,7 @@ import ha.fencing.device.PowerState;
 import ha.fencing.redfish.https.RedfishFailure;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import tools.jackson.databind.JsonNode;
@@ -14,11 +15,13 @@ import tools.jackson.databind.JsonNode;
  * Reads and resets a node's system during one operation.
  *
  * @param latest shared by the operations of a device, so that a fence need not find the system
+ * @param knownOpenBmc set by the device check, so that a fence need not read the manager
  */
 record RedfishSystem(
     RedfishClient client,
     RedfishSettings settings,
     AtomicReference<Optional<SystemReading>> latest,
+    AtomicBoolean knownOpenBmc,
     Deadline deadline) {
   /**
    * Reads the system, and retries until the connect timeout. A busy BMC is retried until the
@@ -90,7 +93,7 @@ record RedfishSystem(
   private SystemReading reading(SystemLocation location, JsonNode json) throws RedfishFailure {
     String state = RedfishResponse.text(json.path("PowerState"));
     boolean isOpenBmc =
-        RedfishResponse.link(json.at("/Links/ManagedBy/0")).endsWith("/Managers/bmc");
+ knownOpenBmc.get() ||        RedfishResponse.link(json.at("/Links/ManagedBy/0")).endsWith("/Managers/bmc");
     String chassis = RedfishResponse.link(json.at("/Links/Chassis/0"));
     if (state.equals("Off") && isOpenBmc && location.isOnlySystem() && !chassis.isEmpty()) {
       RedfishResponse response = client.get(chassis, deadline);

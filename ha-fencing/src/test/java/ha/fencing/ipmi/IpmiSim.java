@@ -44,6 +44,10 @@ public final class IpmiSim implements AutoCloseable {
   public IpmiSim(
       Path directory, InetSocketAddress address, String user, String password, PowerSwitch power)
       throws IOException {
+    this(directory, address, user, password, power, "");
+  }
+
+  private IpmiSim(Path directory, InetSocketAddress address, String user, String password, PowerSwitch power, String sensors) throws IOException {
     this.address = address;
     this.power = power;
     Files.createDirectories(directory);
@@ -55,7 +59,7 @@ public final class IpmiSim implements AutoCloseable {
                 "-c",
                 configuration(directory, user, password).toString(),
                 "-f",
-                emulation(directory).toString(),
+                emulation(directory, sensors).toString(),
                 "-s",
                 Files.createDirectories(directory.resolve("state")).toString(),
                 "-n")
@@ -73,6 +77,11 @@ public final class IpmiSim implements AutoCloseable {
 
   static IpmiSim of(Path directory, String password, PowerSwitch power) throws IOException {
     return new IpmiSim(directory, freePort(), "admin", password, power);
+  }
+
+  /** {@code sensors} contains commands of ipmi_sim_cmd(5). */
+  static IpmiSim withSensors(Path directory, PowerSwitch power, String sensors) throws IOException {
+    return new IpmiSim(directory, freePort(), "admin", Rig.PASSWORD, power, sensors);
   }
 
   private static InetSocketAddress freePort() throws IOException {
@@ -123,7 +132,7 @@ public final class IpmiSim implements AutoCloseable {
                 password));
   }
 
-  private static Path emulation(Path directory) throws IOException {
+  private static Path emulation(Path directory, String sensors) throws IOException {
     return Files.writeString(
         directory.resolve("bmc.emu"),
         """
@@ -131,7 +140,7 @@ public final class IpmiSim implements AutoCloseable {
         mc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02
         sel_enable 0x20 100 0x0a
         mc_enable 0x20
-        """);
+        """ + sensors);
   }
 
   private void serve() {

@@ -76,6 +76,16 @@ class RedfishPowerTest extends RedfishFixture {
   }
 
   @Test
+  void theCheckRecognizesOpenBmcWithAnotherManagerId() {
+    enable(RedfishQuirk.OPENBMC_EARLY_OFF, RedfishQuirk.RENAMED_MANAGER);
+    bmc.behavior.powerOffDelay = Duration.ofSeconds(2);
+    FenceDevice device = device();
+    assertResult(check(device), Cause.ON_CONFIRMED, "power on");
+    assertResult(off(device, LONG), Cause.OFF_CONFIRMED, "confirmed");
+    assertThat(power.isOn()).isFalse();
+  }
+
+  @Test
   void anAcceptedCommandIsNoProof() {
     enable(RedfishQuirk.IGNORES_COMMANDS);
     assertResult(off(device(), SHORT), Cause.STILL_ON, "still On");

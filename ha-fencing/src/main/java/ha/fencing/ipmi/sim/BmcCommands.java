@@ -16,14 +16,16 @@ final class BmcCommands {
 
   private final BmcPower power;
   private final BmcUserCommands users;
+  private final BmcSensorCommands sensors;
   private final byte[] guid;
   private final AtomicInteger busy = new AtomicInteger();
   private final AtomicInteger refusedUps = new AtomicInteger();
   private volatile int upRefusal;
 
-  BmcCommands(BmcPower power, BmcUserCommands users, byte[] guid) {
+  BmcCommands(BmcPower power, BmcUserCommands users, BmcSensorCommands sensors, byte[] guid) {
     this.power = power;
     this.users = users;
+    this.sensors = sensors;
     this.guid = guid.clone();
   }
 
@@ -47,6 +49,8 @@ final class BmcCommands {
           session.isPresent()
               ? chassis(request, data, session.get(), faults)
               : request.response(Codes.INSUFFICIENT_PRIVILEGE);
+      case Codes.SENSOR, Codes.STORAGE ->
+          session.isPresent() ? sensors.answer(request) : request.response(Codes.INSUFFICIENT_PRIVILEGE);
       default -> request.response(Codes.INVALID_COMMAND);
     };
   }
@@ -69,8 +73,8 @@ final class BmcCommands {
   private Message inSession(Message request, byte[] data, BmcSession session, BmcFaults faults) {
     return switch (request.command()) {
       case Codes.GET_DEVICE_ID ->
-          // Device 0x20 rev 1, firmware 1.0, IPMI 2.0, a chassis device, no manufacturer.
-          request.response(Codes.OK, Bytes.of(0x20, 1, 1, 0, 0x02, 0x80, 0, 0, 0, 0, 0));
+          // Device 0x20 rev 1, firmware 1.0, IPMI 2.0, chassis, SDR and sensors, no manufacturer.
+          request.response(Codes.OK, Bytes.of(0x20, 1, 1, 0, 0x02, 0x83, 0, 0, 0, 0, 0));
       case Codes.GET_SELF_TEST_RESULTS -> request.response(Codes.OK, Bytes.of(0x55, 0));
       case Codes.SET_SESSION_PRIVILEGE -> privilege(request, data, session, faults);
       case Codes.CLOSE_SESSION -> request.response(Codes.OK);

@@ -41,6 +41,9 @@ public final class BmcFaults {
   /** Every chassis command blocks the whole BMC for so long. */
   public Duration commandTime = Duration.ZERO;
 
+  /** Ignores requests for sensors and their records. */
+  public boolean sensorsHang;
+
   /** Accepts power commands and does nothing. */
   public boolean lying;
 

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A BMC in software: IPMI 2.0 over UDP with cipher suites 3 and 17, accounts, sessions and chassis
@@ -31,6 +32,7 @@ public final class SimulatedBmc implements AutoCloseable {
   private final BmcSessions sessions;
   private final BmcCommands commands;
   private final AtomicBoolean forget = new AtomicBoolean();
+  private final AtomicInteger sensorRequests = new AtomicInteger();
   private final Random random;
   private final Thread thread;
   private volatile BmcFaults faults = BmcFaults.NONE;
@@ -39,7 +41,7 @@ public final class SimulatedBmc implements AutoCloseable {
     this.socket = socket;
     this.power = new BmcPower(options.power);
     this.sessions = new BmcSessions(options.users, options.kg, options.guid);
-    this.commands = new BmcCommands(power, new BmcUserCommands(options.users), options.guid);
+    this.commands = new BmcCommands(power, new BmcUserCommands(options.users), new BmcSensorCommands(sensors), options.guid);
     this.random = new Random(options.seed);
     this.thread = Thread.ofPlatform().daemon().name("bmc-" + port()).unstarted(this::serve);
   }
@@ -134,6 +136,11 @@ public final class SimulatedBmc implements AutoCloseable {
     return power.commands();
   }
 
+  /** The number of requests for sensors and their records so far. */
+  public int sensorRequests() {
+    return sensorRequests.get();
+  }
+
   private void serve() {
     byte[] buffer = new byte[2048];
     while (!socket.isClosed()) {
@@ -198,8 +205,15 @@ public final class SimulatedBmc implements AutoCloseable {
       return Optional.empty();
     }
     session.lastUsedNanos = System.nanoTime();
+    int function = request.get().networkFunction();
+    if (function == Codes.SENSOR || function == Codes.STORAGE) {
+      sensorRequests.incrementAndGet();
+      if (now.sensorsHang) {
+        return Optional.empty();
+      }
+    }
     Message answer = commands.answer(request.get(), Optional.of(session), now);
-    if (request.get().networkFunction() == Codes.APPLICATION
+    if (function == Codes.APPLICATION
         && request.get().command() == Codes.CLOSE_SESSION) {
       sessions.remove(session);
     }

@@ -24,6 +24,7 @@ public final class SimulatedSensors {
   }
 
   private final Set<Part> failed = ConcurrentHashMap.newKeySet();
+  private final Set<Part> removed = ConcurrentHashMap.newKeySet();
 
   /** Makes the part's sensor critical. */
   public void fail(Part part) {
@@ -32,6 +33,21 @@ public final class SimulatedSensors {
 
   public void repair(Part part) {
     failed.remove(part);
+    removed.remove(part);
+  }
+
+  /** Leaves the part's slot empty until {@link #repair}. */
+  public void remove(Part part) {
+    removed.add(part);
+    failed.add(part);
+  }
+
+  public boolean isRemoved(Part part) {
+    return removed.contains(part);
+  }
+
+  public boolean hasRedundantPower() {
+    return !hasFailed(Part.POWER_SUPPLY_1) && !hasFailed(Part.POWER_SUPPLY_2);
   }
 
   public boolean hasFailed(Part part) {

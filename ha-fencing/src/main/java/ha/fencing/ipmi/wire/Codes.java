@@ -13,7 +13,9 @@ public final class Codes {
 
   // Network functions of requests; the answer's is one more.
   public static final int CHASSIS = 0x00;
+  public static final int SENSOR = 0x04;
   public static final int APPLICATION = 0x06;
+  public static final int STORAGE = 0x0a;
 
   // Commands.
   public static final int GET_CHASSIS_CAPABILITIES = 0x00;
@@ -29,6 +31,10 @@ public final class Codes {
   public static final int GET_USER_NAME = 0x46;
   public static final int SET_USER_PASSWORD = 0x47;
   public static final int GET_CHANNEL_CIPHER_SUITES = 0x54;
+  public static final int GET_SENSOR_READING = 0x2d;
+  public static final int GET_SDR_REPOSITORY_INFO = 0x20;
+  public static final int RESERVE_SDR_REPOSITORY = 0x22;
+  public static final int GET_SDR = 0x23;
 
   // Chassis control.
   public static final int POWER_DOWN = 0;
@@ -44,7 +50,9 @@ public final class Codes {
   public static final int NODE_BUSY = 0xc0;
   public static final int INVALID_COMMAND = 0xc1;
   public static final int COMMAND_TIMEOUT = 0xc3;
+  public static final int RESERVATION_CANCELED = 0xc5;
   public static final int BAD_LENGTH = 0xc7;
+  public static final int NOT_PRESENT = 0xcb;
   public static final int BAD_FIELD = 0xcc;
   public static final int NO_RESPONSE = 0xce;
   public static final int DUPLICATE_REQUEST = 0xcf;

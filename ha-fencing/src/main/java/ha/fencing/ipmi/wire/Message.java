@@ -64,9 +64,14 @@ public final class Message {
 
   /** The message's bytes with both checksums. */
   public byte[] bytes() {
+    return bytes(0);
+  }
+
+  /** The bytes of a request to the logical unit {@code lun}, 0 to 3. */
+  public byte[] bytes(int lun) {
     byte[] all =
         Bytes.join(
-            Bytes.of(to, networkFunction << 2, 0, from, sequence << 2, command), body, new byte[1]);
+            Bytes.of(to, (networkFunction << 2) | lun, 0, from, sequence << 2, command), body, new byte[1]);
     all[2] = Bytes.checksum(all, 0, 2);
     all[all.length - 1] = Bytes.checksum(all, 3, all.length - 1);
     return all;

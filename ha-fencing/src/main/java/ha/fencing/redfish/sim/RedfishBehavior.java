@@ -15,6 +15,9 @@ public final class RedfishBehavior {
   /** The time for each request. */
   public volatile Duration responseTime = Duration.ZERO;
 
+  /** The additional time for each request for sensors. */
+  public volatile Duration sensorTime = Duration.ZERO;
+
   /** The time from a power-off command until the power is off. */
   public volatile Duration powerOffDelay = Duration.ZERO;
 

@@ -1,5 +1,6 @@
 package ha.fencing.redfish.sim;
 
+import ha.fencing.ipmi.sim.SimulatedSensors;
 import ha.model.json.Json;
 import java.util.List;
 import java.util.Map;
@@ -9,18 +10,18 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /** The resources of a simulated controller as JSON. */
-record RedfishDocuments(RedfishBehavior behavior) {
+record RedfishDocuments(RedfishBehavior behavior, SimulatedSensors sensors) {
   static final String ROOT = "/redfish/v1";
   static final String SYSTEMS = ROOT + "/Systems";
   static final String SESSIONS = ROOT + "/SessionService/Sessions";
   static final String ACCOUNT_SERVICE = ROOT + "/AccountService";
   static final String ACCOUNTS = ACCOUNT_SERVICE + "/Accounts";
   static final String ACCOUNT = ACCOUNTS + "/2";
+  static final String CHASSIS = ROOT + "/Chassis/1";
   static final String RESET = "/Actions/ComputerSystem.Reset";
 
   private static final String OTHER_SYSTEM = SYSTEMS + "/other";
   private static final String NEXT_PAGE = SYSTEMS + "?$skip=1";
-  private static final String CHASSIS = ROOT + "/Chassis/1";
   private static final String RESET_INFO = ROOT + "/ResetActionInfo";
 
   String systemPath() {
@@ -58,7 +59,8 @@ record RedfishDocuments(RedfishBehavior behavior) {
           case SYSTEMS -> systems();
           case NEXT_PAGE -> collection(OTHER_SYSTEM);
           case OTHER_SYSTEM -> system(path, "Off", new UUID(1, 2).toString());
-          case CHASSIS -> Map.of("PowerState", power.equals("Off") ? "Off" : "On");
+          case ROOT + "/Managers/1" ->
+              behavior.has(RedfishQuirk.OPENBMC_EARLY_OFF) ? Map.of("Oem", Map.of("OpenBmc", Map.of())) : Map.of("ManagerType", "BMC");
           case RESET_INFO ->
               Map.of(
                   "Parameters",
@@ -72,7 +74,7 @@ record RedfishDocuments(RedfishBehavior behavior) {
                   SimulatedRedfish.USER,
                   "RoleId",
                   behavior.has(RedfishQuirk.READ_ONLY) ? "ReadOnly" : "Operator");
-          default -> Map.of();
+          default -> new ChassisDocuments(behavior, sensors).get(path, power);
         };
     return properties.isEmpty() ? Optional.empty() : Optional.of(document(path, properties));
   }
@@ -93,8 +95,9 @@ record RedfishDocuments(RedfishBehavior behavior) {
     } else if (!behavior.has(RedfishQuirk.NO_RESET_TYPES)) {
       reset.put("ResetType@Redfish.AllowableValues", resetTypes());
     }
+    boolean defaultOpenBmc = behavior.has(RedfishQuirk.OPENBMC_EARLY_OFF) && !behavior.has(RedfishQuirk.RENAMED_MANAGER);
     String manager =
-        ROOT + "/Managers/" + (behavior.has(RedfishQuirk.OPENBMC_EARLY_OFF) ? "bmc" : "1");
+        ROOT + "/Managers/" + (defaultOpenBmc ? "bmc" : "1");
     return Map.of(
         "PowerState",
         power,
@@ -113,7 +116,8 @@ record RedfishDocuments(RedfishBehavior behavior) {
   static String document(String path, Map<String, Object> properties) {
     String id = path.substring(path.lastIndexOf('/') + 1);
     Map<String, Object> all = new TreeMap<>(properties);
-    all.putAll(Map.of("@odata.id", path, "Id", id, "Name", id));
+    all.putAll(Map.of("@odata.id", path, "Id", id));
+    all.putIfAbsent("Name", id);
     return Json.text(all);
   }
 
@@ -132,7 +136,7 @@ record RedfishDocuments(RedfishBehavior behavior) {
                 extended)));
   }
 
-  private static Map<String, Object> collection(String... paths) {
+  static Map<String, Object> collection(String... paths) {
     return Map.of(
         "Members",
         Stream.of(paths).map(RedfishDocuments::link).toList(),
@@ -140,7 +144,7 @@ record RedfishDocuments(RedfishBehavior behavior) {
         paths.length);
   }
 
-  private static Map<String, String> link(String path) {
+  static Map<String, String> link(String path) {
     return Map.of("@odata.id", path);
   }
 }

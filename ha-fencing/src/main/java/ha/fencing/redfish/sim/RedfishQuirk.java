@@ -22,6 +22,10 @@ public enum RedfishQuirk {
   BLOCKS_AFTER_FAILED_LOGINS,
   /** iDRAC: 503 RAC0218 for a new session. */
   NO_FREE_SESSION,
+  /** Allows only one session at a time. */
+  SINGLE_SESSION,
+  /** Has PowerSubsystem and ThermalSubsystem, but not the deprecated Power and Thermal. */
+  SUBSYSTEMS_ONLY,
   /** Refuses Basic authentication. */
   SESSIONS_ONLY,
   /** Supermicro: 403 for the account service. */
@@ -40,6 +44,8 @@ public enum RedfishQuirk {
   NO_RESET_TYPES,
   /** OpenBMC: the system reports Off during a power-off, while the chassis still has power. */
   OPENBMC_EARLY_OFF,
+  /** OpenBMC that was built with a manager ID other than {@code bmc}. */
+  RENAMED_MANAGER,
   /** Fails requests on persistent connections. */
   REFUSES_KEEP_ALIVE,
   /** Fails requests with {@code Accept-Encoding: identity}. */

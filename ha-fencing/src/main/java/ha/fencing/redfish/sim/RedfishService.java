@@ -3,6 +3,7 @@ package ha.fencing.redfish.sim;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import ha.fencing.ipmi.sim.PowerSwitch;
+import ha.fencing.ipmi.sim.SimulatedSensors;
 import ha.fencing.redfish.https.HttpMessage;
 import ha.model.json.Json;
 import java.util.Base64;
@@ -36,11 +37,11 @@ final class RedfishService {
   private boolean poweringOff;
   private boolean justChanged;
 
-  RedfishService(PowerSwitch power, String password, RedfishBehavior behavior) {
+  RedfishService(PowerSwitch power, String password, RedfishBehavior behavior, SimulatedSensors sensors) {
     this.power = power;
     this.password = password;
     this.behavior = behavior;
-    this.documents = new RedfishDocuments(behavior);
+    this.documents = new RedfishDocuments(behavior, sensors);
   }
 
   synchronized HttpMessage answer(HttpMessage request) {
@@ -131,7 +132,7 @@ final class RedfishService {
   }
 
   private HttpMessage openSession(HttpMessage request) {
-    if (behavior.has(RedfishQuirk.NO_FREE_SESSION)) {
+    if (behavior.has(RedfishQuirk.NO_FREE_SESSION) || (behavior.has(RedfishQuirk.SINGLE_SESSION) && !sessions.isEmpty())) {
       return error(503, "RAC0218");
     }
     if (!logIn(field(request, "UserName") + ":" + field(request, "Password"))) {

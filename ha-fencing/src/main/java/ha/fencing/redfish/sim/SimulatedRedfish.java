@@ -26,13 +26,14 @@ public final class SimulatedRedfish implements AutoCloseable {
 
   private final AtomicInteger connections = new AtomicInteger();
   private final AtomicInteger requests = new AtomicInteger();
+  private final AtomicInteger sensorRequests = new AtomicInteger();
   private final RedfishService service;
   private final ServerSocket listener;
   private volatile SimulatedCertificate certificate = SimulatedCertificate.create();
 
   /** Starts the controller. */
   public SimulatedRedfish(PowerSwitch power, String password) throws IOException {
-    service = new RedfishService(power, password, behavior);
+    service = new RedfishService(power, password, behavior, sensors);
     listener = new ServerSocket(0, 0, InetAddress.ofLiteral(HOST));
     Thread.ofVirtual().name("simulated-redfish").start(this::accept);
   }
@@ -62,6 +63,10 @@ public final class SimulatedRedfish implements AutoCloseable {
     return requests.get();
   }
 
+  public int sensorRequests() {
+    return sensorRequests.get();
+  }
+
   public int openSessions() {
     return service.sessions.size();
   }
@@ -86,6 +91,10 @@ public final class SimulatedRedfish implements AutoCloseable {
       HttpMessage request = HttpMessage.readRequest(new BufferedInputStream(tls.getInputStream()));
       requests.incrementAndGet();
       Thread.sleep(behavior.responseTime);
+      if (request.startLine().contains(RedfishDocuments.CHASSIS + "/")) {
+        sensorRequests.incrementAndGet();
+        Thread.sleep(behavior.sensorTime);
+      }
       HttpMessage response = service.answer(request);
       if (request.body().isEmpty() || !behavior.has(RedfishQuirk.DROPS_RESPONSE)) {
         response.writeTo(tls.getOutputStream());

@@ -1,0 +1,47 @@
+package ha.fencing.ipmi;
+
+import ha.fencing.BmcSensors;
+import ha.fencing.ipmi.wire.Codes;
+import ha.fencing.ipmi.wire.Message;
+import ha.fencing.sensors.SensorList;
+import ha.fencing.sensors.SensorState;
+import java.util.Optional;
+
+/** Reads the sensors of one BMC in a single session. Used by one thread at a time. */
+final class IpmiSensors {
+  private final SdrCache cache = new SdrCache();
+
+  /** Closes the session. */
+  BmcSensors.Result read(IpmiSession session) throws IpmiFailure {
+    try {
+      if (!session.isPoweredOn()) {
+        return new BmcSensors.PoweredOff();
+      }
+      SensorList list = new SensorList();
+      for (SensorRecord sensor : cache.sensors(session)) {
+        if (sensor.readingType() == SensorBits.REDUNDANCY) {
+          list.addRedundancy(sensor.component(), sensor.name(), state(session, sensor));
+        } else {
+          list.add(sensor.component(), sensor.name(), state(session, sensor));
+        }
+      }
+      // Fans that stopped because of a power-off during the read have not failed.
+      return session.isPoweredOn() ? list.result() : new BmcSensors.PoweredOff();
+    } finally {
+      // Sent twice, because a lost packet would occupy a session until it expires.
+      session.close();
+      session.close();
+    }
+  }
+
+  private static Optional<SensorState> state(IpmiSession session, SensorRecord sensor)
+      throws IpmiFailure {
+    Message response =
+        session.askOnce(sensor.lun(), Codes.SENSOR, Codes.GET_SENSOR_READING, sensor.number());
+    return switch (response.completion()) {
+      case Codes.OK -> SensorBits.decode(sensor, response.responseData());
+      case Codes.NOT_PRESENT -> Optional.empty();
+      default -> Optional.of(SensorState.UNREADABLE);
+    };
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package ha.fencing.sensors;
+
+import org.jspecify.annotations.NullMarked;
