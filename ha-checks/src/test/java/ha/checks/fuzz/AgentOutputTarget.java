@@ -52,6 +52,13 @@ final class AgentOutputTarget implements FuzzTarget {
       memory = 0x200; disk = ['phy:/dev/drbd0,xvda,w', "target=/dev/drbd1"]
       """;
 
+  private static final String SMART =
+      """
+      {"smartctl":{"messages":[{"string":"x"}]},"smart_status":{"passed":true},
+      "scsi_grown_defect_list":1,"ata_smart_attributes":{"table":[
+      {"id":5,"name":"Reallocated_Sector_Ct","raw":{"value":2,"string":"2 (0 1)"}}]}}
+      """;
+
   /** A parser, a valid input, and the exception with which it may refuse one, if any. */
   private record Parser(
       HiddenMethod method, String seed, Optional<Class<? extends Exception>> refusal) {}
@@ -63,6 +70,7 @@ final class AgentOutputTarget implements FuzzTarget {
         HiddenMethod.of("ha.agents.drbd.Events2", "read", String.class, String.class);
     parsers.add(new Parser(events, EVENTS, Optional.empty()));
     add("ha.agents.drbd.DrbdConf", "read", DRBD_DUMP, Optional.empty());
+    add("ha.agents.hardware.SmartReport", "parse", SMART, Optional.empty());
     add("ha.agents.xen.DomainList", "read", DOMAINS, Optional.empty());
     add("ha.agents.xen.DomainConfig", "read", DOMAIN_CONFIG, Optional.empty());
     add(

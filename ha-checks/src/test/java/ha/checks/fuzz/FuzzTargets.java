@@ -28,7 +28,8 @@ public final class FuzzTargets {
               Map.entry("link", LinkTarget::new),
               Map.entry("log", LogTarget::new),
               Map.entry("message", MessageTarget::new),
-              Map.entry("redfish", RedfishTarget::new)));
+              Map.entry("redfish", RedfishTarget::new),
+              Map.entry("sensor", SensorTarget::new)));
 
   private FuzzTargets() {}
 

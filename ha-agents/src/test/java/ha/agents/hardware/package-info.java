@@ -1,0 +1,4 @@
+@NullMarked
+package ha.agents.hardware;
+
+import org.jspecify.annotations.NullMarked;
