@@ -5,7 +5,7 @@ import os
 import sys
 from pathlib import Path
 
-from nslab import ipmi
+from nslab import ipmi, redfish
 from nslab.network import Switches
 from nslab.system import SetupError
 
@@ -21,9 +21,11 @@ def main() -> None:
     bmc.add_argument("directory", type=Path)
     bmc.add_argument("address")
     bmc.add_argument("chassis", help="the program that reads and switches the power")
+    bmc.add_argument("--protocol", choices=["ipmi", "redfish"], default="ipmi")
     options = parser.parse_args()
     if options.command == "bmc":
-        command = ipmi.configure(options.directory, options.address, input(), options.chassis)
+        configure = redfish.configure if options.protocol == "redfish" else ipmi.configure
+        command = configure(options.directory, options.address, input(), options.chassis)
         os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
         os.execvp("nsenter", ["nsenter", f"--net={options.namespace}", *command])
     switches = Switches(options.namespace, options.links)

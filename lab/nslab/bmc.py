@@ -41,7 +41,6 @@ class Bmc:
         self._simulator: subprocess.Popen[bytes] | None = None
         self.directory.mkdir()
         self.sensors = Sensors(self.directory)
-        self.sensors.repair_all()
         self._server = _Server(self)
         threading.Thread(target=self._server.serve_forever, args=(0.1,), daemon=True).start()
 

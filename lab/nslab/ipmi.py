@@ -2,6 +2,8 @@
 
 from pathlib import Path
 
+from nslab.sensors import Part, Sensors
+
 USER = "ha"
 
 EMULATION = """\
@@ -10,6 +12,26 @@ mc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02
 sel_enable 0x20 100 0x0a
 mc_enable 0x20
 """
+
+
+def _sensor(number: int, part: Part, file: Path) -> str:
+    """The commands that add a sensor and its full sensor record (IPMI 2.0, table 43-1)."""
+    sensor_type, reading_type, unit, factor, thresholds = {
+        Part.FAN: (0x04, 0x01, 18, 100, "000011 0 0 0 0 5 10"),
+        Part.TEMPERATURE: (0x01, 0x01, 1, 1, "011000 0 47 42 0 0 0"),
+    }.get(part, (0x08, 0x6F, 0, 0, ""))
+    record = bytearray(47) + bytes([0xC0 | len(part.label)]) + part.label.encode()
+    record[2:14] = [0x51, 1, len(record) - 5, 0x20, 0, number, 7, number, 1, 0x44, sensor_type, reading_type]
+    record[20:25] = [0 if thresholds else 0xC0, unit, 0, 0, factor]
+    address = f"0x20 0 {number}"
+    commands = [
+        "main_sdr_add 0x20 " + " ".join(map(str, record)),
+        f'sensor_add {address} {sensor_type} {reading_type} poll 500 file "{file}"',
+        f"sensor_set_event_support {address} enable scanning per-state" + " 000000000000000" * 4,
+    ]
+    if thresholds:
+        commands.append(f"sensor_set_threshold {address} readable {thresholds}")
+    return "".join(f"{command}\n" for command in commands)
 
 
 def configure(directory: Path, address: str, password: str, chassis_command: str) -> list[str]:
@@ -32,5 +54,8 @@ set_working_mc 0x20
   user 1 false "" "" user 1 none md2 md5 straight
   user 2 true "{USER}" "{password}" operator 10 md5
 """)
-    (directory / "emulation").write_text(EMULATION)
+    sensors = Sensors(directory)
+    sensors.repair_all()
+    added = "".join(_sensor(number, part, sensors.path(part)) for number, part in enumerate(Part, 1))
+    (directory / "emulation").write_text(EMULATION + added)
     return ["ipmi_sim", "-n", "-c", f"{directory}/lan.conf", "-f", f"{directory}/emulation", "-s", f"{directory}/state"]
