@@ -32,9 +32,9 @@ public interface BmcSensors {
   /**
    * Reads all sensors, one request at a time. Blocks until the deadline at most; allow a minute.
    *
-   * <p>An interrupt, or any other operation of this process on the same BMC address, aborts the read: it
-   * returns {@link Cause#CANCELLED} immediately, and logs out in the background. Keep the device between reads, because it caches
-   * the list of sensors.
+   * <p>An interrupt, or any other operation of this process on the same BMC address, aborts the
+   * read: it returns {@link Cause#CANCELLED} immediately, and logs out in the background. Keep the
+   * device between reads, because it caches the list of sensors.
    */
   Result readSensors(Deadline deadline);
 }

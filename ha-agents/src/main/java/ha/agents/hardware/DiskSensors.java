@@ -113,20 +113,24 @@ final class DiskSensors {
     }
     Optional<SmartReport> parsed = SmartReport.parse(output);
     if (parsed.isEmpty()) {
-      return Optional.of(unknown(disk, "smartctl returned no JSON; version 7.0 or later is needed"));
+      return Optional.of(
+          unknown(disk, "smartctl returned no JSON; version 7.0 or later is needed"));
     }
     SmartReport report = parsed.get();
     if (report.passed().isPresent() || (status & (FAILING | BELOW_THRESHOLD)) != 0) {
       return Optional.of(assess(disk, status, report));
     }
     return ((status & NOT_OPENED) != 0 || latest.containsKey(disk))
-        ? Optional.of(unknown(disk, report.message().isEmpty() ? "no SMART status" : report.message()))
+        ? Optional.of(
+            unknown(disk, report.message().isEmpty() ? "no SMART status" : report.message()))
         : Optional.empty();
   }
 
   private SensorReading assess(String disk, int status, SmartReport report) {
     // A replacement disk can get the same name, but not the same WWID.
-    long recent = growth.observe(disk + attribute(disk, "device/wwid") + attribute(disk, "wwid"), report.errors());
+    long recent =
+        growth.observe(
+            disk + attribute(disk, "device/wwid") + attribute(disk, "wwid"), report.errors());
     Condition condition = Condition.WARNING;
     String detail = "";
     if ((status & FAILING) != 0 || !report.passed().orElse(true)) {
@@ -141,7 +145,8 @@ final class DiskSensors {
     } else {
       condition = Condition.OK;
     }
-    return new SensorReading(Component.DISK, disk, condition, detail, Optional.of((double) report.errors()));
+    return new SensorReading(
+        Component.DISK, disk, condition, detail, Optional.of((double) report.errors()));
   }
 
   private SensorReading asleep(String disk) {

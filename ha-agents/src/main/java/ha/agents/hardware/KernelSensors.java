@@ -40,14 +40,16 @@ record KernelSensors(Path sys, ErrorGrowth growth) {
     }
     return SysFs.text(array.resolve("md/sync_action")).equals("recover")
         ? reading(Component.RAID, array, Condition.WARNING, "degraded, rebuilding")
-        : reading(Component.RAID, array, Condition.CRITICAL, "degraded, missing disks: " + missing.get());
+        : reading(
+            Component.RAID, array, Condition.CRITICAL, "degraded, missing disks: " + missing.get());
   }
 
   private SensorReading memory(Path controller) {
     Optional<Long> corrected = SysFs.count(controller.resolve("ce_count"));
     Optional<Long> uncorrected = SysFs.count(controller.resolve("ue_count"));
     if (corrected.isEmpty() || uncorrected.isEmpty()) {
-      return reading(Component.MEMORY, controller, Condition.UNKNOWN, "cannot read the error counts");
+      return reading(
+          Component.MEMORY, controller, Condition.UNKNOWN, "cannot read the error counts");
     }
     String name = SysFs.name(controller);
     long recent = growth.observe(name, corrected.get());
@@ -75,7 +77,8 @@ record KernelSensors(Path sys, ErrorGrowth growth) {
     for (String link : links) {
       String state = SysFs.text(bond.resolveSibling(link).resolve("bonding_slave/mii_status"));
       if (state.isEmpty()) {
-        return Optional.of(reading(Component.BOND, bond, Condition.UNKNOWN, "cannot read the state of " + link));
+        return Optional.of(
+            reading(Component.BOND, bond, Condition.UNKNOWN, "cannot read the state of " + link));
       }
       if (!state.equals("up")) {
         down.add(link);
@@ -85,11 +88,13 @@ record KernelSensors(Path sys, ErrorGrowth growth) {
       return Optional.of(reading(Component.BOND, bond, Condition.OK, ""));
     }
     Condition condition = down.size() == links.size() ? Condition.CRITICAL : Condition.WARNING;
-    String detail = "%d of %d links down: %.80s".formatted(down.size(), links.size(), String.join(", ", down));
+    String detail =
+        "%d of %d links down: %.80s".formatted(down.size(), links.size(), String.join(", ", down));
     return Optional.of(reading(Component.BOND, bond, condition, detail));
   }
 
-  private static SensorReading reading(Component kind, Path device, Condition condition, String detail) {
+  private static SensorReading reading(
+      Component kind, Path device, Condition condition, String detail) {
     return new SensorReading(kind, SysFs.name(device), condition, detail, Optional.empty());
   }
 }

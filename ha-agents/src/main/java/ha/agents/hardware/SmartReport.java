@@ -38,19 +38,25 @@ record SmartReport(Optional<Boolean> passed, long errors, long unreadableSectors
         attribute(json, 5, "")
             + attribute(json, 187, "unc")
             // Seagate packs three counters into this value. The lowest one is the total.
-            + (rawAttribute(json, 188, "timeout").map(raw -> count(raw.path("value"))).orElse(0L) & 0xffff)
+            + (rawAttribute(json, 188, "timeout").map(raw -> count(raw.path("value"))).orElse(0L)
+                & 0xffff)
             + pending
             + uncorrectable
             + count(json.at("/nvme_smart_health_information_log/media_errors"))
             + count(json.path("scsi_grown_defect_list"));
     for (String operation : List.of("read", "write", "verify")) {
-      errors += count(json.at("/scsi_error_counter_log/" + operation + "/total_uncorrected_errors"));
+      errors +=
+          count(json.at("/scsi_error_counter_log/" + operation + "/total_uncorrected_errors"));
     }
     return new SmartReport(
-        Optional.of(json.at("/smart_status/passed")).filter(JsonNode::isBoolean).map(JsonNode::booleanValue),
+        Optional.of(json.at("/smart_status/passed"))
+            .filter(JsonNode::isBoolean)
+            .map(JsonNode::booleanValue),
         errors,
-        pending,
-        "%.100s".formatted(json.at("/smartctl/messages/0/string").asString("").replaceAll("[^ -~]", " ")));
+        attribute(json, 197, "current_pending_sector"), // Total_Pending_Sectors is never reset.
+        "%.100s"
+            .formatted(
+                json.at("/smartctl/messages/0/string").asString("").replaceAll("[^ -~]", " ")));
   }
 
   /** Uses the text of the raw value, because smartctl has decoded vendor formats only there. */

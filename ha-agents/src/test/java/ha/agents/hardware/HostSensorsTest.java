@@ -8,6 +8,7 @@ import ha.agents.command.Commands;
 import ha.agents.command.MonoClock;
 import ha.model.MonoTime;
 import ha.model.hardware.SensorReading;
+import ha.posix.ProgramFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,10 +32,11 @@ class HostSensorsTest {
 
   HostSensorsTest(@TempDir Path root) {
     this.root = root;
-    Commands commands = (command, _) -> {
-      calls.add(command.arguments());
-      return outcome;
-    };
+    Commands commands =
+        (command, _) -> {
+          calls.add(command.arguments());
+          return outcome;
+        };
     sensors = new HostSensors(root, commands, () -> now);
   }
 
@@ -46,14 +48,18 @@ class HostSensorsTest {
 
   private void install(String program) throws IOException {
     Path sbin = Files.createDirectories(root.resolve("usr/sbin"));
-    Files.createSymbolicLink(sbin.resolve("smartctl"), Path.of(program));
+    ProgramFiles.write(sbin.resolve("smartctl"), "rwx------", "#!/bin/sh\nexec " + program + " \"$@\"\n");
     sys("block/sda/device/vendor", "ATA     ");
     sys("block/vda/size", "8");
     sys("block/sdb/size", "0");
   }
 
   private static String text(List<SensorReading> readings) {
-    return String.join("; ", readings.stream().map(r -> (r.name() + " " + r.condition() + " " + r.detail()).strip()).toList());
+    return String.join(
+        "; ",
+        readings.stream()
+            .map(r -> (r.name() + " " + r.condition() + " " + r.detail()).strip())
+            .toList());
   }
 
   private String disks(int status, String json) throws InterruptedException {
@@ -90,21 +96,25 @@ class HostSensorsTest {
     "187, Reported_Uncorrect, 3, 3, WARNING new errors in the last 24 hours: 3",
     "188, Command_Timeout, 4295032836, 4295032836, WARNING new errors in the last 24 hours: 4",
     "197, Current_Pending_Sector, 8, 8, WARNING unreadable sectors: 8",
+    "197, Total_Pending_Sectors, 8, 8, WARNING new errors in the last 24 hours: 8",
     "198, Offline_Uncorrectable, 1, 1, WARNING new errors in the last 24 hours: 1",
     "198, Host_Reads_GiB, 900, 900, OK",
     "9, Power_On_Hours, 900, 900, OK"
   })
-  void ataErrorsAreCounted(int id, String name, long value, String text, String expected) throws Exception {
+  void ataErrorsAreCounted(int id, String name, long value, String text, String expected)
+      throws Exception {
     install("/bin/true");
     assertThat(disks(0, ata(id, name, 0, "0"))).isEqualTo("sda OK");
     assertThat(disks(0, ata(id, name, value, text))).isEqualTo("sda " + expected);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {
-    ",'nvme_smart_health_information_log':{'media_errors':N}",
-    ",'scsi_grown_defect_list':N",
-    ",'scsi_error_counter_log':{'write':{'total_uncorrected_errors':N}}"})
+  @ValueSource(
+      strings = {
+        ",'nvme_smart_health_information_log':{'media_errors':N}",
+        ",'scsi_grown_defect_list':N",
+        ",'scsi_error_counter_log':{'write':{'total_uncorrected_errors':N}}"
+      })
   void onlyNewErrorsWarnAndOnlyForADay(String counter) throws Exception {
     install("/bin/true");
     assertThat(disks(0, PASSED + counter.replace("N", "5"))).isEqualTo("sda OK");
@@ -143,9 +153,12 @@ class HostSensorsTest {
   @Test
   void theRealSmartctlAcceptsTheOptions() throws Exception {
     String program = "/usr/sbin/smartctl";
-    assumeTrue(Files.exists(Path.of(program)) || "true".equals(System.getenv("CI")), "the package smartmontools is not installed");
+    assumeTrue(
+        Files.exists(Path.of(program)) || "true".equals(System.getenv("CI")),
+        "the package smartmontools is not installed");
     install(program);
-    assertThat(text(new HostSensors(root).readDisks())).startsWith("sda UNKNOWN Smartctl open device");
+    assertThat(text(new HostSensors(root).readDisks()))
+        .startsWith("sda UNKNOWN Smartctl open device");
   }
 
   @ParameterizedTest
@@ -159,7 +172,8 @@ class HostSensorsTest {
 
   @ParameterizedTest
   @CsvSource({"59, 0, OK", "60, 0, WARNING", "0, 0, OK", "50, 1, CRITICAL", "x, 0, UNKNOWN"})
-  void memoryErrorsAreRead(String corrected, String uncorrected, String condition) throws IOException {
+  void memoryErrorsAreRead(String corrected, String uncorrected, String condition)
+      throws IOException {
     String controller = "devices/system/edac/mc/mc0/";
     sys(controller + "ce_count", "50");
     sys(controller + "ue_count", "0");

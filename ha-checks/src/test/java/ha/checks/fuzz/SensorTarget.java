@@ -22,13 +22,18 @@ final class SensorTarget implements FuzzTarget {
   SensorTarget() throws ReflectiveOperationException {
     String sensor = "ha.fencing.ipmi.SensorRecord";
     parse = HiddenMethod.of(sensor, "parse", byte[].class);
-    decode = HiddenMethod.of("ha.fencing.ipmi.SensorBits", "decode", Class.forName(sensor), byte[].class);
-    redfish = HiddenMethod.of("ha.fencing.redfish.RedfishSensors", "state", Component.class, JsonNode.class);
+    decode =
+        HiddenMethod.of(
+            "ha.fencing.ipmi.SensorBits", "decode", Class.forName(sensor), byte[].class);
+    redfish =
+        HiddenMethod.of(
+            "ha.fencing.redfish.RedfishSensors", "state", Component.class, JsonNode.class);
   }
 
   @Override
   public List<byte[]> seeds() {
-    String full = "16c008000051012c200107030101440101000000003f3f800100000500fdc000f1" + "00".repeat(17);
+    String full =
+        "16c008000051012c200107030101440101000000003f3f800100000500fdc000f1" + "00".repeat(17);
     String compact = "00c003000051021c2000080a010140086f000000007f00c0000002" + "00".repeat(7);
     return List.of(
         Tagged.of(0, HexFormat.of().parseHex(full + "c154")),

@@ -234,7 +234,8 @@ final class BmcLink implements AutoCloseable {
       try {
         long millis = TimeUnit.NANOSECONDS.toMillis(until.remainingNanos());
         boolean polls = canceled.isPresent();
-        socket.setSoTimeout((int) Math.max(1, polls ? Math.min(millis, CANCEL_POLL_MILLIS) : millis));
+        socket.setSoTimeout(
+            (int) Math.max(1, polls ? Math.min(millis, CANCEL_POLL_MILLIS) : millis));
         DatagramPacket packet = new DatagramPacket(buffer, buffer.length);
         socket.receive(packet);
         Optional<Frame> frame = Frame.parse(Arrays.copyOf(buffer, packet.getLength()));

@@ -201,11 +201,14 @@ public final class IpmiDevice implements BmcDevice, BmcSensors {
       IpmiSettings as, Deadline deadline, Function<IpmiOperation, FenceResult> operation)
       throws InterruptedException {
     try {
-      return connected(as, deadline, (link, login) -> {
-        try (IpmiOperation current = new IpmiOperation(link, login, settings.settle())) {
-          return operation.apply(current);
-        }
-      });
+      return connected(
+          as,
+          deadline,
+          (link, login) -> {
+            try (IpmiOperation current = new IpmiOperation(link, login, settings.settle())) {
+              return operation.apply(current);
+            }
+          });
     } catch (IpmiFailure e) {
       return FenceResult.failed(e.why(), e.detail());
     }

@@ -68,7 +68,8 @@ record SensorRecord(
     Component component = componentOf(sdr[12]).orElseThrow();
     String name = nameOf(sdr, nameAt);
     return IntStream.range(first, Math.min(first + count, 0xff))
-        .mapToObj(n -> new SensorRecord(component, name, sdr[6] & 3, n, sdr[12], sdr[13], scaleOf(sdr)))
+        .mapToObj(
+            n -> new SensorRecord(component, name, sdr[6] & 3, n, sdr[12], sdr[13], scaleOf(sdr)))
         .toList();
   }
 
@@ -101,7 +102,9 @@ record SensorRecord(
     double offsetScale = Math.pow(10, (sdr[29] << 28) >> 28);
     return Optional.of(
         new LinearScale(
-            format, signed10(sdr, 24) * resultScale, signed10(sdr, 26) * offsetScale * resultScale));
+            format,
+            signed10(sdr, 24) * resultScale,
+            signed10(sdr, 26) * offsetScale * resultScale));
   }
 
   private static int signed10(byte[] sdr, int at) {

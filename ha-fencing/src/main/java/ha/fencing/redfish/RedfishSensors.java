@@ -146,7 +146,8 @@ final class RedfishSensors {
     return Optional.of(
         switch (RedfishResponse.text(part.at("/Status/Health")).toLowerCase(Locale.ROOT)) {
           case "ok" -> new SensorState(Condition.OK, "", celsius);
-          case "warning" -> new SensorState(Condition.WARNING, "the BMC reports a warning", celsius);
+          case "warning" ->
+              new SensorState(Condition.WARNING, "the BMC reports a warning", celsius);
           case "critical" ->
               new SensorState(Condition.CRITICAL, "the BMC reports a critical fault", celsius);
           default -> new SensorState(Condition.UNKNOWN, "the BMC reports no health", celsius);

@@ -93,7 +93,8 @@ record RedfishSystem(
   private SystemReading reading(SystemLocation location, JsonNode json) throws RedfishFailure {
     String state = RedfishResponse.text(json.path("PowerState"));
     boolean isOpenBmc =
- knownOpenBmc.get() ||        RedfishResponse.link(json.at("/Links/ManagedBy/0")).endsWith("/Managers/bmc");
+        knownOpenBmc.get()
+            || RedfishResponse.link(json.at("/Links/ManagedBy/0")).endsWith("/Managers/bmc");
     String chassis = RedfishResponse.link(json.at("/Links/Chassis/0"));
     if (state.equals("Off") && isOpenBmc && location.isOnlySystem() && !chassis.isEmpty()) {
       RedfishResponse response = client.get(chassis, deadline);

@@ -47,7 +47,8 @@ public final class RedfishWarmUp {
             new RedfishSystem(
                 client,
                 settings,
-                new AtomicReference<>(Optional.empty()), new AtomicBoolean(),
+                new AtomicReference<>(Optional.empty()),
+                new AtomicBoolean(),
                 Deadline.after(settings.timeout()));
         return new RedfishPowerOff(system, () -> true).run();
       }

@@ -39,8 +39,8 @@ public final class SensorList {
         plain.isEmpty() ? "unnamed" : plain.substring(0, Math.min(plain.length(), MAX_NAME));
     int count = nameCounts.merge(component + base, 1, Integer::sum);
     String unique = count == 1 ? base : base + " #" + count;
-    return state.map(s ->
-        new SensorReading(component, unique, s.condition(), s.detail(), s.celsius()));
+    return state.map(
+        s -> new SensorReading(component, unique, s.condition(), s.detail(), s.celsius()));
   }
 
   /** The readings, with the most severe first. */

@@ -32,11 +32,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 class IpmiSensorsTest {
   /** Sensor 7 on LUN 1, "CPU": two's complement, M = 5, B = -3, exponents -1 and 1. */
   private static final String TEMPERATURE =
-      "000051012e" + "200107" + "030101440101" + "000000003f3f" + "80010000" + "0500fdc000f1" + "00".repeat(17) + "c3435055";
+      "000051012e"
+          + "200107"
+          + "030101440101"
+          + "000000003f3f"
+          + "80010000"
+          + "0500fdc000f1"
+          + "00".repeat(17)
+          + "c3435055";
 
   /** Sensors 8 and 9, "PS", which share a compact record. */
   private static final String SUPPLIES =
-      "000051021d" + "200008" + "0a010140086f" + "000000007f00" + "c0000002" + "00".repeat(7) + "c25053";
+      "000051021d"
+          + "200008"
+          + "0a010140086f"
+          + "000000007f00"
+          + "c0000002"
+          + "00".repeat(7)
+          + "c25053";
 
   private final Path directory;
   private final Rig rig;
@@ -57,7 +70,9 @@ class IpmiSensorsTest {
     assertThat(lines(read(device))).hasSize(4);
     int firstRead = rig.bmc.sensorRequests();
     assertFollowsFaults(device, rig.bmc.sensors);
-    assertThat(rig.bmc.sensorRequests() - firstRead).as("three more reads").isLessThan(2 * firstRead);
+    assertThat(rig.bmc.sensorRequests() - firstRead)
+        .as("three more reads")
+        .isLessThan(2 * firstRead);
   }
 
   @Test
@@ -74,10 +89,11 @@ class IpmiSensorsTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aHangingReadGivesUpTheOnlySession(boolean interrupt) throws Exception {
-    rig.faults(BmcFaults.of(f -> {
-      f.sessionLimit = 1;
-      f.sensorsHang = true;
-    }));
+    rig.faults(
+        BmcFaults.of(f -> {
+          f.sessionLimit = 1;
+          f.sensorsHang = true;
+        }));
     FutureTask<BmcSensors.Result> slow = new FutureTask<>(() -> read(rig.device()));
     Thread thread = Thread.startVirtualThread(slow);
     await().until(() -> rig.bmc.sensorRequests() > 0);
@@ -92,28 +108,38 @@ class IpmiSensorsTest {
 
   @Test
   void noReadStartsDuringAFence() {
-    FenceResult result = rig.device().off(Rig.TARGET, Deadline.after(Duration.ofSeconds(20)), () -> {
-      assertFailed(read(rig.device()), Cause.CANCELLED);
-      return true;
-    });
+    FenceResult result =
+        rig.device()
+            .off(
+                Rig.TARGET,
+                Deadline.after(Duration.ofSeconds(20)),
+                () -> {
+                  assertFailed(read(rig.device()), Cause.CANCELLED);
+                  return true;
+                });
     assertThat(result.cause()).isEqualTo(Cause.OFF_CONFIRMED);
     assertThat(rig.bmc.sensorRequests()).isZero();
   }
 
   @ParameterizedTest
   @CsvSource({
-    "0x6f, 00c000, absent", "0x6f, 00c005, WARNING", "0x6f, 00c009, CRITICAL", "0x6f, 008003, absent",
+    "0x6f, 00c000, absent", "0x6f, 00c005, WARNING", "0x6f, 00c009, CRITICAL",
+        "0x6f, 008003, absent",
     "0x6f, 00e003, UNKNOWN", "0x6f, 00, UNKNOWN", "0x01, 00c0c1, WARNING", "0x0b, 00c004, WARNING",
-    "0x0b, 00c008, CRITICAL", "0x0a, 00c001, OK", "0x0a, 00c010, CRITICAL", "0x07, 00c004, CRITICAL"})
+    "0x0b, 00c008, CRITICAL", "0x0a, 00c001, OK", "0x0a, 00c010, CRITICAL", "0x07, 00c004, CRITICAL"
+  })
   void stateBitsAreInterpreted(int readingType, String response, String expected) {
-    SensorRecord sensor = new SensorRecord(Component.POWER_SUPPLY, "PS", 0, 1, 8, readingType, Optional.empty());
+    SensorRecord sensor =
+        new SensorRecord(Component.POWER_SUPPLY, "PS", 0, 1, 8, readingType, Optional.empty());
     Optional<SensorState> state = SensorBits.decode(sensor, HexFormat.of().parseHex(response));
     assertThat(state.map(s -> s.condition().name()).orElse("absent")).isEqualTo(expected);
   }
 
   private String ipmitool(int port) throws Exception {
     Programs.need("ipmitool", "ipmitool");
-    String command = "ipmitool -I lanplus -C 3 -H 127.0.0.1 -p %d -U admin -f %s sdr elist".formatted(port, rig.passwordFile);
+    String command =
+        "ipmitool -I lanplus -C 3 -H 127.0.0.1 -p %d -U admin -f %s sdr elist"
+            .formatted(port, rig.passwordFile);
     return Programs.run("", command.split(" ", -1)).output();
   }
 
@@ -143,14 +169,24 @@ class IpmiSensorsTest {
         sensor_set_bit 0x20 0 8 3 1 0
         sensor_add 0x20 0 9 0x08 0x6f
         sensor_set_bit 0x20 0 9 0 1 0
-        """.formatted(TEMPERATURE.replaceAll("..", " 0x$0"), SUPPLIES.replaceAll("..", " 0x$0"));
+        """
+            .formatted(TEMPERATURE.replaceAll("..", " 0x$0"), SUPPLIES.replaceAll("..", " 0x$0"));
     for (String sensor : List.of("1 7", "0 8", "0 9")) {
-      emulation += "sensor_set_event_support 0x20 " + sensor + " enable scanning per-state" + " 000000000000000".repeat(4) + "\n";
+      emulation +=
+          "sensor_set_event_support 0x20 "
+              + sensor
+              + " enable scanning per-state"
+              + " 000000000000000".repeat(4)
+              + "\n";
     }
     try (IpmiSim sim = IpmiSim.withSensors(directory.resolve("sim"), rig.power, emulation)) {
-      assertThat(ipmitool(sim.port())).containsPattern("CPU .* unc .* 49.50 degrees C").contains("AC lost");
-      IpmiDevice device = rig.device(IpmiSettings.of("127.0.0.1", sim.port(), "admin", rig.passwordFile));
-      assertThat(lines(read(device))).containsExactly("PS CRITICAL", "CPU WARNING 49.5", "PS #2 OK");
+      assertThat(ipmitool(sim.port()))
+          .containsPattern("CPU .* unc .* 49.50 degrees C")
+          .contains("AC lost");
+      IpmiDevice device =
+          rig.device(IpmiSettings.of("127.0.0.1", sim.port(), "admin", rig.passwordFile));
+      assertThat(lines(read(device)))
+          .containsExactly("PS CRITICAL", "CPU WARNING 49.5", "PS #2 OK");
     }
   }
 }

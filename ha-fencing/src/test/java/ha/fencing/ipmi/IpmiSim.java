@@ -47,7 +47,14 @@ public final class IpmiSim implements AutoCloseable {
     this(directory, address, user, password, power, "");
   }
 
-  private IpmiSim(Path directory, InetSocketAddress address, String user, String password, PowerSwitch power, String sensors) throws IOException {
+  private IpmiSim(
+      Path directory,
+      InetSocketAddress address,
+      String user,
+      String password,
+      PowerSwitch power,
+      String sensors)
+      throws IOException {
     this.address = address;
     this.power = power;
     Files.createDirectories(directory);
@@ -140,7 +147,8 @@ public final class IpmiSim implements AutoCloseable {
         mc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02
         sel_enable 0x20 100 0x0a
         mc_enable 0x20
-        """ + sensors);
+        """
+            + sensors);
   }
 
   private void serve() {

@@ -44,10 +44,11 @@ class RedfishSensorsTest extends RedfishFixture {
 
   @Test
   void aPowerOffBeforeOrDuringTheReadGivesNoReadings() {
-    bmc.behavior.systemFilter = text -> {
-      power.powerOff();
-      return text;
-    };
+    bmc.behavior.systemFilter =
+        text -> {
+          power.powerOff();
+          return text;
+        };
     assertThat(read(sensors())).isEqualTo(new BmcSensors.PoweredOff());
     assertThat(read(sensors())).isEqualTo(new BmcSensors.PoweredOff());
     assertThat(bmc.sensorRequests()).isEqualTo(2);

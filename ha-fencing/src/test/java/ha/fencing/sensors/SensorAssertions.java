@@ -20,22 +20,29 @@ public final class SensorAssertions {
 
   public static List<String> lines(BmcSensors.Result result) {
     assertThat(result).isInstanceOf(BmcSensors.Readings.class);
-    return ((BmcSensors.Readings) result).readings().stream()
-        .map(r -> r.name() + " " + r.condition() + r.value().map(v -> " " + v).orElse(""))
-        .toList();
+    return ((BmcSensors.Readings) result)
+        .readings().stream()
+            .map(r -> r.name() + " " + r.condition() + r.value().map(v -> " " + v).orElse(""))
+            .toList();
   }
 
   public static void assertFailed(BmcSensors.Result result, Cause cause) {
-    assertThat(result).isInstanceOfSatisfying(BmcSensors.Failed.class, f -> assertThat(f.cause()).isEqualTo(cause));
+    assertThat(result)
+        .isInstanceOfSatisfying(
+            BmcSensors.Failed.class, f -> assertThat(f.cause()).isEqualTo(cause));
   }
 
   public static void assertFollowsFaults(BmcSensors device, SimulatedSensors sensors) {
-    assertThat(lines(read(device))).containsExactly("PSU 1 OK", "PSU 2 OK", "Fan 1 OK", "Inlet Temp OK 22.0");
+    assertThat(lines(read(device)))
+        .containsExactly("PSU 1 OK", "PSU 2 OK", "Fan 1 OK", "Inlet Temp OK 22.0");
     List.of(Part.POWER_SUPPLY_2, Part.FAN, Part.TEMPERATURE).forEach(sensors::fail);
-    assertThat(lines(read(device))).containsExactly("PSU 2 CRITICAL", "Fan 1 CRITICAL", "Inlet Temp CRITICAL 55.0", "PSU 1 OK");
+    assertThat(lines(read(device)))
+        .containsExactly(
+            "PSU 2 CRITICAL", "Fan 1 CRITICAL", "Inlet Temp CRITICAL 55.0", "PSU 1 OK");
     sensors.repair(Part.TEMPERATURE);
     sensors.remove(Part.FAN);
     sensors.remove(Part.POWER_SUPPLY_2);
-    assertThat(lines(read(device))).containsExactly("PSU Redundancy CRITICAL", "PSU 1 OK", "Inlet Temp OK 22.0");
+    assertThat(lines(read(device)))
+        .containsExactly("PSU Redundancy CRITICAL", "PSU 1 OK", "Inlet Temp OK 22.0");
   }
 }

@@ -50,7 +50,9 @@ final class BmcCommands {
               ? chassis(request, data, session.get(), faults)
               : request.response(Codes.INSUFFICIENT_PRIVILEGE);
       case Codes.SENSOR, Codes.STORAGE ->
-          session.isPresent() ? sensors.answer(request) : request.response(Codes.INSUFFICIENT_PRIVILEGE);
+          session.isPresent()
+              ? sensors.answer(request)
+              : request.response(Codes.INSUFFICIENT_PRIVILEGE);
       default -> request.response(Codes.INVALID_COMMAND);
     };
   }

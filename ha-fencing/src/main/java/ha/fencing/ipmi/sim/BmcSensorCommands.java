@@ -75,7 +75,8 @@ final class BmcSensorCommands {
       case 1 -> part(request, Part.POWER_SUPPLY_2, 0, 0x01, 0x03);
       case 2 -> part(request, Part.FAN, sensors.fanRpm() / 100, 0xc0, 0xc3);
       case 3 -> part(request, Part.TEMPERATURE, sensors.celsius(), 0xc0, 0xd8);
-      case 4 -> request.response(Codes.OK, Bytes.of(0, ENABLED, sensors.hasRedundantPower() ? 1 : 2));
+      case 4 ->
+          request.response(Codes.OK, Bytes.of(0, ENABLED, sensors.hasRedundantPower() ? 1 : 2));
       default -> request.response(Codes.NOT_PRESENT);
     };
   }

@@ -41,7 +41,12 @@ public final class SimulatedBmc implements AutoCloseable {
     this.socket = socket;
     this.power = new BmcPower(options.power);
     this.sessions = new BmcSessions(options.users, options.kg, options.guid);
-    this.commands = new BmcCommands(power, new BmcUserCommands(options.users), new BmcSensorCommands(sensors), options.guid);
+    this.commands =
+        new BmcCommands(
+            power,
+            new BmcUserCommands(options.users),
+            new BmcSensorCommands(sensors),
+            options.guid);
     this.random = new Random(options.seed);
     this.thread = Thread.ofPlatform().daemon().name("bmc-" + port()).unstarted(this::serve);
   }
@@ -213,8 +218,7 @@ public final class SimulatedBmc implements AutoCloseable {
       }
     }
     Message answer = commands.answer(request.get(), Optional.of(session), now);
-    if (function == Codes.APPLICATION
-        && request.get().command() == Codes.CLOSE_SESSION) {
+    if (function == Codes.APPLICATION && request.get().command() == Codes.CLOSE_SESSION) {
       sessions.remove(session);
     }
     byte[] bytes = answer.bytes();

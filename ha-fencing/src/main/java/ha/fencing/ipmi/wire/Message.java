@@ -71,7 +71,9 @@ public final class Message {
   public byte[] bytes(int lun) {
     byte[] all =
         Bytes.join(
-            Bytes.of(to, (networkFunction << 2) | lun, 0, from, sequence << 2, command), body, new byte[1]);
+            Bytes.of(to, (networkFunction << 2) | lun, 0, from, sequence << 2, command),
+            body,
+            new byte[1]);
     all[2] = Bytes.checksum(all, 0, 2);
     all[all.length - 1] = Bytes.checksum(all, 3, all.length - 1);
     return all;

@@ -48,7 +48,8 @@ record ChassisDocuments(RedfishBehavior behavior, SimulatedSensors sensors) {
   }
 
   private Map<String, Object> chassis(String power) {
-    Map<String, Object> all = new TreeMap<>(Map.of("PowerState", power.equals("Off") ? "Off" : "On"));
+    Map<String, Object> all =
+        new TreeMap<>(Map.of("PowerState", power.equals("Off") ? "Off" : "On"));
     for (String name : List.of("Power", "Thermal")) {
       all.put(name + "Subsystem", link(CHASSIS + "/" + name + "Subsystem"));
       if (!behavior.has(RedfishQuirk.SUBSYSTEMS_ONLY)) {

@@ -60,7 +60,9 @@ record RedfishDocuments(RedfishBehavior behavior, SimulatedSensors sensors) {
           case NEXT_PAGE -> collection(OTHER_SYSTEM);
           case OTHER_SYSTEM -> system(path, "Off", new UUID(1, 2).toString());
           case ROOT + "/Managers/1" ->
-              behavior.has(RedfishQuirk.OPENBMC_EARLY_OFF) ? Map.of("Oem", Map.of("OpenBmc", Map.of())) : Map.of("ManagerType", "BMC");
+              behavior.has(RedfishQuirk.OPENBMC_EARLY_OFF)
+                  ? Map.of("Oem", Map.of("OpenBmc", Map.of()))
+                  : Map.of("ManagerType", "BMC");
           case RESET_INFO ->
               Map.of(
                   "Parameters",
@@ -95,9 +97,9 @@ record RedfishDocuments(RedfishBehavior behavior, SimulatedSensors sensors) {
     } else if (!behavior.has(RedfishQuirk.NO_RESET_TYPES)) {
       reset.put("ResetType@Redfish.AllowableValues", resetTypes());
     }
-    boolean defaultOpenBmc = behavior.has(RedfishQuirk.OPENBMC_EARLY_OFF) && !behavior.has(RedfishQuirk.RENAMED_MANAGER);
-    String manager =
-        ROOT + "/Managers/" + (defaultOpenBmc ? "bmc" : "1");
+    boolean defaultOpenBmc =
+        behavior.has(RedfishQuirk.OPENBMC_EARLY_OFF) && !behavior.has(RedfishQuirk.RENAMED_MANAGER);
+    String manager = ROOT + "/Managers/" + (defaultOpenBmc ? "bmc" : "1");
     return Map.of(
         "PowerState",
         power,

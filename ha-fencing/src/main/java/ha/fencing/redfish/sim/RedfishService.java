@@ -37,7 +37,8 @@ final class RedfishService {
   private boolean poweringOff;
   private boolean justChanged;
 
-  RedfishService(PowerSwitch power, String password, RedfishBehavior behavior, SimulatedSensors sensors) {
+  RedfishService(
+      PowerSwitch power, String password, RedfishBehavior behavior, SimulatedSensors sensors) {
     this.power = power;
     this.password = password;
     this.behavior = behavior;
@@ -132,7 +133,8 @@ final class RedfishService {
   }
 
   private HttpMessage openSession(HttpMessage request) {
-    if (behavior.has(RedfishQuirk.NO_FREE_SESSION) || (behavior.has(RedfishQuirk.SINGLE_SESSION) && !sessions.isEmpty())) {
+    if (behavior.has(RedfishQuirk.NO_FREE_SESSION)
+        || (behavior.has(RedfishQuirk.SINGLE_SESSION) && !sessions.isEmpty())) {
       return error(503, "RAC0218");
     }
     if (!logIn(field(request, "UserName") + ":" + field(request, "Password"))) {
