@@ -24,8 +24,8 @@ def main() -> None:
     bmc.add_argument("--protocol", choices=["ipmi", "redfish"], default="ipmi")
     options = parser.parse_args()
     if options.command == "bmc":
-        configure = redfish.configure if options.protocol == "redfish" else ipmi.configure
-        command = configure(options.directory, options.address, input(), options.chassis)
+        settings = options.directory, options.address, input(), options.chassis
+        command = redfish.configure(*settings) if options.protocol == "redfish" else ipmi.configure(*settings)
         os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
         os.execvp("nsenter", ["nsenter", f"--net={options.namespace}", *command])
     switches = Switches(options.namespace, options.links)
