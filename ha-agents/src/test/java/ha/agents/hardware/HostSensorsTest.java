@@ -48,7 +48,8 @@ class HostSensorsTest {
 
   private void install(String program) throws IOException {
     Path sbin = Files.createDirectories(root.resolve("usr/sbin"));
-    ProgramFiles.write(sbin.resolve("smartctl"), "rwx------", "#!/bin/sh\nexec " + program + " \"$@\"\n");
+    ProgramFiles.write(
+        sbin.resolve("smartctl"), "rwx------", "#!/bin/sh\nexec " + program + " \"$@\"\n");
     sys("block/sda/device/vendor", "ATA     ");
     sys("block/vda/size", "8");
     sys("block/sdb/size", "0");
