@@ -48,6 +48,7 @@ public final class RedfishWarmUp {
                 client,
                 settings,
                 new AtomicReference<>(Optional.empty()),
+                new AtomicBoolean(),
                 Deadline.after(settings.timeout()));
         return new RedfishPowerOff(system, () -> true).run();
       }

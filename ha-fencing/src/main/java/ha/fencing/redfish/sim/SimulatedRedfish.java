@@ -1,6 +1,7 @@
 package ha.fencing.redfish.sim;
 
 import ha.fencing.ipmi.sim.PowerSwitch;
+import ha.fencing.ipmi.sim.SimulatedSensors;
 import ha.fencing.redfish.https.CertificatePin;
 import ha.fencing.redfish.https.HttpMessage;
 import ha.fencing.redfish.https.HttpsOrigin;
@@ -21,16 +22,18 @@ public final class SimulatedRedfish implements AutoCloseable {
   private static final int IDLE_MILLIS = 30_000;
 
   public final RedfishBehavior behavior = new RedfishBehavior();
+  public final SimulatedSensors sensors = new SimulatedSensors();
 
   private final AtomicInteger connections = new AtomicInteger();
   private final AtomicInteger requests = new AtomicInteger();
+  private final AtomicInteger sensorRequests = new AtomicInteger();
   private final RedfishService service;
   private final ServerSocket listener;
   private volatile SimulatedCertificate certificate = SimulatedCertificate.create();
 
   /** Starts the controller. */
   public SimulatedRedfish(PowerSwitch power, String password) throws IOException {
-    service = new RedfishService(power, password, behavior);
+    service = new RedfishService(power, password, behavior, sensors);
     listener = new ServerSocket(0, 0, InetAddress.ofLiteral(HOST));
     Thread.ofVirtual().name("simulated-redfish").start(this::accept);
   }
@@ -60,6 +63,10 @@ public final class SimulatedRedfish implements AutoCloseable {
     return requests.get();
   }
 
+  public int sensorRequests() {
+    return sensorRequests.get();
+  }
+
   public int openSessions() {
     return service.sessions.size();
   }
@@ -84,6 +91,10 @@ public final class SimulatedRedfish implements AutoCloseable {
       HttpMessage request = HttpMessage.readRequest(new BufferedInputStream(tls.getInputStream()));
       requests.incrementAndGet();
       Thread.sleep(behavior.responseTime);
+      if (request.startLine().contains(RedfishDocuments.CHASSIS + "/")) {
+        sensorRequests.incrementAndGet();
+        Thread.sleep(behavior.sensorTime);
+      }
       HttpMessage response = service.answer(request);
       if (request.body().isEmpty() || !behavior.has(RedfishQuirk.DROPS_RESPONSE)) {
         response.writeTo(tls.getOutputStream());
