@@ -184,3 +184,24 @@ tests:
         eval_time: 2m
         exp_samples:
           - {labels: 'ALERTS{alertstate="firing",alertname="HaServiceDownWithoutQuorum",severity="critical",job="two",service="web"}', value: 1}
+
+  # Hardware faults. A healthy or unknown component raises no alert.
+  - interval: 1m
+    input_series:
+      - series: 'had_hardware_condition{job="ha",node="a",component="fan",sensor="F1"}'
+        values: '2+0x20'
+      - series: 'had_hardware_condition{job="ha",node="a",component="fan",sensor="F2"}'
+        values: '1+0x20'
+      - series: 'had_hardware_condition{job="ha",node="a",component="fan",sensor="F3"}'
+        values: '0+0x20'
+      - series: 'had_hardware_condition{job="ha",node="a",component="fan",sensor="F4"}'
+        values: '-1+0x20'
+      - series: 'had_hardware_unreadable_sources{job="ha",node="b"}'
+        values: '1+0x20'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing",alertname=~"HaHardware.*"}
+        eval_time: 18m
+        exp_samples:
+          - {labels: 'ALERTS{alertstate="firing",alertname="HaHardwareCritical",severity="critical",job="ha",node="a",component="fan",sensor="F1"}', value: 1}
+          - {labels: 'ALERTS{alertstate="firing",alertname="HaHardwareWarning",severity="warning",job="ha",node="a",component="fan",sensor="F2"}', value: 1}
+          - {labels: 'ALERTS{alertstate="firing",alertname="HaHardwareUnreadable",severity="warning",job="ha",node="b"}', value: 1}

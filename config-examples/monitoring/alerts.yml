@@ -98,6 +98,30 @@ groups:
           summary: '{{ $labels.resource }} has a DRBD split brain'
           description: 'Run hactl drbd status, decide which changes to discard, then run hactl drbd resolve.'
 
+      - alert: HaHardwareCritical
+        expr: max by (job, node, component, sensor) (had_hardware_condition) == 2
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.component }} {{ $labels.sensor }} of {{ $labels.node }} is critical'
+          description: 'hactl status --node {{ $labels.node }} shows the details.'
+
+      - alert: HaHardwareWarning
+        expr: max by (job, node, component, sensor) (had_hardware_condition) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.component }} {{ $labels.sensor }} of {{ $labels.node }} reports a warning'
+          description: 'hactl status --node {{ $labels.node }} shows the details.'
+
+      - alert: HaHardwareUnreadable
+        expr: min by (job, node) (had_hardware_unreadable_sources) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: 'some hardware sensors of {{ $labels.node }} cannot be read'
+          description: 'hactl status --node {{ $labels.node }} shows the details.'
+
       - alert: HaOverrideForgotten
         expr: max by (job, override, author) (time() - had_override_set_timestamp_seconds{kind!~"ticket|replica-behind"}) > 86400
         labels: {severity: warning}

@@ -58,7 +58,7 @@ class Cluster:
         self.lab = lab
         self.nodes = lab.nodes
         self.resources: dict[str, Any] = {}
-        self._config = {
+        self.config: dict[str, Any] = {
             # These BMCs cut the power immediately, so a short fence delay is enough.
             "cluster": {"name": "kvm", "detection": f"{detection * 1000:.0f}ms", "fence-delay": "3s"},
             "nodes": {
@@ -105,7 +105,7 @@ class Cluster:
         return guest
 
     def _config_text(self) -> str:
-        return json.dumps(self._config, indent=1) + "\n"  # JSON is valid YAML.
+        return json.dumps(self.config, indent=1) + "\n"  # JSON is valid YAML.
 
     def apply(self) -> None:
         body = {"file": "cluster.yaml", "yaml": self._config_text(), "dryRun": False, "reason": "lab"}

@@ -179,13 +179,13 @@ def start_guest(cluster: Cluster) -> Guest:
     return guest
 
 
-def run_all(cluster: Cluster, names: Sequence[str]) -> None:
+def run_all(cluster: Cluster, selected: Sequence[tuple[str, Callable[[Run], None]]]) -> None:
     guest = start_guest(cluster)
-    for name in names:
-        print(f"{name}: {SCENARIOS[name].__doc__}", flush=True)
+    for name, scenario in selected:
+        print(f"{name}: {scenario.__doc__}", flush=True)
         cluster.lab.log(f"scenario {name}")
         run = Run(cluster, guest)
-        SCENARIOS[name](run)
+        scenario(run)
         cluster.order("CleanupOrder")
         run.set_monitor_interval("10s")
         print(f"  passed in {time.monotonic() - run.started:.0f} s", flush=True)

@@ -71,6 +71,20 @@ type NodeStatus = {
   installed: string | null;
   attributes?: Record<string, string>;
   booting?: boolean | null;
+  hardware?: NodeHardware | null;
+};
+
+type HardwareSensor = {
+  component: string;
+  name: string;
+  condition: "OK" | "WARNING" | "CRITICAL" | "UNKNOWN";
+  detail: string;
+  value: number | null;
+};
+
+type NodeHardware = {
+  sensors: HardwareSensor[];
+  unreadable: { source: string; failed: boolean; detail: string }[];
 };
 
 type ResourceStatus = {
@@ -128,7 +142,7 @@ type OperatorOverride = { expires?: Instant | null } & (
   | { type: "ClusterMaintenance" }
   | { type: "TargetRole"; resource: string; role: string }
   | { type: "Unmanaged" | "Restart"; resource: string }
-  | { type: "Move"; resource: string; to: string | null }
+  | { type: "Move"; evacuation?: boolean; resource: string; to: string | null }
   | { type: "ReplicaBehind"; resource: string; node: string }
   | { type: "Ticket"; ticket: string; standby: boolean }
 );

@@ -28,6 +28,7 @@ import java.util.TreeMap;
  * @param attributes set by the configuration and by agents; empty from older daemons
  * @param booting true if the node was powered on after a fence and has not rejoined yet; absent
  *     from older daemons
+ * @param hardware absent if hardware monitoring is off, or if the node is a witness or offline
  */
 public record NodeStatus(
     NodeName name,
@@ -44,7 +45,7 @@ public record NodeStatus(
     Optional<String> version,
     Optional<String> installed,
     SortedMap<String, String> attributes,
-    Optional<Boolean> booting) {
+    Optional<Boolean> booting, Optional<NodeHardware> hardware) {
   public NodeStatus {
     links = List.copyOf(links);
     keeps = List.copyOf(keeps);
@@ -82,7 +83,7 @@ public record NodeStatus(
         version,
         installed,
         new TreeMap<>(),
-        Optional.empty());
+        Optional.empty(), Optional.empty());
   }
 
   /**

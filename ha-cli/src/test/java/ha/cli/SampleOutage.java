@@ -66,6 +66,6 @@ final class SampleOutage {
         n.version(),
         n.installed(),
         new TreeMap<>(attributes),
-        Optional.of(standing == Standing.FENCED));
+        Optional.of(standing == Standing.FENCED), Optional.empty());
   }
 }

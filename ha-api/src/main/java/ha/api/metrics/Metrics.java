@@ -31,7 +31,8 @@ public final class Metrics {
     scrape(status.isPresent(), took, families);
     status.ifPresent(known -> StatusMetrics.add(known, families));
     status.flatMap(ClusterStatus::detection).ifPresent(d -> DetectionMetrics.add(d, families));
-    DaemonMetrics.add(facts, families);
+    status.ifPresent(known -> HardwareMetrics.add(known, families));
+DaemonMetrics.add(facts, families);
     OutageMetrics.add(facts, families);
     return families.text();
   }

@@ -11,6 +11,7 @@ import { AlertRecipients } from "../parts/alert-recipients.js";
 import { Lately } from "../parts/events.js";
 import { Explanation } from "../parts/explanation.js";
 import { FenceChecks } from "../parts/fence-checks.js";
+import { Hardware } from "../parts/hardware.js";
 import { NodeLoad } from "../parts/node-load.js";
 import { offer } from "../parts/offer.js";
 import { OverrideList, overridesOf } from "../parts/overrides.js";
@@ -55,6 +56,7 @@ export function NodePage({ status, name }) {
         overrides.length > 0 && panel("Active overrides", OverrideList, { overrides }),
         member && panel("If this node fails", IfItDies, { whatIf }),
         panel("Resource placement", Explanation, { name, ofNode: true }),
+        node.hardware && panel("Hardware", Hardware, { hardware: node.hardware }),
       ),
       el(
         "div.stack",

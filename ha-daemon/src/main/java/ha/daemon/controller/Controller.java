@@ -237,7 +237,10 @@ public final class Controller {
           leadership.fences().powerEnded(e.node(), e.staysOff(), step);
         }
       }
-      case CoreEvent.WokenUp ignored -> {
+      case CoreEvent.EvacuationDecided e -> {
+if (leadership != null && step.mayAct() && e.appliesTo(view.record())) { leadership.entries().append(e.entries(), step); }
+}
+case CoreEvent.WokenUp ignored -> {
         recheck.rang();
         somethingChanged();
       }

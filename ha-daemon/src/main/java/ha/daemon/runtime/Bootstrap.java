@@ -1,5 +1,7 @@
 package ha.daemon.runtime;
 
+import ha.daemon.blackbox.BlackBox;
+import ha.daemon.selffence.NodeWatchdog;
 import ha.api.Product;
 import ha.daemon.api.ApiHandler;
 import ha.daemon.core.NodeCore;
@@ -118,4 +120,19 @@ public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) 
               + " --witness");
     }
   }
+
+  static Optional<NodeWatchdog> watchdog(NodeConfig config, BlackBox blackBox)
+      throws CannotStart {
+    if (config.watchdog().isEmpty()) {
+      return Optional.empty();
+    }
+    NodeConfig.Watchdog wanted = config.watchdog().get();
+    try {
+      return Optional.of(
+          NodeWatchdog.open(wanted.path(), wanted.timeout(), config.runDirectory(), blackBox));
+    } catch (IOException e) {
+      throw new CannotStart("the watchdog cannot be used: " + e.getMessage());
+    }
+  }
+
 }

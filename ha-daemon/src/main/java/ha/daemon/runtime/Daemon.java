@@ -1,5 +1,6 @@
 package ha.daemon.runtime;
 
+import ha.daemon.runtime.hardware.HardwareAdapter;
 import ha.api.ExitReasonFile;
 import ha.daemon.api.ApiHandler;
 import ha.daemon.api.config.ApplyHandler;
@@ -81,6 +82,7 @@ public final class Daemon implements AutoCloseable {
   private final NodeFactsAdapter facts;
   private final AlertAdapter alerts;
   private final JobAdapter jobs;
+private final HardwareAdapter hardware;
   private final FailoverWatch failover = new FailoverWatch(Scheduler::decide);
   private final DiskAdapter disk;
   private final HostMonitor host;
@@ -125,7 +127,7 @@ public final class Daemon implements AutoCloseable {
     addresses = Addresses.at(definitions, config.node(), overrides);
     quartz = new QuartzClock(config.node().value());
     blackBox = BlackBox.open(config.stateDirectory(), store.incarnation(), InstantSource.system());
-    watchdog = watchdog(config, blackBox);
+    watchdog = Bootstrap.watchdog(config, blackBox);
     disks = new FenceDisks(config.node(), store.incarnation());
     relyOn(definitions);
     loop =
@@ -154,6 +156,7 @@ public final class Daemon implements AutoCloseable {
     SecretCalls secrets = new SecretCalls(config.node(), keys, nodeKeys.keys(), fences, loop::call);
     alerts = new AlertAdapter(config, definitions, failover, loop);
     jobs = new JobAdapter(config, loop::call);
+hardware = new HardwareAdapter(config.node(), fences, loop);
     facts =
         new NodeFactsAdapter(
             config, blackBox, agents::lacks, secrets, alerts, jobs.requests(), loop);
@@ -165,20 +168,6 @@ public final class Daemon implements AutoCloseable {
     // Last of all: from here on the others hear this node, and count on it.
     messages = new MessageAdapter(links, nodeKeys, loop::post, this::duplicate, this::failed);
     fences.hearBy(messages.links()::speaks);
-  }
-
-  private static Optional<NodeWatchdog> watchdog(NodeConfig config, BlackBox blackBox)
-      throws CannotStart {
-    if (config.watchdog().isEmpty()) {
-      return Optional.empty();
-    }
-    NodeConfig.Watchdog wanted = config.watchdog().get();
-    try {
-      return Optional.of(
-          NodeWatchdog.open(wanted.path(), wanted.timeout(), config.runDirectory(), blackBox));
-    } catch (IOException e) {
-      throw new CannotStart("the watchdog cannot be used: " + e.getMessage());
-    }
   }
 
   /** Adapts the watchdogs, systemd's and the node's own, to the configuration. */
@@ -214,6 +203,7 @@ public final class Daemon implements AutoCloseable {
     jobs.loopIsAlive(core, now);
     failover.loopIsAlive(core, now);
     fences.loopIsAlive(core, now);
+hardware.loopIsAlive(core, now);
     if (core.mayAct(now)) {
       fences.joined(core.life());
       linkCorrection.tick(core.controller().record().revision(), now);
@@ -475,7 +465,8 @@ public final class Daemon implements AutoCloseable {
             doors::close,
             lanes::close,
             quartz::close,
-            fences::close,
+            hardware::close,
+fences::close,
             jobs::close,
             failover::close,
             agents::close,

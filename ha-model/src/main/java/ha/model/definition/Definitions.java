@@ -112,7 +112,12 @@ public record Definitions(
     return with(sets, nodes, operationDefaults);
   }
 
-  /** The same with other defaults of operations. */
+  /** The same with other constraints. */
+public Definitions withConstraints(List<Constraint> others) {
+return new Definitions(cluster, clusterOptions, nodes, resources, others, fenceDevices, fencingTopology, resourceDefaults, operationDefaults, tags, access, alerts);
+}
+
+/** The same with other defaults of operations. */
   public Definitions withOperationDefaults(List<AttributeSet> sets) {
     return with(clusterOptions, nodes, sets);
   }

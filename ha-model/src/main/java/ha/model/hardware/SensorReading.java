@@ -1,5 +1,6 @@
 package ha.model.hardware;
 
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -19,14 +20,18 @@ public record SensorReading(
     DISK,
     RAID,
     MEMORY,
-    BOND
-  }
+    BOND;
+
+/** The name in messages. */
+public String text() { return this == RAID ? "RAID array" : name().toLowerCase(Locale.ROOT).replace('_', ' '); }
+}
 
   /** A component that cannot be read is {@link #UNKNOWN}: neither healthy nor faulty. */
   public enum Condition {
     OK,
     WARNING,
-    CRITICAL,
-    UNKNOWN
-  }
+    CRITICAL, UNKNOWN;
+
+public boolean isFault() { return this == WARNING || this == CRITICAL; }
+}
 }

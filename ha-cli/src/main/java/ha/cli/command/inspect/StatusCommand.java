@@ -40,7 +40,7 @@ public final class StatusCommand implements Callable<Integer> {
       OptionSpec.builder("--node")
           .type(NodeName.class)
           .paramLabel("NODE")
-          .description("Show only this node and its resources and problems.")
+          .description("Show only this node and its resources, problems and hardware readings.")
           .build();
   private final OptionSpec problems =
       OptionSpec.builder("--problems")

@@ -116,7 +116,7 @@ public final class FailoverCheck {
 
   private PredictedLoss lossOf(NodeName node) {
     WhatIfHandler loss =
-        WhatIfHandler.predict(List.of(node), view, definitions, withCapacities(), decider);
+        WhatIfHandler.predict(List.of(node), view, definitions, MemoryCapacity.enforced(inputs), decider);
     Set<ResourceId> running = placed(withoutLoss, Role::isActive, _ -> true);
     Set<ResourceId> lostRoles = placed(withoutLoss, Role.PROMOTED::equals, node::equals);
     lostRoles.removeAll(
@@ -151,27 +151,6 @@ public final class FailoverCheck {
         List.copyOf(worst.keySet()),
         expendable,
         worst.values().stream().findFirst().orElse(""));
-  }
-
-  /** A VM does not start without its memory, even if the cluster does not place it by memory. */
-  private PlanInputs withCapacities() {
-    Definitions effective = inputs.definitions();
-    String strategy = OptionNames.Cluster.PLACEMENT_STRATEGY;
-    if (!effective.clusterOptionWithoutRule(strategy).equals("default")) {
-      return inputs;
-    }
-    List<AttributeSet> options = new ArrayList<>(effective.clusterOptions());
-    options.addFirst(
-        new AttributeSet(
-            "failover-check",
-            Score.INFINITY,
-            Optional.empty(),
-            new TreeMap<>(Map.of(strategy, "utilization"))));
-    boolean hasCapacities =
-        effective.nodes().values().stream().noneMatch(node -> node.utilization().isEmpty());
-    return hasCapacities
-        ? new PlanInputs(effective.withClusterOptions(options), inputs.snapshot(), inputs.at())
-        : inputs;
   }
 
   private static Set<ResourceId> placed(Plan plan, Predicate<Role> role, Predicate<NodeName> node) {
@@ -217,27 +196,9 @@ public final class FailoverCheck {
             .allMatch(node -> node.equals(lost) || forbidden.contain(resource, node));
   }
 
-  private Optional<String> uncheckedMemory(ResourceFate fate) {
-    ResourceDefinition.Primitive vm =
-        indexed
-            .primitive(fate.name())
-            .filter(resource -> resource.agent().has(AgentTrait.VIRTUAL_MACHINE))
-            .orElse(null);
-    if (vm == null) {
-      return Optional.empty();
-    }
-    for (NodeDefinition node : definitions.withoutWitnesses().nodes().values()) {
-      if (AttributeSet.first(node.utilization(), ReportedMemory.KIND).isEmpty()) {
-        return Optional.of("the node " + node.name() + " has no 'utilization: {memory: …}'");
-      }
-    }
-    List<SortedMap<String, String>> reported =
-        view.reports().keySet().stream().map(this::attributes).toList();
-    boolean known =
-        AttributeSet.first(vm.utilization(), ReportedMemory.KIND).isPresent()
-            || ReportedMemory.of(vm.id(), reported, List.of(1L)).isPresent();
-    return known ? Optional.empty() : Optional.of(vm.id() + " has no 'utilization: {memory: …}'");
-  }
+private Optional<String> uncheckedMemory(ResourceFate fate) {
+return indexed.primitive(fate.name()).filter(resource -> resource.agent().has(AgentTrait.VIRTUAL_MACHINE)).flatMap(vm -> MemoryCapacity.whyUnknown(vm, definitions, view));
+}
 
   private SortedMap<String, String> attributes(NodeName node) {
     return view.record().attributes().getOrDefault(node, Collections.emptySortedMap());

@@ -1,5 +1,8 @@
 package ha.daemon.controller.event;
 
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.Revision;
 import ha.api.NodeStatus.LinkStatus;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
@@ -92,7 +95,17 @@ public sealed interface CoreEvent {
   /** The moment asked for with {@link CoreEffect.WakeAt}. */
   record WokenUp() implements ForController {}
 
-  /** Shut down cleanly. */
+  /** Log entries that the evacuation check has derived from the cluster state {@code basis}. */
+record EvacuationDecided(ClusterRecord basis, List<LedgerEntry> entries) implements ForController {
+public EvacuationDecided { entries = List.copyOf(entries); }
+
+/** False if the membership, the configuration or an override has changed since the check. */
+public boolean appliesTo(ClusterRecord record) {
+return basis.term().equals(record.term()) && basis.revision().map(Revision::number).equals(record.revision().map(Revision::number)) && basis.overrides().equals(record.overrides());
+}
+}
+
+/** Shut down cleanly. */
   record LeaveRequested() implements ForController {}
 
   // ---- for the API ---------------------------------------------------------------------------

@@ -60,7 +60,8 @@ public final class OverrideExpiry {
       // In maintenance mode everything stays in place, whether or not a move has arrived.
       for (OverrideFact fact : view.record().overrides()) {
         if (fact.override() instanceof OperatorOverride.Move move
-            && !mayBePulledBack(move, leadership, view)) {
+            && !move.evacuates()
+&& !mayBePulledBack(move, leadership, view)) {
           Supplier<PlanInputs> without = leadership.inputs(view, Optional.of(fact), step.wall());
           pendingPlans.ask(this, without, judge(fact, move, seen, leadership), step);
         }

@@ -214,7 +214,8 @@ public final class EffectiveConfig {
   private void move(OperatorOverride.Move move) {
     Optional<Role> role =
         isPromotable(move.resource()) ? Optional.of(Role.PROMOTED) : Optional.empty();
-    Score score = move.to().isPresent() ? Score.INFINITY : Score.MINUS_INFINITY;
+    Score attraction = move.evacuates() ? EvacuationGuard.SCORE : Score.INFINITY;
+Score score = move.to().isPresent() ? attraction : Score.MINUS_INFINITY;
     move.to()
         .or(move::from)
         .ifPresent(node -> locate(move.key(), move.resource(), role, node, score));

@@ -53,7 +53,7 @@ public record PlanInputs(Definitions definitions, Snapshot snapshot, Instant at)
 
   /** The plan; the same whoever makes it, and wherever. */
   public Plan decide(Decider decider) {
-    return decider.decide(definitions, snapshot, at);
+    return EvacuationGuard.plan(definitions, d -> decider.decide(d, snapshot, at));
   }
 
   /**
