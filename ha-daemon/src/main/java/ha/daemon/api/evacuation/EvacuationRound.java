@@ -1,5 +1,7 @@
 package ha.daemon.api.evacuation;
 
+import ha.daemon.controller.plan.EvacuationGuard;
+import ha.model.message.Fix;
 import ha.model.definition.AgentTrait;
 import ha.daemon.api.view.ApiView;
 import java.util.ArrayList;
@@ -99,7 +101,7 @@ private Optional<String> whyObsolete(Move move) {
 NodeName target = move.to().orElseThrow();
 MigrationCheck vm = vms.stream().filter(check -> check.vm().id().equals(move.resource())).findFirst().orElse(null);
 if (vm == null) { return Optional.of("the VM is no longer in the configuration"); }
-if (vm.hasFailedMigration()) { return Optional.of("the live migration failed"); }
+if (failure(move).isPresent()) { return Optional.of("the live migration failed"); }
 // After a failover, the override would pull the VM to the returning node without any check.
 boolean elsewhere = view.reports().keySet().stream().anyMatch(node -> !node.equals(target) && vm.runsOn(node));
 if (elsewhere && (view.isSettled() || !view.reports().containsKey(target))) { return Optional.of("the VM does not run on " + target); }
@@ -137,7 +139,7 @@ ResourceId vm = check.vm().id();
 Set<String> objections = new TreeSet<>();
 for (NodeName target : targets) {
 Move move = Move.evacuating(vm, source, target);
-Optional<String> objection = check.objection().or(() -> manualMove(move)).or(() -> history.objection(move, view.at())).or(() -> check.objection(source, target)).or(() -> refusal(move));
+Optional<String> objection = failure(move).or(check::objection).or(() -> manualMove(move)).or(() -> history.objection(move, view.at())).or(() -> check.objection(source, target)).or(() -> refusal(move));
 if (objection.isEmpty()) {
 String why = "hardware fault on " + source + " (" + Phrases.list(health.faultLabels(source)) + ")";
 entries.add(new LedgerEntry.OverrideSet(view.at(), move, LedgerEntry.CLUSTER, why));
@@ -146,6 +148,10 @@ return Optional.empty();
 objections.add(objection.get());
 }
 return Optional.of(new EvacuationBlocked(vm, source, String.join("; ", objections)));
+}
+
+private Optional<String> failure(Move move) {
+return EvacuationGuard.failure(move, definitions, view.record()).map(failure -> "%s of %s failed on %s; to allow another attempt, run: %s".formatted(failure.operation(), failure.resource(), failure.node(), Fix.hactl("cleanup", failure.resource().base()).text()));
 }
 
 private Optional<String> manualMove(Move move) {

@@ -37,13 +37,9 @@ boolean runsOn(NodeName node) {
 return InstanceStates.of(view.reports().getOrDefault(node, NodeReport.EMPTY), vm.id().value()) != ResourceStatus.State.STOPPED;
 }
 
-boolean hasFailedMigration() {
-return view.record().failures().stream().anyMatch(failure -> failure.resource().equals(vm.id()) && List.of("migrate_to", "migrate_from").contains(failure.operation()));
-}
 
 /** Why the VM cannot be evacuated to any node. */
 Optional<String> objection() {
-if (hasFailedMigration()) { return Optional.of("its last live migration failed; to allow another one, run: " + Fix.hactl("cleanup", vm.id()).text()); }
 OperationKey migration = new OperationKey(vm.id(), "migrate_to", Duration.ZERO);
 if (!FailureRules.reaction(vm, migration, definitions, view.at()).equals(Optional.of("stay"))) {
 return Optional.of("it needs 'live-migration: true' and 'operations: {migrate_to: {on-fail: stay}}', so that a move cannot restart it");

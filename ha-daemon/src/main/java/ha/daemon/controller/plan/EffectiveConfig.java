@@ -83,6 +83,7 @@ public final class EffectiveConfig {
    */
   static List<OverrideFact> overrides(Definitions definitions, ClusterRecord record) {
     List<OverrideFact> all = new ArrayList<>(record.overrides());
+all.removeIf(fact -> EvacuationGuard.hasFailed(fact, definitions, record));
     if (record.nodes().values().stream().allMatch(fact -> fact.keeps().isEmpty())) {
       return all;
     }

@@ -1,5 +1,8 @@
 package ha.daemon.controller.plan;
 
+import ha.model.ledger.ClusterRecord;
+import java.util.Optional;
+import ha.model.ledger.ClusterRecord.OverrideFact;
 import java.util.ArrayList;
 import java.util.stream.Collectors;
 import ha.model.definition.Constraint;
@@ -43,6 +46,20 @@ private static boolean isUnfinishedEvacuation(Constraint constraint, Plan plan) 
 return constraint instanceof Location(String id, Selector.Ids(List<ResourceId> vms), _, Preference.OfNode(NodeName target, Score score), _, _)
 && OperatorOverride.Move.isKey(id) && score.equals(SCORE)
 && plan.decisions().stream().filter(decision -> vms.contains(decision.resource())).flatMap(decision -> decision.activeOn().stream()).anyMatch(node -> !node.equals(target));
+}
+
+/** A failed step of a live migration of the VM that has not been cleaned up. */
+public static Optional<ClusterRecord.FailureFact> failure(OperatorOverride.Move move, Definitions definitions, ClusterRecord record) {
+return record.failures().stream().filter(failure -> switch (failure.operation()) {
+case "migrate_to", "migrate_from" -> failure.resource().equals(move.resource());
+case "promote" -> move.to().equals(Optional.of(failure.node())) && move.resource().equals(MigrationVolumes.of(definitions).get(new ResourceId(failure.resource().base())));
+default -> false;
+}).findFirst();
+}
+
+/** A failed evacuation has no effect, so that it is not retried before it is removed. */
+static boolean hasFailed(OverrideFact fact, Definitions definitions, ClusterRecord record) {
+return fact.override() instanceof OperatorOverride.Move move && move.evacuates() && failure(move, definitions, record).isPresent();
 }
 
 /** The resources that a plan stops or demotes, except for volumes that follow their VM. */
