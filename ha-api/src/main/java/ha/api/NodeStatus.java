@@ -45,7 +45,8 @@ public record NodeStatus(
     Optional<String> version,
     Optional<String> installed,
     SortedMap<String, String> attributes,
-    Optional<Boolean> booting, Optional<NodeHardware> hardware) {
+    Optional<Boolean> booting,
+    Optional<NodeHardware> hardware) {
   public NodeStatus {
     links = List.copyOf(links);
     keeps = List.copyOf(keeps);
@@ -83,7 +84,8 @@ public record NodeStatus(
         version,
         installed,
         new TreeMap<>(),
-        Optional.empty(), Optional.empty());
+        Optional.empty(),
+        Optional.empty());
   }
 
   /**

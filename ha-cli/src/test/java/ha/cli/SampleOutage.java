@@ -66,6 +66,7 @@ final class SampleOutage {
         n.version(),
         n.installed(),
         new TreeMap<>(attributes),
-        Optional.of(standing == Standing.FENCED), Optional.empty());
+        Optional.of(standing == Standing.FENCED),
+        Optional.empty());
   }
 }

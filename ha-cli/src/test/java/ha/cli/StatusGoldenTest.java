@@ -1,14 +1,11 @@
 package ha.cli;
 
-import ha.model.hardware.SensorReading.Component;
-import ha.model.hardware.SensorReading.Condition;
-import ha.model.json.Json;
-import ha.api.NodeHardware;
-import ha.api.NodeHardware.Sensor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
+import ha.api.NodeHardware;
+import ha.api.NodeHardware.Sensor;
 import ha.api.NodeStatus;
 import ha.api.ResourceStatus;
 import ha.api.StatusProblem;
@@ -16,6 +13,9 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.Score;
+import ha.model.hardware.SensorReading.Component;
+import ha.model.hardware.SensorReading.Condition;
+import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord.TimeoutFact;
 import ha.model.plan.Problem.Severity;
 import ha.model.snapshot.Standing;
@@ -48,18 +48,36 @@ class StatusGoldenTest {
     golden("wide", Samples.healthy(), ExitCode.OK, how -> how.width(140), "-o", "wide");
   }
 
-  @Test void hardwareIsSummarizedUnlessOneNodeIsShown() throws IOException {
-NodeHardware hardware = new NodeHardware(List.of(
-new Sensor(Component.POWER_SUPPLY, "PSU 2", Condition.CRITICAL, "failed", Optional.empty()),
-new Sensor(Component.TEMPERATURE, "Inlet", Condition.OK, "", Optional.of(22L)),
-new Sensor(Component.MEMORY, "mc0", Condition.WARNING, "", Optional.of(3L))),
-List.of(new NodeHardware.Unreadable(NodeHardware.Source.SMART, false, "not read yet")));
-ClusterStatus status = Json.read(Json.text(Samples.healthy()).replace("\"hardware\":null", "\"hardware\":" + Json.text(hardware)), ClusterStatus.class);
-golden("hardware", status, ExitCode.OK, how -> how);
-golden("hardware-of-node", status, ExitCode.OK, how -> how, "--node", "bob");
-}
+  @Test
+  void hardwareIsSummarized() throws IOException {
+    golden("hardware", withHardware(), ExitCode.OK, how -> how);
+  }
 
-@Test
+  @Test
+  void oneNodeShowsAllHardwareReadings() throws IOException {
+    golden("hardware-of-node", withHardware(), ExitCode.OK, how -> how, "--node", "bob");
+  }
+
+  private static ClusterStatus withHardware() {
+    NodeHardware hardware =
+        new NodeHardware(
+            List.of(
+                new Sensor(
+                    Component.POWER_SUPPLY,
+                    "PSU 2",
+                    Condition.CRITICAL,
+                    "failed",
+                    Optional.empty()),
+                new Sensor(Component.TEMPERATURE, "Inlet", Condition.OK, "", Optional.of(22L)),
+                new Sensor(Component.MEMORY, "mc0", Condition.WARNING, "", Optional.of(3L))),
+            List.of(new NodeHardware.Unreadable(NodeHardware.Source.SMART, false, "not read yet")));
+    return Json.read(
+        Json.text(Samples.healthy())
+            .replace("\"hardware\":null", "\"hardware\":" + Json.text(hardware)),
+        ClusterStatus.class);
+  }
+
+  @Test
   void nodeLostAndBeingFenced() throws IOException {
     golden("being-fenced", Samples.beingFenced(), ExitCode.OK, how -> how);
   }

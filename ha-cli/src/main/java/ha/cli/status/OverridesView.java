@@ -45,7 +45,8 @@ record OverridesView(ClusterStatus status, Supplier<ZoneId> zone) {
       case OperatorOverride.TargetRole o ->
           o.resource() + " set to " + o.role().name().toLowerCase(Locale.ROOT);
       case OperatorOverride.Unmanaged o -> o.resource() + " unmanaged";
-      case OperatorOverride.Move o -> (o.evacuates() ? "evacuate " : "move ") + o.resource() + target(o);
+      case OperatorOverride.Move o ->
+          (o.evacuates() ? "evacuate " : "move ") + o.resource() + target(o);
       case OperatorOverride.Restart o -> "restart " + o.resource();
       case OperatorOverride.Ticket o ->
           "ticket " + o.ticket() + (o.standby() ? " granted, on standby" : " granted to this site");

@@ -44,7 +44,7 @@ public final class StatusView {
   public void onto(Page page) {
     problemsOnto(page);
     new NodesView(shown, wide).onto(page);
-new HardwareView(shown, part || wide).onto(page);
+    new HardwareView(shown, part || wide).onto(page);
     new ResourcesView(shown, part, wide).onto(page);
     new OverridesView(shown, zone).onto(page);
     new FailuresView(shown, zone).onto(page);

@@ -30,7 +30,11 @@ function read(o) {
       };
     case "Move":
       return {
-        what: [resourceLink(o.resource), o.evacuation ? " is evacuated" : " is being moved", o.to && [" to ", nodeLink(o.to)]],
+        what: [
+          resourceLink(o.resource),
+          o.evacuation ? " is evacuated" : " is being moved",
+          o.to && [" to ", nodeLink(o.to)],
+        ],
       };
     case "Restart":
       return { what: [resourceLink(o.resource), " is being restarted"] };

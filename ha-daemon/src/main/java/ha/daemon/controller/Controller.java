@@ -238,9 +238,11 @@ public final class Controller {
         }
       }
       case CoreEvent.EvacuationDecided e -> {
-if (leadership != null && step.mayAct() && e.appliesTo(view.record())) { leadership.entries().append(e.entries(), step); }
-}
-case CoreEvent.WokenUp ignored -> {
+        if (leadership != null && step.mayAct() && e.appliesTo(view.record())) {
+          leadership.entries().append(e.entries(), step);
+        }
+      }
+      case CoreEvent.WokenUp ignored -> {
         recheck.rang();
         somethingChanged();
       }

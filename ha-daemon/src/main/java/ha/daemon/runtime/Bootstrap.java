@@ -1,11 +1,11 @@
 package ha.daemon.runtime;
 
-import ha.daemon.blackbox.BlackBox;
-import ha.daemon.selffence.NodeWatchdog;
 import ha.api.Product;
 import ha.daemon.api.ApiHandler;
+import ha.daemon.blackbox.BlackBox;
 import ha.daemon.core.NodeCore;
 import ha.daemon.runtime.config.ConfigLoader;
+import ha.daemon.selffence.NodeWatchdog;
 import ha.membership.agreement.AgreementConfig;
 import ha.membership.agreement.Build;
 import ha.membership.ledger.Durable;
@@ -121,8 +121,7 @@ public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) 
     }
   }
 
-  static Optional<NodeWatchdog> watchdog(NodeConfig config, BlackBox blackBox)
-      throws CannotStart {
+  static Optional<NodeWatchdog> watchdog(NodeConfig config, BlackBox blackBox) throws CannotStart {
     if (config.watchdog().isEmpty()) {
       return Optional.empty();
     }
@@ -134,5 +133,4 @@ public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) 
       throw new CannotStart("the watchdog cannot be used: " + e.getMessage());
     }
   }
-
 }

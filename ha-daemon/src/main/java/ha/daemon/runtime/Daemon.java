@@ -1,6 +1,5 @@
 package ha.daemon.runtime;
 
-import ha.daemon.runtime.hardware.HardwareAdapter;
 import ha.api.ExitReasonFile;
 import ha.daemon.api.ApiHandler;
 import ha.daemon.api.config.ApplyHandler;
@@ -18,6 +17,7 @@ import ha.daemon.runtime.config.ConfigLoader;
 import ha.daemon.runtime.config.LinkCorrection;
 import ha.daemon.runtime.config.LinkOverrides;
 import ha.daemon.runtime.fence.FenceAdapter;
+import ha.daemon.runtime.hardware.HardwareAdapter;
 import ha.daemon.runtime.host.DaemonJars;
 import ha.daemon.runtime.host.HostMonitor;
 import ha.daemon.runtime.host.ServiceNotifier;
@@ -82,7 +82,7 @@ public final class Daemon implements AutoCloseable {
   private final NodeFactsAdapter facts;
   private final AlertAdapter alerts;
   private final JobAdapter jobs;
-private final HardwareAdapter hardware;
+  private final HardwareAdapter hardware;
   private final FailoverWatch failover = new FailoverWatch(Scheduler::decide);
   private final DiskAdapter disk;
   private final HostMonitor host;
@@ -156,7 +156,7 @@ private final HardwareAdapter hardware;
     SecretCalls secrets = new SecretCalls(config.node(), keys, nodeKeys.keys(), fences, loop::call);
     alerts = new AlertAdapter(config, definitions, failover, loop);
     jobs = new JobAdapter(config, loop::call);
-hardware = new HardwareAdapter(config.node(), fences, loop);
+    hardware = new HardwareAdapter(config.node(), fences, loop);
     facts =
         new NodeFactsAdapter(
             config, blackBox, agents::lacks, secrets, alerts, jobs.requests(), loop);
@@ -203,7 +203,7 @@ hardware = new HardwareAdapter(config.node(), fences, loop);
     jobs.loopIsAlive(core, now);
     failover.loopIsAlive(core, now);
     fences.loopIsAlive(core, now);
-hardware.loopIsAlive(core, now);
+    hardware.loopIsAlive(core, now);
     if (core.mayAct(now)) {
       fences.joined(core.life());
       linkCorrection.tick(core.controller().record().revision(), now);
@@ -466,7 +466,7 @@ hardware.loopIsAlive(core, now);
             lanes::close,
             quartz::close,
             hardware::close,
-fences::close,
+            fences::close,
             jobs::close,
             failover::close,
             agents::close,

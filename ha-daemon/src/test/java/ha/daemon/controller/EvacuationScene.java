@@ -1,39 +1,41 @@
 package ha.daemon.controller;
 
-import ha.api.MetricFacts;
-import ha.daemon.api.view.ApiView;
-import ha.membership.agreement.Build;
+import static ha.daemon.controller.Samples.ALICE;
+import static ha.daemon.controller.Samples.BOB;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import ha.api.ClusterStatus;
-import java.util.stream.Collectors;
-import ha.model.hardware.SensorReading.Component;
-import ha.model.hardware.SensorReading.Condition;
-import ha.daemon.controller.event.ControllerEvent;
-import ha.daemon.controller.event.CoreEvent;
-import java.time.Duration;
-import ha.daemon.api.evacuation.Evacuator;
-import ha.model.ledger.LedgerEntry;
-import java.util.List;
-import ha.model.MonoTime;
-import ha.model.NodeName;
-import ha.daemon.controller.state.Now;
-import ha.daemon.api.request.OperatorRequestHandler;
-import java.util.Optional;
+import ha.api.MetricFacts;
+import ha.api.NodeHardware.Source;
 import ha.api.Order;
 import ha.api.PlanSummary;
 import ha.api.Refusal;
-import ha.policy.Scheduler;
-import ha.model.hardware.SensorReading;
+import ha.daemon.api.evacuation.Evacuator;
+import ha.daemon.api.request.OperatorRequestHandler;
 import ha.daemon.api.status.SensorReport;
 import ha.daemon.api.status.StatusBuilder;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.controller.event.ControllerEvent;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.Now;
+import ha.membership.agreement.Build;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.hardware.SensorReading;
+import ha.model.hardware.SensorReading.Component;
+import ha.model.hardware.SensorReading.Condition;
+import ha.model.ledger.LedgerEntry;
+import ha.policy.Scheduler;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
-import static org.assertj.core.api.Assertions.assertThat;
-import static ha.daemon.controller.Samples.ALICE;
-import static ha.daemon.controller.Samples.BOB;
-import ha.api.NodeHardware.Source;
+import java.util.stream.Collectors;
 
 /** Two controllers with the real scheduler and evacuation check, in virtual time. */
 final class EvacuationScene {
-private static final String CLUSTER = """
+  private static final String CLUSTER =
+      """
       cluster: {name: test, evacuation: true, hardware-interval: 1s, evacuation-delay: 10s}
       nodes:
         alice: {links: [127.0.0.1], fence: [a], utilization: {memory: 100}}
@@ -44,99 +46,135 @@ private static final String CLUSTER = """
       resources:
       """;
 
-final Together cluster;
-PlanSummary preview = PlanSummary.EMPTY;
-private final Evacuator evacuator = new Evacuator(Scheduler::decide, _ -> preview);
-private NodeName leader = ALICE;
-private String yaml;
+  final Together cluster;
+  PlanSummary preview = PlanSummary.EMPTY;
+  private final Evacuator evacuator = new Evacuator(Scheduler::decide, _ -> preview);
+  private NodeName leader = ALICE;
+  private String yaml;
 
-EvacuationScene(String resources) {
-yaml = CLUSTER + resources;
-cluster = new Together(yaml, List.of(ALICE, BOB));
-for (NodeName node : List.of(ALICE, BOB)) {
-powerSupply(node, Condition.OK);
-report(node, Source.KERNEL, SensorReport.of(List.of()));
-attribute(node, "promotion-disk", "10000");
-}
-lead(ALICE, BOB);
-run(1);
-cluster.story.clear();
-}
+  EvacuationScene(String resources) {
+    yaml = CLUSTER + resources;
+    cluster = new Together(yaml, List.of(ALICE, BOB));
+    for (NodeName node : List.of(ALICE, BOB)) {
+      powerSupply(node, Condition.OK);
+      report(node, Source.KERNEL, SensorReport.of(List.of()));
+      attribute(node, "promotion-disk", "10000");
+    }
+    lead(ALICE, BOB);
+    run(1);
+    cluster.story.clear();
+  }
 
-/** A VM that can migrate and that prefers alice. */
-static String vm(String name, String more) {
-return "  %s: {agent: xen, with: {config: /etc/xen/%s.cfg}, live-migration: true, prefers: {alice: 50}, utilization: {memory: 30}, operations: {migrate_to: {on-fail: stay}}%s}\n".formatted(name, name, more);
-}
+  /** A VM that can migrate and that prefers alice. */
+  static String vm(String name, String more) {
+    return "  %s: {agent: xen, with: {config: /etc/xen/%s.cfg}, live-migration: true, prefers: {alice: 50}, utilization: {memory: 30}, operations: {migrate_to: {on-fail: stay}}%s}\n"
+        .formatted(name, name, more);
+  }
 
-void lead(NodeName first, NodeName... others) { leader = first; cluster.lead(first, others); }
+  void lead(NodeName first, NodeName... others) {
+    leader = first;
+    cluster.lead(first, others);
+  }
 
-void reconfigure(String from, String to) {
-assertThat(yaml).contains(from);
-yaml = yaml.replace(from, to);
-commit(new LedgerEntry.DefinitionsApplied(cluster.wall(), yaml, "root@alice", ""));
-}
+  void reconfigure(String from, String to) {
+    assertThat(yaml).contains(from);
+    yaml = yaml.replace(from, to);
+    commit(new LedgerEntry.DefinitionsApplied(cluster.wall(), yaml, "root@alice", ""));
+  }
 
-void commit(LedgerEntry entry) { cluster.commit(entry); cluster.settle(); }
+  void commit(LedgerEntry entry) {
+    cluster.commit(entry);
+    cluster.settle();
+  }
 
-void order(Order order) throws Refusal {
-new OperatorRequestHandler(view(), view().whileLeading(), "root@alice").take(order).entries().forEach(this::commit);
-}
+  void order(Order order) throws Refusal {
+    new OperatorRequestHandler(view(), view().whileLeading(), "root@alice")
+        .take(order)
+        .entries()
+        .forEach(this::commit);
+  }
 
-void powerSupply(NodeName node, Condition condition) { report(node, Source.BMC, reading(Component.POWER_SUPPLY, "PSU 2", condition)); }
+  void powerSupply(NodeName node, Condition condition) {
+    report(node, Source.BMC, reading(Component.POWER_SUPPLY, "PSU 2", condition));
+  }
 
-static SensorReport reading(Component kind, String name, Condition condition) {
-return SensorReport.of(List.of(new SensorReading(kind, name, condition, "", Optional.empty())));
-}
+  static SensorReport reading(Component kind, String name, Condition condition) {
+    return SensorReport.of(List.of(new SensorReading(kind, name, condition, "", Optional.empty())));
+  }
 
-void report(NodeName node, Source source, SensorReport report) {
-NodeName peer = node.equals(ALICE) ? BOB : ALICE;
-attribute(source == Source.BMC ? peer : node, SensorReport.attribute(node, source), report.write());
-}
+  void report(NodeName node, Source source, SensorReport report) {
+    NodeName peer = node.equals(ALICE) ? BOB : ALICE;
+    attribute(
+        source == Source.BMC ? peer : node, SensorReport.attribute(node, source), report.write());
+  }
 
-void attribute(NodeName node, String name, String value) {
-cluster.step(node, new CoreEvent.AttributeSet(name, Optional.of(value)));
-cluster.settle();
-}
+  void attribute(NodeName node, String name, String value) {
+    cluster.step(node, new CoreEvent.AttributeSet(name, Optional.of(value)));
+    cluster.settle();
+  }
 
-void run(int seconds) {
-for (int i = 0; i < seconds; i += 2) { deliver(check()); }
-}
+  void run(int seconds) {
+    for (int i = 0; i < seconds; i += 2) {
+      deliver(check());
+    }
+  }
 
-/** Runs until a check decides on a move, and returns that result without delivering it. */
-List<CoreEvent> runUntilDecided() {
-for (int i = 0; i < 20; i++) {
-List<CoreEvent> events = check();
-if (events.getFirst() instanceof CoreEvent.EvacuationDecided decided && decided.entries().stream().anyMatch(LedgerEntry.OverrideSet.class::isInstance)) { return events; }
-deliver(events);
-}
-throw new AssertionError("no move: " + problems());
-}
+  /** Runs until a check decides on a move, and returns that result without delivering it. */
+  List<CoreEvent> runUntilDecided() {
+    for (int i = 0; i < 20; i++) {
+      List<CoreEvent> events = check();
+      if (events.getFirst() instanceof CoreEvent.EvacuationDecided decided
+          && decided.entries().stream().anyMatch(LedgerEntry.OverrideSet.class::isInstance)) {
+        return events;
+      }
+      deliver(events);
+    }
+    throw new AssertionError("no move: " + problems());
+  }
 
-private List<CoreEvent> check() {
-cluster.pass(Duration.ofSeconds(2));
-return evacuator.check(view(), new MonoTime(cluster.nanos()));
-}
+  private List<CoreEvent> check() {
+    cluster.pass(Duration.ofSeconds(2));
+    return evacuator.check(view(), new MonoTime(cluster.nanos()));
+  }
 
-void deliver(List<CoreEvent> events) {
-events.forEach(event -> cluster.step(leader, (ControllerEvent) event));
-cluster.settle();
-}
+  void deliver(List<CoreEvent> events) {
+    events.forEach(event -> cluster.step(leader, (ControllerEvent) event));
+    cluster.settle();
+  }
 
-/** The operations that move or interrupt a service, since the last call. */
-List<String> operations() {
-List<String> all = cluster.story.stream().map(Together.Happening::text).filter(text -> text.matches("(start|stop|migrate_to|promote|demote) .*")).toList();
-cluster.story.clear();
-return all;
-}
+  /** The operations that move or interrupt a service, since the last call. */
+  List<String> operations() {
+    List<String> all =
+        cluster.story.stream()
+            .map(Together.Happening::text)
+            .filter(text -> text.matches("(start|stop|migrate_to|promote|demote) .*"))
+            .toList();
+    cluster.story.clear();
+    return all;
+  }
 
-String problems() {
-return new StatusBuilder(view()).problems().stream().map(problem -> "[" + problem.code().orElseThrow().value() + "] " + problem.text()).collect(Collectors.joining("\n"));
-}
+  String problems() {
+    return new StatusBuilder(view())
+        .problems().stream()
+            .map(problem -> "[" + problem.code().orElseThrow().value() + "] " + problem.text())
+            .collect(Collectors.joining("\n"));
+  }
 
-private ApiView view() {
-Controller node = cluster.node(leader);
-return new ApiView(cluster.wall(), leader, node.record(), node.definitions(), node.term(), node.leader(),
-node.leaderView(new Now(new MonoTime(cluster.nanos()), cluster.wall(), true, false)), node.report(),
-new ClusterStatus.QuorumStatus(true, 2, 2, 2, "", Optional.empty()), new TreeMap<>(), new TreeMap<>(), Build.NEWEST, MetricFacts.Counts.NONE);
-}
+  private ApiView view() {
+    Controller node = cluster.node(leader);
+    return new ApiView(
+        cluster.wall(),
+        leader,
+        node.record(),
+        node.definitions(),
+        node.term(),
+        node.leader(),
+        node.leaderView(new Now(new MonoTime(cluster.nanos()), cluster.wall(), true, false)),
+        node.report(),
+        new ClusterStatus.QuorumStatus(true, 2, 2, 2, "", Optional.empty()),
+        new TreeMap<>(),
+        new TreeMap<>(),
+        Build.NEWEST,
+        MetricFacts.Counts.NONE);
+  }
 }

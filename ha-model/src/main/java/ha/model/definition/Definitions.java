@@ -113,11 +113,23 @@ public record Definitions(
   }
 
   /** The same with other constraints. */
-public Definitions withConstraints(List<Constraint> others) {
-return new Definitions(cluster, clusterOptions, nodes, resources, others, fenceDevices, fencingTopology, resourceDefaults, operationDefaults, tags, access, alerts);
-}
+  public Definitions withConstraints(List<Constraint> others) {
+    return new Definitions(
+        cluster,
+        clusterOptions,
+        nodes,
+        resources,
+        others,
+        fenceDevices,
+        fencingTopology,
+        resourceDefaults,
+        operationDefaults,
+        tags,
+        access,
+        alerts);
+  }
 
-/** The same with other defaults of operations. */
+  /** The same with other defaults of operations. */
   public Definitions withOperationDefaults(List<AttributeSet> sets) {
     return with(clusterOptions, nodes, sets);
   }

@@ -20,11 +20,11 @@ public final class OptionNames {
     public static final String STARTUP_FENCING = "startup-fencing";
     public static final String MIGRATION_LIMIT = "migration-limit";
     public static final String HARDWARE_MONITORING = "hardware-monitoring";
-public static final String HARDWARE_INTERVAL = "hardware-interval";
-public static final String EVACUATION = "evacuation";
-public static final String EVACUATION_DELAY = "evacuation-delay";
-public static final String EVACUATION_HOST_FAULTS = "evacuation-host-faults";
-public static final String CONCURRENT_FENCING = "concurrent-fencing";
+    public static final String HARDWARE_INTERVAL = "hardware-interval";
+    public static final String EVACUATION = "evacuation";
+    public static final String EVACUATION_DELAY = "evacuation-delay";
+    public static final String EVACUATION_HOST_FAULTS = "evacuation-host-faults";
+    public static final String CONCURRENT_FENCING = "concurrent-fencing";
     public static final String PRIORITY_FENCING_DELAY = "priority-fencing-delay";
     public static final String MAINTENANCE = "maintenance";
     public static final String STOP_ALL_RESOURCES = "stop-all-resources";

@@ -22,16 +22,21 @@ public record SensorReading(
     MEMORY,
     BOND;
 
-/** The name in messages. */
-public String text() { return this == RAID ? "RAID array" : name().toLowerCase(Locale.ROOT).replace('_', ' '); }
-}
+    /** The name in messages. */
+    public String text() {
+      return this == RAID ? "RAID array" : name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+  }
 
   /** A component that cannot be read is {@link #UNKNOWN}: neither healthy nor faulty. */
   public enum Condition {
     OK,
     WARNING,
-    CRITICAL, UNKNOWN;
+    CRITICAL,
+    UNKNOWN;
 
-public boolean isFault() { return this == WARNING || this == CRITICAL; }
-}
+    public boolean isFault() {
+      return this == WARNING || this == CRITICAL;
+    }
+  }
 }

@@ -69,20 +69,35 @@ public sealed interface OperatorOverride {
   /**
    * A move in progress: the resource leaves {@code from} for {@code to} (or wherever is best). Ends
    * when it has arrived or {@code expires}; nothing is left behind.
- *
- * @param evacuation true if the cluster moves a VM off failing hardware; such a move stays active after the VM has arrived
- */
-record Move(ResourceId resource, Optional<NodeName> from, Optional<NodeName> to, Optional<Instant> expires, @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> evacuation) implements OperatorOverride {
-private static final String KIND = "move/";
+   *
+   * @param evacuation true if the cluster moves a VM off failing hardware; such a move stays active
+   *     after the VM has arrived
+   */
+  record Move(
+      ResourceId resource,
+      Optional<NodeName> from,
+      Optional<NodeName> to,
+      Optional<Instant> expires,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> evacuation)
+      implements OperatorOverride {
+    private static final String KIND = "move/";
 
-/** An administrator's move. */
-public Move(ResourceId resource, Optional<NodeName> from, Optional<NodeName> to, Optional<Instant> expires) { this(resource, from, to, expires, Optional.empty()); }
+    /** An administrator's move. */
+    public Move(
+        ResourceId resource,
+        Optional<NodeName> from,
+        Optional<NodeName> to,
+        Optional<Instant> expires) {
+      this(resource, from, to, expires, Optional.empty());
+    }
 
-public static Move evacuating(ResourceId vm, NodeName from, NodeName to) {
-return new Move(vm, Optional.of(from), Optional.of(to), Optional.empty(), Optional.of(true));
-}
+    public static Move evacuating(ResourceId vm, NodeName from, NodeName to) {
+      return new Move(vm, Optional.of(from), Optional.of(to), Optional.empty(), Optional.of(true));
+    }
 
-public boolean evacuates() { return evacuation.orElse(false) && from.isPresent() && to.isPresent(); }
+    public boolean evacuates() {
+      return evacuation.orElse(false) && from.isPresent() && to.isPresent();
+    }
 
     @Override
     public String key() {

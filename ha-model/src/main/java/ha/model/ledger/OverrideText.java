@@ -21,8 +21,9 @@ final class OverrideText {
               + o.resource()
               + " was set to "
               + o.role().name().toLowerCase(Locale.ROOT);
-      case OperatorOverride.Move o when o.evacuates() -> "the evacuation of " + o.resource() + " to " + o.to().orElseThrow() + " was started";
-case OperatorOverride.Move o ->
+      case OperatorOverride.Move o when o.evacuates() ->
+          "the evacuation of " + o.resource() + " to " + o.to().orElseThrow() + " was started";
+      case OperatorOverride.Move o ->
           "a move of "
               + o.resource()
               + o.to().map(node -> " to " + node).orElse("")

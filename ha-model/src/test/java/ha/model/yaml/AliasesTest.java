@@ -99,11 +99,15 @@ final class AliasesTest {
         .contains("migration-limit");
   }
 
-@Test void evacuationNeedsUpgradedNodesAndMonitoring() {
-String text = "cluster: {name: c, fencing: false, evacuation: true, hardware-monitoring: false}\nnodes: {a: {links: [10.0.0.1]}}\n";
-assertThat(new YamlReader().read("file", text).findings()).anyMatch(finding -> finding.message().startsWith("'evacuation' has no effect"));
-assertThat(YamlReader.errorsBeforeUpgrade("file", text)).hasSize(2);
-}
+  @Test
+  void evacuationNeedsUpgradedNodesAndMonitoring() {
+    String text =
+        "cluster: {name: c, fencing: false, evacuation: true, hardware-monitoring: false}\n"
+            + "nodes: {a: {links: [10.0.0.1]}}\n";
+    assertThat(new YamlReader().read("file", text).findings())
+        .anyMatch(finding -> finding.message().startsWith("'evacuation' has no effect"));
+    assertThat(YamlReader.errorsBeforeUpgrade("file", text)).hasSize(2);
+  }
 
   @Test
   void aResourceOverridesItsTemplateUnderEitherName() {

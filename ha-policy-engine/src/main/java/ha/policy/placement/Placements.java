@@ -181,7 +181,9 @@ public final class Placements {
     return scores(r).contributions(node.index).stream()
         .filter(c -> c.definition().filter(Move::isKey).isPresent())
         .flatMap(c -> c.score().stream())
-// An evacuation has a finite score, and no administrator has requested it.
-.filter(score -> score.isInfinite() || score.isMinusInfinite()).mapToInt(Score::value).sum();
+        // An evacuation has a finite score, and no administrator has requested it.
+        .filter(score -> score.isInfinite() || score.isMinusInfinite())
+        .mapToInt(Score::value)
+        .sum();
   }
 }

@@ -1,49 +1,67 @@
 package ha.daemon.api.evacuation;
 
-import ha.model.event.ClusterEvents;
-import ha.model.ledger.ClusterRecord;
-import ha.model.message.Described;
 import ha.model.Durations;
-import ha.model.hardware.HardwareSettings;
-import ha.model.ledger.HistoryEvent;
-import java.time.Instant;
-import ha.model.ledger.LedgerEntry;
-import java.util.List;
 import ha.model.NodeName;
-import ha.model.ledger.OperatorOverride;
-import java.util.Optional;
 import ha.model.Phrases;
+import ha.model.event.ClusterEvents;
+import ha.model.hardware.HardwareSettings;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.HistoryEvent;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
+import ha.model.message.Described;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
 /** The history events that the evacuation depends on. They survive a change of the leader. */
 public record EvacuationHistory(ClusterRecord record, HardwareSettings settings) {
-/** A serious hardware fault has lasted for the evacuation delay. */
-public record HardwareDegraded(NodeName node, List<String> components) implements Described {
-@Override public String text() { return node + " has a hardware fault: " + Phrases.list(components); }
-}
+  /** A serious hardware fault has lasted for the evacuation delay. */
+  public record HardwareDegraded(NodeName node, List<String> components) implements Described {
+    @Override
+    public String text() {
+      return node + " has a hardware fault: " + Phrases.list(components);
+    }
+  }
 
-/** The node has reported no serious fault for the evacuation delay. */
-public record HardwareRecovered(NodeName node) implements Described {
-@Override public String text() { return node + " no longer reports a serious hardware fault"; }
-}
+  /** The node has reported no serious fault for the evacuation delay. */
+  public record HardwareRecovered(NodeName node) implements Described {
+    @Override
+    public String text() {
+      return node + " no longer reports a serious hardware fault";
+    }
+  }
 
-/** When the current fault of the node started. */
-Optional<Instant> degradedSince(NodeName node) {
-return record.history().reversed().stream().filter(event -> event.node().equals(Optional.of(node)))
-.filter(event -> event.is(HardwareDegraded.class) || event.is(HardwareRecovered.class)).findFirst()
-.filter(event -> event.is(HardwareDegraded.class)).map(event -> event.at().minus(settings.delay()));
-}
+  /** When the current fault of the node started. */
+  Optional<Instant> degradedSince(NodeName node) {
+    return record.history().reversed().stream()
+        .filter(event -> event.node().equals(Optional.of(node)))
+        .filter(event -> event.is(HardwareDegraded.class) || event.is(HardwareRecovered.class))
+        .findFirst()
+        .filter(event -> event.is(HardwareDegraded.class))
+        .map(event -> event.at().minus(settings.delay()));
+  }
 
-/** Why earlier moves of the VM rule out this one. */
-Optional<String> objection(OperatorOverride.Move move, Instant now) {
-Instant faultStart = move.from().flatMap(this::degradedSince).orElse(now);
-for (HistoryEvent event : record.history().reversed()) {
-if (!event.field("key").equals(move.key())) { continue; }
-boolean automatic = event.author().equals(LedgerEntry.CLUSTER);
-if (!automatic && event.at().isAfter(faultStart)) {
-return Optional.of(event.author() + " moved it, or canceled its move, during this fault");
-}
-if (automatic && event.is(ClusterEvents.OverrideSet.class) && event.at().plus(settings.cooldown()).isAfter(now)) {
-return Optional.of("its last evacuation started less than " + Durations.text(settings.cooldown()) + " ago");
-}}
-return Optional.empty();
-}
+  /** Why earlier moves of the VM rule out this one. */
+  Optional<String> objection(OperatorOverride.Move move, Instant now) {
+    Instant faultStart = move.from().flatMap(this::degradedSince).orElse(now);
+    for (HistoryEvent event : record.history().reversed()) {
+      if (!event.field("key").equals(move.key())) {
+        continue;
+      }
+      boolean automatic = event.author().equals(LedgerEntry.CLUSTER);
+      if (!automatic && event.at().isAfter(faultStart)) {
+        return Optional.of(event.author() + " moved it, or canceled its move, during this fault");
+      }
+      if (automatic
+          && event.is(ClusterEvents.OverrideSet.class)
+          && event.at().plus(settings.cooldown()).isAfter(now)) {
+        return Optional.of(
+            "its last evacuation started less than "
+                + Durations.text(settings.cooldown())
+                + " ago");
+      }
+    }
+    return Optional.empty();
+  }
 }

@@ -1,92 +1,131 @@
 package ha.daemon.api.evacuation;
 
-import ha.daemon.api.view.ApiView;
+import ha.api.ResourceStatus;
 import ha.daemon.api.replica.CurrentReplicas;
-import ha.daemon.controller.plan.Decider;
-import ha.model.plan.Decision;
-import ha.model.definition.Definitions;
-import java.time.Duration;
-import ha.daemon.controller.plan.EvacuationGuard;
-import ha.daemon.controller.state.FailureRules;
-import ha.model.message.Fix;
+import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.InstanceStates;
+import ha.daemon.api.view.PlanSummaries;
+import ha.daemon.api.whatif.MemoryCapacity;
+import ha.daemon.controller.plan.Decider;
+import ha.daemon.controller.plan.EvacuationGuard;
+import ha.daemon.controller.plan.PlanInputs;
+import ha.daemon.controller.state.FailureRules;
+import ha.daemon.controller.state.NodeReport;
+import ha.model.NodeName;
+import ha.model.OperationKey;
+import ha.model.Phrases;
+import ha.model.ResourceId;
+import ha.model.Score;
+import ha.model.definition.Definitions;
+import ha.model.definition.MigrationVolumes;
+import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
+import ha.model.plan.Decision;
+import ha.model.plan.Plan;
+import ha.model.plan.Reason;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import ha.daemon.api.whatif.MemoryCapacity;
-import ha.model.definition.MigrationVolumes;
-import ha.model.NodeName;
-import ha.daemon.controller.state.NodeReport;
-import ha.model.OperationKey;
-import ha.model.ledger.OperatorOverride;
 import java.util.Optional;
-import ha.model.Phrases;
-import ha.model.plan.Plan;
-import ha.daemon.controller.plan.PlanInputs;
-import ha.daemon.api.view.PlanSummaries;
-import ha.model.definition.ResourceDefinition.Primitive;
-import ha.model.plan.Reason;
-import ha.model.ResourceId;
-import ha.api.ResourceStatus;
-import ha.model.Score;
 import java.util.Set;
 import java.util.stream.Stream;
+
 /** Checks that one VM can migrate live without affecting any other resource. */
 record MigrationCheck(ApiView view, Definitions definitions, Decider decider, Primitive vm) {
-boolean runsOn(NodeName node) {
-return InstanceStates.of(view.reports().getOrDefault(node, NodeReport.EMPTY), vm.id().value()) != ResourceStatus.State.STOPPED;
-}
+  boolean runsOn(NodeName node) {
+    return InstanceStates.of(view.reports().getOrDefault(node, NodeReport.EMPTY), vm.id().value())
+        != ResourceStatus.State.STOPPED;
+  }
 
+  /** Why the VM cannot be evacuated to any node. */
+  Optional<String> objection() {
+    OperationKey migration = new OperationKey(vm.id(), "migrate_to", Duration.ZERO);
+    if (!FailureRules.reaction(vm, migration, definitions, view.at()).equals(Optional.of("stay"))) {
+      return Optional.of(
+          "it needs 'live-migration: true' and 'operations: {migrate_to: {on-fail: stay}}', so that"
+              + " a move cannot restart it");
+    }
+    if (Stream.concat(Stream.of(vm.id()), ownVolumes().stream())
+        .anyMatch(id -> view.record().activeJob(id).isPresent())) {
+      return Optional.of("a job is changing it or its volume");
+    }
+    return MemoryCapacity.whyUnknown(vm, definitions, view)
+        .map(why -> "it is unknown whether it fits on another node, because " + why);
+  }
 
-/** Why the VM cannot be evacuated to any node. */
-Optional<String> objection() {
-OperationKey migration = new OperationKey(vm.id(), "migrate_to", Duration.ZERO);
-if (!FailureRules.reaction(vm, migration, definitions, view.at()).equals(Optional.of("stay"))) {
-return Optional.of("it needs 'live-migration: true' and 'operations: {migrate_to: {on-fail: stay}}', so that a move cannot restart it");
-}
-if (Stream.concat(Stream.of(vm.id()), ownVolumes().stream()).anyMatch(id -> view.record().activeJob(id).isPresent())) {
-return Optional.of("a job is changing it or its volume");
-}
-return MemoryCapacity.whyUnknown(vm, definitions, view).map(why -> "it is unknown whether it fits on another node, because " + why);
-}
+  /** Why the VM cannot be evacuated to {@code target}. */
+  Optional<String> objection(NodeName source, NodeName target) {
+    LedgerEntry entry =
+        new LedgerEntry.OverrideSet(
+            view.at(),
+            OperatorOverride.Move.evacuating(vm.id(), source, target),
+            LedgerEntry.CLUSTER,
+            "");
+    PlanInputs inputs = PlanSummaries.inputsAfter(List.of(entry), definitions, view);
+    Map<ResourceId, ResourceId> owners = MigrationVolumes.of(definitions);
+    // The VM may use a volume without an owner, for example through a cluster file system.
+    return staleVolumes(target)
+        .filter(volume -> owners.getOrDefault(volume, vm.id()).equals(vm.id()))
+        .findFirst()
+        .map(volume -> "the replica of " + volume + " on " + target + " is not up to date")
+        .or(() -> sideEffect(inputs, target))
+        .or(() ->
+            sideEffect(MemoryCapacity.enforced(inputs), target)
+                .map(_ -> target + " does not have enough free capacity"));
+  }
 
-/** Why the VM cannot be evacuated to {@code target}. */
-Optional<String> objection(NodeName source, NodeName target) {
-LedgerEntry entry = new LedgerEntry.OverrideSet(view.at(), OperatorOverride.Move.evacuating(vm.id(), source, target), LedgerEntry.CLUSTER, "");
-PlanInputs inputs = PlanSummaries.inputsAfter(List.of(entry), definitions, view);
-Map<ResourceId, ResourceId> owners = MigrationVolumes.of(definitions);
-// The VM may use a volume without an owner, for example through a cluster file system.
-return staleVolumes(target).filter(volume -> owners.getOrDefault(volume, vm.id()).equals(vm.id())).findFirst()
-.map(volume -> "the replica of " + volume + " on " + target + " is not up to date")
-.or(() -> sideEffect(inputs, target))
-.or(() -> sideEffect(MemoryCapacity.enforced(inputs), target).map(_ -> target + " does not have enough free capacity"));
-}
+  boolean hasStaleReplicaOn(NodeName node) {
+    return staleVolumes(node).anyMatch(ownVolumes()::contains);
+  }
 
-boolean hasStaleReplicaOn(NodeName node) { return staleVolumes(node).anyMatch(ownVolumes()::contains); }
+  private List<ResourceId> ownVolumes() {
+    return MigrationVolumes.of(definitions).entrySet().stream()
+        .filter(owned -> owned.getValue().equals(vm.id()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
 
-private List<ResourceId> ownVolumes() {
-return MigrationVolumes.of(definitions).entrySet().stream().filter(owned -> owned.getValue().equals(vm.id())).map(Map.Entry::getKey).toList();
-}
+  private Stream<ResourceId> staleVolumes(NodeName node) {
+    return new CurrentReplicas(view)
+        .all().volumes().stream()
+            .filter(volume -> volume.nodes().contains(node) && !volume.current().contains(node))
+            .map(volume -> new ResourceId(volume.resource()));
+  }
 
-private Stream<ResourceId> staleVolumes(NodeName node) {
-return new CurrentReplicas(view).all().volumes().stream().filter(volume -> volume.nodes().contains(node) && !volume.current().contains(node)).map(volume -> new ResourceId(volume.resource()));
-}
+  private Optional<String> sideEffect(PlanInputs inputs, NodeName target) {
+    // Not through PlanInputs.decide, whose guard would hide the interruptions.
+    Plan plan = decider.decide(inputs.definitions(), inputs.snapshot(), inputs.at());
+    Set<ResourceId> interrupted = EvacuationGuard.interrupted(plan, definitions);
+    if (!interrupted.isEmpty()) {
+      return Optional.of(
+          "the move would stop or restart " + Phrases.few(List.copyOf(interrupted), 5, ", "));
+    }
+    List<Decision> migrations =
+        plan.decisions().stream()
+            .filter(d -> d.kind() == Decision.Kind.MIGRATE && !d.blocked())
+            .toList();
+    if (migrations.stream()
+        .noneMatch(d -> d.resource().equals(vm.id()) && d.to().equals(Optional.of(target)))) {
+      return Optional.of(whyItStays(plan, target));
+    }
+    return migrations.stream()
+        .filter(d -> !d.resource().equals(vm.id()))
+        .findFirst()
+        .map(d -> d.resource() + " would have to move at the same time");
+  }
 
-private Optional<String> sideEffect(PlanInputs inputs, NodeName target) {
-// Not through PlanInputs.decide, whose guard would hide the interruptions.
-Plan plan = decider.decide(inputs.definitions(), inputs.snapshot(), inputs.at());
-Set<ResourceId> interrupted = EvacuationGuard.interrupted(plan, definitions);
-if (!interrupted.isEmpty()) { return Optional.of("the move would stop or restart " + Phrases.few(List.copyOf(interrupted), 5, ", ")); }
-List<Decision> migrations = plan.decisions().stream().filter(d -> d.kind() == Decision.Kind.MIGRATE && !d.blocked()).toList();
-if (migrations.stream().noneMatch(d -> d.resource().equals(vm.id()) && d.to().equals(Optional.of(target)))) { return Optional.of(whyItStays(plan, target)); }
-return migrations.stream().filter(d -> !d.resource().equals(vm.id())).findFirst().map(d -> d.resource() + " would have to move at the same time");
-}
-
-private String whyItStays(Plan plan, NodeName target) {
-return plan.decisions().stream().filter(decision -> decision.base().equals(vm.id())).flatMap(decision -> decision.nodes().stream())
-.flatMap(verdict -> {
-Score decisive = verdict.node().equals(target) ? Score.MINUS_INFINITY : Score.INFINITY;
-return verdict.contributions().stream().filter(reason -> reason.score().equals(Optional.of(decisive)));
-}).map(Reason::text).findFirst().orElse("the configuration does not allow a move to " + target);
-}
+  private String whyItStays(Plan plan, NodeName target) {
+    return plan.decisions().stream()
+        .filter(decision -> decision.base().equals(vm.id()))
+        .flatMap(decision -> decision.nodes().stream())
+        .flatMap(verdict -> {
+          Score decisive = verdict.node().equals(target) ? Score.MINUS_INFINITY : Score.INFINITY;
+          return verdict.contributions().stream()
+              .filter(reason -> reason.score().equals(Optional.of(decisive)));
+        })
+        .map(Reason::text)
+        .findFirst()
+        .orElse("the configuration does not allow a move to " + target);
+  }
 }

@@ -23,7 +23,8 @@ final class HostWarnings {
     List<StatusProblem> found = new ArrayList<>();
     for (var report : situation.reports().entrySet()) {
       for (var attribute : report.getValue().attributes().entrySet()) {
-        if (HostProblem.isAttribute(attribute.getKey()) && !SensorReport.isAttribute(attribute.getKey())) {
+        if (HostProblem.isAttribute(attribute.getKey())
+            && !SensorReport.isAttribute(attribute.getKey())) {
           HostProblem.read(attribute.getValue())
               .ifPresent(
                   problem -> found.add(warning(report.getKey(), attribute.getKey(), problem)));

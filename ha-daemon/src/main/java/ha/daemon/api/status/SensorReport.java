@@ -1,15 +1,15 @@
 package ha.daemon.api.status;
 
 import ha.api.ApiJson;
-import ha.model.json.Json;
-import java.util.List;
-import ha.model.NodeName;
-import java.util.Optional;
 import ha.api.NodeHardware.Sensor;
-import ha.model.hardware.SensorReading;
-import ha.model.key.Spelling;
 import ha.api.NodeHardware.Source;
+import ha.model.NodeName;
+import ha.model.hardware.SensorReading;
+import ha.model.json.Json;
+import ha.model.key.Spelling;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The latest readings of one source. Like a {@link HostProblem}, it is an attribute of the
@@ -18,26 +18,39 @@ import java.nio.charset.StandardCharsets;
  * @param failure why there are no readings
  */
 public record SensorReport(List<Sensor> sensors, Optional<String> failure) {
-static final String PREFIX = "#host/hardware/";
+  static final String PREFIX = "#host/hardware/";
 
-public SensorReport { sensors = List.copyOf(sensors); }
+  public SensorReport {
+    sensors = List.copyOf(sensors);
+  }
 
-public static SensorReport of(List<SensorReading> readings) {
-return new SensorReport(readings.stream().map(Sensor::of).toList(), Optional.empty());
-}
+  public static SensorReport of(List<SensorReading> readings) {
+    return new SensorReport(readings.stream().map(Sensor::of).toList(), Optional.empty());
+  }
 
-public static SensorReport failed(String why) { return new SensorReport(List.of(), Optional.of(why)); }
+  public static SensorReport failed(String why) {
+    return new SensorReport(List.of(), Optional.of(why));
+  }
 
-/** The name of the attribute with readings of {@code node}, whichever node reports them. */
-public static String attribute(NodeName node, Source source) { return PREFIX + node + "/" + Spelling.of(source); }
+  /** The name of the attribute with readings of {@code node}, whichever node reports them. */
+  public static String attribute(NodeName node, Source source) {
+    return PREFIX + node + "/" + Spelling.of(source);
+  }
 
-static boolean isAttribute(String name) { return name.startsWith(PREFIX); }
+  static boolean isAttribute(String name) {
+    return name.startsWith(PREFIX);
+  }
 
-/** The value of the attribute. */
-public String write() { return Json.text(this); }
+  /** The value of the attribute. */
+  public String write() {
+    return Json.text(this);
+  }
 
-static SensorReport read(String value) {
-try { return ApiJson.read(value.getBytes(StandardCharsets.UTF_8), SensorReport.class);
-} catch (IllegalArgumentException e) { return failed("the report is too large, or comes from a newer version"); }
-}
+  static SensorReport read(String value) {
+    try {
+      return ApiJson.read(value.getBytes(StandardCharsets.UTF_8), SensorReport.class);
+    } catch (IllegalArgumentException e) {
+      return failed("the report is too large, or comes from a newer version");
+    }
+  }
 }

@@ -141,7 +141,8 @@ public record StatusBuilder(ApiView situation) {
         Optional.ofNullable(situation.programs().get(name)).map(Program::version),
         installed(name, standing),
         attributes(name, definitions),
-        Optional.of(situation.isBooting(name)), new HardwareReadings(situation).of(name));
+        Optional.of(situation.isBooting(name)),
+        new HardwareReadings(situation).of(name));
   }
 
   /** A node is lost since its last heartbeat, also if no leader could record the loss yet. */
@@ -234,8 +235,8 @@ public record StatusBuilder(ApiView situation) {
         .ifPresent(l -> all.addAll(JobProblems.of(situation.record(), l.members().keySet())));
     all.addAll(AlertFailures.problems(situation));
     all.addAll(HostWarnings.problems(situation));
-all.addAll(new HardwareReadings(situation).problems());
-all.addAll(EvacuationStatus.of(situation).problems());
+    all.addAll(new HardwareReadings(situation).problems());
+    all.addAll(EvacuationStatus.of(situation).problems());
     situation.diagnosis().problems().stream()
         .filter(problem -> noQuorum.filter(shown -> isSame(shown, problem)).isEmpty())
         .forEach(all::add);

@@ -16,18 +16,13 @@ import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.Score;
 import ha.model.definition.AgentTrait;
-import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
-import ha.model.definition.NodeDefinition;
-import ha.model.definition.OptionNames;
-import ha.model.definition.ResourceDefinition;
 import ha.model.ledger.LedgerEntry;
 import ha.model.plan.Placement;
 import ha.model.plan.Plan;
 import ha.model.plan.Reason;
 import ha.model.snapshot.CannotRun;
 import ha.model.snapshot.Snapshot;
-import ha.policy.facts.ReportedMemory;
 import ha.policy.whatif.SnapshotAfterPlan;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,7 +32,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -116,7 +110,8 @@ public final class FailoverCheck {
 
   private PredictedLoss lossOf(NodeName node) {
     WhatIfHandler loss =
-        WhatIfHandler.predict(List.of(node), view, definitions, MemoryCapacity.enforced(inputs), decider);
+        WhatIfHandler.predict(
+            List.of(node), view, definitions, MemoryCapacity.enforced(inputs), decider);
     Set<ResourceId> running = placed(withoutLoss, Role::isActive, _ -> true);
     Set<ResourceId> lostRoles = placed(withoutLoss, Role.PROMOTED::equals, node::equals);
     lostRoles.removeAll(
@@ -196,9 +191,12 @@ public final class FailoverCheck {
             .allMatch(node -> node.equals(lost) || forbidden.contain(resource, node));
   }
 
-private Optional<String> uncheckedMemory(ResourceFate fate) {
-return indexed.primitive(fate.name()).filter(resource -> resource.agent().has(AgentTrait.VIRTUAL_MACHINE)).flatMap(vm -> MemoryCapacity.whyUnknown(vm, definitions, view));
-}
+  private Optional<String> uncheckedMemory(ResourceFate fate) {
+    return indexed
+        .primitive(fate.name())
+        .filter(resource -> resource.agent().has(AgentTrait.VIRTUAL_MACHINE))
+        .flatMap(vm -> MemoryCapacity.whyUnknown(vm, definitions, view));
+  }
 
   private SortedMap<String, String> attributes(NodeName node) {
     return view.record().attributes().getOrDefault(node, Collections.emptySortedMap());

@@ -1,24 +1,25 @@
 package ha.daemon.api.whatif;
 
 import ha.daemon.api.view.ApiView;
-import java.util.ArrayList;
+import ha.daemon.controller.plan.PlanInputs;
+import ha.model.Score;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
-import java.util.List;
-import java.util.Map;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.OptionNames;
-import java.util.Optional;
-import ha.daemon.controller.plan.PlanInputs;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.policy.facts.ReportedMemory;
-import ha.model.Score;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+
 /** Helps to predict whether a VM fits on another node. */
 public final class MemoryCapacity {
-private MemoryCapacity() {}
+  private MemoryCapacity() {}
 
   /** A VM does not start without its memory, even if the cluster does not place it by memory. */
   public static PlanInputs enforced(PlanInputs inputs) {
@@ -41,19 +42,20 @@ private MemoryCapacity() {}
         : inputs;
   }
 
-/** The missing setting that prevents a prediction. */
-public static Optional<String> whyUnknown(Primitive vm, Definitions definitions, ApiView view) {
+  /** The missing setting that prevents a prediction. */
+  public static Optional<String> whyUnknown(Primitive vm, Definitions definitions, ApiView view) {
     for (NodeDefinition node : definitions.withoutWitnesses().nodes().values()) {
       if (AttributeSet.first(node.utilization(), ReportedMemory.KIND).isEmpty()) {
         return Optional.of("the node " + node.name() + " has no 'utilization: {memory: …}'");
       }
     }
     List<SortedMap<String, String>> reported =
-        view.reports().keySet().stream().flatMap(node -> Stream.ofNullable(view.record().attributes().get(node))).toList();
+        view.reports().keySet().stream()
+            .flatMap(node -> Stream.ofNullable(view.record().attributes().get(node)))
+            .toList();
     boolean known =
         AttributeSet.first(vm.utilization(), ReportedMemory.KIND).isPresent()
             || ReportedMemory.of(vm.id(), reported, List.of(1L)).isPresent();
     return known ? Optional.empty() : Optional.of(vm.id() + " has no 'utilization: {memory: …}'");
   }
-
 }

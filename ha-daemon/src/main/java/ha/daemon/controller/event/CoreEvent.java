@@ -1,8 +1,5 @@
 package ha.daemon.controller.event;
 
-import ha.model.ledger.ClusterRecord;
-import ha.model.ledger.LedgerEntry;
-import ha.model.ledger.Revision;
 import ha.api.NodeStatus.LinkStatus;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
@@ -17,6 +14,9 @@ import ha.membership.agreement.PeerMessage;
 import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.Revision;
 import ha.model.snapshot.OperationRecord;
 import java.util.List;
 import java.util.Optional;
@@ -96,16 +96,21 @@ public sealed interface CoreEvent {
   record WokenUp() implements ForController {}
 
   /** Log entries that the evacuation check has derived from the cluster state {@code basis}. */
-record EvacuationDecided(ClusterRecord basis, List<LedgerEntry> entries) implements ForController {
-public EvacuationDecided { entries = List.copyOf(entries); }
+  record EvacuationDecided(ClusterRecord basis, List<LedgerEntry> entries)
+      implements ForController {
+    public EvacuationDecided {
+      entries = List.copyOf(entries);
+    }
 
-/** False if the membership, the configuration or an override has changed since the check. */
-public boolean appliesTo(ClusterRecord record) {
-return basis.term().equals(record.term()) && basis.revision().map(Revision::number).equals(record.revision().map(Revision::number)) && basis.overrides().equals(record.overrides());
-}
-}
+    /** False if the membership, the configuration or an override has changed since the check. */
+    public boolean appliesTo(ClusterRecord record) {
+      return basis.term().equals(record.term())
+          && basis.revision().map(Revision::number).equals(record.revision().map(Revision::number))
+          && basis.overrides().equals(record.overrides());
+    }
+  }
 
-/** Shut down cleanly. */
+  /** Shut down cleanly. */
   record LeaveRequested() implements ForController {}
 
   // ---- for the API ---------------------------------------------------------------------------

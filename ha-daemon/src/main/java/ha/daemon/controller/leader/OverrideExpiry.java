@@ -61,7 +61,7 @@ public final class OverrideExpiry {
       for (OverrideFact fact : view.record().overrides()) {
         if (fact.override() instanceof OperatorOverride.Move move
             && !move.evacuates()
-&& !mayBePulledBack(move, leadership, view)) {
+            && !mayBePulledBack(move, leadership, view)) {
           Supplier<PlanInputs> without = leadership.inputs(view, Optional.of(fact), step.wall());
           pendingPlans.ask(this, without, judge(fact, move, seen, leadership), step);
         }

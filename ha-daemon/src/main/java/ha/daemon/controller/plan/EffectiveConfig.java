@@ -83,7 +83,7 @@ public final class EffectiveConfig {
    */
   static List<OverrideFact> overrides(Definitions definitions, ClusterRecord record) {
     List<OverrideFact> all = new ArrayList<>(record.overrides());
-all.removeIf(fact -> EvacuationGuard.hasFailed(fact, definitions, record));
+    all.removeIf(fact -> EvacuationGuard.hasFailed(fact, definitions, record));
     if (record.nodes().values().stream().allMatch(fact -> fact.keeps().isEmpty())) {
       return all;
     }
@@ -216,7 +216,7 @@ all.removeIf(fact -> EvacuationGuard.hasFailed(fact, definitions, record));
     Optional<Role> role =
         isPromotable(move.resource()) ? Optional.of(Role.PROMOTED) : Optional.empty();
     Score attraction = move.evacuates() ? EvacuationGuard.SCORE : Score.INFINITY;
-Score score = move.to().isPresent() ? attraction : Score.MINUS_INFINITY;
+    Score score = move.to().isPresent() ? attraction : Score.MINUS_INFINITY;
     move.to()
         .or(move::from)
         .ifPresent(node -> locate(move.key(), move.resource(), role, node, score));

@@ -1,74 +1,105 @@
 package ha.daemon.controller.plan;
 
-import ha.model.ledger.ClusterRecord;
-import java.util.Optional;
-import ha.model.ledger.ClusterRecord.OverrideFact;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import ha.model.definition.Constraint;
-import ha.model.plan.Decision;
-import ha.model.definition.Definitions;
-import java.util.function.Function;
-import java.util.List;
-import ha.model.definition.MigrationVolumes;
 import ha.model.NodeName;
-import ha.model.ledger.OperatorOverride;
-import ha.model.plan.Plan;
 import ha.model.ResourceId;
 import ha.model.Score;
-import java.util.Set;
-import java.util.TreeSet;
+import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.Location;
 import ha.model.definition.Constraint.Preference;
 import ha.model.definition.Constraint.Selector;
+import ha.model.definition.Definitions;
+import ha.model.definition.MigrationVolumes;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.OperatorOverride;
+import ha.model.plan.Decision;
+import ha.model.plan.Plan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Ignores an evacuation in every plan in which it would interrupt a resource. The cluster can
  * change between the check of an evacuation and its execution.
  */
 public final class EvacuationGuard {
-/** Higher than ordinary preferences, but finite, so that pins and manual moves win. */
-static final Score SCORE = new Score(100_000);
+  /** Higher than ordinary preferences, but finite, so that pins and manual moves win. */
+  static final Score SCORE = new Score(100_000);
 
-private EvacuationGuard() {}
+  private EvacuationGuard() {}
 
-static Plan plan(Definitions definitions, Function<Definitions, Plan> scheduler) {
-Plan plan = scheduler.apply(definitions);
-List<Constraint> others = new ArrayList<>(definitions.constraints());
-if (!others.removeIf(constraint -> isUnfinishedEvacuation(constraint, plan))) { return plan; }
-Set<ResourceId> interrupted = interrupted(plan, definitions);
-if (interrupted.isEmpty()) { return plan; }
-Plan without = scheduler.apply(definitions.withConstraints(others));
-return interrupted(without, definitions).containsAll(interrupted) ? plan : without;
-}
+  static Plan plan(Definitions definitions, Function<Definitions, Plan> scheduler) {
+    Plan plan = scheduler.apply(definitions);
+    List<Constraint> others = new ArrayList<>(definitions.constraints());
+    if (!others.removeIf(constraint -> isUnfinishedEvacuation(constraint, plan))) {
+      return plan;
+    }
+    Set<ResourceId> interrupted = interrupted(plan, definitions);
+    if (interrupted.isEmpty()) {
+      return plan;
+    }
+    Plan without = scheduler.apply(definitions.withConstraints(others));
+    return interrupted(without, definitions).containsAll(interrupted) ? plan : without;
+  }
 
-private static boolean isUnfinishedEvacuation(Constraint constraint, Plan plan) {
-return constraint instanceof Location(String id, Selector.Ids(List<ResourceId> vms), _, Preference.OfNode(NodeName target, Score score), _, _)
-&& OperatorOverride.Move.isKey(id) && score.equals(SCORE)
-&& plan.decisions().stream().filter(decision -> vms.contains(decision.resource())).flatMap(decision -> decision.activeOn().stream()).anyMatch(node -> !node.equals(target));
-}
+  private static boolean isUnfinishedEvacuation(Constraint constraint, Plan plan) {
+    return constraint
+            instanceof
+            Location(
+                String id,
+                Selector.Ids(List<ResourceId> vms),
+                _,
+                Preference.OfNode(NodeName target, Score score),
+                _,
+                _)
+        && OperatorOverride.Move.isKey(id)
+        && score.equals(SCORE)
+        && plan.decisions().stream()
+            .filter(decision -> vms.contains(decision.resource()))
+            .flatMap(decision -> decision.activeOn().stream())
+            .anyMatch(node -> !node.equals(target));
+  }
 
-/** A failed step of a live migration of the VM that has not been cleaned up. */
-public static Optional<ClusterRecord.FailureFact> failure(OperatorOverride.Move move, Definitions definitions, ClusterRecord record) {
-return record.failures().stream().filter(failure -> switch (failure.operation()) {
-case "migrate_to", "migrate_from" -> failure.resource().equals(move.resource());
-case "promote" -> move.to().equals(Optional.of(failure.node())) && move.resource().equals(MigrationVolumes.of(definitions).get(new ResourceId(failure.resource().base())));
-default -> false;
-}).findFirst();
-}
+  /** A failed step of a live migration of the VM that has not been cleaned up. */
+  public static Optional<ClusterRecord.FailureFact> failure(
+      OperatorOverride.Move move, Definitions definitions, ClusterRecord record) {
+    return record.failures().stream()
+        .filter(failure ->
+            switch (failure.operation()) {
+              case "migrate_to", "migrate_from" -> failure.resource().equals(move.resource());
+              case "promote" ->
+                  move.to().equals(Optional.of(failure.node()))
+                      && move.resource()
+                          .equals(
+                              MigrationVolumes.of(definitions)
+                                  .get(new ResourceId(failure.resource().base())));
+              default -> false;
+            })
+        .findFirst();
+  }
 
-/** A failed evacuation has no effect, so that it is not retried before it is removed. */
-static boolean hasFailed(OverrideFact fact, Definitions definitions, ClusterRecord record) {
-return fact.override() instanceof OperatorOverride.Move move && move.evacuates() && failure(move, definitions, record).isPresent();
-}
+  /** A failed evacuation has no effect, so that it is not retried before it is removed. */
+  static boolean hasFailed(OverrideFact fact, Definitions definitions, ClusterRecord record) {
+    return fact.override() instanceof OperatorOverride.Move move
+        && move.evacuates()
+        && failure(move, definitions, record).isPresent();
+  }
 
-/** The resources that a plan stops or demotes, except for volumes that follow their VM. */
-public static Set<ResourceId> interrupted(Plan plan, Definitions definitions) {
-Set<ResourceId> volumes = MigrationVolumes.of(definitions).keySet();
-return plan.decisions().stream().filter(decision -> switch (decision.kind()) {
-case RESTART, RECOVER, MOVE, STOP, RE_PROMOTE -> true;
-case DEMOTE -> !volumes.contains(decision.base());
-case STAY, REMAIN_STOPPED, START, MIGRATE, PROMOTE, RELOAD -> false;
-}).map(Decision::base).collect(Collectors.toCollection(TreeSet::new));
-}
+  /** The resources that a plan stops or demotes, except for volumes that follow their VM. */
+  public static Set<ResourceId> interrupted(Plan plan, Definitions definitions) {
+    Set<ResourceId> volumes = MigrationVolumes.of(definitions).keySet();
+    return plan.decisions().stream()
+        .filter(decision ->
+            switch (decision.kind()) {
+              case RESTART, RECOVER, MOVE, STOP, RE_PROMOTE -> true;
+              case DEMOTE -> !volumes.contains(decision.base());
+              case STAY, REMAIN_STOPPED, START, MIGRATE, PROMOTE, RELOAD -> false;
+            })
+        .map(Decision::base)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
 }

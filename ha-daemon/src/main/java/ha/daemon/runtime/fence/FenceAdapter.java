@@ -90,7 +90,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
   private volatile Incarnation unfencing = Incarnation.UNKNOWN;
   private volatile SortedMap<NodeName, CoreEffect.Watched> watched = new TreeMap<>();
   private volatile Devices devices;
-private volatile Map<DeviceId, BmcDevice> bmcs = Map.of();
+  private volatile Map<DeviceId, BmcDevice> bmcs = Map.of();
   private volatile Supplier<MemberRole> cluster = () -> MemberRole.UNKNOWN;
 
   /** Built devices, why others could not be, and the definitions that all are from. */
@@ -244,11 +244,15 @@ private volatile Map<DeviceId, BmcDevice> bmcs = Map.of();
         .map(CoreEffect.Watched::resetWithin);
   }
 
-  public Map<DeviceId, BmcDevice> bmcs() { return bmcs; }
+  public Map<DeviceId, BmcDevice> bmcs() {
+    return bmcs;
+  }
 
-public boolean isFencing() { return !handles.isEmpty(); }
+  public boolean isFencing() {
+    return !handles.isEmpty();
+  }
 
-public SwapCheck swaps() {
+  public SwapCheck swaps() {
     return swaps;
   }
 
@@ -310,7 +314,7 @@ public SwapCheck swaps() {
     Optional<List<PowerLevel>> own = devices.definitions().map(d -> PowerLevel.of(d, self));
     PowerReadings readings = devices.readings().of(definitions, bmcs);
     devices = new Devices(built, broken, Optional.of(definitions), readings, guard);
-this.bmcs = bmcs;
+    this.bmcs = bmcs;
     if (!own.equals(Optional.of(PowerLevel.of(definitions, self)))) {
       swaps.reset();
     }

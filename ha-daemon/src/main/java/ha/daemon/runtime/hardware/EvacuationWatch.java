@@ -1,81 +1,102 @@
 package ha.daemon.runtime.hardware;
 
-import ha.daemon.call.ApiCall;
-import ha.daemon.api.view.ApiView;
-import ha.model.ledger.ClusterRecord;
-import ha.daemon.controller.event.CoreEvent;
-import java.time.Duration;
-import ha.model.Durations;
+import ha.agents.command.MonoClock;
 import ha.api.Endpoints;
-import ha.daemon.api.status.EvacuationStatus;
+import ha.api.OrderRequest;
+import ha.api.PlanSummary;
 import ha.daemon.api.evacuation.Evacuator;
+import ha.daemon.api.status.EvacuationStatus;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.call.ApiCall;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.core.NodeCore;
+import ha.daemon.runtime.loop.Loop;
+import ha.model.Durations;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.json.Json;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.OperatorOverride;
+import ha.policy.Scheduler;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import ha.model.json.Json;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import ha.daemon.runtime.loop.Loop;
-import ha.agents.command.MonoClock;
-import ha.model.MonoTime;
-import ha.daemon.core.NodeCore;
-import ha.model.NodeName;
-import ha.model.ledger.OperatorOverride;
-import java.util.Optional;
-import ha.api.OrderRequest;
-import ha.model.ledger.ClusterRecord.OverrideFact;
-import ha.api.PlanSummary;
-import ha.policy.Scheduler;
+
 /** Runs the {@link Evacuator} on a thread of its own. */
 final class EvacuationWatch implements AutoCloseable {
-private static final Logger LOG = LoggerFactory.getLogger("had");
-private static final Duration MIN_PAUSE = Duration.ofSeconds(2);
-private static final Duration MAX_PAUSE = Duration.ofSeconds(20);
+  private static final Logger LOG = LoggerFactory.getLogger("had");
+  private static final Duration MIN_PAUSE = Duration.ofSeconds(2);
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(20);
 
-/** The pause is this multiple of the duration of the last check, to limit the CPU use. */
-private static final int PAUSE_FACTOR = 20;
+  /** The pause is this multiple of the duration of the last check, to limit the CPU use. */
+  private static final int PAUSE_FACTOR = 20;
 
-private final Loop loop;
-private final Evacuator evacuator;
-private final ExecutorService thread = Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("evacuation").factory());
+  private final Loop loop;
+  private final Evacuator evacuator;
+  private final ExecutorService thread =
+      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("evacuation").factory());
 
-/** Empty while a check is running. */
-private volatile Optional<MonoTime> due = Optional.of(MonoClock.SYSTEM.now());
+  /** Empty while a check is running. */
+  private volatile Optional<MonoTime> due = Optional.of(MonoClock.SYSTEM.now());
 
-private boolean published;
+  private boolean published;
 
-EvacuationWatch(NodeName self, Loop loop) {
-this.loop = loop;
-this.evacuator = new Evacuator(Scheduler::decide, order -> loop.call(ApiCall.to(Endpoints.PREVIEW, Json.text(new OrderRequest(order)), "had@" + self)).join().orThrow(PlanSummary.class));
-}
+  EvacuationWatch(NodeName self, Loop loop) {
+    this.loop = loop;
+    this.evacuator =
+        new Evacuator(
+            Scheduler::decide,
+            order ->
+                loop.call(
+                        ApiCall.to(
+                            Endpoints.PREVIEW, Json.text(new OrderRequest(order)), "had@" + self))
+                    .join()
+                    .orThrow(PlanSummary.class));
+  }
 
-/** Called by the loop's thread. */
-void tick(NodeCore core, boolean monitoring, MonoTime now) {
-Optional<MonoTime> next = due;
-if (next.isEmpty() || now.before(next.get())) { return; }
-if (core.controller().isLeading() && (monitoring || hasOverrides(core.controller().record()))) {
-due = Optional.empty();
-published = true;
-ApiView view = core.situation();
-thread.execute(() -> check(view, now));
-} else if (published) {
-published = false;
-loop.post(new CoreEvent.AttributeSet(EvacuationStatus.ATTRIBUTE, Optional.empty()));
-}}
+  /** Called by the loop's thread. */
+  void tick(NodeCore core, boolean monitoring, MonoTime now) {
+    Optional<MonoTime> next = due;
+    if (next.isEmpty() || now.before(next.get())) {
+      return;
+    }
+    if (core.controller().isLeading() && (monitoring || hasOverrides(core.controller().record()))) {
+      due = Optional.empty();
+      published = true;
+      ApiView view = core.situation();
+      thread.execute(() -> check(view, now));
+    } else if (published) {
+      published = false;
+      loop.post(new CoreEvent.AttributeSet(EvacuationStatus.ATTRIBUTE, Optional.empty()));
+    }
+  }
 
-private static boolean hasOverrides(ClusterRecord record) {
-for (OverrideFact fact : record.overrides()) {
-if (fact.override() instanceof OperatorOverride.Move move && move.evacuates()) { return true; }
-}
-return false;
-}
+  private static boolean hasOverrides(ClusterRecord record) {
+    for (OverrideFact fact : record.overrides()) {
+      if (fact.override() instanceof OperatorOverride.Move move && move.evacuates()) {
+        return true;
+      }
+    }
+    return false;
+  }
 
-private void check(ApiView view, MonoTime start) {
-try { evacuator.check(view, start).forEach(loop::post);
-} catch (RuntimeException e) { LOG.error("Bug: cannot check whether a node must be evacuated", e); }
-MonoTime end = MonoClock.SYSTEM.now();
-Duration pause = end.since(start).multipliedBy(PAUSE_FACTOR);
-due = Optional.of(end.plus(Durations.min(MAX_PAUSE, Durations.max(MIN_PAUSE, pause))));
-}
+  private void check(ApiView view, MonoTime start) {
+    try {
+      evacuator.check(view, start).forEach(loop::post);
+    } catch (RuntimeException e) {
+      LOG.error("Bug: cannot check whether a node must be evacuated", e);
+    }
+    MonoTime end = MonoClock.SYSTEM.now();
+    Duration pause = end.since(start).multipliedBy(PAUSE_FACTOR);
+    due = Optional.of(end.plus(Durations.min(MAX_PAUSE, Durations.max(MIN_PAUSE, pause))));
+  }
 
-@Override public void close() { thread.shutdownNow(); }
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
 }

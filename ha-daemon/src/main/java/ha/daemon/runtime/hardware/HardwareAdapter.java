@@ -1,80 +1,102 @@
 package ha.daemon.runtime.hardware;
 
+import ha.daemon.controller.state.HostProblem;
+import ha.daemon.core.NodeCore;
+import ha.daemon.runtime.fence.FenceAdapter;
+import ha.daemon.runtime.loop.Loop;
+import ha.fencing.device.BmcDevice;
+import ha.model.DeviceId;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.Term;
+import ha.model.definition.Definitions;
+import ha.model.definition.NodeDefinition;
+import ha.model.hardware.HardwareSettings;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.OperatorOverride;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import ha.fencing.device.BmcDevice;
-import ha.model.ledger.ClusterRecord;
-import ha.model.definition.Definitions;
-import ha.model.DeviceId;
-import ha.daemon.runtime.fence.FenceAdapter;
-import ha.model.hardware.HardwareSettings;
-import ha.daemon.controller.state.HostProblem;
-import ha.daemon.runtime.loop.Loop;
 import java.util.Map;
-import ha.model.MonoTime;
-import ha.daemon.core.NodeCore;
-import ha.model.definition.NodeDefinition;
-import ha.model.ledger.NodeFact;
-import ha.model.NodeName;
-import ha.model.ledger.OperatorOverride;
 import java.util.Optional;
-import ha.model.ledger.ClusterRecord.OverrideFact;
-import java.nio.file.Path;
-import ha.model.Term;
+
 /** Connects hardware monitoring and evacuation to the main loop, whose thread calls it. */
 public final class HardwareAdapter implements AutoCloseable {
-/** A canceled fence stays open in the cluster state, so an open fence counts only this long. */
-private static final Duration OPEN_FENCE = Duration.ofMinutes(10);
+  /** A canceled fence stays open in the cluster state, so an open fence counts only this long. */
+  private static final Duration OPEN_FENCE = Duration.ofMinutes(10);
 
-private final FenceAdapter fences;
-private final SensorPolling sensors;
-private final EvacuationWatch evacuation;
-private Optional<Assigned> assigned = Optional.empty();
-private boolean monitoring;
+  private final FenceAdapter fences;
+  private final SensorPolling sensors;
+  private final EvacuationWatch evacuation;
+  private Optional<Assigned> assigned = Optional.empty();
+  private boolean monitoring;
 
-private record Assigned(Term term, long revision, Map<DeviceId, BmcDevice> bmcs) {}
+  private record Assigned(Term term, long revision, Map<DeviceId, BmcDevice> bmcs) {}
 
-public HardwareAdapter(NodeName self, FenceAdapter fences, Loop loop) {
-this.fences = fences;
-this.sensors = new SensorPolling(self, Path.of("/"), loop::post);
-this.evacuation = new EvacuationWatch(self, loop);
-}
+  public HardwareAdapter(NodeName self, FenceAdapter fences, Loop loop) {
+    this.fences = fences;
+    this.sensors = new SensorPolling(self, Path.of("/"), loop::post);
+    this.evacuation = new EvacuationWatch(self, loop);
+  }
 
-public void loopIsAlive(NodeCore core, MonoTime now) {
-Definitions definitions = core.controller().definitions().orElse(null);
-if (definitions == null || core.agreement().format() < HostProblem.FORMAT) { return; }
-ClusterRecord record = core.controller().record();
-Assigned current = new Assigned(record.term(), record.revision().orElseThrow().number(), fences.bmcs());
-if (core.mayAct(now) && !assigned.equals(Optional.of(current))) {
-assigned = Optional.of(current);
-monitoring = HardwareSettings.of(definitions).monitoring();
-sensors.assign(definitions, record, current.bmcs(), now);
-}
-if (monitoring) { sensors.tick(core.mayAct(now) && !fences.isFencing() && !mayNeedFencing(definitions, record, Instant.now()), now); }
-evacuation.tick(core, monitoring, now);
-}
+  public void loopIsAlive(NodeCore core, MonoTime now) {
+    Definitions definitions = core.controller().definitions().orElse(null);
+    if (definitions == null || core.agreement().format() < HostProblem.FORMAT) {
+      return;
+    }
+    ClusterRecord record = core.controller().record();
+    Assigned current =
+        new Assigned(record.term(), record.revision().orElseThrow().number(), fences.bmcs());
+    if (core.mayAct(now) && !assigned.equals(Optional.of(current))) {
+      assigned = Optional.of(current);
+      monitoring = HardwareSettings.of(definitions).monitoring();
+      sensors.assign(definitions, record, current.bmcs(), now);
+    }
+    if (monitoring) {
+      sensors.tick(
+          core.mayAct(now)
+              && !fences.isFencing()
+              && !mayNeedFencing(definitions, record, Instant.now()),
+          now);
+    }
+    evacuation.tick(core, monitoring, now);
+  }
 
-/** A BMC is slow and has few sessions, so no node reads sensors while any node may need it. */
-static boolean mayNeedFencing(Definitions definitions, ClusterRecord record, Instant now) {
-for (ClusterRecord.FenceFact fence : record.fences()) {
-if (fence.state() != ClusterRecord.FenceFact.State.CONFIRMED && fence.changedAt().plus(OPEN_FENCE).isAfter(now)) { return true; }
-}
-for (NodeDefinition node : definitions.nodes().values()) {
-if (node.hasLinks() && node.kind() != NodeDefinition.Kind.WITNESS && isUnclean(node.name(), record)) { return true; }
-}
-for (OverrideFact fact : record.overrides()) {
-if (fact.override() instanceof OperatorOverride.FenceWanted) { return true; }
-}
-return false;
-}
+  /** A BMC is slow and has few sessions, so no node reads sensors while any node may need it. */
+  static boolean mayNeedFencing(Definitions definitions, ClusterRecord record, Instant now) {
+    for (ClusterRecord.FenceFact fence : record.fences()) {
+      if (fence.state() != ClusterRecord.FenceFact.State.CONFIRMED
+          && fence.changedAt().plus(OPEN_FENCE).isAfter(now)) {
+        return true;
+      }
+    }
+    for (NodeDefinition node : definitions.nodes().values()) {
+      if (node.hasLinks()
+          && node.kind() != NodeDefinition.Kind.WITNESS
+          && isUnclean(node.name(), record)) {
+        return true;
+      }
+    }
+    for (OverrideFact fact : record.overrides()) {
+      if (fact.override() instanceof OperatorOverride.FenceWanted) {
+        return true;
+      }
+    }
+    return false;
+  }
 
-private static boolean isUnclean(NodeName node, ClusterRecord record) {
-return switch (record.node(node).standing()) {
-case LOST, UNSEEN -> true;
-case FENCED, LEFT -> false;
-case MEMBER, JOINING, LEAVING -> !record.members().containsKey(node) ;
-};
-}
+  private static boolean isUnclean(NodeName node, ClusterRecord record) {
+    return switch (record.node(node).standing()) {
+      case LOST, UNSEEN -> true;
+      case FENCED, LEFT -> false;
+      case MEMBER, JOINING, LEAVING -> !record.members().containsKey(node);
+    };
+  }
 
-@Override public void close() { sensors.close(); evacuation.close(); }
+  @Override
+  public void close() {
+    sensors.close();
+    evacuation.close();
+  }
 }

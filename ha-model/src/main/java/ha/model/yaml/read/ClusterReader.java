@@ -1,6 +1,5 @@
 package ha.model.yaml.read;
 
-import java.util.Map;
 import ha.model.Durations;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.ClusterSettings;
@@ -15,6 +14,7 @@ import ha.model.yaml.syntax.Yaml;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -28,7 +28,14 @@ public final class ClusterReader {
   private static final int LONGEST_NAME = 63;
   private static final int LEAST_BEATS = 5;
 
-private static final List<String> OPTIONS_OF_FORMAT_5 = List.of(OptionNames.Cluster.MIGRATION_LIMIT, OptionNames.Cluster.HARDWARE_MONITORING, OptionNames.Cluster.HARDWARE_INTERVAL, OptionNames.Cluster.EVACUATION, OptionNames.Cluster.EVACUATION_DELAY, OptionNames.Cluster.EVACUATION_HOST_FAULTS);
+  private static final List<String> OPTIONS_OF_FORMAT_5 =
+      List.of(
+          OptionNames.Cluster.MIGRATION_LIMIT,
+          OptionNames.Cluster.HARDWARE_MONITORING,
+          OptionNames.Cluster.HARDWARE_INTERVAL,
+          OptionNames.Cluster.EVACUATION,
+          OptionNames.Cluster.EVACUATION_DELAY,
+          OptionNames.Cluster.EVACUATION_HOST_FAULTS);
 
   static final Keys KEYS = DefinitionKeys.of("cluster").and(DefinitionKeys.CLUSTER_OPTIONS);
 
@@ -65,18 +72,29 @@ private static final List<String> OPTIONS_OF_FORMAT_5 = List.of(OptionNames.Clus
             OptionReader.listedValues(fields.take("options"))
                 .flatMap(values -> values.entries().stream()))
         .forEach(entry -> fields.context.clusterPlaces.putIfAbsent(entry.key(), entry.position()));
-    for (String option : OPTIONS_OF_FORMAT_5) { Optional.ofNullable(fields.context.clusterPlaces.get(option)) .ifPresent(at -> fields.context.findings.needsUpgrade(at, "the option '" + option + "'", "remove it")); }
+    for (String option : OPTIONS_OF_FORMAT_5) {
+      Optional.ofNullable(fields.context.clusterPlaces.get(option))
+          .ifPresent(at ->
+              fields.context.findings.needsUpgrade(at, "the option '" + option + "'", "remove it"));
+    }
     Keys options = DefinitionKeys.CLUSTER_OPTIONS;
     List<AttributeSet> sets = OptionReader.options(fields, OPTIONS_ID, options, options);
-evacuationWithoutMonitoring(AttributeSet.withoutRule(sets), fields);
-return sets; }
+    evacuationWithoutMonitoring(AttributeSet.withoutRule(sets), fields);
+    return sets;
+  }
 
-private static void evacuationWithoutMonitoring(Map<String, String> options, Fields fields) {
-String evacuation = OptionNames.Cluster.EVACUATION;
-if ("true".equals(options.get(evacuation)) && "false".equals(options.get(OptionNames.Cluster.HARDWARE_MONITORING))) {
-fields.context.findings.warning(FindingCode.CONFIG_NO_EFFECT, fields.context.clusterPlaces.getOrDefault(evacuation, fields.position()),
-"'evacuation' has no effect, because 'hardware-monitoring' is false", "sensor readings, which show when to evacuate a node", "remove 'hardware-monitoring: false'");
-}}
+  private static void evacuationWithoutMonitoring(Map<String, String> options, Fields fields) {
+    String evacuation = OptionNames.Cluster.EVACUATION;
+    if ("true".equals(options.get(evacuation))
+        && "false".equals(options.get(OptionNames.Cluster.HARDWARE_MONITORING))) {
+      fields.context.findings.warning(
+          FindingCode.CONFIG_NO_EFFECT,
+          fields.context.clusterPlaces.getOrDefault(evacuation, fields.position()),
+          "'evacuation' has no effect, because 'hardware-monitoring' is false",
+          "sensor readings, which show when to evacuate a node",
+          "remove 'hardware-monitoring: false'");
+    }
+  }
 
   private static String name(Fields fields) {
     Optional<String> name = fields.given("name");
