@@ -51,6 +51,7 @@ import ha.model.system.PrivateFiles;
 import ha.model.yaml.NodeConfig;
 import ha.policy.Scheduler;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -114,10 +115,8 @@ public final class Daemon implements AutoCloseable {
     PrivateFiles.makeDirectory(config.stateDirectory());
     PrivateFiles.makeDirectory(config.runDirectory());
     new DuplicateMarker(config).requireAbsent();
-    store =
-        LedgerStore.open(
-            DirectoryDisk.open(config.stateDirectory().resolve("ledger")),
-            InstantSource.system().instant());
+    Path ledger = config.stateDirectory().resolve("ledger");
+    store = LedgerStore.open(DirectoryDisk.open(ledger), InstantSource.system().instant());
     store.notes().forEach(LOG::warn);
     bootstrap = Bootstrap.read(config, store.durable());
     Definitions definitions = bootstrap.definitions();

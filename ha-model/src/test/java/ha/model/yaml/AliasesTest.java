@@ -102,8 +102,10 @@ final class AliasesTest {
   @Test
   void evacuationNeedsUpgradedNodesAndMonitoring() {
     String text =
-        "cluster: {name: c, fencing: false, evacuation: true, hardware-monitoring: false}\n"
-            + "nodes: {a: {links: [10.0.0.1]}}\n";
+        """
+        cluster: {name: c, fencing: false, evacuation: true, hardware-monitoring: false}
+        nodes: {a: {links: [10.0.0.1]}}
+        """;
     assertThat(new YamlReader().read("file", text).findings())
         .anyMatch(finding -> finding.message().startsWith("'evacuation' has no effect"));
     assertThat(YamlReader.errorsBeforeUpgrade("file", text)).hasSize(2);

@@ -104,8 +104,8 @@ public record EvacuationStatus(
     @Override
     public List<Fix> fixes() {
       return List.of(
-          Fix.hactl("migrate", vm, "--dry-run")
-              .after("remove the cause, or preview a manual move"));
+          Fix.hactl("migrate", vm)
+              .after("remove the cause, or move the VM manually, which may restart it"));
     }
   }
 

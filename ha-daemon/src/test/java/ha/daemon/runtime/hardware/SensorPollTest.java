@@ -83,7 +83,7 @@ class SensorPollTest {
         () -> {
           started.countDown();
           try {
-            Thread.sleep(INTERVAL);
+            new CountDownLatch(1).await();
           } catch (InterruptedException e) {
             interrupted.countDown();
           }
