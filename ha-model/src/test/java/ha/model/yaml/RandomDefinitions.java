@@ -42,6 +42,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Definitions by seed: every record and every option turns up, in plain and in odd shapes. */
 final class RandomDefinitions {
@@ -445,7 +446,11 @@ final class RandomDefinitions {
       case Kind.Flag _ ->
           // Without it nothing may run anywhere, which is refused.
           option.name().equals(OptionNames.Cluster.SYMMETRIC) ? "true" : dice.of("true", "false");
-      case Kind.Span _ -> dice.of("10s", "90s", "60s", "500ms", "2min", "1h", "7d", "0s");
+      case Kind.Span span ->
+          dice.pick(
+              Stream.of("10s", "90s", "60s", "500ms", "2min", "1h", "7d", "0s")
+                  .filter(time -> span.read(time).isPresent())
+                  .toList());
       case Kind.Whole range -> Integer.toString(Math.max(range.least(), dice.upTo(9)));
       case Kind.Limit _ -> dice.of("INFINITY", "3", "0");
       case Kind.Preference _ -> dice.of("INFINITY", "-INFINITY", "0", "-7", "100");
