@@ -16,6 +16,7 @@ import ha.daemon.runtime.config.ConfigLoader;
 import ha.daemon.runtime.config.LinkCorrection;
 import ha.daemon.runtime.config.LinkOverrides;
 import ha.daemon.runtime.fence.FenceAdapter;
+import ha.daemon.runtime.hardware.HardwareAdapter;
 import ha.daemon.runtime.host.DaemonJars;
 import ha.daemon.runtime.host.HostMonitor;
 import ha.daemon.runtime.host.HostShutdown;
@@ -47,6 +48,7 @@ import ha.model.system.PrivateFiles;
 import ha.model.yaml.NodeConfig;
 import ha.policy.Scheduler;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -78,6 +80,7 @@ public final class Daemon implements AutoCloseable {
   private final NodeFactsAdapter facts;
   private final AlertAdapter alerts;
   private final JobAdapter jobs;
+  private final HardwareAdapter hardware;
   private final FailoverWatch failover = new FailoverWatch(Scheduler::decide);
   private final DiskAdapter disk;
   private final HostMonitor host;
@@ -106,10 +109,8 @@ public final class Daemon implements AutoCloseable {
     PrivateFiles.makeDirectory(config.stateDirectory());
     PrivateFiles.makeDirectory(config.runDirectory());
     new DuplicateMarker(config).requireAbsent();
-    store =
-        LedgerStore.open(
-            DirectoryDisk.open(config.stateDirectory().resolve("ledger")),
-            InstantSource.system().instant());
+    Path ledger = config.stateDirectory().resolve("ledger");
+    store = LedgerStore.open(DirectoryDisk.open(ledger), InstantSource.system().instant());
     store.notes().forEach(LOG::warn);
     bootstrap = Bootstrap.read(config, store.durable());
     Definitions definitions = bootstrap.definitions();
@@ -147,6 +148,7 @@ public final class Daemon implements AutoCloseable {
     SecretCalls secrets = new SecretCalls(config.node(), keys, nodeKeys.keys(), fences, loop::call);
     alerts = new AlertAdapter(config, definitions, failover, loop);
     jobs = new JobAdapter(config, loop::call);
+    hardware = new HardwareAdapter(config.node(), fences, loop);
     facts =
         new NodeFactsAdapter(
             config, blackBox, agents::lacks, secrets, alerts, jobs.requests(), loop);
@@ -184,6 +186,7 @@ public final class Daemon implements AutoCloseable {
     jobs.loopIsAlive(core, now);
     failover.loopIsAlive(core, now);
     fences.loopIsAlive(core, now);
+    hardware.loopIsAlive(core, now);
     if (core.mayAct(now)) {
       fences.joined(core.life());
       linkCorrection.tick(core.controller().record().revision(), now);
@@ -437,6 +440,7 @@ public final class Daemon implements AutoCloseable {
             doors::close,
             lanes::close,
             quartz::close,
+            hardware::close,
             fences::close,
             jobs::close,
             failover::close,
