@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** {@code xl} on this host, or on another one by ssh, for one call. */
 final class Hypervisor {
@@ -27,6 +28,9 @@ final class Hypervisor {
 
   /** What ssh ends with when it failed itself (ssh(1)). */
   private static final int SSH_FAILED = 255;
+
+  /** Xen's libraries log "LIBRARY: error: FILE:LINE:FUNCTION: MESSAGE". */
+  private static final Pattern ERROR_PREFIX = Pattern.compile("^\\w+: error: (\\S+:\\d+:\\w+: )?");
 
   private final AgentCall call;
   private final ToolRun tools;
@@ -138,7 +142,23 @@ final class Hypervisor {
   AgentResult change(String... arguments) throws InterruptedException {
     List<String> words = command("xl");
     words.addAll(List.of(arguments));
-    return tools.change(words.toArray(String[]::new)).result("xl " + arguments[0] + " " + where);
+    Answer answer = tools.change(words.toArray(String[]::new));
+    return fromFirstError(answer).result("xl " + arguments[0] + " " + where);
+  }
+
+  /** The first errors name the cause. The last ones come from xl's cleanup. */
+  private static Answer fromFirstError(Answer answer) {
+    if (!(answer instanceof Answer.Exited(int code, String output))) {
+      return answer;
+    }
+    List<String> errors =
+        output
+            .lines()
+            .dropWhile(line -> !ERROR_PREFIX.matcher(line).find())
+            .limit(3)
+            .map(line -> ERROR_PREFIX.matcher(line).replaceFirst(""))
+            .toList();
+    return errors.isEmpty() ? answer : new Answer.Exited(code, String.join("\n", errors));
   }
 
   /** Sends a domain to another host; success is what {@code xl} says. */
