@@ -4,6 +4,7 @@ import ha.model.definition.DefinitionKeys;
 import ha.model.definition.OptionNames;
 import ha.model.key.Key;
 import ha.model.key.Keys;
+import ha.model.key.Kind;
 import ha.pacemaker.cib.CibOptionNames;
 import ha.pacemaker.cib.CibPositions;
 import ha.pacemaker.importing.ImportedSets.Pair;
@@ -56,7 +57,17 @@ record ImportedOptions(Notes notes, CibPositions positions) {
   void ofCluster(Pair pair, SortedMap<String, String> into) {
     String name = pair.name();
     Optional<Key> known = DefinitionKeys.CLUSTER_OPTIONS.find(name);
-    if (known.isPresent() && !REASONS.containsKey(name)) {
+    if (name.equals(OptionNames.Cluster.MIGRATION_LIMIT)
+        && pair.value().strip().equals("-1")
+        && known.orElseThrow().kind() instanceof Kind.Whole(int _, int maximum)) {
+      into.put(name, String.valueOf(maximum));
+      notes.changed(
+          pair.position(),
+          "cluster option " + name + "=-1 means unlimited",
+          "the limit is set to the maximum, "
+              + maximum
+              + "; remove the option to migrate one VM at a time");
+    } else if (known.isPresent() && !REASONS.containsKey(name)) {
       taken(known.get(), pair, "cluster").ifPresent(text -> into.put(name, text));
     } else if (!name.equals("cluster-name")) {
       String written = positions.written(pair.set(), name) + "=" + pair.value();
