@@ -3,7 +3,9 @@ package ha.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ClusterStatus;
+import ha.api.Endpoints;
 import ha.api.Order;
+import ha.api.OrderAccepted;
 import ha.api.Queries;
 import ha.api.ResourceStatus;
 import ha.api.ResourceStatus.Kind;
@@ -18,6 +20,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What commands say came of their orders. */
 class VerdictsTest extends CommandTest {
@@ -73,7 +77,8 @@ class VerdictsTest extends CommandTest {
 
   @Test
   void aFailedMigrationPrintsItsCause() {
-    clusterHolds(
+    clusterHolds(web(true, failure("migrate_from", 0, "older error")));
+    requestLeadsTo(
         web(
             true,
             failure("migrate_from", 0, "older error"),
@@ -87,6 +92,56 @@ class VerdictsTest extends CommandTest {
             "web was not moved to bob; web runs on alice; last migration error"
                 + " (alice, 2026-01-01T10:00:01Z): not enough memory");
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
+  }
+
+  private void requestLeadsTo(ResourceStatus resource) {
+    daemon()
+        .on(
+            Endpoints.ORDER,
+            _ -> {
+              clusterHolds(resource);
+              return new OrderAccepted("7.40", "accepted");
+            });
+  }
+
+  @Test
+  void aRetryLabelsTheOldErrorAsEarlier() {
+    clusterHolds(web(true, failure("migrate_to", 1, "no memory")));
+
+    Run run = run().width(200).hactl("migrate", "web", "--to", "bob", "--yes");
+
+    assertThat(run.out())
+        .contains(
+            "an earlier migration failed (alice, 2026-01-01T10:00:01Z): no memory",
+            "hactl cleanup web")
+        .doesNotContain("last migration error");
+    assertThat(run.code()).isEqualTo(ExitCode.FAILED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PRIMITIVE, STARTED, '✖ web is active on more than one node: alice, bob'",
+    "PRIMITIVE, FAILED, '✖ web may be active on more than one node: alice, bob'",
+    "PRIMITIVE, UNKNOWN, '✖ web may be active on more than one node: alice, bob'",
+    "PRIMITIVE, STOPPED, ✔ web runs on bob",
+    "CLONE, STARTED, '✔ web runs on alice, bob'"
+  })
+  void onlyACloneMayRemainOnAnotherNode(Kind kind, State onSource, String expected) {
+    List<ResourceStatus.Instance> instances =
+        List.of(
+            Samples.instance("web", onSource, Samples.ALICE),
+            Samples.instance("web", State.STARTED, Samples.BOB));
+    requestLeadsTo(
+        new ResourceStatus(
+            WEB, kind, "xen", Role.STARTED, true, "", instances, List.of(), List.of(), List.of()));
+
+    for (String command : List.of("migrate web --yes --to bob", "migrate web --yes")) {
+      clusterHolds(web(true));
+      Run run = run().width(200).hactl(command.split(" "));
+
+      assertThat(run.out()).contains(expected);
+      assertThat(run.code()).isEqualTo(expected.startsWith("✔") ? ExitCode.OK : ExitCode.FAILED);
+    }
   }
 
   @Test

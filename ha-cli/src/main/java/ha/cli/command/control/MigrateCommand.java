@@ -14,8 +14,6 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.vm.MigrationProgress;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -62,10 +60,7 @@ public final class MigrateCommand implements Callable<Integer> {
     RequestRunner runner = new RequestRunner(context, options);
     ResourceId resource = what.getValue();
     Optional<NodeName> target = Optional.ofNullable(to.getValue());
-    // Where it ran counts only if any other place will do.
-    SortedSet<NodeName> before =
-        target.isPresent() ? new TreeSet<>() : Verdict.running(runner.session().status(), resource);
-    Verdict.Test moved = Verdict.moved(resource, target, before);
+    Verdict.Test moved = Verdict.moved(resource, target, runner.session().status());
     return runner.runAskingOnTerminal(
         new Order.MigrateOrder(resource, target, Optional.empty(), options.reason()),
         "Move " + resource + "?",

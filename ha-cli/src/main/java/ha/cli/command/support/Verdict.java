@@ -71,14 +71,27 @@ public record Verdict(boolean ok, String text, List<StatusProblem> causes) {
     return status -> about(resource, status, nodes(status, resource).isEmpty());
   }
 
-  /** The resource runs on {@code to}; without it, somewhere else than {@code before}. */
-  public static Test moved(ResourceId resource, Optional<NodeName> to, SortedSet<NodeName> before) {
+  /**
+   * The resource runs on {@code to} or, without a target, on another node than before. Only a clone
+   * may also be active elsewhere.
+   *
+   * @param before the status before the request
+   */
+  public static Test moved(ResourceId resource, Optional<NodeName> to, ClusterStatus before) {
     return status -> {
       SortedSet<NodeName> nodes = running(status, resource);
       boolean there =
           to.isPresent()
               ? nodes.contains(to.orElseThrow())
-              : !nodes.isEmpty() && !nodes.equals(before);
+              : !nodes.isEmpty() && !nodes.equals(running(before, resource));
+      SortedSet<NodeName> active = nodes(status, resource);
+      if (there && active.size() > 1 && !isCloned(status, resource)) {
+        String verb = active.equals(nodes) ? " is" : " may be";
+        return failed(
+            resource + verb + " active on more than one node: " + Phrases.list(active),
+            status,
+            resource);
+      }
       if (there || status.leader().isEmpty()) {
         return about(resource, status, there);
       }
@@ -99,26 +112,49 @@ public record Verdict(boolean ok, String text, List<StatusProblem> causes) {
               .toList();
       String key =
           new OperatorOverride.Move(resource, Optional.empty(), to, Optional.empty()).key();
-      return new Verdict(false, verdict.text() + lastMigrationFailure(status, resource), why)
+      return new Verdict(
+              false, verdict.text() + lastMigrationFailure(before, status, resource), why)
           .pending(key, status);
     };
   }
 
-  /** The text includes the time, because the failure may belong to an earlier request. */
-  private static String lastMigrationFailure(ClusterStatus status, ResourceId resource) {
+  private static boolean isCloned(ClusterStatus status, ResourceId resource) {
+    ResourceStatus found = StatusLookup.resource(status, resource).orElseThrow();
+    return status.allResources().stream()
+        .anyMatch(parent -> parent.kind().isClone() && parent.all().contains(found));
+  }
+
+  private static String lastMigrationFailure(
+      ClusterStatus before, ClusterStatus status, ResourceId resource) {
+    // The failures are compared instead of their times, because the nodes' clocks may differ.
+    List<ResourceStatus.Failure> old = migrationFailures(before, resource);
+    return migrationFailures(status, resource).stream()
+        .max(
+            Comparator.comparing((ResourceStatus.Failure failure) -> !old.contains(failure))
+                .thenComparing(ResourceStatus.Failure::last))
+        .map(failure -> {
+          String error =
+              "(%s, %s): %s"
+                  .formatted(
+                      failure.node(),
+                      failure.last().truncatedTo(ChronoUnit.SECONDS),
+                      failure.reason());
+          return old.contains(failure)
+              ? "; an earlier migration failed %s; to clear that failure, run: %s"
+                  .formatted(error, Fix.hactl("cleanup", resource.value()).text())
+              : "; last migration error " + error;
+        })
+        .orElse("");
+  }
+
+  private static List<ResourceStatus.Failure> migrationFailures(
+      ClusterStatus status, ResourceId resource) {
     return StatusLookup.resource(status, resource).stream()
         .flatMap(found -> found.all().stream())
         .flatMap(part -> part.failures().stream())
         .filter(failure -> MIGRATION_OPERATIONS.contains(failure.operation()))
         .filter(failure -> !failure.reason().isBlank())
-        .max(Comparator.comparing(ResourceStatus.Failure::last))
-        .map(failure ->
-            "; last migration error (%s, %s): %s"
-                .formatted(
-                    failure.node(),
-                    failure.last().truncatedTo(ChronoUnit.SECONDS),
-                    failure.reason()))
-        .orElse("");
+        .toList();
   }
 
   /** True if the request with this key has not been carried out or canceled yet. */
