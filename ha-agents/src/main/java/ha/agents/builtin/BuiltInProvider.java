@@ -14,6 +14,7 @@ import ha.agents.ip.IpAgent;
 import ha.agents.libvirt.LibvirtAgent;
 import ha.agents.process.ExecAgent;
 import ha.agents.process.ProcessAgent;
+import ha.agents.ups.UpsAgent;
 import ha.agents.xen.XenAgent;
 import ha.model.definition.AgentRef;
 import java.nio.file.Path;
@@ -46,6 +47,7 @@ public final class BuiltInProvider implements AgentProvider {
     makers.put("ping", PingAgent::new);
     makers.put("process", settings -> new ProcessAgent(settings, ProcFs.system()));
     makers.put("stateful", StatefulAgent::new);
+    makers.put("ups", UpsAgent::new);
     makers.put("xen", settings -> new XenAgent(settings, system));
   }
 

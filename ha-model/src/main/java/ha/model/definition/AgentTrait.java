@@ -31,8 +31,15 @@ public enum AgentTrait {
   PING,
   /** The argument is the default name of the attribute that {@link #PING} sets. */
   DEFAULT_ATTRIBUTE,
+  /**
+   * Sets node attributes whose names start with its parameter {@code prefix}, or by default with
+   * the agent's name. The argument lists the rest of each name, separated by commas.
+   */
+  PREFIXED_ATTRIBUTES,
   /** The argument is a built-in agent that does the same job, which the import suggests. */
   REPLACED_BY,
+  /** Is missing in older versions, so it can be used only after all nodes are upgraded. */
+  NEEDS_UPGRADE,
   /** Connects to a remote node that has the name of the resource. */
   REMOTE_NODE;
 

@@ -45,6 +45,7 @@ final class ExamplesTest {
   private static final Map<String, TreeMap<String, String>> HOSTS =
       Map.of(
           "ocf:pacemaker:ping", new TreeMap<>(Map.of("pingd", "200")),
+          "ups", new TreeMap<>(Map.of("ups-action", "run")),
           "ping", new TreeMap<>(Map.of("name-servers", "2")));
 
   @TestFactory
