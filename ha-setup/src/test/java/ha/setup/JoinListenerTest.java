@@ -67,8 +67,10 @@ class JoinListenerTest {
           .hasMessageContaining("another server is currently joining");
       guest.connection().say(new JoinMessage.Known("web", BOB, "ha"));
       assertThat(first.join().host().cluster()).isEqualTo("web");
+      // Closing a TLS socket waits for the other side, so both close at the same time.
+      CompletableFuture<Void> closed = CompletableFuture.runAsync(guest::close);
       first.join().connection().close();
-      guest.close();
+      closed.join();
     }
   }
 
@@ -130,8 +132,8 @@ class JoinListenerTest {
               assertThatThrownBy(() -> JoinClient.knock(door.code(), large)).hasMessage("no"));
       JoinRequest guest = door.next().orElseThrow();
       guest.connection().say(new JoinMessage.Refused("no", ""));
-      refused.join();
       guest.close();
+      refused.join();
     }
   }
 
