@@ -14,6 +14,13 @@ mc_enable 0x20
 """
 
 
+def healthy_sensors(directory: Path) -> str:
+    """Creates the sensor files, and returns the commands that add them to ipmi_sim."""
+    sensors = Sensors(directory)
+    sensors.repair_all()
+    return "".join(_sensor(number, part, sensors.path(part)) for number, part in enumerate(Part, 1))
+
+
 def _sensor(number: int, part: Part, file: Path) -> str:
     """The commands that add a sensor and its full sensor record (IPMI 2.0, table 43-1)."""
     sensor_type, reading_type, unit, factor, thresholds = {
@@ -54,8 +61,5 @@ set_working_mc 0x20
   user 1 false "" "" user 1 none md2 md5 straight
   user 2 true "{USER}" "{password}" operator 10 md5
 """)
-    sensors = Sensors(directory)
-    sensors.repair_all()
-    added = "".join(_sensor(number, part, sensors.path(part)) for number, part in enumerate(Part, 1))
-    (directory / "emulation").write_text(EMULATION + added)
+    (directory / "emulation").write_text(EMULATION + healthy_sensors(directory))
     return ["ipmi_sim", "-n", "-c", f"{directory}/lan.conf", "-f", f"{directory}/emulation", "-s", f"{directory}/state"]

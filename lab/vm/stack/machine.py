@@ -8,6 +8,7 @@ import socket
 import subprocess
 import time
 
+from nslab.ipmi import healthy_sensors
 from stack import layout
 
 # Without vector units: under Xen, QEMU's emulation does not keep their state, which corrupts what is
@@ -182,8 +183,8 @@ class Machine:
             f'  user 2 true "{layout.BMC_USER}" "{layout.BMC_PASSWORD}" operator 10 none md2 md5 straight\n'
         )
         (self.directory / "emulator").write_text(
-            "mc_setbmc 0x20\nmc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02 persist_sdr\n"
-            "sel_enable 0x20 1000 0x0a\nmc_enable 0x20\n"
+            "mc_setbmc 0x20\nmc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02\n"
+            "sel_enable 0x20 1000 0x0a\nmc_enable 0x20\n" + healthy_sensors(self.directory)
         )
         with open(self.directory / "bmc.log", "ab") as log:
             process = subprocess.Popen(
