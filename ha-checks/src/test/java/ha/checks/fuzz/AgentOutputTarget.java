@@ -59,6 +59,15 @@ final class AgentOutputTarget implements FuzzTarget {
       {"id":5,"name":"Reallocated_Sector_Ct","raw":{"value":2,"string":"2 (0 1)"}}]}}
       """;
 
+  private static final String UPS_VARIABLES =
+      """
+      BEGIN LIST VAR rack
+      VAR rack battery.charge "57.5"
+      VAR rack battery.runtime "600"
+      VAR rack ups.status "OB DISCHRG"
+      END LIST VAR rack
+      """;
+
   /** A parser, a valid input, and the exception with which it may refuse one, if any. */
   private record Parser(
       HiddenMethod method, String seed, Optional<Class<? extends Exception>> refusal) {}
@@ -79,6 +88,7 @@ final class AgentOutputTarget implements FuzzTarget {
         "<domain type='kvm'><name>web</name><memory unit='GiB'>4</memory></domain>",
         Optional.of(XMLStreamException.class));
     add("ha.agents.libvirt.ManagedDomain", "ofLine", "web - 4096 2", Optional.empty());
+    add("ha.agents.ups.UpsReading", "parse", UPS_VARIABLES, Optional.empty());
     add("ha.agents.filesystem.DiskHead", "parse", " 4f 43 46\n 53 00\n", Optional.empty());
     add(
         "ha.agents.filesystem.Mount",

@@ -112,6 +112,20 @@ final class AliasesTest {
   }
 
   @Test
+  void theUpsAgentNeedsUpgradedNodes() {
+    String text =
+        """
+        cluster: {name: c, fencing: false}
+        nodes: {a: {links: [10.0.0.1]}}
+        resources: {power: {agent: ups, with: {ups: rack}}}
+        """;
+    assertThat(YamlReader.errorsBeforeUpgrade("file", text))
+        .singleElement()
+        .asString()
+        .contains("the agent 'ups'");
+  }
+
+  @Test
   void aResourceOverridesItsTemplateUnderEitherName() {
     String file =
         file(
