@@ -56,10 +56,14 @@ nav:
           - docs/CONSOLE.md
           - docs/ALERTS.md
           - docs/MONITORING.md
+          - docs/DOCTOR.md
+          - docs/HARDWARE.md
           - docs/OUTAGES.md
           - docs/JOBS.md
       - Maintain:
           - docs/MAINTENANCE.md
+          - docs/POWER-FAILURE.md
+          - docs/UPS.md
           - docs/NODES.md
           - docs/UPGRADE.md
           - docs/BACKUP.md
