@@ -3,7 +3,6 @@
 import time
 
 from nslab.sensors import Part, Sensors
-
 from stack import layout, records, vm_faults
 from stack.machine import LabError
 from stack.scenarios import scenario, writes

@@ -5,16 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.OrderRequest;
+import ha.api.Queries;
 import ha.daemon.call.ApiCall;
+import ha.daemon.controller.Controller;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.json.Json;
+import ha.model.snapshot.Standing;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.BlueprintWriter;
 import ha.simulation.time.Dice;
 import ha.simulation.world.Machine;
 import ha.simulation.world.Trouble;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -110,15 +114,68 @@ final class ClusterShutdownTest {
     cluster.await("the VM", () -> leader.instance("vm").isUp());
   }
 
-  @Test
-  void aFailedStopDoesNotKeepTheClusterOn() {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aNodeWhoseLastStopFailsIsFencedAndStaysOff(int afterLeader) {
     ScriptedCluster cluster = cluster(20, 2);
-    Machine host = host(cluster);
-    host.trouble().set(Trouble.Kind.STOP_FAILS, "vm", Long.MAX_VALUE);
+    Machine failing = cluster.world.machine(cluster.leader().machine().index() + afterLeader);
+    failing.trouble().set(Trouble.Kind.STOP_FAILS, "disk", Long.MAX_VALUE);
     shutDown(cluster);
-    assertOffWithin(DEADLINE, cluster);
-    host.trouble().clear();
-    boot(cluster, host.index(), Duration.ZERO);
+    assertOffWithin(DEADLINE.minusSeconds(10), cluster);
+    assertThat(failing.isFenced()).isTrue();
+  }
+
+  /** Otherwise the shutdown would raise an alert for each service. */
+  @Test
+  void theStatusReportsTheShutdownInsteadOfUnplacedResources() {
+    ScriptedCluster cluster = cluster(25, 2);
+    host(cluster).trouble().set(Trouble.Kind.STOP_HANGS, "vm", Long.MAX_VALUE);
+    shutDown(cluster);
+    cluster.pacer.advance(Duration.ofSeconds(3));
+    assertThat(cluster.ask(Endpoints.STATUS, new Queries.All()).body())
+        .contains("cluster-shutting-down")
+        .doesNotContain("no-eligible-node");
+  }
+
+  /** A guest that is destroyed stops after two thirds of the deadline. */
+  @Test
+  void aLateStopStillEndsWithTwoRecordedDepartures() {
+    ScriptedCluster cluster = withVmThatStopsAfter(Duration.ofSeconds(90));
+    Controller leader = cluster.leader().core().controller();
+    shutDown(cluster);
+    cluster.pacer.advance(Duration.ofSeconds(85));
+    assertThat(cluster.world.machines()).allMatch(Machine::isPowered);
+    assertOffWithin(Duration.ofSeconds(25), cluster);
+    assertThat(leader.record().nodes().values()).allMatch(node -> node.standing() == Standing.LEFT);
+  }
+
+  @Test
+  void anIdleNodeLeavesCleanlyIfItsPeerMissesTheDeadline() {
+    ScriptedCluster cluster = withVmThatStopsAfter(Duration.ofMinutes(4));
+    Machine late = host(cluster);
+    Controller controller = late.daemon().orElseThrow().core().controller();
+    shutDown(cluster);
+    assertOffWithin(DEADLINE.plusSeconds(2), cluster);
+    assertThat(controller.record().node(late.name()).standing()).isEqualTo(Standing.MEMBER);
+    assertThat(controller.record().nodes().values())
+        .anyMatch(node -> node.standing() == Standing.LEFT);
+  }
+
+  private static ScriptedCluster withVmThatStopsAfter(Duration delay) {
+    ScriptedCluster cluster =
+        new ScriptedCluster(
+            SEED,
+            2,
+            random -> {
+              String yaml =
+                  random.yaml().substring(0, random.yaml().indexOf("\nresources:\n"))
+                      + "\nresources: {vm: {agent: dummy, operations: {stop: {timeout: 5min}}}}\n";
+              return Blueprint.of(yaml, List.of(), random.hardware());
+            });
+    host(cluster)
+        .trouble()
+        .set(Trouble.Kind.DEVICE_HELD, "vm", cluster.world.timeline().nowNanos() + delay.toNanos());
+    return cluster;
   }
 
   @ParameterizedTest
@@ -197,7 +254,7 @@ final class ClusterShutdownTest {
     ScriptedCluster cluster = cluster(60, 2);
     Order order = new Order.ShutdownOrder(Duration.ofSeconds(5), true, "");
     assertThat(cluster.ask(Endpoints.ORDER, new OrderRequest(order)).body())
-        .contains("between 30s and 1h");
+        .contains("between 1min and 1h");
     assertThat(cluster.record().overrides()).isEmpty();
   }
 }

@@ -222,7 +222,7 @@ public final class Controller {
         agreed(e.news(), step);
         shutdown.follow(view, step);
       }
-      case ControllerEvent.ShutdownRequested e -> shutdown.start(e.request(), view, step);
+      case CoreEvent.ShutdownRequested e -> shutdown.start(e.request(), view, step);
       case ControllerEvent.AppendEnded e -> {
         if (leadership != null) {
           leadership.appendEnded(e.token());
@@ -297,7 +297,7 @@ public final class Controller {
   private void tick(Step step) {
     clockSteps.since(step.now()).ifPresent(by -> clockWasSet(by, step));
     local.tick(step);
-    shutdown.tick(step);
+    shutdown.tick(view, step);
     claim.changed(local, view.indexed()).ifPresent(step::add);
     if (leadership != null) {
       leadership.tick(view, step);

@@ -440,8 +440,7 @@ public final class NodeCore {
         case ApiEffect.Bug e -> say(e.text());
         case ApiEffect.VouchOff e ->
             agreement(confirmations.add(e, agreement.view(), controller.record(), wall));
-        case ApiEffect.ShutDownAlone e ->
-            controller(new ControllerEvent.ShutdownRequested(e.request()));
+        case ApiEffect.ShutDownAlone e -> controller(new CoreEvent.ShutdownRequested(e.request()));
         case ApiEffect.LeadAlone e ->
             agreement(new AgreementEvent.LeadAloneOrdered(e.author(), e.reason()));
       }

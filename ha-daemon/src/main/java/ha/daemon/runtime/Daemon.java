@@ -69,7 +69,7 @@ public final class Daemon implements AutoCloseable {
 
   private final NodeConfig config;
   private final ServiceNotifier systemd = new ServiceNotifier(System.getenv(), LOG::warn);
-  private final HostShutdown hostShutdown = new HostShutdown();
+  private final HostShutdown hostShutdown;
   private final Bootstrap bootstrap;
   private final LedgerStore store;
   private final SelfFenceAdapter selfFence;
@@ -106,6 +106,7 @@ public final class Daemon implements AutoCloseable {
   private Daemon(NodeConfig config, boolean witness)
       throws CannotStart, IOException, LinksException {
     this.config = config;
+    hostShutdown = new HostShutdown(config);
     PrivateFiles.makeDirectory(config.stateDirectory());
     PrivateFiles.makeDirectory(config.runDirectory());
     new DuplicateMarker(config).requireAbsent();
@@ -242,6 +243,7 @@ public final class Daemon implements AutoCloseable {
     LOG.info("the daemon is starting on node {}", config.node());
     DaemonJars.open();
     host.start();
+    hostShutdown.interrupted().map(CoreEvent.ShutdownRequested::new).ifPresent(loop::post);
     blackBox.formerEnd().ifPresent(this::tellFormerEnd);
     FenceAdapter.warmUp();
     // Ready means that orders are taken; agreement may have to wait for a peer that is off.
@@ -263,7 +265,7 @@ public final class Daemon implements AutoCloseable {
     } finally {
       links.interrupt();
       close();
-      hostShutdown.complete(config, active);
+      hostShutdown.complete(active);
       flushLog.run();
       ended.countDown();
     }
@@ -418,7 +420,8 @@ public final class Daemon implements AutoCloseable {
 
   private void leave(boolean recorded, String detail) {
     LOG.info("leaving: {}", detail);
-    blackBox.note(Note.Kind.ENDED, detail);
+    blackBox.note(
+        Note.Kind.ENDED, (hostShutdown.isRequested() ? "hactl shutdown --all; " : "") + detail);
     selfFence.leave(recorded);
     loop.stop();
   }

@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param powerOff whether the servers are powered off after their daemons have stopped
  */
 public record ShutdownRequest(Duration deadline, boolean powerOff) {
-  public static final Duration MIN_DEADLINE = Duration.ofSeconds(30);
+  public static final Duration MIN_DEADLINE = Duration.ofMinutes(1);
   public static final Duration MAX_DEADLINE = Duration.ofHours(1);
 
   /** How long guests may take. The rest is for destroying them and stopping their storage. */

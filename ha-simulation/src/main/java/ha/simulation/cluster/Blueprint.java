@@ -67,7 +67,7 @@ public record Blueprint(
   public record Need(String then, String first, boolean promoted, boolean sameNode) {}
 
   /** The blueprint of a text that {@link BlueprintWriter} wrote. */
-  static Blueprint of(String yaml, List<Need> rules, Hardware hardware) {
+  public static Blueprint of(String yaml, List<Need> rules, Hardware hardware) {
     ReadResult read = read(yaml);
     Definitions definitions =
         read.definitions()

@@ -53,7 +53,7 @@ public final class ShutdownCommand implements Callable<Integer> {
       names = "--deadline",
       paramLabel = "TIME",
       description =
-          "Time until the nodes start to power off, from 30s to 1h (default: 5min). VMs that still"
+          "Time until the nodes start to power off, from 1min to 1h (default: 5min). VMs that still"
               + " run after two thirds of it are destroyed.")
   private Duration deadline = Duration.ofMinutes(5);
 

@@ -29,7 +29,7 @@ record DownServices(ApiView situation, List<StatusProblem> problems) {
     boolean retryPending =
         problems.stream().anyMatch(p -> p.resource().isPresent() && p.nextAt().isPresent());
     // A settled leader has done all that it can, unless it waits for the time of a retry.
-    boolean stuck = situation.isSettled() && !retryPending;
+    boolean stuck = situation.isSettled() && !retryPending && !situation.isShuttingDown();
     List<DownService> down = new ArrayList<>();
     for (Outage outage : CurrentState.openOutages(situation)) {
       boolean needsAction =

@@ -22,6 +22,19 @@ public interface NodeProblems {
     }
   }
 
+  /** An administrator or a UPS monitor has run {@code hactl shutdown --all}. */
+  record ClusterShuttingDown() implements ProblemKind {
+    @Override
+    public String text() {
+      return "the cluster is shutting down";
+    }
+
+    @Override
+    public String next() {
+      return "all resources stop, and start again when the nodes have restarted";
+    }
+  }
+
   /** The daemon of a node and the local one have no cluster format in common. */
   record VersionIncompatible(NodeName node, String detail) implements ProblemKind {
     @Override

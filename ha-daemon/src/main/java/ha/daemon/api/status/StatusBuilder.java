@@ -39,6 +39,7 @@ import ha.model.ledger.NodeFact;
 import ha.model.ledger.Revision;
 import ha.model.message.Fix;
 import ha.model.plan.FencingProblems.NodeMustBeFenced;
+import ha.model.plan.PlacementProblems;
 import ha.model.plan.PlannedAction;
 import ha.model.plan.Problem.Severity;
 import ha.model.snapshot.Standing;
@@ -84,7 +85,7 @@ public record StatusBuilder(ApiView situation) {
         problems,
         definitions.map(this::detection),
         down(problems),
-        failover);
+        failover.filter(_ -> !situation.isShuttingDown()));
   }
 
   private DetectionStatus detection(Definitions definitions) {
@@ -248,6 +249,10 @@ public record StatusBuilder(ApiView situation) {
                 .map(why ->
                     StatusProblem.of(Severity.ERROR, node, new VersionIncompatible(node, why)))
                 .ifPresent(all::add));
+    if (situation.isShuttingDown()) {
+      all.removeIf(problem -> problem.is(PlacementProblems.NoEligibleNode.class));
+      all.addFirst(StatusProblem.of(Severity.WARNING, new NodeProblems.ClusterShuttingDown()));
+    }
     all.replaceAll(this::withSafeFixes);
     all.sort(Comparator.comparing(StatusProblem::severity).reversed());
     return all;

@@ -208,4 +208,9 @@ public record ApiView(
   public boolean isSettled() {
     return leading.map(LeaderView::settled).orElse(false);
   }
+
+  /** Without a leader, the recorded shutdown may be the one before the last boot. */
+  public boolean isShuttingDown() {
+    return leading.isPresent() && OperatorOverride.ClusterShutdown.in(record).isPresent();
+  }
 }

@@ -3,7 +3,6 @@ package ha.daemon.controller.event;
 import ha.membership.agreement.AgreementEffect;
 import ha.model.Incarnation;
 import ha.model.NodeName;
-import ha.model.ledger.ShutdownRequest;
 import java.util.Optional;
 
 /** What can happen to a controller: some of what happens to its node, and what other parts say. */
@@ -20,9 +19,6 @@ public sealed interface ControllerEvent
 
   /** The survivor of two has switched the other on again, or could not, for that reason. */
   record PowerEnded(NodeName node, Optional<String> staysOff) implements OfOtherParts {}
-
-  /** This node must shut down without a leader. */
-  record ShutdownRequested(ShutdownRequest request) implements OfOtherParts {}
 
   /** How a fencing goes. */
   sealed interface FenceProgress {

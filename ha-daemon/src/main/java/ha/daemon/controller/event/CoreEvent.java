@@ -17,6 +17,7 @@ import ha.model.ResourceId;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Revision;
+import ha.model.ledger.ShutdownRequest;
 import ha.model.snapshot.OperationRecord;
 import java.util.List;
 import java.util.Optional;
@@ -109,6 +110,9 @@ public sealed interface CoreEvent {
           && basis.overrides().equals(record.overrides());
     }
   }
+
+  /** Start this node's part of a cluster shutdown, without waiting for a leader. */
+  record ShutdownRequested(ShutdownRequest request) implements ForController {}
 
   /** Shut down cleanly. */
   record LeaveRequested() implements ForController {}

@@ -428,7 +428,7 @@ final class Execution {
     }
     SortedMap<NodeName, MemberState> servers = new TreeMap<>(members);
     servers.keySet().removeAll(view.definitions().witnesses());
-    return transition.awaitsOperations()
+    return transition.awaitsOperationOrFence()
         || !servers.values().stream().allMatch(MemberState::isLeaving)
         || servers.keySet().stream().anyMatch(this::isChanging)
         || (node.equals(self)

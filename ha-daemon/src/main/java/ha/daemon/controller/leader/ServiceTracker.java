@@ -12,6 +12,7 @@ import ha.model.history.InstanceState;
 import ha.model.history.OperationOutcome;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
 import ha.model.outage.Outage;
 import ha.model.outage.OutageLog;
 import ha.model.outage.ServiceChange;
@@ -299,7 +300,7 @@ final class ServiceTracker {
                   at,
                   Outage.Cause.PLANNED_STOP,
                   node,
-                  goal.restarting() ? "a restart was requested" : trigger.orElseThrow().reason()));
+                  stopReason(goal, trigger.orElseThrow(), record)));
     }
     Optional<LedgerEntry.NodeLost> lost = lossSinceStart(service, node, record);
     if (lost.isPresent()) {
@@ -310,6 +311,13 @@ final class ServiceTracker {
         ? new ServiceChange.Down(
             service, at, Outage.Cause.RESOURCE_FAILED, node, "it was found stopped")
         : new ServiceChange.Stopped(service, at);
+  }
+
+  private static String stopReason(ServiceGoal goal, Trigger trigger, ClusterRecord record) {
+    if (OperatorOverride.ClusterShutdown.in(record).isPresent()) {
+      return "the cluster was shut down";
+    }
+    return goal.restarting() ? "a restart was requested" : trigger.reason();
   }
 
   private static Optional<LedgerEntry.NodeLost> lossSinceStart(

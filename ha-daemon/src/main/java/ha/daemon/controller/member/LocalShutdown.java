@@ -1,13 +1,16 @@
 package ha.daemon.controller.member;
 
+import ha.daemon.controller.event.ControllerEffect;
 import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.Step;
 import ha.daemon.controller.state.ControllerView;
+import ha.daemon.controller.state.NodeActivity;
 import ha.model.Durations;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ledger.OperatorOverride.ClusterShutdown;
 import ha.model.ledger.ShutdownRequest;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -15,11 +18,15 @@ import java.util.Optional;
  * A further request can shorten the deadline or add the power-off.
  */
 public final class LocalShutdown {
+  /** Enough for an election or a clean departure among healthy nodes. */
+  private static final Duration AGREEMENT_TIME = Duration.ofSeconds(5);
+
   private final NodeName self;
   private final LocalNode local;
   private Optional<ShutdownRequest> recorded = Optional.empty();
   private Optional<MonoTime> guestDeadline = Optional.empty();
   private Optional<MonoTime> powerOffAt = Optional.empty();
+  private boolean departing;
   private boolean expired;
 
   public LocalShutdown(NodeName self, LocalNode local) {
@@ -56,10 +63,14 @@ public final class LocalShutdown {
   }
 
   /**
-   * While their guests may be shutting down, the other nodes need this node's vote and replicas.
+   * Whether this node must wait for a new leader before it leaves. While their guests may be
+   * shutting down, the other nodes need its vote and its replicas. Later, it waits only for a quick
+   * election.
    */
-  boolean isNeededByPeers(MonoTime now) {
-    return recorded.isPresent() && guestDeadline.filter(now::before).isPresent();
+  boolean awaitsLeader(MonoTime leaderlessSince, MonoTime now) {
+    return recorded.isPresent()
+        && (guestDeadline.filter(now::before).isPresent()
+            || now.before(leaderlessSince.plus(AGREEMENT_TIME)));
   }
 
   private static Optional<MonoTime> earlier(Optional<MonoTime> current, MonoTime next) {
@@ -67,8 +78,18 @@ public final class LocalShutdown {
   }
 
   /** The exit at the deadline is unclean, so no node takes over without fencing (S2). */
-  public void tick(Step step) {
-    if (powerOffAt.isEmpty() || step.mono().before(powerOffAt.get()) || expired) {
+  public void tick(ControllerView view, Step step) {
+    if (powerOffAt.isEmpty()
+        || step.mono().plus(AGREEMENT_TIME).before(powerOffAt.get())
+        || expired) {
+      return;
+    }
+    if (step.mono().before(powerOffAt.get())) {
+      // A node without resources can still leave cleanly, however late the other nodes are.
+      if (!departing && local.holding(view.indexed()) == NodeActivity.NOTHING) {
+        departing = true;
+        step.add(new ControllerEffect.Leave());
+      }
       return;
     }
     expired = true;

@@ -108,7 +108,8 @@ public final class StopWithoutLeader {
   }
 
   private boolean leavesNow(LocalNode local, Step step) {
-    return local.isLeaving() && (disowned || !shutdown.isNeededByPeers(step.mono()));
+    return local.isLeaving()
+        && (disowned || !shutdown.awaitsLeader(since.orElse(step.mono()), step.mono()));
   }
 
   private void nothingToDo(LocalNode local, Step step) {

@@ -100,14 +100,14 @@ public final class Transition {
     return false;
   }
 
-  /** Whether any resource operation is still waiting or running. */
-  public boolean awaitsOperations() {
+  /** Whether any resource operation or fence is still waiting or running. */
+  public boolean awaitsOperationOrFence() {
     for (int i = 0; i < progress.length; i++) {
       if (progress[i] != Progress.DONE && action(i) instanceof PlannedAction.Operation) {
         return true;
       }
     }
-    return false;
+    return !prepared.fenced().isEmpty();
   }
 
   /** Whether something is still to be done on a node, or to it. */

@@ -3,9 +3,14 @@ package ha.daemon.runtime.host;
 import ha.api.ShutdownResult;
 import ha.model.Phrases;
 import ha.model.ResourceId;
+import ha.model.ledger.ShutdownRequest;
 import ha.model.yaml.NodeConfig;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -14,11 +19,35 @@ import org.slf4j.event.Level;
 public final class HostShutdown {
   private static final Logger LOG = LoggerFactory.getLogger("had");
 
+  private final NodeConfig config;
+  private final PowerOffMarker marker;
+  private CompletableFuture<?> marked = CompletableFuture.completedFuture(true);
   private boolean requested;
   private boolean powerOff;
   private boolean left;
 
+  public HostShutdown(NodeConfig config) {
+    this.config = config;
+    this.marker =
+        new PowerOffMarker(
+            config.runDirectory().resolve("power-off"), Path.of("/proc/sys/kernel/random/boot_id"));
+  }
+
+  /** The shutdown that a crashed daemon has left unfinished. Part of its time is already used. */
+  public Optional<ShutdownRequest> interrupted() {
+    return marker.isSet()
+        ? Optional.of(new ShutdownRequest(Duration.ofMinutes(2), true))
+        : Optional.empty();
+  }
+
+  public boolean isRequested() {
+    return requested;
+  }
+
   public void request(boolean withPowerOff) {
+    if (withPowerOff && !powerOff) {
+      marked = CompletableFuture.runAsync(marker::set, Thread::startVirtualThread);
+    }
     requested = true;
     powerOff = withPowerOff;
   }
@@ -33,7 +62,7 @@ public final class HostShutdown {
    *
    * @param active the resources that may still run on this node
    */
-  public void complete(NodeConfig config, Set<ResourceId> active) {
+  public void complete(Set<ResourceId> active) {
     if (!requested) {
       return;
     }
@@ -52,6 +81,7 @@ public final class HostShutdown {
         text += "; power off the server manually, because " + e.getMessage();
       }
     }
+    marked.thenRun(marker::clear).join();
     LOG.atLevel(ok ? Level.INFO : Level.ERROR).log(text);
     try {
       new ShutdownResult(ok, text).write(config.socket());
