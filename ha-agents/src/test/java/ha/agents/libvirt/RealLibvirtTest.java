@@ -104,6 +104,11 @@ final class RealLibvirtTest extends AgentContract {
     return Map.of("connection", alice.host.uri());
   }
 
+  @Override
+  protected AgentResult perform(Operation operation) throws InterruptedException {
+    return agent.perform(calls.of(operation, LONG));
+  }
+
   @AfterEach
   void destroyLeftovers() throws InterruptedException {
     for (LibvirtHost host : hosts) {
