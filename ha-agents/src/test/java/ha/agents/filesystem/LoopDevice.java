@@ -23,7 +23,7 @@ public record LoopDevice(String path) {
     Needs.file("/usr/sbin/losetup", "mount");
     Path tool = Path.of("/usr/sbin/mkfs." + type);
     switch (type) {
-      case "btrfs" -> Needs.fileIfAvailable(tool.toString(), "btrfs-progs");
+      case "btrfs" -> Needs.file(tool.toString(), "btrfs-progs");
       case "xfs" -> Needs.file(tool.toString(), "xfsprogs");
       default -> Needs.file(tool.toString(), "e2fsprogs");
     }

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.Test;
 class DebianStatefulTest extends AgentContract {
   @BeforeAll
   static void installed() {
-    Needs.fileIfAvailable(
-        "/usr/lib/ocf/resource.d/pacemaker/Stateful", "pacemaker-resource-agents");
+    Needs.file("/usr/lib/ocf/resource.d/pacemaker/Stateful", "pacemaker-resource-agents");
   }
 
   @Override
