@@ -32,6 +32,11 @@ public interface ClusterView {
     return Optional.empty();
   }
 
+  /** An attribute of this node in the local copy of the cluster state. Returns immediately. */
+  default Optional<String> recordedAttribute(String name) {
+    return Optional.empty();
+  }
+
   /** All that there is to know; empty without a leader, or without an answer in time. */
   default Optional<ClusterPicture> picture() {
     return Optional.empty();

@@ -85,20 +85,25 @@ public record StatusProblem(
 
   /** The same problem when another one keeps the cluster from taking its next step. */
   public StatusProblem stalled() {
+    return withNext("");
+  }
+
+  /** The same problem with another automatic next step. Without one, an administrator must act. */
+  public StatusProblem withNext(String step) {
     return new StatusProblem(
         severity,
         resource,
         node,
         text,
         since,
-        "",
+        step,
         Optional.empty(),
         remedy,
         code,
         fields,
         fixes,
         subject,
-        Optional.of(true));
+        Optional.of(step.isEmpty()));
   }
 
   public StatusProblem withTimes(Optional<Instant> start, Optional<Instant> nextAction) {

@@ -123,6 +123,11 @@ final class ClusterShutdownTest {
     shutDown(cluster);
     assertOffWithin(DEADLINE.minusSeconds(10), cluster);
     assertThat(failing.isFenced()).isTrue();
+
+    failing.trouble().clear();
+    cluster.world.machines().forEach(Machine::powerOn);
+    Machine other = cluster.world.machine(failing.index() + 1);
+    cluster.await("the VM", () -> other.instance("vm").isUp());
   }
 
   /** Otherwise the shutdown would raise an alert for each service. */

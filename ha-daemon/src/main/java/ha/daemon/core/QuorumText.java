@@ -91,6 +91,9 @@ final class QuorumText {
     ProblemKind kind = kind(view, missing);
     Optional<NodeName> first = missing.stream().findFirst();
     StatusProblem problem = StatusProblem.of(Severity.ERROR, Optional.empty(), first, kind);
+    if (kind instanceof WaitingForPeer waiting && age.compareTo(FIRST_MOMENTS) < 0) {
+      problem = problem.withNext("the cluster starts as soon as " + waiting.peer() + " is online");
+    }
     return first.isEmpty() || kind instanceof StateDiskFailed
         ? problem
         : problem.withFixes(fixes(view, missing, age, diagnosis));

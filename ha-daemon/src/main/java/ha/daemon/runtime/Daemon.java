@@ -203,7 +203,7 @@ public final class Daemon implements AutoCloseable {
         new ApplyHandler(
             (label, yaml) -> ConfigLoader.read(label, yaml, agents.catalog()),
             ConfigLoader::prepare);
-    ApiHandler api = new ApiHandler(agents::lookAhead, apply, failover::of);
+    ApiHandler api = new ApiHandler(agents.lookAhead(), apply, failover::of);
     return bootstrap.core(
         config.node(), store, api, new MonoTime(System.nanoTime()), Instant.now());
   }
@@ -371,7 +371,7 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.EndEverything e -> endEverything(e.reason());
       case CoreEffect.WatchdogsKnown e -> fences.know(e);
       case CoreEffect.ShuttingDown e -> {
-        hostShutdown.request(e.powerOff());
+        hostShutdown.request(e.powerOffAt());
         agents.shuttingDown(e.guestDeadline());
         Thread.startVirtualThread(jobs::close); // A step may have a volume open.
       }

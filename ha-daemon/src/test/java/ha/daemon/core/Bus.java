@@ -9,6 +9,7 @@ import ha.daemon.call.ApiReply;
 import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.controller.plan.Decider;
+import ha.daemon.controller.plan.ForecastingDecider;
 import ha.membership.agreement.AgreementConfig;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
@@ -101,7 +102,9 @@ final class Bus {
             (d, snapshot, at) -> decider.decide(d, snapshot, at),
             this::known,
             new ApiHandler(
-                (d, snapshot, at) -> imagining.decide(d, snapshot, at),
+                new ForecastingDecider(
+                    (d, snapshot, at) -> imagining.decide(d, snapshot, at),
+                    start -> imagining.forecast(start)),
                 new ApplyHandler((label, text) -> new YamlReader().read(label, text))),
             new NodeCore.Seed(yaml, "root@" + name),
             mono,

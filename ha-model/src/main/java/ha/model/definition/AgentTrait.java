@@ -3,6 +3,7 @@ package ha.model.definition;
 import ha.model.definition.ResourceDefinition.Primitive;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A property of a resource agent that checks depend on. {@code agents.traits} declares the traits
@@ -36,6 +37,8 @@ public enum AgentTrait {
    * the agent's name. The argument lists the rest of each name, separated by commas.
    */
   PREFIXED_ATTRIBUTES,
+  /** Reads a UPS, and publishes its state as {@link #PREFIXED_ATTRIBUTES}. */
+  UPS,
   /** The argument is a built-in agent that does the same job, which the import suggests. */
   REPLACED_BY,
   /** Is missing in older versions, so it can be used only after all nodes are upgraded. */
@@ -49,6 +52,16 @@ public enum AgentTrait {
   /** The agents that are declared by their exact name. */
   public static List<String> declaredAgents() {
     return TABLE.names();
+  }
+
+  /** The names of the {@link #PREFIXED_ATTRIBUTES} that a resource sets. */
+  public static List<String> prefixedAttributes(Primitive resource) {
+    String prefix =
+        AttributeSet.withoutRule(resource.parameters(), "prefix").orElse(resource.agent().type());
+    return PREFIXED_ATTRIBUTES.argument(resource.agent().toString()).stream()
+        .flatMap(suffixes -> Stream.of(suffixes.split(",")))
+        .map(suffix -> prefix + suffix)
+        .toList();
   }
 
   /** Empty if the agent does not have this trait. */

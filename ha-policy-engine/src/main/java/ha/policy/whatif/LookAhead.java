@@ -66,6 +66,11 @@ public final class LookAhead {
     }
   }
 
+  /** The snapshot after a plan, including the attributes that its starts would set. */
+  public Snapshot after(Snapshot snapshot, Plan plan) {
+    return with(SnapshotAfterPlan.of(snapshot, plan, now), told(snapshot, plan));
+  }
+
   /** The snapshot once there is nothing left to do. */
   public Snapshot settled(Snapshot snapshot) {
     Snapshot reached = snapshot;
@@ -74,7 +79,7 @@ public final class LookAhead {
       if (plan.actions().isEmpty()) {
         break;
       }
-      reached = with(SnapshotAfterPlan.of(reached, plan, now), told(reached, plan));
+      reached = after(reached, plan);
     }
     return reached;
   }

@@ -30,10 +30,13 @@ record DownServices(ApiView situation, List<StatusProblem> problems) {
         problems.stream().anyMatch(p -> p.resource().isPresent() && p.nextAt().isPresent());
     // A settled leader has done all that it can, unless it waits for the time of a retry.
     boolean stuck = situation.isSettled() && !retryPending && !situation.isShuttingDown();
+    Set<String> waitingForPower =
+        resources(
+            problems.stream().filter(p -> p.is(ServiceProblems.WaitingForPower.class)).toList());
     List<DownService> down = new ArrayList<>();
     for (Outage outage : CurrentState.openOutages(situation)) {
       boolean needsAction =
-          stuck
+          (stuck && !waitingForPower.contains(outage.service().base()))
               || blocked.contains(outage.service().base())
               || general.stream().anyMatch(problem -> blocks(problem, outage));
       if (needsAction || !outage.cause().isPlanned()) {

@@ -137,9 +137,10 @@ public final class LastEndHandler {
     if (ended.isPresent()) {
       String what =
           end.sameBoot()
-              ? "the daemon of " + node + " was stopped cleanly; the node was not rebooted"
-              : node + " was shut down cleanly and has booted again";
-      return answer(Cause.ORDERLY, Optional.of(ended.get().at()), what);
+              ? "the daemon of " + node + " was stopped, and the node was not rebooted"
+              : node + " was shut down and has booted again";
+      return answer(
+          Cause.ORDERLY, Optional.of(ended.get().at()), what + " (" + ended.get().text() + ")");
     }
     if (broke.isPresent()) {
       return answer(
@@ -264,7 +265,7 @@ public final class LastEndHandler {
           case WATCHDOG_ENDED -> "the watchdog was disarmed";
           case FENCE_ORDERED -> "the cluster decided to fence this node";
           case DISOWNED -> "the cluster considers this node powered off";
-          case ENDED -> "clean shutdown";
+          case ENDED -> "the daemon exited";
           case BROKE -> "bug";
           case POWER_OFF_BEGINS -> "sending a power-off";
           case POWER_OFF_ENDED -> "the power-off command has finished";

@@ -59,6 +59,24 @@ public interface ServiceProblems {
     }
   }
 
+  /** A location rule keeps a resource stopped because of the state of a UPS. */
+  record WaitingForPower(ResourceId resource) implements ProblemKind {
+    @Override
+    public String text() {
+      return resource + " is stopped by a UPS rule";
+    }
+
+    @Override
+    public String next() {
+      return "it starts when the UPS is on mains power and has recharged";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(Fix.hactl("explain", resource));
+    }
+  }
+
   /** A promotable clone runs without a promoted instance. */
   record ResourceNotPromoted(ResourceId resource, Optional<String> cause) implements ProblemKind {
     @Override

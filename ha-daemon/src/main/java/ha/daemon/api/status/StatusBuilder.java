@@ -253,6 +253,7 @@ public record StatusBuilder(ApiView situation) {
       all.removeIf(problem -> problem.is(PlacementProblems.NoEligibleNode.class));
       all.addFirst(StatusProblem.of(Severity.WARNING, new NodeProblems.ClusterShuttingDown()));
     }
+    situation.definitions().ifPresent(d -> all.replaceAll(UpsRules.of(situation, d)::explain));
     all.replaceAll(this::withSafeFixes);
     all.sort(Comparator.comparing(StatusProblem::severity).reversed());
     return all;

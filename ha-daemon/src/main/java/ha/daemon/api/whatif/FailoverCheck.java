@@ -23,7 +23,7 @@ import ha.model.plan.Plan;
 import ha.model.plan.Reason;
 import ha.model.snapshot.CannotRun;
 import ha.model.snapshot.Snapshot;
-import ha.policy.whatif.SnapshotAfterPlan;
+import ha.policy.whatif.LookAhead;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -79,7 +79,9 @@ public final class FailoverCheck {
       return List.of();
     }
     PlanInputs changed = PlanSummaries.inputsAfter(entries, next, view);
-    Snapshot settled = SnapshotAfterPlan.of(changed.snapshot(), changed.decide(decider), view.at());
+    Snapshot settled =
+        new LookAhead(changed.definitions(), view.at(), decider::forecast)
+            .after(changed.snapshot(), changed.decide(decider));
     Set<ResourceId> known =
         before.losses().stream()
             .filter(FailoverCheck::isAtRisk)

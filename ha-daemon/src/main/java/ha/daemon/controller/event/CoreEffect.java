@@ -22,6 +22,7 @@ import ha.model.snapshot.OperationRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -101,9 +102,14 @@ public sealed interface CoreEffect {
    * A cluster shutdown has started on this node, or its settings have changed.
    *
    * @param guestDeadline guests that still run at this time are destroyed
-   * @param powerOff whether to power off the server when the daemon exits
+   * @param powerOffAt if present, the server is powered off when the daemon exits, or at this time
    */
-  record ShuttingDown(MonoTime guestDeadline, boolean powerOff) implements OfController {}
+  record ShuttingDown(MonoTime guestDeadline, Optional<MonoTime> powerOffAt)
+      implements OfController {
+    public boolean powerOff() {
+      return powerOffAt.isPresent();
+    }
+  }
 
   /** Something that recipients may want to know; only where the definitions name any. */
   sealed interface ToTell extends OfController {

@@ -419,8 +419,8 @@ final class Execution {
   /**
    * In a cluster shutdown, all nodes stay until all resources have stopped: a node that left
    * earlier could take the quorum away, or have the UPS cut the power. Then they leave together,
-   * while the quorum can still record that. Of two nodes, the leader leaves last, so that it gets
-   * the last-man record.
+   * while the quorum can still record that. In a two-node cluster, the leader leaves last, so that
+   * it gets the last-man record.
    */
   private boolean awaitsClusterShutdown(NodeName node, ControllerView view) {
     if (OperatorOverride.ClusterShutdown.in(view.record()).isEmpty()) {

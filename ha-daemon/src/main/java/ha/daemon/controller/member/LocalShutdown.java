@@ -58,7 +58,7 @@ public final class LocalShutdown {
     }
     step.say(
         "cluster shutdown: stopping all resources within " + Durations.text(request.deadline()));
-    step.add(new CoreEffect.ShuttingDown(guestDeadline.orElseThrow(), powerOffAt.isPresent()));
+    step.add(new CoreEffect.ShuttingDown(guestDeadline.orElseThrow(), powerOffAt));
     local.leave(step);
   }
 

@@ -2,17 +2,27 @@ package ha.daemon.controller.plan;
 
 import ha.model.definition.Definitions;
 import ha.model.plan.Plan;
+import ha.model.plan.PlannedAction;
 import ha.model.snapshot.Snapshot;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.SortedMap;
 
 /** The policy engine, as the controller sees it: pure, same input, same plan. */
 @FunctionalInterface
 public interface Decider {
   Plan decide(Definitions definitions, Snapshot snapshot, Instant at);
 
+  /** The node attributes that a successful start would set. Only predictions use this. */
+  default SortedMap<String, String> forecast(PlannedAction.Operation start) {
+    return Collections.emptySortedMap();
+  }
+
   /** The same, but it knows nothing of nodes that only vote: they run nothing and hold nothing. */
   default Decider withoutWitnesses() {
-    return (definitions, snapshot, at) ->
-        decide(definitions.withoutWitnesses(), snapshot.without(definitions.witnesses()), at);
+    return new ForecastingDecider(
+        (definitions, snapshot, at) ->
+            decide(definitions.withoutWitnesses(), snapshot.without(definitions.witnesses()), at),
+        this::forecast);
   }
 }

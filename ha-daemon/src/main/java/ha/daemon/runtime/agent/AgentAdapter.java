@@ -12,6 +12,8 @@ import ha.agents.executor.OperationResult;
 import ha.api.NodeLacks.Lack;
 import ha.api.NodeNeeds;
 import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.plan.Decider;
+import ha.daemon.controller.plan.ForecastingDecider;
 import ha.daemon.controller.state.OperationNote;
 import ha.daemon.runtime.loop.Loop;
 import ha.daemon.runtime.loop.WorkThread;
@@ -22,17 +24,14 @@ import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.definition.Definitions;
 import ha.model.ledger.LastingAttributes;
-import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.PromotionScore;
-import ha.model.snapshot.Snapshot;
 import ha.model.yaml.NodeConfig;
 import ha.model.yaml.read.AgentCatalog;
 import ha.policy.whatif.LookAhead;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -83,7 +82,8 @@ public final class AgentAdapter implements AutoCloseable {
     this.loop = core::post;
     this.requests = new WorkThread(RealTimePriority.threads("requests"), fatal);
     AgentSettings settings =
-        settings(config).with(new ClusterFacts(config.node(), core::call, () -> guestDeadline));
+        settings(config)
+            .with(new ClusterFacts(config.node(), core::call, core::state, () -> guestDeadline));
     settings
         .journal()
         .endLeftovers()
@@ -146,8 +146,11 @@ public final class AgentAdapter implements AutoCloseable {
   }
 
   /** What would be done, with what follows from what agents say once something has started. */
-  public Plan lookAhead(Definitions definitions, Snapshot snapshot, Instant at) {
-    return new LookAhead(definitions, at, goodStarts::attributes).plan(snapshot);
+  public Decider lookAhead() {
+    return new ForecastingDecider(
+        (definitions, snapshot, at) ->
+            new LookAhead(definitions, at, goodStarts::attributes).plan(snapshot),
+        goodStarts::attributes);
   }
 
   /** What this node lacks of what resources need, as its agents find out in a short time. */

@@ -17,6 +17,7 @@ import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.json.Json;
+import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.LastingAttributes;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
@@ -43,6 +44,7 @@ import java.util.function.Supplier;
 record ClusterFacts(
     NodeName self,
     Function<ApiCall, CompletableFuture<ApiReply>> api,
+    Supplier<ClusterRecord> state,
     Supplier<Optional<MonoTime>> shutdown)
     implements ClusterView {
   private static final Duration PATIENCE = Duration.ofSeconds(3);
@@ -50,6 +52,11 @@ record ClusterFacts(
   @Override
   public Optional<MonoTime> shutdownDeadline() {
     return shutdown.get();
+  }
+
+  @Override
+  public Optional<String> recordedAttribute(String name) {
+    return Optional.ofNullable(state.get().attributes().get(self)).map(own -> own.get(name));
   }
 
   @Override

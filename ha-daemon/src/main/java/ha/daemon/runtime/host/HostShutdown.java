@@ -1,13 +1,14 @@
 package ha.daemon.runtime.host;
 
+import ha.agents.command.MonoClock;
 import ha.api.ShutdownResult;
+import ha.model.MonoTime;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.ledger.ShutdownRequest;
 import ha.model.yaml.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -33,23 +34,21 @@ public final class HostShutdown {
             config.runDirectory().resolve("power-off"), Path.of("/proc/sys/kernel/random/boot_id"));
   }
 
-  /** The shutdown that a crashed daemon has left unfinished. Part of its time is already used. */
+  /** The shutdown that a crashed daemon has left unfinished, with its original deadline. */
   public Optional<ShutdownRequest> interrupted() {
-    return marker.isSet()
-        ? Optional.of(new ShutdownRequest(Duration.ofMinutes(2), true))
-        : Optional.empty();
+    return marker.timeLeft(MonoClock.SYSTEM.now()).map(left -> new ShutdownRequest(left, true));
   }
 
   public boolean isRequested() {
     return requested;
   }
 
-  public void request(boolean withPowerOff) {
-    if (withPowerOff && !powerOff) {
-      marked = CompletableFuture.runAsync(marker::set, Thread::startVirtualThread);
-    }
+  public void request(Optional<MonoTime> powerOffAt) {
     requested = true;
-    powerOff = withPowerOff;
+    powerOff = powerOffAt.isPresent();
+    if (powerOff) {
+      marked = marked.thenRunAsync(() -> marker.set(powerOffAt.get()), Thread::startVirtualThread);
+    }
   }
 
   /** The daemon has left the cluster cleanly. */

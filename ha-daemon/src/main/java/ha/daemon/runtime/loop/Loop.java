@@ -10,6 +10,7 @@ import ha.daemon.core.NodeCore;
 import ha.membership.agreement.AgreementEvent;
 import ha.model.MonoTime;
 import ha.model.Term;
+import ha.model.ledger.ClusterRecord;
 import ha.model.message.Fix;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -77,6 +78,7 @@ public final class Loop {
   private volatile Duration tick;
   private volatile long leaseUntilNanos;
   private volatile Term term = Term.NONE;
+  private volatile ClusterRecord state = ClusterRecord.EMPTY;
   private volatile boolean mayAct;
   private volatile boolean stopped;
   private volatile boolean calm;
@@ -164,6 +166,11 @@ public final class Loop {
     return term;
   }
 
+  /** From any thread: this node's copy of the cluster state. */
+  public ClusterRecord state() {
+    return state;
+  }
+
   /** Runs until {@link #stop}; the calling thread is the core's. */
   public void run(NodeCore core) throws InterruptedException {
     try {
@@ -242,6 +249,7 @@ public final class Loop {
     leaseUntilNanos = core.leaseUntil().nanos();
     mayAct = core.mayAct(now);
     term = core.controller().term();
+    state = core.controller().record();
     effects.forEach(edges);
     lateness.stepped(event, began, nanos.getAsLong());
   }

@@ -24,6 +24,7 @@ import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.Term;
 import ha.model.json.Json;
+import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.LastingAttributes;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
@@ -145,8 +146,7 @@ final class ClusterFactsTest {
 
   @Test
   void pictureHasNodesAttributesAndCopies() {
-    ClusterPicture picture =
-        new ClusterFacts(ALICE, this::answer, Optional::empty).picture().orElseThrow();
+    ClusterPicture picture = view().picture().orElseThrow();
     assertThat(picture.nodes()).containsOnlyKeys(ALICE, BOB);
     assertThat(picture.quorate()).isTrue();
     assertThat(picture.leader()).contains(BOB);
@@ -159,24 +159,17 @@ final class ClusterFactsTest {
 
   @Test
   void aCopyIsPresentUntilItIsBeingStopped() {
-    assertThat(
-            new ClusterFacts(ALICE, this::answer, Optional::empty)
-                .facts()
-                .present(new ResourceId("db:1")))
+    assertThat(view().facts().present(new ResourceId("db:1")))
         .containsExactlyInAnyOrder(ALICE, BOB);
     changing = Optional.of("stop");
-    assertThat(
-            new ClusterFacts(ALICE, this::answer, Optional::empty)
-                .facts()
-                .present(new ResourceId("db")))
-        .containsExactly(BOB);
+    assertThat(view().facts().present(new ResourceId("db"))).containsExactly(BOB);
   }
 
   /** The copy on alice cannot be promoted, so nobody need wait for it. */
   @Test
   void aCopyOnRecordAsBehindIsNotPresentUnlessItIsPromoted() {
     orders = List.of(behind(ALICE), behind(BOB));
-    Facts facts = new ClusterFacts(ALICE, this::answer, Optional::empty).facts();
+    Facts facts = view().facts();
     assertThat(facts.present(new ResourceId("db"))).containsExactly(BOB);
     assertThat(facts.behind("db")).hasValue(3);
   }
@@ -188,7 +181,7 @@ final class ClusterFactsTest {
 
   @Test
   void aReplicaIsBehindOnceTheClusterSaysSo() {
-    ClusterFacts facts = new ClusterFacts(ALICE, this::answer, Optional::empty);
+    ClusterFacts facts = view();
     Declaration first = facts.declareBehind("r0", BOB, Optional.empty(), Duration.ZERO);
     assertThat(first.inForce()).isFalse();
     assertThat(facts.declareBehind("r0", BOB, first.epoch(), Duration.ZERO).inForce()).isTrue();
@@ -200,25 +193,21 @@ final class ClusterFactsTest {
   /** It holds nothing, so nothing waits until it is off. */
   @Test
   void aWitnessIsNoneOfTheAgentsNodes() {
-    assertThat(new ClusterFacts(ALICE, this::answer, Optional::empty).facts().nodes())
-        .containsOnlyKeys(ALICE, BOB);
+    assertThat(view().facts().nodes()).containsOnlyKeys(ALICE, BOB);
   }
 
   @Test
   void whoLeftAndKeepsSomethingRunningIsNeitherOffNorLost() {
     leader = Optional.of(ALICE);
     bob = Standing.LEFT;
-    assertThat(new ClusterFacts(ALICE, this::answer, Optional::empty).facts().nodes())
-        .containsEntry(BOB, Standing.LEFT);
+    assertThat(view().facts().nodes()).containsEntry(BOB, Standing.LEFT);
     kept = List.of(new ResourceId("images"));
-    assertThat(new ClusterFacts(ALICE, this::answer, Optional::empty).facts().nodes())
-        .containsEntry(BOB, Standing.LEAVING);
-    assertThat(
-            new ClusterFacts(ALICE, this::answer, Optional::empty).picture().orElseThrow().nodes())
+    assertThat(view().facts().nodes()).containsEntry(BOB, Standing.LEAVING);
+    assertThat(view().picture().orElseThrow().nodes())
         .as("what scripts are told")
         .containsEntry(BOB, Standing.LOST);
     bob = Standing.LOST;
-    assertThat(new ClusterFacts(ALICE, this::answer, Optional::empty).facts().nodes())
+    assertThat(view().facts().nodes())
         .as("its maintenance is over")
         .containsEntry(BOB, Standing.LOST);
   }
@@ -226,11 +215,14 @@ final class ClusterFactsTest {
   @Test
   void withoutALeaderOrAnAnswerNothingIsKnown() {
     leader = Optional.empty();
-    assertThat(new ClusterFacts(ALICE, this::answer, Optional::empty).picture()).isEmpty();
-    assertThat(new ClusterFacts(ALICE, this::answer, Optional::empty).facts())
-        .isEqualTo(Facts.UNKNOWN);
+    assertThat(view().picture()).isEmpty();
+    assertThat(view().facts()).isEqualTo(Facts.UNKNOWN);
     leader = Optional.of(BOB);
     answers = false;
-    assertThat(new ClusterFacts(ALICE, this::answer, Optional::empty).picture()).isEmpty();
+    assertThat(view().picture()).isEmpty();
+  }
+
+  private ClusterFacts view() {
+    return new ClusterFacts(ALICE, this::answer, () -> ClusterRecord.EMPTY, Optional::empty);
   }
 }

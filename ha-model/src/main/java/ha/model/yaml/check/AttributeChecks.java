@@ -1,7 +1,6 @@
 package ha.model.yaml.check;
 
 import ha.model.definition.AgentTrait;
-import ha.model.definition.AttributeSet;
 import ha.model.definition.Constraint;
 import ha.model.definition.Constraint.Colocation;
 import ha.model.definition.Definitions;
@@ -18,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Attributes that rules and colocations go by, and that neither a node nor an agent sets. */
 final class AttributeChecks {
@@ -52,11 +50,7 @@ final class AttributeChecks {
         .or(() -> AgentTrait.DEFAULT_ATTRIBUTE.argument(resource.agent().toString()))
         .ifPresentOrElse(ofPings::add, () -> scripts |= resource.agent().standard().equals("ocf"));
     set.addAll(ofPings);
-    String prefix =
-        AttributeSet.withoutRule(resource.parameters(), "prefix").orElse(resource.agent().type());
-    AgentTrait.PREFIXED_ATTRIBUTES.argument(resource.agent().toString()).stream()
-        .flatMap(suffixes -> Stream.of(suffixes.split(",")))
-        .forEach(suffix -> set.add(prefix + suffix));
+    set.addAll(AgentTrait.prefixedAttributes(resource));
   }
 
   private void constraint(Constraint constraint) {
