@@ -3,6 +3,7 @@ package ha.agents.vm;
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.ClusterView;
+import ha.model.Durations;
 import ha.model.MonoTime;
 import ha.model.json.Json;
 import ha.model.vm.MigrationProgress;
@@ -13,6 +14,7 @@ import java.util.UUID;
 /** Reports the progress of a live migration, and aborts it on request. It runs on the source. */
 public final class MigrationWatch {
   private static final Duration INTERVAL = Duration.ofSeconds(2);
+  private static final Duration MAX_REPORT_INTERVAL = Duration.ofSeconds(10);
 
   /** The hypervisor's side of a running migration. */
   public interface MemoryTransfer {
@@ -66,26 +68,25 @@ public final class MigrationWatch {
 
   private void watch(MemoryTransfer transfer) {
     Optional<TransferState> before = Optional.empty();
-    MonoTime then = call.clock().now();
+    MonoTime started = call.clock().now();
+    MonoTime then = started;
     try {
       while (!ended && call.pause(INTERVAL)) {
-        Optional<TransferState> state = transfer.state().filter(known -> known.total() > 0);
-        // Before and after the transfer there is nothing to abort, so the leader is not queried.
-        if (state.isPresent() && (canceled || isCancelRequested())) {
-          canceled = true;
-          transfer.abort();
+        boolean cancel = canceled || isCancelRequested();
+        // Each report is written to the replicated log, so a long migration reports less often.
+        Duration wait = Durations.min(then.since(started).dividedBy(4), MAX_REPORT_INTERVAL);
+        if (!cancel && call.clock().now().before(then.plus(wait))) {
+          continue;
         }
+        Optional<TransferState> state = transfer.state().filter(known -> known.total() > 0);
         MonoTime now = call.clock().now();
+        // Before and after the transfer there is nothing to abort.
         if (state.isPresent()) {
-          long left = state.get().remaining();
-          long copied = before.map(earlier -> earlier.remaining() - left).orElse(0L);
-          double millis = now.since(then).toMillis();
-          report(
-              Math.clamp(100 - 100 * left / state.get().total(), 0, 99),
-              copied > 0
-                  ? Optional.of(Duration.ofSeconds((long) Math.ceil(millis * left / copied / 1000)))
-                  : Optional.empty(),
-              Optional.empty());
+          if (cancel) {
+            canceled = true;
+            transfer.abort();
+          }
+          reportProgress(before.orElse(state.get()), state.get(), now.since(then));
         }
         before = state;
         then = now;
@@ -95,13 +96,22 @@ public final class MigrationWatch {
     }
   }
 
+  private void reportProgress(TransferState before, TransferState state, Duration elapsed) {
+    long left = state.remaining();
+    long copied = before.remaining() - left;
+    double seconds = elapsed.toMillis() / 1000.0;
+    report(
+        Math.clamp(100 - 100 * left / state.total(), 0, 99),
+        copied > 0
+            ? Optional.of(Duration.ofSeconds((long) Math.ceil(seconds * left / copied)))
+            : Optional.empty(),
+        Optional.empty());
+  }
+
   private boolean isCancelRequested() {
     String name = MigrationProgress.cancelAttribute(call.resource());
     return cluster.shutdownDeadline().isPresent()
-        || cluster
-            .picture()
-            .flatMap(all -> all.attribute(call.node(), name))
-            .equals(Optional.of(id));
+        || cluster.recordedAttribute(name).equals(Optional.of(id));
   }
 
   private void report(int percent, Optional<Duration> remaining, Optional<Duration> pause) {

@@ -3,23 +3,28 @@ package ha.agents.xen;
 import ha.agents.vm.MigrationWatch.MemoryTransfer;
 import ha.agents.vm.MigrationWatch.TransferState;
 import ha.model.system.OptionalFiles;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The process with which {@code xl} sends a domain's memory. Xen has no query for the progress, so
  * it is derived from the bytes that this process has written. The first pass copies all memory.
- *
- * @param system the root directory
  */
-record SaveHelper(Path system, int domain, long memoryBytes) implements MemoryTransfer {
+final class SaveHelper implements MemoryTransfer {
   private static final Pattern WRITTEN = Pattern.compile("(?m)^wchar: (\\d{1,18})$");
+
+  private final Path system;
+  private final int domain;
+  private final long memoryBytes;
+  private Optional<Path> found = Optional.empty();
+
+  SaveHelper(Path system, int domain, long memoryBytes) {
+    this.system = system;
+    this.domain = domain;
+    this.memoryBytes = memoryBytes;
+  }
 
   @Override
   public Optional<TransferState> state() {
@@ -38,20 +43,24 @@ record SaveHelper(Path system, int domain, long memoryBytes) implements MemoryTr
         .ifPresent(ProcessHandle::destroy);
   }
 
-  /** The arguments are the mode, two file descriptors and the domain (libxl_save_callout.c). */
+  /** A search reads a file of every process, so its result is kept while it is still valid. */
   private Optional<Path> process() {
-    try (Stream<Path> all = Files.list(system.resolve("proc"))) {
-      return all.filter(process -> process.getFileName().toString().matches("\\d+"))
-          .filter(process -> {
-            List<String> words = OptionalFiles.words(process.resolve("cmdline")).orElse(List.of());
-            return words.size() > 4
-                && words.getFirst().endsWith("/libxl-save-helper")
-                && words.get(1).equals("--save-domain")
-                && words.get(4).equals(Integer.toString(domain));
-          })
-          .findFirst();
-    } catch (IOException | UncheckedIOException e) {
-      return Optional.empty();
-    }
+    found = found.filter(this::isHelper).or(this::search);
+    return found;
+  }
+
+  private Optional<Path> search() {
+    return OptionalFiles.entries(system.resolve("proc"), "[0-9]*").stream()
+        .filter(this::isHelper)
+        .findFirst();
+  }
+
+  /** The arguments are the mode, two file descriptors and the domain (libxl_save_callout.c). */
+  private boolean isHelper(Path process) {
+    List<String> words = OptionalFiles.words(process.resolve("cmdline")).orElse(List.of());
+    return words.size() > 4
+        && words.getFirst().endsWith("/libxl-save-helper")
+        && words.get(1).equals("--save-domain")
+        && words.get(4).equals(Integer.toString(domain));
   }
 }

@@ -1,27 +1,21 @@
 package ha.agents.libvirt;
 
-import ha.agents.AgentCall;
 import ha.agents.Calls;
-import ha.agents.ClusterPicture;
 import ha.agents.ClusterView;
 import ha.agents.Operation;
 import ha.model.MonoTime;
-import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.vm.MigrationProgress;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** A cluster that can shut down, or cancel a migration as soon as it reports a remaining time. */
-final class CancelingCluster implements ClusterView {
+public final class CancelingCluster implements ClusterView {
   volatile boolean cancelOnProgress;
-  volatile Optional<MonoTime> shutdown = Optional.empty();
+  public volatile Optional<MonoTime> shutdown = Optional.empty();
   private final Supplier<Calls> source;
 
-  CancelingCluster(Supplier<Calls> source) {
+  public CancelingCluster(Supplier<Calls> source) {
     this.source = source;
   }
 
@@ -36,14 +30,11 @@ final class CancelingCluster implements ClusterView {
   }
 
   @Override
-  public Optional<ClusterPicture> picture() {
-    AgentCall call = source.get().of(Operation.MIGRATE_TO);
-    return MigrationProgress.of(source.get().attributes, call.resource())
+  public Optional<String> recordedAttribute(String name) {
+    ResourceId vm = source.get().of(Operation.MIGRATE_TO).resource();
+    return MigrationProgress.of(source.get().attributes, vm)
         .filter(progress -> cancelOnProgress && progress.remaining().isPresent())
-        .map(progress -> Map.of(MigrationProgress.cancelAttribute(call.resource()), progress.id()))
-        .map(own ->
-            new TreeMap<NodeName, SortedMap<String, String>>(
-                Map.of(call.node(), new TreeMap<>(own))))
-        .map(all -> new ClusterPicture(new TreeMap<>(), Optional.empty(), true, all, List.of()));
+        .filter(_ -> name.equals(MigrationProgress.cancelAttribute(vm)))
+        .map(MigrationProgress::id);
   }
 }
