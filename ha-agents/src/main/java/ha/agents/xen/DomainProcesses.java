@@ -28,6 +28,7 @@ final class DomainProcesses {
   private final Path processes;
   private final String name;
   private final Pattern log;
+  private Optional<Path> watcher = Optional.empty();
 
   /**
    * @param system the root directory
@@ -78,6 +79,18 @@ final class DomainProcesses {
       return List.of();
     }
     return found;
+  }
+
+  /** Whether the domain's xl process is running. */
+  boolean isWatched() {
+    watcher =
+        watcher
+            .filter(this::watches)
+            .or(() ->
+                OptionalFiles.entries(processes, "[0-9]*").stream()
+                    .filter(this::watches)
+                    .findFirst());
+    return watcher.isPresent();
   }
 
   /** Programs that it starts write to the same log, so the name counts as well. */

@@ -17,7 +17,6 @@ import ha.agents.ResourceNotes;
 import ha.agents.Seen;
 import ha.agents.WrongParameter;
 import ha.agents.command.Following;
-import ha.agents.vm.GuestShutdown;
 import ha.agents.vm.MigrationWatch;
 import ha.agents.vm.VmParameters;
 import ha.agents.xen.Domain.State;
@@ -310,35 +309,10 @@ public final class XenAgent implements ResourceAgent {
     }
     DomainIdentity known = meet(call, identity.get(), domains);
     return AgentResult.inOrder(
-        () -> shutDown(call, xen, known), () -> clear(call, xen, known), () -> forget(call));
-  }
-
-  /**
-   * Asks the domain to shut down and waits for it as long as enough time is left to destroy it.
-   * Ends with it gone, not running any more, or out of time.
-   */
-  private AgentResult shutDown(AgentCall call, Hypervisor xen, DomainIdentity identity)
-      throws InterruptedException {
-    int asked = -1;
-    while (GuestShutdown.hasTimeLeft(call, cluster)) {
-      Seen<List<Domain>> look = xen.look();
-      if (!(look instanceof Seen.Known(List<Domain> domains))) {
-        return look.problem();
-      }
-      Optional<Domain> domain = identity.in(domains).filter(Domain::mayRun);
-      if (domain.isEmpty()) {
-        return AgentResult.OK;
-      }
-      // A domain that was told to restart instead comes back with another number.
-      if (domain.get().id() != asked) {
-        asked = domain.get().id();
-        if (!(xen.change("shutdown", "-F", Integer.toString(asked)) instanceof Ok)) {
-          return AgentResult.OK;
-        }
-      }
-      call.pause(POLL);
-    }
-    return AgentResult.OK;
+        new DomainShutdown(call, xen, known, new DomainProcesses(system, known.name()), cluster)
+            ::run,
+        () -> clear(call, xen, known),
+        () -> forget(call));
   }
 
   /** Destroys what is there of our domain; success if nothing is left. */

@@ -91,6 +91,9 @@ final class XenDouble implements Commands {
 
   boolean heedsShutdown = true;
 
+  /** For this many commands, a domain that has powered off waits for its hotplug scripts. */
+  int commandsDuringRemoval;
+
   /** False: somebody keeps using its memory, so the hypervisor keeps it, though xl does not. */
   boolean canDie = true;
 
@@ -112,6 +115,8 @@ final class XenDouble implements Commands {
   public synchronized CommandOutcome run(Command command, MonoTime deadline) {
     List<String> words = command.arguments();
     asked.add(String.join(" ", words));
+    here.removeIf(
+        g -> g.reason.equals("0") && commandsDuringRemoval > 0 && --commandsDuringRemoval == 0);
     if (words.getFirst().equals("ssh")) {
       int end = words.indexOf("--");
       return reachable
@@ -238,7 +243,10 @@ final class XenDouble implements Commands {
   }
 
   private CommandOutcome shutdown(Optional<Guest> guest, List<Guest> host) {
-    if (guest.isPresent() && heedsShutdown) {
+    if (guest.isPresent() && commandsDuringRemoval > 0) {
+      guest.get().marks = "--ps--";
+      guest.get().reason = "0";
+    } else if (guest.isPresent() && heedsShutdown) {
       host.remove(guest.get());
     }
     return said(guest.isPresent() ? 0 : 1, "Shutting down domain\n");
