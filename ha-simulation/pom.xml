@@ -10,6 +10,12 @@
   <name>ha-simulation</name>
   <description>Simulated clusters of real controllers in virtual time</description>
 
+  <properties>
+    <!-- On one thread, this module finishes last and leaves a core idle. -->
+    <test.classes>concurrent</test.classes>
+    <test.threads>2</test.threads>
+  </properties>
+
   <dependencies>
     <dependency><groupId>ha</groupId><artifactId>ha-daemon</artifactId></dependency>
   </dependencies>
