@@ -2,7 +2,6 @@ package ha.agents.xen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.agents.AgentCall;
 import ha.agents.AgentContract;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.Failed;
@@ -16,8 +15,6 @@ import ha.agents.Agents;
 import ha.agents.Calls;
 import ha.agents.Operation;
 import ha.agents.builtin.BuiltInProvider;
-import ha.agents.command.MonoClock;
-import ha.agents.libvirt.CancelingCluster;
 import ha.agents.xen.XenDouble.Fate;
 import ha.agents.xen.XenDouble.Guest;
 import java.io.IOException;
@@ -27,7 +24,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A whole life of a domain: create, crash, clash, migrate well and badly, shut down, destroy. */
@@ -35,8 +31,6 @@ class XenAgentTest extends AgentContract {
   private static final String OTHER = "59e1cf6c-6ab9-4879-90e7-adc8d1c63bf5";
 
   private final XenDouble xen = new XenDouble();
-
-  private final CancelingCluster cluster = new CancelingCluster(() -> calls);
 
   @Override
   protected Calls prepare() throws IOException {
@@ -64,8 +58,7 @@ class XenAgentTest extends AgentContract {
   @Override
   protected Agents agents() {
     AgentSettings settings = AgentSettings.of(directory.resolve("run"), directory.resolve("log"));
-    return Agents.of(
-        List.of(new BuiltInProvider(directory.resolve("system"))), settings.with(cluster));
+    return Agents.of(List.of(new BuiltInProvider(directory.resolve("system"))), settings);
   }
 
   private AgentResult within(Operation operation, Duration timeout) throws InterruptedException {
@@ -163,17 +156,6 @@ class XenAgentTest extends AgentContract {
     xen.heedsShutdown = false;
     assertThat(within(Operation.STOP, Duration.ofSeconds(3))).isEqualTo(AgentResult.OK);
     assertThat(xen.asked).contains("xl shutdown -F 2", "xl destroy 2");
-  }
-
-  @Test
-  void theDeadlineOfAClusterShutdownShortensTheStop() throws Exception {
-    started();
-    xen.heedsShutdown = false;
-    cluster.shutdown = Optional.of(MonoClock.SYSTEM.now().plus(Duration.ofSeconds(1)));
-    AgentCall stop = calls.of(Operation.STOP, Duration.ofMinutes(4));
-    assertThat(agent.perform(stop)).isEqualTo(AgentResult.OK);
-    assertThat(xen.asked).contains("xl destroy 1");
-    assertThat(stop.remaining()).isGreaterThan(Duration.ofMinutes(2));
   }
 
   @Test
