@@ -46,6 +46,7 @@ import java.util.function.UnaryOperator;
 
 /** Whole nodes that hear each other at once and whose disks never fail, in virtual time. */
 final class Bus {
+  private final Set<String> promoted = new HashSet<>();
   final TreeMap<Long, List<ApiReply>> answers = new TreeMap<>();
   final TreeSet<NodeName> silent = new TreeSet<>();
   final List<DiskWrite> writes = new ArrayList<>();
@@ -258,7 +259,12 @@ final class Bus {
     switch (action.operation()) {
       case "start", "migrate_from" -> running.add(copy);
       case "stop", "migrate_to" -> running.remove(copy);
+      case "promote" -> promoted.add(copy);
+      case "demote" -> promoted.remove(copy);
       case String ignored -> {}
+    }
+    if (action.operation().equals("monitor") && running.contains(copy) && promoted.contains(copy)) {
+      return ended(run, OcfExitCode.RUNNING_PROMOTED, "");
     }
     boolean absent = action.operation().equals("monitor") && !running.contains(copy);
     return ended(run, absent ? OcfExitCode.NOT_RUNNING : OcfExitCode.OK, "");

@@ -108,6 +108,14 @@ final class TwoNodesAdviceTest {
   }
 
   @Test
+  void aNodeThatBootsAloneAsksForAnAdministratorOnlyAfterTheFirstMoments() {
+    Bus bus = running(ALICE);
+    assertThat(status(bus).problems().getFirst().requiresAction()).isFalse();
+    bus.pass(Duration.ofSeconds(10));
+    assertThat(status(bus).problems().getFirst().requiresAction()).isTrue();
+  }
+
+  @Test
   void whoLostTheOtherIsAdvisedToConfirmItOffAndThatHelps() {
     Bus bus = running(ALICE, BOB);
     bus.silent.add(BOB);

@@ -12,6 +12,7 @@ import ha.daemon.api.status.ServiceProblems;
 import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.controller.plan.ForecastingDecider;
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.json.Json;
 import ha.model.plan.PlacementProblems;
 import ha.policy.Scheduler;
@@ -87,6 +88,35 @@ final class UpsRulesTest {
     assertThat(statusWith(bus, Optional.empty()).down())
         .singleElement()
         .matches(ClusterStatus.DownService::needsAction);
+  }
+
+  @Test
+  void theVolumeOfAStoppedVmNeedsNoAdministrator() {
+    String withVolume =
+        """
+        {agent: dummy, depends-on: disk, live-migration: true}
+          disk:
+            agent: drbd
+            with: {resource: disk}
+            promotable: {clone-max: 2, notify: true, promote-for-migration: true}
+        """;
+    Bus bus = running(CLUSTER.replace("{agent: dummy}", withVolume) + RULES);
+    NODES.forEach(
+        node -> bus.step(node, new CoreEvent.AttributeSet("promotion-disk", Optional.of("10000"))));
+    assertThat(
+            statusWith(bus, Optional.of("run"))
+                .resource(new ResourceId("build"))
+                .orElseThrow()
+                .activeNode())
+        .isPresent();
+    for (String action : List.of("stop", "hold")) {
+      ClusterStatus status = statusWith(bus, Optional.of(action));
+      assertThat(status.down()).isEmpty();
+      assertThat(status.problems())
+          .filteredOn(problem -> problem.resource().isPresent())
+          .singleElement()
+          .matches(problem -> problem.is(ServiceProblems.WaitingForPower.class));
+    }
   }
 
   @Test
