@@ -161,8 +161,7 @@ class Comparison:
         """No cluster manager runs, and both replicas are already Primary. The transport is the same as with had."""
         lab = self.lab
         lab.hactl(lab.alice, "maintenance on --yes", PATIENCE)
-        # A daemon that leaves resources running keeps the watchdog armed. Writing V disarms it.
-        lab.together(lambda node: node.must("systemctl disable --now had && printf V >/dev/watchdog", PATIENCE))
+        lab.together(lambda node: node.must("systemctl disable --now had", PATIENCE))
         self.hosts()[1].must(f"drbdadm net-options --allow-two-primaries=yes {VOLUME} && drbdadm primary {VOLUME}")
 
         def command(source: Machine, target: Machine) -> None:

@@ -43,6 +43,7 @@ public final class NodeWatchdog {
   private final Recorder blackBox;
   private Optional<Running> running = Optional.empty();
   private boolean mayHold = true;
+  private boolean left;
   private WatchdogPromise promise = WatchdogPromise.NOTHING;
   private Optional<MonoTime> complained = Optional.empty();
   private Optional<MonoTime> tried = Optional.empty();
@@ -126,7 +127,8 @@ public final class NodeWatchdog {
   /** The loop runs: feeds the watchdog if this node deserves it. */
   public void tick(MonoTime now, WatchdogFacts facts) {
     if (running.isEmpty()) {
-      if (facts.mayAct() || !suspicious) {
+      // One more tick can follow the departure, and nobody would feed the watchdog after it.
+      if (!left && (facts.mayAct() || !suspicious)) {
         beginOrComplain(now);
       }
       return;
@@ -189,6 +191,7 @@ public final class NodeWatchdog {
    * @param recorded the others know what goes on running here
    */
   public void leave(boolean recorded) {
+    left = true;
     if (running.isEmpty()) {
       return;
     }

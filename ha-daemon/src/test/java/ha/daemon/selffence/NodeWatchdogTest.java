@@ -105,6 +105,15 @@ final class NodeWatchdogTest {
   }
 
   @Test
+  void aTickAfterACleanDepartureDoesNotArmItAgain() throws Exception {
+    NodeWatchdog watchdog = first();
+    watchdog.leave(true);
+    watchdog.tick(at(10), facts(false, NodeActivity.SOMETHING));
+    assertThat(watchdog.isRunning()).isFalse();
+    expect(".V");
+  }
+
+  @Test
   void isNotFedWithoutALeaseWhileAMigrationMayArrive() throws Exception {
     NodeWatchdog watchdog = first();
     watchdog.tick(at(2), facts(false, NodeActivity.UNVERIFIED));
