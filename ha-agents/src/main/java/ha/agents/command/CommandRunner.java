@@ -20,9 +20,9 @@ public final class CommandRunner implements Commands {
   private static final Logger LOG = LoggerFactory.getLogger(CommandRunner.class);
   private static final Duration KILL_PATIENCE = Duration.ofSeconds(2);
 
-  /** Between two looks at the output: a program that has filled its pipe waits so long. */
-  private static final Duration WHILE_SILENT = Duration.ofMillis(20);
-
+  /**
+   * The interval between reads while output arrives. A program with a full pipe waits this long.
+   */
   private static final Duration WHILE_WRITING = Duration.ofMillis(1);
 
   /** Exit codes of {@code setsid} that found, or could run, no program. */
@@ -97,8 +97,14 @@ public final class CommandRunner implements Commands {
       throws InterruptedException {
     long leftNanos = deadline.since(clock.now()).toNanos();
     long endNanos = System.nanoTime() + leftNanos;
+    // Frequent polling would take CPU time from the programs of a host that is already overloaded.
+    Pause whileSilent = new Pause();
     while (leftNanos > 0) {
-      Duration pause = output.take() ? WHILE_WRITING : WHILE_SILENT;
+      boolean wrote = output.take();
+      if (wrote) {
+        whileSilent = new Pause();
+      }
+      Duration pause = wrote ? WHILE_WRITING : whileSilent.next();
       if (process.waitFor(Math.min(leftNanos, pause.toNanos()), TimeUnit.NANOSECONDS)) {
         return true;
       }

@@ -17,10 +17,16 @@ public final class Pause {
 
   /** Waits, longer each time, and never past what is {@code left}. */
   public void rest(Duration left) throws InterruptedException {
-    Duration now = Durations.min(next, left);
+    Duration now = Durations.min(next(), left);
     if (now.isPositive()) {
       Thread.sleep(now);
     }
+  }
+
+  /** The length of the next pause, for a caller that does its own waiting. */
+  Duration next() {
+    Duration current = next;
     next = Durations.min(next.multipliedBy(3).dividedBy(2), LONGEST);
+    return current;
   }
 }

@@ -120,6 +120,13 @@ class CommandRunnerTest {
   }
 
   @Test
+  void aProgramCanFillThePipeManyTimesAfterALongSilence() throws Exception {
+    CommandOutcome outcome = shell("sleep 2; head -c 8000000 /dev/zero; echo last");
+    assertThat(outcome).isInstanceOf(CommandOutcome.Exited.class);
+    assertThat(outcome.output()).endsWith("last\n");
+  }
+
+  @Test
   void daemonThatKeepsTheOutputOpenDoesNotHoldUpTheResult() throws Exception {
     Path pid = directory.resolve("pid");
     CommandOutcome outcome =
