@@ -119,6 +119,8 @@ final class CommandFollower implements Following {
       closed = true;
       process = running;
     }
+    // The daemon may exit before another thread gets to run.
+    process.filter(Process::isAlive).ifPresent(p -> Signals.toGroup(p.pid(), Signals.KILL));
     // Ends the reading, too, which waits for all that hold the output. The caller may hold locks.
     process.ifPresent(p -> Thread.startVirtualThread(() -> end(p)));
     thread.interrupt();

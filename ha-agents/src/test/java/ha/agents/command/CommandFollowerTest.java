@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 import ha.agents.Scripts;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +45,41 @@ class CommandFollowerTest {
     following.close();
     await().until(() -> notes() == 0 && !Signals.exists(pid));
     await().until(() -> new ProcessSession(ProcFs.system(), pid).members().isEmpty());
+  }
+
+  @Test
+  void theProgramIsKilledEvenIfTheDaemonExitsImmediately() throws Exception {
+    Process daemon =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--enable-native-access=ALL-UNNAMED",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                CommandFollowerTest.class.getName(),
+                directory.resolve("pid").toString())
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .redirectError(ProcessBuilder.Redirect.DISCARD)
+            .start();
+    assertThat(daemon.waitFor()).isZero();
+    long pid = Long.parseLong(Files.readString(directory.resolve("pid")));
+    ProcessSession session = new ProcessSession(ProcFs.system(), pid);
+    try {
+      await().atMost(Duration.ofSeconds(30)).until(() -> session.members().isEmpty());
+    } finally {
+      session.signal(Signals.KILL);
+    }
+  }
+
+  /** A daemon that follows a program, saves its process ID, and exits. */
+  public static void main(String[] arguments) throws Exception {
+    Command command =
+        Command.of(List.of("/bin/sh", "-c", "echo $$; exec /bin/sleep 600"), new TreeMap<>());
+    CompletableFuture<String> pid = new CompletableFuture<>();
+    try (Following _ = CommandRunner.system(CommandJournal.none()).follow(command, pid::complete)) {
+      Files.writeString(Path.of(arguments[0]), pid.get());
+    }
+    Runtime.getRuntime().halt(0);
   }
 
   @Test
