@@ -21,10 +21,10 @@ import java.util.stream.Stream;
 final class DaemonProgram {
   static final List<String> FLAGS = flags();
 
-  /** As the systemd unit gives the daemon a greater weight than others; for root only. */
+  /** For root only. A higher priority would starve the tests that CI runs at the same time. */
   private static final List<String> PRIORITY =
       "root".equals(System.getProperty("user.name")) && Files.isExecutable(Path.of("/usr/bin/nice"))
-          ? List.of("/usr/bin/nice", "-n", "-10")
+          ? List.of("/usr/bin/nice", "-n", "-3")
           : List.of();
 
   /** What can be in a start-up cache. */
