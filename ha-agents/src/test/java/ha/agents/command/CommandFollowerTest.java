@@ -49,19 +49,7 @@ class CommandFollowerTest {
 
   @Test
   void theProgramIsKilledEvenIfTheDaemonExitsImmediately() throws Exception {
-    Process daemon =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                CommandFollowerTest.class.getName(),
-                directory.resolve("pid").toString())
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    assertThat(daemon.waitFor()).isZero();
+    SeparateJvm.run(CommandFollowerTest.class, directory.resolve("pid").toString());
     long pid = Long.parseLong(Files.readString(directory.resolve("pid")));
     ProcessSession session = new ProcessSession(ProcFs.system(), pid);
     try {

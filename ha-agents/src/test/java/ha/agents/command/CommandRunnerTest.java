@@ -164,19 +164,9 @@ class CommandRunnerTest {
     Path go = directory.resolve("go");
     Path done = directory.resolve("done");
     String wait = "for i in $(seq 600); do [ -e " + go + " ] && break; sleep 0.1; done";
-    Process daemon =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                CommandRunnerTest.class.getName(),
-                "(" + wait + "; head -c 1000000 /dev/zero && echo b >&2 && : > " + done + ") &")
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    assertThat(daemon.waitFor()).isZero();
+    SeparateJvm.run(
+        CommandRunnerTest.class,
+        "(" + wait + "; head -c 1000000 /dev/zero && echo b >&2 && : > " + done + ") &");
 
     Files.createFile(go);
 
