@@ -335,6 +335,23 @@ final class MemberCommandsTest {
   }
 
   @Test
+  void aProbeDuringAnIncomingMigrationNeverCountsAsNewerThanTheMigration() {
+    alice.follow(BOB);
+    IncomingMigration arrival =
+        new IncomingMigration(WEB, BOB, new Incarnation(1), Optional.empty());
+    alice.hear(BOB, new ControllerMessage.ExpectArrival(alice.term(), "1.1", arrival));
+
+    PlannedAction.Operation probe = Samples.operation(WEB, "monitor", ALICE);
+    alice.step(
+        new CoreEvent.OperationEnded(
+            Optional.empty(), Samples.result(probe, OcfExitCode.NOT_RUNNING, EPOCH)));
+
+    assertThat(alice.controller().report().history())
+        .singleElement()
+        .satisfies(result -> assertThat(result.lastChange()).isEmpty());
+  }
+
+  @Test
   void forgottenResourceIsHeldUntilItIsProbed() {
     alice.follow(BOB);
     alice.step(

@@ -111,21 +111,17 @@ public final class Leadership {
           Optional.ofNullable(report.attributes().get(WatchdogReport.ATTRIBUTE)),
           step);
     });
-    members.values().forEach(member -> announceMigrations(member, step));
+    members.values().forEach(member -> resumeMigrations(member, step));
   }
 
-  /**
-   * A target whose daemon restarted during a migration must learn that it may hold the resource.
-   */
-  private void announceMigrations(MemberState source, Step step) {
+  /** Takes over the migrations that an earlier leader started. */
+  private void resumeMigrations(MemberState source, Step step) {
     for (InFlight operation : source.inFlight()) {
-      if (operation.operation().equals("migrate_to")) {
-        IncomingMigration arrival = IncomingMigration.of(operation.action(), source.incarnation());
-        operation
-            .action()
-            .migrationTarget()
-            .map(target -> members.get(target))
-            .ifPresent(target -> target.expectAgain(arrival, step));
+      MemberState target =
+          operation.action().migrationTarget().map(node -> members.get(node)).orElse(null);
+      if (operation.operation().equals("migrate_to") && target != null) {
+        target.expectAgain(IncomingMigration.of(operation.action(), source.incarnation()), step);
+        target.assumeNotArrived(operation.action());
       }
     }
   }
@@ -300,13 +296,12 @@ public final class Leadership {
   }
 
   /**
-   * What the target was found to run before that does not say what it runs now: it may have begun a
-   * new life in the midst, and been looked at. A migration that failed may have brought half of it.
+   * What was known about the target during a migration does not say what it runs now. Unless the
+   * migration succeeded, the target is probed, because it may have a part of the resource.
    */
   private void migrationEnded(OperationRecord result, Step step) {
     MemberState member = result.migrationTarget().map(target -> members.get(target)).orElse(null);
-    boolean sent = result.operation().equals("migrate_to") && result.status() != Status.CANCELLED;
-    if (!sent || member == null) {
+    if (!result.operation().equals("migrate_to") || member == null) {
       return;
     }
     if (OperationOutcome.isAsPlanned(result)) {
