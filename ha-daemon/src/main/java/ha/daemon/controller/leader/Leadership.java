@@ -296,8 +296,8 @@ public final class Leadership {
   }
 
   /**
-   * What was known about the target during a migration does not say what it runs now. Unless the
-   * migration succeeded, the target is probed, because it may have a part of the resource.
+   * A migration makes the target's earlier results outdated. Unless the migration succeeded, the
+   * target is probed, because it may have an incomplete copy of the resource.
    */
   private void migrationEnded(OperationRecord result, Step step) {
     MemberState member = result.migrationTarget().map(target -> members.get(target)).orElse(null);
