@@ -12,7 +12,7 @@ package ha.membership.agreement;
  */
 public record Build(String version, int needs, int knows) {
   /** 1: {@code FormatRaised}; the others are named below. */
-  public static final int NEWEST = 5;
+  public static final int NEWEST = 6;
 
   /** From this format on a leader may take back what it ordered. */
   public static final int WITHDRAWN_ORDERS = 2;
@@ -64,6 +64,9 @@ public record Build(String version, int needs, int knows) {
 
   /** From this format on the whole cluster can be shut down with one request. */
   public static final int CLUSTER_SHUTDOWN = 5;
+
+  /** From this format on the cluster may use the requests and entries that protect replicas. */
+  public static final int REPLICA_SAFETY = 6;
 
   private static final int OLDEST = 0;
 
