@@ -63,7 +63,7 @@ class DrbdTest extends CommandTest {
             + " suspended=fencing generation=7777E3B2E0B5A0D6,1111111111111110");
   }
 
-  private static ClusterStatus with(Standing standing, OperatorOverride... overrides) {
+  static ClusterStatus with(Standing standing, OperatorOverride... overrides) {
     ClusterStatus s = Samples.healthy();
     List<OverrideFact> active = new ArrayList<>();
     for (OperatorOverride o : overrides) {

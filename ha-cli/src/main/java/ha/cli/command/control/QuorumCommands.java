@@ -102,6 +102,11 @@ public record QuorumCommands(Context context) {
               "Newer configuration or data that exists only on " + names + " will be ignored.",
               "If "
                   + names
+                  + " kept running after "
+                  + status.answeredBy()
+                  + " went down, VMs and volumes lose everything that was written since then.",
+              "If "
+                  + names
                   + " is still running, both nodes will write to the same disks and data will be"
                   + " lost."),
           "Are you sure that " + names + " is powered off?");

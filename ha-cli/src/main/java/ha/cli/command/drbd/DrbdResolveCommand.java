@@ -1,6 +1,7 @@
 package ha.cli.command.drbd;
 
 import ha.api.ApiError.Kind;
+import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.Replica;
@@ -15,8 +16,15 @@ import ha.cli.text.Line;
 import ha.cli.text.Tone;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.OperatorOverride.ReplicaBehind;
 import ha.model.message.Fix;
+import ha.model.outage.Elapsed;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +40,8 @@ import picocli.CommandLine.Parameters;
     description =
         "Resolve a DRBD split brain by keeping the data of one node. Run it first on the node whose"
             + " changes you discard, then on the other node. If one node is permanently lost, run"
-            + " it only on the remaining node.")
+            + " it only on the remaining node. Asks for confirmation if the kept replica may lack"
+            + " writes.")
 public final class DrbdResolveCommand implements Callable<Integer> {
   private final Context context;
 
@@ -64,7 +73,7 @@ public final class DrbdResolveCommand implements Callable<Integer> {
     Replica own = side(sides, here);
     side(sides, keep);
     if (here.equals(keep)) {
-      return keepOurs(runner, own, sides.size() == 1);
+      return keepOurs(runner, own, sides);
     }
     if (own.isPrimary()) {
       throw refused(
@@ -94,22 +103,42 @@ public final class DrbdResolveCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  /**
-   * Goes on with the data of this node.
-   *
-   * @param alone no other node reports a replica, whose data might be the newer
-   */
-  private int keepOurs(RequestRunner runner, Replica own, boolean alone)
+  private int keepOurs(RequestRunner runner, Replica own, List<Replica> sides)
       throws InterruptedException {
-    boolean outdated = alone && own.isOutdated();
-    if (outdated) {
-      runner.confirm(
-          List.of(
-              "The data on this node is outdated. Newer writes on the other node will be lost."),
-          "Continue with the data on " + keep + "?");
+    Session session = runner.session();
+    ClusterStatus status = session.status();
+    Optional<OverrideFact> mark =
+        status.overrides().stream()
+            .filter(fact -> fact.override().key().equals(ReplicaBehind.key(resource, keep)))
+            .findFirst();
+    boolean inconsistent = own.disk().equals("Inconsistent");
+    boolean outdated = own.isOutdated() || inconsistent;
+    if (own.disk().equals("Diskless")) {
+      throw refused(
+          "the disk of " + resource + " on " + keep + " has failed, so its data cannot be kept",
+          "keep the data of the other node, or repair the disk and reboot " + keep);
+    }
+    if (outdated || mark.isPresent()) {
+      requireNoBetterReplica(own, sides, inconsistent);
+      List<String> loss = new ArrayList<>();
+      loss.add(
+          "The data on this node may be outdated. Newer writes on the other node will be lost.");
+      mark.ifPresent(fact ->
+          loss.add(
+              "This replica was marked as outdated %s ago (%s): %s."
+                  .formatted(
+                      Elapsed.text(Duration.between(fact.since(), status.at())),
+                      fact.since().truncatedTo(ChronoUnit.SECONDS),
+                      fact.reason())));
+      if (inconsistent) {
+        loss.add(
+            "A resynchronization was interrupted, so the volume is a mix of old and new blocks. Its"
+                + " file systems may be damaged beyond repair.");
+      }
+      loss.add("To lose nothing, bring the other node and its disk back instead.");
+      runner.confirm(loss, "Continue with the data on " + keep + "?");
     }
     String device = own.device();
-    Session session = runner.session();
     session.order(new Order.ReplicaCurrentOrder(resource, keep, options.reason()));
     Drbdadm drbdadm = new Drbdadm(context);
     connect(drbdadm, device);
@@ -123,6 +152,27 @@ public final class DrbdResolveCommand implements Callable<Integer> {
             .page()
             .add(Line.GOOD, "the data on this node is kept, and the replica is reconnecting"));
     return ExitCode.OK;
+  }
+
+  private void requireNoBetterReplica(Replica own, List<Replica> sides, boolean inconsistent) {
+    for (Replica other : sides) {
+      if (other.equals(own)) {
+        continue;
+      }
+      if (inconsistent && other.isUpToDate()) {
+        throw refused(
+            "the replica on " + keep + " is incomplete, and " + other.node() + " has all the data",
+            "wait until the resynchronization has finished");
+      }
+      if (other.isPrimary()
+          && !own.isPrimary()
+          && other.peers().stream().noneMatch(Replica.Peer::isConnected)) {
+        throw refused(
+            "the replica on " + keep + " is outdated, and " + other.node() + " is using newer data",
+            "repair the replication link; or, to discard the newer data, first run this command on "
+                + other.node());
+      }
+    }
   }
 
   /** Where this side had not given up, the other half has connected both, or will. */
