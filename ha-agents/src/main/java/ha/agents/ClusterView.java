@@ -4,6 +4,7 @@ import ha.model.FixedMap;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.ledger.OutdatedCause;
 import ha.model.snapshot.Standing;
 import java.time.Duration;
 import java.util.Optional;
@@ -53,6 +54,27 @@ public interface ClusterView {
   default Declaration declareBehind(
       String device, NodeName peer, Optional<Long> epoch, Duration asking) {
     return new Declaration(epoch, false, "cannot query the cluster");
+  }
+
+  /**
+   * Marks a replica as outdated, and waits until the mark is committed. Never fences a node.
+   *
+   * @param device DRBD's name of the resource
+   * @return the reason if the caller must not continue
+   */
+  default Optional<String> markOutdated(String device, NodeName node, OutdatedCause cause) {
+    Declaration declared = declareBehind(device, node, Optional.empty(), Duration.ZERO);
+    return declared.epoch().isPresent() ? Optional.empty() : Optional.of(declared.text());
+  }
+
+  /** The epochs of the resource's outdated marks, by node. Returns immediately. */
+  default SortedMap<NodeName, Long> outdatedReplicas(ResourceId resource) {
+    return new TreeMap<>();
+  }
+
+  /** Whether the nodes have reported a split brain of the resource. Returns immediately. */
+  default boolean hasSplitBrain(ResourceId resource) {
+    return false;
   }
 
   /**

@@ -1,6 +1,7 @@
 package ha.api;
 
 import ha.model.NodeName;
+import ha.model.ledger.OutdatedCause;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -15,6 +16,17 @@ import java.util.Optional;
  *     an earlier answer, to learn what has become of it
  * @param asking for how long it has been asking since it lost the peer this time, for only who asks
  *     can tell one loss from the next; absent: an older version asks, which gets no grace
+ * @param cause present if an agent only marks the replica on {@code peer}, which may be its own
+ *     node. Such a request never fences a node, and its answer does not allow suspended writes.
  */
 public record FencePeerRequest(
-    Optional<String> device, NodeName peer, Optional<Long> epoch, Optional<Duration> asking) {}
+    Optional<String> device,
+    NodeName peer,
+    Optional<Long> epoch,
+    Optional<Duration> asking,
+    Optional<OutdatedCause> cause) {
+  public FencePeerRequest(
+      Optional<String> device, NodeName peer, Optional<Long> epoch, Optional<Duration> asking) {
+    this(device, peer, epoch, asking, Optional.empty());
+  }
+}

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** The tools of DRBD, for one call about one resource. */
@@ -21,7 +20,6 @@ final class Drbd {
   private static final Duration GENERATION = Duration.ofSeconds(3);
   private static final Duration DUMP = Duration.ofSeconds(5);
   private static final Pattern TWO_PRIMARIES = Pattern.compile("allow-two-primaries\\s+yes");
-  private static final Pattern UUID = Pattern.compile("\\b[0-9A-Fa-f]{16}\\b");
 
   private final String resource;
   private final ToolRun tools;
@@ -71,11 +69,12 @@ final class Drbd {
     };
   }
 
-  /** What {@code drbd.conf} says, which is of interest only where a connection is missing. */
+  /** The settings in {@code drbd.conf}. They are not read while all replicas are in sync. */
   DrbdConf configuration(DrbdState state) throws InterruptedException {
-    if (state.isConnected()) {
-      return DrbdConf.UNKNOWN;
-    }
+    return state.isInSync() ? DrbdConf.UNKNOWN : configuration();
+  }
+
+  DrbdConf configuration() throws InterruptedException {
     if (configuration.isEmpty()) {
       Answer answer = tools.readWithin(DUMP, List.of("drbdadm", "dump", resource, "--verbose"));
       configuration = Optional.of(answer.written().map(DrbdConf::read).orElse(DrbdConf.UNKNOWN));
@@ -142,22 +141,36 @@ final class Drbd {
     return reason.contains("not defined in your config") || reason.contains("Can not open");
   }
 
-  /**
-   * The generations of the data, {@code CURRENT,BITMAP} of volume 0: two replicas whose current
-   * ones differ while both bitmaps are set have been written apart from each other. Empty where the
-   * tool does not tell. The lowest bit only says who is promoted and is cleared.
-   */
+  /** The generation of volume 0; empty if the tool does not answer quickly. */
   Optional<String> generation() throws InterruptedException {
     Answer answer = tools.readWithin(GENERATION, List.of("drbdadm", "get-gi", resource));
-    List<String> ids =
-        UUID.matcher(answer.written().orElse("")).results().map(MatchResult::group).toList();
-    return ids.size() < 2
-        ? Optional.empty()
-        : Optional.of(plain(ids.get(0)) + "," + plain(ids.get(1)));
+    return DrbdGeneration.parse(answer.written().orElse("")).stream()
+        .findFirst()
+        .map(DrbdGeneration::text);
   }
 
-  private static String plain(String id) {
-    return String.format("%016X", Long.parseUnsignedLong(id, 16) & ~1L);
+  /** The metadata of all volumes. Empty if it cannot be read, and no elements if there is none. */
+  Optional<List<DrbdGeneration>> metadata() throws InterruptedException {
+    Answer answer = tools.change("drbdadm", "get-gi", resource);
+    if (answer.written().isEmpty()
+        && (isUnconfigured(answer.result("drbdadm get-gi"))
+            || configuration().diskless().contains(tools.call().node().value()))) {
+      return Optional.of(List.of());
+    }
+    return answer.written().map(DrbdGeneration::parse);
+  }
+
+  /** Runs {@code drbdadm COMMAND RESOURCE} in a monitor, which a hanging disk must not fail. */
+  AgentResult adminBriefly(String command) throws InterruptedException {
+    return result(
+        "drbdadm " + command,
+        tools.changeBy(
+            tools.call().clock().now().plus(DUMP), List.of("drbdadm", command, resource)));
+  }
+
+  /** DRBD's name of the resource. */
+  String name() {
+    return resource;
   }
 
   private static AgentResult result(String what, Answer answer) {

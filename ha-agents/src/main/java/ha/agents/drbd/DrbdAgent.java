@@ -34,11 +34,13 @@ public final class DrbdAgent implements ResourceAgent {
   private final AgentSettings settings;
   private final Path system;
   private final DisconnectedPrimary writingAlone;
+  private final Reconnection reconnection;
   private final ResyncProgress resyncs = new ResyncProgress();
 
   public DrbdAgent(AgentSettings settings, Path system) {
     this.settings = settings;
     this.system = system;
+    this.reconnection = new Reconnection(settings.cluster());
     this.writingAlone = new DisconnectedPrimary(settings.cluster());
   }
 
@@ -70,7 +72,7 @@ public final class DrbdAgent implements ResourceAgent {
       return AgentResult.invalid(DrbdParameters.problem(call).orElse("parameter 'resource'"));
     }
     Drbd drbd = drbd(call, resource.get());
-    // Before the look: a replica that is seen in sync then is so after what was declared of it.
+    ReplicaMarks marks = marks(call, drbd);
     Facts facts = settings.cluster().facts();
     return switch (drbd.look()) {
       case Found.Unclear unclear -> unclear.result();
@@ -83,6 +85,13 @@ public final class DrbdAgent implements ResourceAgent {
         new ReplicaAttributes(call, drbd, facts).publish(there.state(), resync);
         new TwoPrimaries(call, drbd).disallowIfUnused(there.state());
         writingAlone.see(call, drbd, facts, there.state());
+        DrbdPeers peers = DrbdPeers.of(facts, call, drbd.configuration(there.state()));
+        marks.update(there.state(), peers);
+        // Not in a probe, which also runs in maintenance mode.
+        if (!call.interval().isZero()) {
+          marks.outdateDisk(there.state(), peers);
+          reconnection.attempt(call, drbd, there.state());
+        }
         yield role(there.state());
       }
     };
@@ -141,7 +150,10 @@ public final class DrbdAgent implements ResourceAgent {
   }
 
   private AgentResult begun(AgentCall call, Drbd drbd, String command) throws InterruptedException {
-    return AgentResult.inOrder(() -> drbd.admin(command), () -> started(call, drbd));
+    return AgentResult.inOrder(
+        () -> marks(call, drbd).beforeAttach(),
+        () -> drbd.admin(command),
+        () -> started(call, drbd));
   }
 
   /** Gives the connection a little time, so that a promotion that follows finds the peer. */
@@ -215,6 +227,7 @@ public final class DrbdAgent implements ResourceAgent {
     var end = call.clock().now().plus(DrbdParameters.patience(call));
     String refusal = "";
     while (refusal.isEmpty() || (call.clock().now().before(end) && call.pause(POLL))) {
+      ReplicaMarks marks = marks(call, drbd);
       Found found = drbd.look();
       if (!(found instanceof Found.There(DrbdState state))) {
         return found.otherwise(AgentResult.NOT_RUNNING);
@@ -224,7 +237,9 @@ public final class DrbdAgent implements ResourceAgent {
       }
       DrbdPeers peers = peers(call, drbd, state);
       Optional<String> rule =
-          PromotionRule.refusal(state, peers).or(() -> left.refusal(peers.idle(state)));
+          PromotionRule.refusal(state, peers)
+              .or(() -> left.refusal(peers.idle(state)))
+              .or(() -> marks.beforePromotion(state, peers));
       if (rule.isEmpty()) {
         AgentResult said =
             AgentResult.inOrder(
@@ -293,6 +308,10 @@ public final class DrbdAgent implements ResourceAgent {
 
   private Drbd drbd(AgentCall call, String resource) {
     return new Drbd(call, resource, system);
+  }
+
+  private ReplicaMarks marks(AgentCall call, Drbd drbd) {
+    return new ReplicaMarks(settings.cluster(), call, drbd);
   }
 
   private DrbdPeers peers(AgentCall call, Drbd drbd, DrbdState state) throws InterruptedException {

@@ -114,7 +114,7 @@ record DrbdPeers(
    * or outside of the cluster, as a witness is: nothing is promoted there. Where the peer has no
    * name that tells, as in 8.4, it may be any other node.
    */
-  private SortedMap<NodeName, Standing> at(Connection connection) {
+  SortedMap<NodeName, Standing> at(Connection connection) {
     String host = configuration.numbers().getOrDefault(connection.number(), connection.peer());
     SortedMap<NodeName, Standing> others = others();
     SortedMap<NodeName, Standing> found = new TreeMap<>();

@@ -19,6 +19,8 @@ record DrbdState(
     List<Connection> connections) {
   static final String UP_TO_DATE = "UpToDate";
   static final String CONSISTENT = "Consistent";
+  static final String INCONSISTENT = "Inconsistent";
+  static final String DISKLESS = "Diskless";
   private static final String CONNECTED = "Connected";
 
   /** In place of a disk's state, where there is to be none. */
@@ -116,18 +118,6 @@ record DrbdState(
         && connections.stream().allMatch(Connection::isPeerUpToDate);
   }
 
-  /**
-   * Whether this replica lacks nothing: all are in sync, or, where a third one is away, it is so
-   * with one that is promoted and up to date, beside which nobody else is.
-   */
-  boolean hasCaughtUp() {
-    return isInSync()
-        || (isUpToDate()
-            && connections.stream()
-                .anyMatch(c ->
-                    c.isConnected() && c.isPeerPrimary() && !c.client() && c.isPeerUpToDate()));
-  }
-
   /** Whether there are connections, and all of them stand. */
   boolean isConnected() {
     return !connections.isEmpty() && connections.stream().allMatch(Connection::isConnected);
@@ -158,10 +148,7 @@ record DrbdState(
     for (Connection c : connections) {
       String peer = c.peer().isEmpty() ? "the peer" : c.peer();
       if (c.isGivenUp()) {
-        all.add(
-            "connection to "
-                + peer
-                + " is StandAlone: the cause is a split brain or a manual disconnect");
+        all.add("connection to " + peer + " is StandAlone");
       } else if (!c.isConnected()) {
         all.add("not connected to " + peer + " (" + c.state() + ")");
       } else if (!c.isPeerUpToDate()) {

@@ -48,17 +48,26 @@ public record LinbitAgent(ResourceAgent agent, AgentSettings settings, Path syst
 
   @Override
   public AgentResult perform(AgentCall call) throws InterruptedException {
-    Facts before = settings.cluster().facts();
-    AgentResult result = agent.perform(call);
     Optional<String> resource = call.parameter("drbd_resource");
-    if (resource.isPresent()) {
-      Drbd drbd = new Drbd(call, resource.get(), system);
-      switch (drbd.look()) {
-        case Found.There there ->
-            new ReplicaAttributes(call, drbd, before).publishState(there.state(), "");
-        case Found.Absent absent -> ReplicaAttributes.forgetState(call);
-        case Found.Unclear unclear -> {}
+    if (resource.isEmpty()) {
+      return agent.perform(call);
+    }
+    Drbd drbd = new Drbd(call, resource.get(), system);
+    ReplicaMarks marks = new ReplicaMarks(settings.cluster(), call, drbd);
+    if (call.operation() == Operation.START
+        && drbd.look() instanceof Found.Absent
+        && marks.beforeAttach() instanceof AgentResult.Failed failed) {
+      return failed;
+    }
+    AgentResult result = agent.perform(call);
+    Facts facts = settings.cluster().facts();
+    switch (drbd.look()) {
+      case Found.There(DrbdState state) -> {
+        new ReplicaAttributes(call, drbd, facts).publishState(state, "");
+        marks.update(state, DrbdPeers.of(facts, call, drbd.configuration(state)));
       }
+      case Found.Absent absent -> ReplicaAttributes.forgetState(call);
+      case Found.Unclear unclear -> {}
     }
     return result;
   }

@@ -115,6 +115,11 @@ public final class Executor implements AutoCloseable {
     post(new ExecutorEvent.LimitRemoved());
   }
 
+  /** Runs the recurring monitor of each active instance of the resource now. */
+  public void monitorNow(ResourceId resource) {
+    watches.instances(resource).forEach(instance -> post(new ExecutorEvent.Changed(instance)));
+  }
+
   /** Tells whoever watches something that a node is off for certain. */
   public void nodeIsOff(NodeName node) {
     watches.nodeIsOff(node);

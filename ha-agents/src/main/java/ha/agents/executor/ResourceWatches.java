@@ -79,6 +79,10 @@ final class ResourceWatches {
     all.forEach(this::end);
   }
 
+  synchronized List<ResourceId> instances(ResourceId resource) {
+    return watches.keySet().stream().filter(id -> id.base().equals(resource.base())).toList();
+  }
+
   void nodeIsOff(NodeName node) {
     List<Watch> all;
     synchronized (this) {

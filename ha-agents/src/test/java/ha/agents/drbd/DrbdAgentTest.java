@@ -13,24 +13,19 @@ import ha.agents.AgentResult.Unknown;
 import ha.agents.AgentSettings;
 import ha.agents.Agents;
 import ha.agents.Calls;
-import ha.agents.ClusterView;
 import ha.agents.OcfCodes;
 import ha.agents.Operation;
 import ha.agents.builtin.BuiltInProvider;
 import ha.model.NodeName;
-import ha.model.ResourceId;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.Standing;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** A whole life of a replica: connect, promote, both promoted, cut off, split brain, stop. */
@@ -39,17 +34,10 @@ class DrbdAgentTest extends AgentContract {
   private static final NodeName BOB = new NodeName("bob");
   private static final String SCORE = "promotion-score disk:0";
 
-  private final TreeMap<NodeName, Standing> nodes = new TreeMap<>();
-  private final TreeMap<ResourceId, Long> behind = new TreeMap<>();
-
-  /** Where the replica is up and may be written. */
-  private final Set<NodeName> present = new TreeSet<>(List.of(ALICE, BOB));
-
-  /** What the cluster has noted to be behind; it answers only while {@link #notes}. */
-  private final List<String> noted = new ArrayList<>();
-
-  private boolean notes = true;
-
+  private final DrbdCluster cluster = new DrbdCluster();
+  private final TreeMap<NodeName, Standing> nodes = cluster.nodes;
+  private final Set<NodeName> present = cluster.present;
+  private final List<String> noted = cluster.declarations;
   private final DrbdDouble drbd = new DrbdDouble();
 
   @Override
@@ -65,31 +53,13 @@ class DrbdAgentTest extends AgentContract {
   @Override
   protected Agents agents() {
     AgentSettings settings =
-        AgentSettings.of(directory.resolve("run"), directory.resolve("log")).with(new Cluster());
+        AgentSettings.of(directory.resolve("run"), directory.resolve("log")).with(cluster);
     return Agents.of(List.of(new BuiltInProvider(directory.resolve("system"))), settings);
   }
 
   @Override
   protected Map<String, String> withoutConfiguration() {
     return Map.of("resource", "r0");
-  }
-
-  private final class Cluster implements ClusterView {
-    @Override
-    public Facts facts() {
-      return new Facts(
-          nodes, behind, new TreeMap<>(Map.of(new ResourceId("disk"), Set.copyOf(present))));
-    }
-
-    @Override
-    public Declaration declareBehind(
-        String device, NodeName peer, Optional<Long> epoch, Duration asking) {
-      if (!notes) {
-        return new Declaration(Optional.empty(), false, "no leader");
-      }
-      noted.add(device + " on " + peer + epoch.map(e -> " " + e).orElse(""));
-      return new Declaration(Optional.of(7L), epoch.isPresent(), "it is behind");
-    }
   }
 
   private String score() {
@@ -150,11 +120,11 @@ class DrbdAgentTest extends AgentContract {
     perform(Operation.PROMOTE);
     drbd.cut("Connecting");
     drbd.suspended = "fencing";
-    notes = false;
+    cluster.hasLeader = false;
     perform(Operation.MONITOR);
     assertThat(drbd.suspended).isEqualTo("fencing");
 
-    notes = true;
+    cluster.hasLeader = true;
     nodes.put(BOB, Standing.FENCED);
     perform(Operation.MONITOR);
     assertThat(drbd.suspended).isEqualTo("no");
@@ -220,7 +190,7 @@ class DrbdAgentTest extends AgentContract {
     present.remove(BOB);
     perform(Operation.NOTIFY);
     assertThat(score()).isEqualTo("1000");
-    notes = false;
+    cluster.hasLeader = false;
     assertThat(perform(Operation.PROMOTE))
         .isInstanceOfSatisfying(
             Failed.class,
@@ -230,7 +200,7 @@ class DrbdAgentTest extends AgentContract {
                         "the replica on bob is stopped, and could not be marked as outdated: no"
                             + " leader"));
     assertThat(drbd.asked).doesNotContain("drbdadm primary r0");
-    notes = true;
+    cluster.hasLeader = true;
     assertThat(perform(Operation.PROMOTE)).isEqualTo(AgentResult.OK);
     assertThat(noted).containsExactly("r0 on bob", "r0 on bob 7");
   }
@@ -358,7 +328,7 @@ class DrbdAgentTest extends AgentContract {
   void caughtUpIsSaidWithTheEpochOfWhatWasDeclared() throws Exception {
     perform(Operation.START);
     assertThat(calls.attributes).doesNotContainKey("replica-disk");
-    behind.put(new ResourceId("disk"), 42L);
+    cluster.marks.put(ALICE, 42L);
     drbd.disk = "Inconsistent";
     perform(Operation.MONITOR);
     assertThat(calls.attributes).as("still resynchronizing").doesNotContainKey("replica-disk");

@@ -31,6 +31,7 @@ final class DrbdDouble implements Commands {
   boolean configured;
   boolean inConfiguration = true;
   boolean asksCluster = true;
+  boolean crashed;
   boolean heldOpen;
   boolean dualAllowed;
   boolean connectsWhenUp = true;
@@ -139,7 +140,19 @@ final class DrbdDouble implements Commands {
       case "up", "adjust" -> up();
       case "dump" -> said(0, dump());
       case "get-gi" ->
-          said(0, generation + ":" + bitmap + ":0000000000000000:0000000000000000:1:1:0:1:0:0:0\n");
+          said(
+              0,
+              generation
+                  + ":"
+                  + bitmap
+                  + ":0000000000000000:0000000000000000:1:1:0:"
+                  + ((configured ? connection.equals("Connected") : crashed) ? 1 : 0)
+                  + ":0:0:0\n");
+      case "connect" -> said(0, "");
+      case "outdate" -> {
+        disk = "Outdated";
+        yield said(0, "");
+      }
       case "primary" -> primary();
       case "secondary" -> secondary();
       case "resume-io" -> {

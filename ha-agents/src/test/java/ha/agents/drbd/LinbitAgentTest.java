@@ -7,14 +7,11 @@ import ha.agents.AgentDescription;
 import ha.agents.AgentResult;
 import ha.agents.AgentSettings;
 import ha.agents.Calls;
-import ha.agents.ClusterView.Facts;
 import ha.agents.Operation;
 import ha.agents.ResourceAgent;
-import ha.model.ResourceId;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,13 +48,10 @@ final class LinbitAgentTest {
     drbd.on(directory);
     drbd.configured = true;
     drbd.cut("Connecting");
+    DrbdCluster cluster = new DrbdCluster();
+    cluster.marks.put(DrbdCluster.ALICE, 42L);
     AgentSettings settings =
-        AgentSettings.of(directory.resolve("run"), directory.resolve("log"))
-            .with(() ->
-                new Facts(
-                    new TreeMap<>(),
-                    new TreeMap<>(Map.of(new ResourceId("disk"), 42L)),
-                    new TreeMap<>()));
+        AgentSettings.of(directory.resolve("run"), directory.resolve("log")).with(cluster);
     ResourceAgent agent = new LinbitAgent(new Silent(), settings, directory);
     Calls calls =
         new Calls("ocf:linbit:drbd", "disk:0").with(Map.of("drbd_resource", "r0")).running(drbd);

@@ -71,7 +71,8 @@ class ThirdPeerTest {
   void tieBreakerLacksNothing() {
     DrbdState all = state(peer(1, "bob", true, false), peer(2, "carol", true, true));
     assertThat(all.isInSync()).isTrue();
-    assertThat(all.hasCaughtUp()).isTrue();
+    assertThat(new MarkingRule(all, peers(DrbdConf.UNKNOWN), Set.of()).current())
+        .containsExactly(ALICE, BOB);
     assertThat(all.ailments()).isEmpty();
     assertThat(all.words()).endsWith(" peer=carol,Connected,Secondary,Client");
   }

@@ -36,6 +36,7 @@ import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.EntryLimits;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.OwedPower;
 import ha.model.ledger.Position;
 import ha.model.vm.MigrationProgress;
@@ -387,6 +388,9 @@ public final class Controller {
           leadership.fences().vouchedOff(e, step);
         }
       }
+      case LedgerEntry.OverrideSet e -> checkReplicas(e.override(), step);
+      case LedgerEntry.OverrideLifted e ->
+          was.override(e.key()).ifPresent(fact -> checkReplicas(fact.override(), step));
       case LedgerEntry.FailuresCleared e -> {
         if (leadership != null) {
           leadership.failuresCleared(e, view, step);
@@ -405,6 +409,13 @@ public final class Controller {
       case LedgerEntry ignored -> {}
     }
     somethingChanged();
+  }
+
+  /** The agents confirm a new mark, or restore a lifted one, without waiting for their interval. */
+  private static void checkReplicas(OperatorOverride changed, Step step) {
+    if (changed instanceof OperatorOverride.ReplicaBehind mark) {
+      step.add(new CoreEffect.MonitorNow(mark.resource()));
+    }
   }
 
   private Optional<Definitions> withAlerts() {

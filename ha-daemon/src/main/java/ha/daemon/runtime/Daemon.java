@@ -379,6 +379,7 @@ public final class Daemon implements AutoCloseable {
         hostShutdown.left();
         leave(e.recorded(), e.detail());
       }
+      case CoreEffect.MonitorNow e -> agents.tell(executor -> executor.monitorNow(e.resource()));
       case CoreEffect.NodeOff e -> agents.tell(executor -> executor.nodeIsOff(e.node()));
       case CoreEffect.StopsFailed e -> stopsFailed(e);
       case CoreEffect.GiveUp ignored ->

@@ -98,7 +98,7 @@ final class Scenario {
       case "ahead" -> cluster.ahead.put(new NodeName(words[1]), time(words[2]));
       case "runs" -> cluster.on(new NodeName(words[2])).add(new ResourceId(words[1]));
       case "ends" -> cluster.on(new NodeName(words[2])).remove(new ResourceId(words[1]));
-      case "says" -> says(words[1], words[2].split("="));
+      case "says" -> says(words[1], words[2].split("=", 2));
       case "former" -> former(names(words, 1));
       case "added" -> // to a cluster that runs without it
           commit(new LedgerEntry.NodeLeft(wall(), new NodeName(words[1]), Incarnation.UNKNOWN));

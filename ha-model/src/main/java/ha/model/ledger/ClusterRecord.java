@@ -163,6 +163,18 @@ public record ClusterRecord(
     return overrides.stream().filter(o -> o.override().key().equals(key)).findFirst();
   }
 
+  /** The nodes whose replica of the resource is marked as outdated, with the marks' epochs. */
+  public SortedMap<NodeName, Long> outdatedReplicas(ResourceId resource) {
+    SortedMap<NodeName, Long> epochs = new TreeMap<>();
+    for (OverrideFact fact : overrides) {
+      if (fact.override() instanceof OperatorOverride.ReplicaBehind mark
+          && mark.resource().value().equals(resource.base())) {
+        epochs.put(mark.node(), mark.epoch());
+      }
+    }
+    return epochs;
+  }
+
   /** How that operation failed on the node, if it did. */
   public Optional<FailureFact> failure(
       ResourceId resource, NodeName node, String operation, Duration interval) {

@@ -200,6 +200,9 @@ final class EntryEvents implements OutageUpdate.Listener {
       ofCluster(Gravity.CHANGE, completed);
       return;
     }
+    if (!e.lifts(override)) {
+      return;
+    }
     boolean fulfilled =
         switch (override) {
           case OperatorOverride.Move _,

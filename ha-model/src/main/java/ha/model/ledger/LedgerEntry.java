@@ -251,9 +251,30 @@ public sealed interface LedgerEntry {
   record OverrideSet(Instant at, OperatorOverride override, String author, String reason)
       implements LedgerEntry {}
 
-  /** An override ended. */
-  record OverrideLifted(Instant at, String key, String author, String reason)
-      implements LedgerEntry {}
+  /**
+   * An override ended.
+   *
+   * @param epoch present if only the outdated mark with this epoch is lifted. A newer mark can
+   *     reach the log while this entry is pending.
+   */
+  record OverrideLifted(
+      Instant at,
+      String key,
+      String author,
+      String reason,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> epoch)
+      implements LedgerEntry {
+    public OverrideLifted(Instant at, String key, String author, String reason) {
+      this(at, key, author, reason, Optional.empty());
+    }
+
+    boolean lifts(OperatorOverride override) {
+      return override.key().equals(key)
+          && (epoch.isEmpty()
+              || (override instanceof OperatorOverride.ReplicaBehind mark
+                  && mark.epoch() == epoch.get()));
+    }
+  }
 
   /** From now on the cluster works in that format, which all its daemons know. */
   record FormatRaised(Instant at, int format) implements LedgerEntry {}

@@ -158,11 +158,10 @@ public sealed interface OperatorOverride {
   }
 
   /**
-   * The replica of a resource on a node lacks data that another one has, and must not be promoted
-   * there. Lifted when the replica has caught up, which its node says by the attribute {@code
-   * replica-RESOURCE} with the same epoch.
+   * An outdated mark: the replica on this node may lack an acknowledged write, and must not be
+   * promoted. The leader lifts the mark on {@link ReplicaEvidence} from both sides.
    *
-   * @param epoch tells this declaration from earlier and later ones
+   * @param epoch the log index at which the mark was last set
    */
   record ReplicaBehind(ResourceId resource, NodeName node, long epoch) implements OperatorOverride {
     /** The key of such an override. */

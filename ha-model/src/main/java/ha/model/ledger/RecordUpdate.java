@@ -92,7 +92,7 @@ final class RecordUpdate {
       case LedgerEntry.FailuresCleared e -> failuresCleared(e);
       case LedgerEntry.OverrideSet e -> overrideSet(e);
       case LedgerEntry.OverrideLifted e ->
-          overrides = without(overrides, o -> o.override().key().equals(e.key()));
+          overrides = without(overrides, o -> e.lifts(o.override()));
       case LedgerEntry.DetectionReviewed e -> experience = Optional.of(e.experience());
       case LedgerEntry.JobChanged e -> jobChanged(e.job());
       case LedgerEntry.VolumeChanged e -> volumeChanged(e);
@@ -140,6 +140,14 @@ final class RecordUpdate {
   }
 
   private void volumeChanged(LedgerEntry.VolumeChanged e) {
+    if (e.volume().isEmpty()) {
+      overrides =
+          without(
+              overrides,
+              o ->
+                  o.override() instanceof OperatorOverride.ReplicaBehind mark
+                      && mark.resource().equals(e.name()));
+    }
     volumes =
         Stream.concat(
                 without(volumes, volume -> volume.name().equals(e.name())).stream(),
@@ -403,7 +411,13 @@ final class RecordUpdate {
   }
 
   private void overrideSet(LedgerEntry.OverrideSet e) {
-    OverrideFact fact = new OverrideFact(e.override(), e.at(), e.author(), e.reason());
+    // A renewed mark keeps its first time and reason: writes are missing since then.
+    OverrideFact fact =
+        former
+            .override(e.override().key())
+            .filter(old -> old.override() instanceof OperatorOverride.ReplicaBehind)
+            .map(old -> new OverrideFact(e.override(), old.since(), old.author(), old.reason()))
+            .orElseGet(() -> new OverrideFact(e.override(), e.at(), e.author(), e.reason()));
     overrides = replaced(overrides, o -> o.override().key().equals(e.override().key()), fact);
   }
 

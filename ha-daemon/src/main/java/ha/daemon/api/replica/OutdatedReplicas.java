@@ -8,7 +8,6 @@ import ha.daemon.api.view.ApiView;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
-import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
@@ -84,11 +83,20 @@ public record OutdatedReplicas(ApiView situation, Definitions definitions) {
   }
 
   private boolean isRenamed(ReplicaBehind behind, Definitions next) {
-    Optional<Primitive> before =
-        definitions.primitives().stream().filter(p -> p.id().equals(behind.resource())).findFirst();
-    return before.isPresent()
-        && next.primitives().stream().noneMatch(p -> p.id().equals(behind.resource()))
+    // The resource may have been removed earlier. A managed volume has the same name in DRBD.
+    String device =
+        definitions.primitives().stream()
+            .filter(p -> p.id().equals(behind.resource()))
+            .findFirst()
+            .flatMap(ReplicaHandler::device)
+            .orElse(behind.resource().value());
+    return next.primitives().stream().noneMatch(p -> p.id().equals(behind.resource()))
         && next.primitives().stream()
-            .anyMatch(p -> ReplicaHandler.replicatesTheSame(p, before.get()));
+            .anyMatch(p ->
+                ReplicaHandler.device(p).equals(Optional.of(device))
+                    && definitions.primitives().stream()
+                        .noneMatch(old ->
+                            old.id().equals(p.id())
+                                && ReplicaHandler.device(old).equals(Optional.of(device))));
   }
 }

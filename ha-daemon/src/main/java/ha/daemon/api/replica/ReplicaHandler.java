@@ -24,6 +24,7 @@ import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
+import ha.model.ledger.OutdatedCause;
 import ha.model.message.Fix;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.snapshot.OperationRecord;
@@ -85,6 +86,9 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
                   + device));
     }
     ResourceId resource = found.getFirst().id();
+    if (request.cause().isPresent()) {
+      return mark(resource, request.peer(), request.cause().get());
+    }
     if (isOutsider(resource, request.peer())) {
       // Nothing is promoted there, so nothing has to be noted before the writing goes on.
       requireFitToGoOn(resource, call.askedAt());
@@ -163,6 +167,34 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     }
   }
 
+  /** A node may always mark its own replica. Only an unmarked replica may mark another one. */
+  private Considered mark(ResourceId resource, NodeName node, OutdatedCause cause) throws Refusal {
+    if (!node.equals(call.askedAt())) {
+      requireOther(node, "drbd.conf");
+      requireFitToGoOn(resource, call.askedAt());
+    }
+    // Of two disconnected primaries, only the fence-peer handler may choose one.
+    if (cause == OutdatedCause.DISCONNECTED
+        && (isUnseen(resource, node) || isWritable(resource, node))) {
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.FENCE_PEER_REFUSED,
+          "the replica on " + node + " may be promoted",
+          Fix.advice("retry in a few seconds"));
+    }
+    String reason = reason(node, cause);
+    return new Considered.ToRecord(
+        List.of(set(new ReplicaBehind(resource, node, epoch()), reason)), wait(epoch(), reason));
+  }
+
+  private String reason(NodeName node, OutdatedCause cause) {
+    return switch (cause) {
+      case DISCONNECTED -> "DRBD on " + call.askedAt() + " lost the connection to " + node;
+      case DISK_NOT_CURRENT -> "the disk on " + node + " has failed or is being resynchronized";
+      case UNCLEAN_STOP -> node + " crashed or lost its disk, and may have missed the last writes";
+    };
+  }
+
   private Considered declare(ResourceId resource, FencePeerRequest request) throws Refusal {
     NodeName node = call.askedAt();
     NodeName peer = request.peer();
@@ -175,7 +207,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
           Fix.advice("retry in a few seconds"));
     }
     ReplicaBehind behind = new ReplicaBehind(resource, peer, epoch());
-    String reason = "DRBD on " + node + " lost the connection to " + peer;
+    String reason = reason(peer, OutdatedCause.DISCONNECTED);
     if (!isWritable(resource, peer)) {
       return new Considered.ToRecord(
           List.of(set(behind, reason)),
@@ -291,12 +323,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
         && operation.resource().base().equals(resource.base());
   }
 
-  /** Whether both are replicas of one device. */
-  static boolean replicatesTheSame(Primitive one, Primitive other) {
-    return device(one).isPresent() && device(one).equals(device(other));
-  }
-
-  private static Optional<String> device(Primitive p) {
+  static Optional<String> device(Primitive p) {
     if (!p.agent().type().equals("drbd")) {
       return Optional.empty();
     }

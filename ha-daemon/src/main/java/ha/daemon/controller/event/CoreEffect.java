@@ -80,6 +80,9 @@ public sealed interface CoreEffect {
   /** It is on record that a node is off: agents that wait for it need not. */
   record NodeOff(NodeName node) implements OfController {}
 
+  /** Runs the recurring monitor of the resource's local instances now. */
+  record MonitorNow(ResourceId resource) implements OfController {}
+
   /** New definitions are in force: links, devices and timings may have changed. */
   record DefinitionsChanged(Definitions definitions) implements OfController {}
 

@@ -59,6 +59,7 @@ public final class Leadership {
   private final Execution execution;
   private final ServiceTracker services;
   private final StartupHold hold;
+  private final int format;
   private final DecisionNotes notes = new DecisionNotes();
   private boolean dirty = true;
   private boolean fresh;
@@ -78,6 +79,7 @@ public final class Leadership {
     this.term = leading.term();
     this.pendingPlans = pendingPlans;
     this.hold = hold;
+    this.format = leading.format();
     this.limitsCrashLoops = leading.format() >= Build.FAILURE_LIMITS;
 
     leading
@@ -89,6 +91,10 @@ public final class Leadership {
     this.fences = new LeaderFencings(term, entries);
     this.execution = new Execution(self, leading, members, fences, entries);
     this.services = new ServiceTracker(leading.format(), members, entries, execution::plan);
+  }
+
+  int format() {
+    return format;
   }
 
   private String nextCommandId() {

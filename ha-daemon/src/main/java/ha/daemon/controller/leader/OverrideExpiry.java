@@ -1,5 +1,6 @@
 package ha.daemon.controller.leader;
 
+import ha.api.Replica;
 import ha.daemon.controller.event.PendingPlans;
 import ha.daemon.controller.event.Step;
 import ha.daemon.controller.plan.EffectiveConfig;
@@ -9,15 +10,18 @@ import ha.daemon.controller.state.ControllerView;
 import ha.daemon.controller.state.DaemonAbsence;
 import ha.daemon.controller.state.FenceRequests;
 import ha.daemon.controller.state.Now;
+import ha.membership.agreement.Build;
 import ha.membership.ledger.Electorate;
 import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.Position;
+import ha.model.ledger.ReplicaEvidence;
 import ha.model.plan.Decision;
 import ha.model.plan.Placement;
 import ha.model.plan.Plan;
@@ -26,7 +30,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.function.Supplier;
 
 /** Lifts overrides that have done their work or have expired; a move leaves nothing behind. */
@@ -74,7 +77,11 @@ public final class OverrideExpiry {
   }
 
   private static LedgerEntry lifted(OverrideFact fact, String why, Now now) {
-    return new LedgerEntry.OverrideLifted(now.wall(), fact.override().key(), "cluster", why);
+    Optional<Long> epoch =
+        fact.override() instanceof OperatorOverride.ReplicaBehind mark
+            ? Optional.of(mark.epoch())
+            : Optional.empty();
+    return new LedgerEntry.OverrideLifted(now.wall(), fact.override().key(), "cluster", why, epoch);
   }
 
   /** Who is away draws nothing, and may do so again when it is back. */
@@ -120,7 +127,7 @@ public final class OverrideExpiry {
               ? Optional.of("the node was fenced or has restarted")
               : Optional.empty();
       case OperatorOverride.ReplicaBehind behind ->
-          hasCaughtUp(behind, view)
+          hasCaughtUp(behind, view.record(), leadership.format())
               ? Optional.of("the replica on " + behind.node() + " has caught up")
               : Optional.empty();
       case OperatorOverride ignored -> Optional.empty();
@@ -134,11 +141,20 @@ public final class OverrideExpiry {
         && Electorate.of(view.definitions()).dependsOn(wanted.node());
   }
 
-  /** Whether the node has seen its replica in sync after it was declared to be behind. */
-  private static boolean hasCaughtUp(OperatorOverride.ReplicaBehind behind, ControllerView view) {
-    SortedMap<String, String> said = view.record().attributes().get(behind.node());
-    return said != null
-        && Long.toString(behind.epoch()).equals(said.get("replica-" + behind.resource()));
+  /** Needs both sides, because the marked one may not have noticed a lost connection yet. */
+  private static boolean hasCaughtUp(
+      OperatorOverride.ReplicaBehind mark, ClusterRecord record, int format) {
+    return ReplicaEvidence.isConfirmedByOwnNode(mark, record)
+        && (ReplicaEvidence.isConfirmedByPeer(mark, record)
+            || (format < Build.REPLICA_SAFETY && isPeerInSync(mark, record)));
+  }
+
+  /** The agent of an older version does not confirm the epochs of its peers. */
+  private static boolean isPeerInSync(OperatorOverride.ReplicaBehind mark, ClusterRecord record) {
+    return record.attributes().keySet().stream()
+        .filter(node -> !node.equals(mark.node()))
+        .flatMap(node -> Replica.of(record.attributes(), mark.resource(), node).stream())
+        .anyMatch(Replica::isInSync);
   }
 
   private static boolean stays(Plan plan) {

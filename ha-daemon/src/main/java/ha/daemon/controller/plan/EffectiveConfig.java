@@ -1,5 +1,6 @@
 package ha.daemon.controller.plan;
 
+import ha.api.Replica;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
@@ -84,6 +85,7 @@ public final class EffectiveConfig {
   static List<OverrideFact> overrides(Definitions definitions, ClusterRecord record) {
     List<OverrideFact> all = new ArrayList<>(record.overrides());
     all.removeIf(fact -> EvacuationGuard.hasFailed(fact, definitions, record));
+    all.removeIf(fact -> marksConnectedPrimary(fact, record));
     if (record.nodes().values().stream().allMatch(fact -> fact.keeps().isEmpty())) {
       return all;
     }
@@ -104,6 +106,15 @@ public final class EffectiveConfig {
           }
         });
     return all;
+  }
+
+  /** A Primary with a failed disk works through its peer. Its mark must not stop the VM (S16). */
+  private static boolean marksConnectedPrimary(OverrideFact fact, ClusterRecord record) {
+    return fact.override() instanceof OperatorOverride.ReplicaBehind mark
+        && Replica.of(record.attributes(), mark.resource(), mark.node())
+            .filter(
+                own -> own.isPrimary() && own.peers().stream().anyMatch(Replica.Peer::isConnected))
+            .isPresent();
   }
 
   /** Primitives of which any number may run, all alike and none of them promoted. */

@@ -10,6 +10,7 @@ import ha.api.FencePeerAnswer;
 import ha.api.FencePeerRequest;
 import ha.api.NodeAttributes;
 import ha.api.NodeStatus;
+import ha.api.Replica;
 import ha.api.ResourceStatus;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
@@ -21,6 +22,7 @@ import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.LastingAttributes;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
+import ha.model.ledger.OutdatedCause;
 import ha.model.snapshot.Standing;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -202,5 +204,39 @@ record ClusterFacts(
     FencePeerAnswer answer = Json.read(reply.get().body(), FencePeerAnswer.class);
     return new Declaration(
         Optional.of(answer.epoch()), answer.word() != FencePeerAnswer.Word.WAIT, answer.text());
+  }
+
+  @Override
+  public Optional<String> markOutdated(String device, NodeName node, OutdatedCause cause) {
+    // A released leader ignores the cause. The zero duration keeps it from fencing a member.
+    FencePeerRequest request =
+        new FencePeerRequest(
+            Optional.of(device),
+            node,
+            Optional.empty(),
+            Optional.of(Duration.ZERO),
+            Optional.of(cause));
+    Optional<ApiReply> reply = ask(Endpoints.FENCE_PEER, Json.text(request));
+    if (reply.isEmpty()) {
+      return Optional.of("the cluster did not respond");
+    }
+    // NOT_FOUND: the leader cannot keep such a mark, for example because it is an older version.
+    return reply
+        .filter(answer -> !answer.succeeded())
+        .map(answer -> Json.read(answer.body(), ApiError.class))
+        .filter(error -> error.kind() != ApiError.Kind.NOT_FOUND)
+        .map(ApiError::message);
+  }
+
+  @Override
+  public SortedMap<NodeName, Long> outdatedReplicas(ResourceId resource) {
+    return state.get().outdatedReplicas(resource);
+  }
+
+  @Override
+  public boolean hasSplitBrain(ResourceId resource) {
+    NodeAttributes attributes = new NodeAttributes(state.get().attributes());
+    return Replica.splitBrain(Replica.all(attributes).getOrDefault(resource.base(), List.of()))
+        .isPresent();
   }
 }

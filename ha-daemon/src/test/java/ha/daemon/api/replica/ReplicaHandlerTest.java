@@ -10,6 +10,7 @@ import ha.api.Order;
 import ha.api.Refusal;
 import ha.daemon.api.FencePeerScene;
 import ha.daemon.call.Considered;
+import ha.daemon.controller.plan.EffectiveConfig;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -18,6 +19,7 @@ import ha.model.definition.Definitions;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
+import ha.model.ledger.OutdatedCause;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
 import java.time.Duration;
@@ -367,5 +369,44 @@ final class ReplicaHandlerTest extends FencePeerScene {
 
   private static Definitions with(String resource) {
     return new FencePeerScene("drbd", resource) {}.definitions();
+  }
+
+  private Considered mark(NodeName by, NodeName node, OutdatedCause cause) {
+    return ask(
+        by,
+        new FencePeerRequest(
+            Optional.of("r0"), node, Optional.empty(), Optional.empty(), Optional.of(cause)),
+        AT);
+  }
+
+  @Test
+  void failedDiskOfAPrimaryIsMarkedWithoutFencing() {
+    reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
+    reports(BOB, done("disk:1", "start"), done("disk:1", "promote"));
+    assertThat(refusal(mark(ALICE, BOB, OutdatedCause.DISCONNECTED))).contains("may be promoted");
+    Considered marked = mark(ALICE, BOB, OutdatedCause.DISK_NOT_CURRENT);
+    assertThat(set(marked)).containsExactly(new ReplicaBehind(DISK, BOB, 1));
+    commit(marked);
+    assertThat(refusal(mark(BOB, ALICE, OutdatedCause.DISK_NOT_CURRENT))).contains("is outdated");
+
+    says(BOB, "role=Primary disk=Diskless peer=?,Connected,Primary,UpToDate");
+    assertThat(EffectiveConfig.apply(definitions(), record, AT).constraints())
+        .as("it stays promoted")
+        .isEmpty();
+    says(BOB, "role=Secondary disk=UpToDate peer=?,Connected,Primary,UpToDate");
+    assertThat(EffectiveConfig.apply(definitions(), record, AT).constraints()).hasSize(1);
+  }
+
+  @Test
+  void renewedMarkKeepsItsTimeAndSurvivesAPendingRemoval() {
+    String key = ReplicaBehind.key(DISK, BOB);
+    commit(
+        new LedgerEntry.OverrideSet(
+            AT.minusSeconds(60), new ReplicaBehind(DISK, BOB, 1), "disk@alice", "cut"));
+    commit(mark(BOB, BOB, OutdatedCause.UNCLEAN_STOP));
+    commit(new LedgerEntry.OverrideLifted(AT, key, "cluster", "in sync", Optional.of(1L)));
+    assertThat(record.override(key).map(fact -> fact.since())).contains(AT.minusSeconds(60));
+    commit(new LedgerEntry.OverrideLifted(AT, key, "cluster", "in sync", Optional.of(2L)));
+    assertThat(record.overrides()).isEmpty();
   }
 }
