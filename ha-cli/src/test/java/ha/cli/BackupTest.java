@@ -9,7 +9,17 @@ import ha.api.Endpoints;
 import ha.api.FenceHistory;
 import ha.api.HistoryPage;
 import ha.api.LastBackup;
+import ha.api.ResourceStatus;
+import ha.api.job.JobMessages.ManagedVolumeList;
+import ha.cli.command.backup.Backup;
+import ha.model.ResourceId;
+import ha.model.json.Json;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.OperatorOverride.ReplicaBehind;
+import ha.model.ledger.RestoredStorage;
 import ha.model.ledger.Revision;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.VerifyState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
@@ -69,6 +80,7 @@ class BackupTest extends CommandTest {
                     List.of(
                         new ConfigRevision(2, Instant.EPOCH, "ann", ""),
                         new ConfigRevision(1, Instant.EPOCH, "ann", ""))));
+    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of()));
     daemon().on(Endpoints.HISTORY, q -> new HistoryPage(List.of(), false));
     daemon().on(Endpoints.FENCE_HISTORY, q -> new FenceHistory(List.of()));
   }
@@ -124,6 +136,63 @@ class BackupTest extends CommandTest {
     assertThat(root.resolve("key")).hasContent(SECRET + "-key");
     assertThat(Files.getPosixFilePermissions(root.resolve("key"))).hasSize(2);
     assertThat(etc.resolve("first.yaml")).hasContent("# revision 2");
+  }
+
+  @Test
+  void volumesAreRestoredWithEveryReplicaMarked() throws IOException {
+    ResourceId name = new ResourceId("web-disk");
+    ManagedVolume volume =
+        new ManagedVolume(
+            name,
+            "0123",
+            1 << 20,
+            2 << 20,
+            100,
+            7900,
+            Stream.of(Samples.ALICE, Samples.BOB)
+                .map(node ->
+                    new ManagedVolume.Backing(node, "127.0.0.1", "ha", "lv", Optional.empty()))
+                .toList(),
+            Optional.empty(),
+            true,
+            VerifyState.NONE,
+            Optional.empty());
+    var mark =
+        new OverrideFact(
+            new ReplicaBehind(name, Samples.BOB, 900), Instant.EPOCH, "cluster", "link cut");
+    ClusterStatus healthy = Samples.healthy();
+    var replica =
+        new ResourceStatus.Instance(
+            name, Optional.of(Samples.ALICE), ResourceStatus.State.PROMOTED, Optional.empty());
+    clusterIs(
+        Samples.cluster(
+            healthy.quorum(),
+            healthy.leader(),
+            healthy.nodes(),
+            List.of(Samples.primitive("web-disk", "drbd", replica)),
+            List.of(mark),
+            List.of()));
+    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(volume)));
+    assertThat(backup().code()).isZero();
+    RestoredStorage restored = restoredStorage();
+    assertThat(restored.volumes()).containsExactly(volume);
+    assertThat(restored.marks())
+        .contains(mark)
+        .extracting(fact -> fact.override().key())
+        .containsExactly("replica-behind/web-disk/alice", "replica-behind/web-disk/bob");
+
+    Backup older = Backup.read(file);
+    older.files().remove("record/volumes.json");
+    Files.delete(file);
+    older.write(file);
+    assertThat(restoredStorage()).isEqualTo(new RestoredStorage(List.of(), restored.marks()));
+  }
+
+  private RestoredStorage restoredStorage() throws IOException {
+    assertThat(run().hactl("restore", file.toString(), "--yes").code()).isZero();
+    return Json.read(
+        Files.readAllBytes(root.resolve("state").resolve(RestoredStorage.FILE)),
+        RestoredStorage.class);
   }
 
   @Test

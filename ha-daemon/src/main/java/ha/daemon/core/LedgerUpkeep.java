@@ -10,6 +10,7 @@ import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
 import ha.model.ledger.Revision;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -67,12 +68,12 @@ final class LedgerUpkeep {
       return Optional.empty();
     }
     seeded = true;
-    return Optional.of(
-        new AgreementEvent.Append(
-            SEED_TOKEN,
-            List.of(
-                new LedgerEntry.DefinitionsApplied(
-                    wall, seed.yaml(), seed.author(), "initial configuration"))));
+    // The configuration comes last, so that no replica is promoted before its mark is recorded.
+    List<LedgerEntry> entries = new ArrayList<>(seed.storage().entries(record.position(), wall));
+    entries.add(
+        new LedgerEntry.DefinitionsApplied(
+            wall, seed.yaml(), seed.author(), "initial configuration"));
+    return Optional.of(new AgreementEvent.Append(SEED_TOKEN, entries));
   }
 
   /** Whether the append that ended was the one of the first definitions. */

@@ -32,6 +32,7 @@ import ha.model.json.JsonText;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.EntryLimits;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.RestoredStorage;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -81,7 +82,11 @@ public final class NodeCore {
    *
    * @param yaml empty: none
    */
-  public record Seed(String yaml, String author) {}
+  public record Seed(String yaml, String author, RestoredStorage storage) {
+    public Seed(String yaml, String author) {
+      this(yaml, author, RestoredStorage.NONE);
+    }
+  }
 
   public NodeCore(
       AgreementConfig config,

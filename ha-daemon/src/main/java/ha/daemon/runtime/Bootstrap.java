@@ -12,6 +12,8 @@ import ha.membership.ledger.LedgerStore;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
+import ha.model.json.Json;
+import ha.model.ledger.RestoredStorage;
 import ha.model.system.TextFile;
 import ha.model.system.TextFile.NotText;
 import ha.model.yaml.NodeConfig;
@@ -19,6 +21,8 @@ import ha.model.yaml.ReadResult;
 import ha.model.yaml.syntax.Finding;
 import ha.policy.Scheduler;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +35,8 @@ import java.util.stream.Collectors;
  * @param yaml text of the definitions
  * @param fromFile they are not in the ledger yet
  */
-public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) {
+public record Bootstrap(
+    String yaml, Definitions definitions, boolean fromFile, RestoredStorage storage) {
   /** System property: newest format that this daemon is to use, so that an older one can follow. */
   private static final String FORMAT = "ha.format";
 
@@ -43,10 +48,14 @@ public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) 
   static Bootstrap read(NodeConfig config, Durable durable) throws CannotStart {
     Optional<String> recorded = durable.definitions();
     if (recorded.isPresent()) {
-      return of(recorded.get(), "stored configuration", false);
+      return of(recorded.get(), "stored configuration", false, RestoredStorage.NONE);
     }
     try {
-      return of(TextFile.read(config.clusterFile()), config.clusterFile().toString(), true);
+      return of(
+          TextFile.read(config.clusterFile()),
+          config.clusterFile().toString(),
+          true,
+          restored(config));
     } catch (NotText e) {
       throw erroneous(List.of(Finding.of(config.clusterFile().toString(), e)));
     } catch (IOException e) {
@@ -59,14 +68,31 @@ public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) 
     }
   }
 
-  private static Bootstrap of(String yaml, String label, boolean fromFile) throws CannotStart {
+  private static RestoredStorage restored(NodeConfig config) throws CannotStart {
+    Path file = config.stateDirectory().resolve(RestoredStorage.FILE);
+    try {
+      return Files.notExists(file)
+          ? RestoredStorage.NONE
+          : Json.read(Files.readAllBytes(file), RestoredStorage.class);
+    } catch (IOException | IllegalArgumentException e) {
+      throw new CannotStart(
+          "cannot read the restored volume records in "
+              + file
+              + " ("
+              + e.getMessage()
+              + "); delete the directory 'ledger' beside that file, and repeat 'hactl restore'");
+    }
+  }
+
+  private static Bootstrap of(String yaml, String label, boolean fromFile, RestoredStorage storage)
+      throws CannotStart {
     ReadResult read =
         fromFile ? ConfigLoader.read(label, yaml) : ConfigLoader.readRecorded(label, yaml);
     if (read.definitions().isEmpty()) {
       throw erroneous(read.findings());
     }
     ConfigLoader.prepare(yaml);
-    return new Bootstrap(yaml, read.definitions().get(), fromFile);
+    return new Bootstrap(yaml, read.definitions().get(), fromFile, storage);
   }
 
   private static CannotStart erroneous(List<Finding> findings) {
@@ -95,7 +121,7 @@ public record Bootstrap(String yaml, Definitions definitions, boolean fromFile) 
         Scheduler::decide,
         ConfigLoader::recorded,
         api,
-        new NodeCore.Seed(fromFile ? yaml : "", "root@" + node),
+        new NodeCore.Seed(fromFile ? yaml : "", "root@" + node, storage),
         now,
         wall);
   }

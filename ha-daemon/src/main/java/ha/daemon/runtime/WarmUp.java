@@ -32,6 +32,7 @@ import ha.model.json.Json;
 import ha.model.json.JsonText;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
+import ha.model.ledger.RestoredStorage;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
@@ -102,7 +103,8 @@ final class WarmUp {
       LedgerStore store = LedgerStore.open(new MemoryDisk(), wall);
       ApiHandler api = new ApiHandler(Scheduler::decide, new ApplyHandler(new YamlReader()::read));
       NodeCore core =
-          new Bootstrap(DEFINITIONS, definitions, true).core(name, store, api, mono, wall);
+          new Bootstrap(DEFINITIONS, definitions, true, RestoredStorage.NONE)
+              .core(name, store, api, mono, wall);
       actors.put(name, new Actor(core, store));
     }
   }

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
     name = "backup",
     description = {
       "Back up this node to a file: /etc/had with the key and passwords, the configuration with all"
-          + " its revisions, and the history.",
+          + " its revisions, the volume records, and the history.",
       "The file contains secrets. To restore the backup, use 'hactl restore'."
     },
     footer = {"", "Example: hactl backup alice.zip"})
@@ -72,7 +72,8 @@ public final class BackupCommand implements Callable<Integer> {
       NodeConfig node = NodeConfigReader.read(config, finding -> {});
       ownFiles(node);
       definitions(session);
-      record("status", session.status());
+      files.put(BackupStorage.STATUS, bytes(Json.pretty(session.status())));
+      volumes(session);
       record("fence-history", session.ask(Endpoints.FENCE_HISTORY));
       record("history", session.ask(Endpoints.HISTORY, Queries.OfHistory.WHOLE));
       new Backup(
@@ -153,6 +154,17 @@ public final class BackupCommand implements Callable<Integer> {
     for (ConfigRevision each : known.revisions()) {
       String yaml = session.revision(Optional.of(each.number())).yaml();
       files.put("revisions/" + each.number() + ".yaml", bytes(yaml));
+    }
+  }
+
+  /** A daemon that does not know the request has no managed volumes. */
+  private void volumes(Session session) {
+    try {
+      files.put(BackupStorage.VOLUMES, bytes(Json.pretty(session.ask(Endpoints.MANAGED_VOLUMES))));
+    } catch (CommandFailure e) {
+      if (e.error().kind() != Kind.NOT_FOUND) {
+        throw e;
+      }
     }
   }
 

@@ -83,6 +83,12 @@ public final class RestoreCommand implements Callable<Integer> {
           Fix.advice("run the command as root"));
     }
     Page page = context.page().add(Line.GOOD, "the files are restored");
+    if (plan.marksReplicas()) {
+      page.add(
+          Line.WARNING,
+          "each volume starts only after its replicas have connected; if a replica is lost, use"
+              + " 'hactl drbd resolve'");
+    }
     if (plan.isForTheService()) {
       StartAtBoot.enable()
           .ifPresentOrElse(

@@ -4,6 +4,7 @@ import ha.api.ApiError.Kind;
 import ha.cli.CommandError;
 import ha.cli.CommandFailure;
 import ha.model.json.Json;
+import ha.model.ledger.RestoredStorage;
 import ha.model.message.Fix;
 import ha.model.system.FileOwner;
 import ha.model.yaml.NodeConfig;
@@ -38,6 +39,7 @@ final class RestorePlan {
   private final SortedMap<Path, byte[]> files = new TreeMap<>();
   private final Path ledger;
   private final Path config;
+  private final RestoredStorage storage;
 
   /** This server's own file at {@link #config}, if there is one that can be trusted. */
   private final Optional<NodeConfig> installed;
@@ -65,6 +67,11 @@ final class RestorePlan {
         backup.files().getOrDefault(Backup.DEFINITIONS, new byte[0]));
     ledger = normal(backup.about().ledger());
     installed = installed(config);
+    storage = BackupStorage.of(backup);
+    Path storageFile = ledger.resolveSibling(RestoredStorage.FILE);
+    if (!storage.equals(RestoredStorage.NONE) || Files.exists(storageFile)) {
+      files.put(storageFile, Json.bytes(storage));
+    }
     files.keySet().forEach(this::requireWritableAsFile);
   }
 
@@ -110,6 +117,10 @@ final class RestorePlan {
     return files;
   }
 
+  boolean marksReplicas() {
+    return !storage.marks().isEmpty();
+  }
+
   /** With these keys the node would reject the other nodes, which were reinstalled. */
   Path knownKeys() {
     return ledger.resolveSibling("known-keys");
@@ -148,7 +159,8 @@ final class RestorePlan {
       return Stream.of(
               Stream.of(directory),
               installed.stream().flatMap(node -> Stream.of(node.keyFile(), node.clusterFile())),
-              stateDirectory().map(state -> state.resolve("known-keys")).stream())
+              stateDirectory().map(state -> state.resolve("known-keys")).stream(),
+              stateDirectory().map(state -> state.resolve(RestoredStorage.FILE)).stream())
           .flatMap(paths -> paths);
     }
     // These names in a new directory replace nothing, and no other program reads them.

@@ -1,0 +1,42 @@
+package ha.model.ledger;
+
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.OperatorOverride.ReplicaBehind;
+import ha.model.volume.ManagedVolume;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The part of the cluster state that {@code hactl restore} passes to the first leader.
+ *
+ * @param marks the outdated marks; other overrides are ignored
+ */
+public record RestoredStorage(List<ManagedVolume> volumes, List<OverrideFact> marks) {
+  /** In the state directory. */
+  public static final String FILE = "restored-storage.json";
+
+  public static final RestoredStorage NONE = new RestoredStorage(List.of(), List.of());
+
+  public RestoredStorage {
+    volumes = List.copyOf(volumes);
+    marks = List.copyOf(marks);
+  }
+
+  /**
+   * The entries to append after {@code last}. An epoch is a log index, so the old ones are void.
+   */
+  public List<LedgerEntry> entries(Position last, Instant at) {
+    List<LedgerEntry> entries = new ArrayList<>();
+    for (OverrideFact fact : marks) {
+      if (fact.override() instanceof ReplicaBehind old) {
+        ReplicaBehind mark = new ReplicaBehind(old.resource(), old.node(), last.index() + 1);
+        entries.add(new LedgerEntry.OverrideSet(fact.since(), mark, fact.author(), fact.reason()));
+      }
+    }
+    volumes.forEach(volume ->
+        entries.add(new LedgerEntry.VolumeChanged(at, volume.name(), Optional.of(volume))));
+    return entries;
+  }
+}
