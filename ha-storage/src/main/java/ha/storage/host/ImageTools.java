@@ -32,6 +32,10 @@ record ImageTools(StorageTools tools, DiskImage image) {
       if (isOpenLogicalVolume() || isWritableByQemu()) {
         return new InspectedImage(0, Optional.of("it is in use, for example by a running VM"));
       }
+      if (isUsedBlockDevice()) {
+        return new InspectedImage(
+            0, Optional.of("it is mounted, or in use by a VM or another program"));
+      }
       Map<?, ?> info =
           StorageTools.json(
               tools.query(
@@ -65,6 +69,27 @@ record ImageTools(StorageTools tools, DiskImage image) {
     return tools.succeeds("test", "-b", image.path())
         && tools.succeeds(query)
         && !tools.query(query).strip().equals("0");
+  }
+
+  /** The listing includes the partitions of a disk, and the devices that are stacked on it. */
+  private boolean isUsedBlockDevice() throws IOException, InterruptedException {
+    if (!tools.succeeds("test", "-b", image.path())) {
+      return false;
+    }
+    List<String[]> devices =
+        tools
+            .query("lsblk", "--raw", "--noheadings", "--output=KNAME,MOUNTPOINT", image.path())
+            .lines()
+            .map(line -> line.strip().split(" ", 2))
+            .toList();
+    List<Integer> minors =
+        devices.stream()
+            .map(columns -> columns[0])
+            .filter(name -> name.matches("drbd\\d{1,7}"))
+            .map(name -> Integer.valueOf(name.substring("drbd".length())))
+            .toList();
+    return devices.stream().anyMatch(columns -> columns.length > 1)
+        || !new OpenDevices(tools.host()).among(minors).isEmpty();
   }
 
   /** Changes when the file is written or replaced. */

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -108,7 +109,7 @@ final class ImageToolsTest {
     Files.write(directory.resolve("lv"), new byte[MIB]);
     Commands mapper =
         (command, deadline) ->
-            List.of("test", "dmsetup").contains(command.arguments().getFirst())
+            List.of("test", "dmsetup", "lsblk").contains(command.arguments().getFirst())
                 ? new CommandOutcome.Exited(0, "  " + openCount + "\n", Duration.ZERO)
                 : AgentSettings.nowhere().commands().run(command, deadline);
     var image =
@@ -117,6 +118,37 @@ final class ImageToolsTest {
             new DiskImage(ALICE, path("lv"), ImageFormat.RAW));
     assertThat(image.inspect().obstacle())
         .isEqualTo(Optional.of(IN_USE).filter(_ -> openCount > 0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'sdb1 /srv', true",
+    "'sdb |sdb1 |sdb2 [SWAP]', true",
+    "'sdb |sdb1 ', false",
+    "'drbd9100 ', true",
+    "'sdb1 |drbd9100 ', true",
+    "'drbd9101 ', false"
+  })
+  void refusesABlockDeviceThatIsMountedOrOpen(String listing, boolean refused) throws Exception {
+    Files.write(directory.resolve("disk"), new byte[MIB]);
+    Map<String, String> outputs =
+        Map.of(
+            "test", "", "dmsetup", "0", "lsblk", listing.replace('|', '\n'), "sh", "/dev/drbd9100");
+    Commands host =
+        (command, deadline) -> {
+          String output = outputs.get(command.arguments().getFirst());
+          return output == null
+              ? AgentSettings.nowhere().commands().run(command, deadline)
+              : new CommandOutcome.Exited(0, output + "\n", Duration.ZERO);
+        };
+    var image =
+        new ImageTools(
+            new StorageTools(new LocalStorageHost(host, "")),
+            new DiskImage(ALICE, path("disk"), ImageFormat.RAW));
+    assertThat(image.inspect().obstacle())
+        .isEqualTo(
+            Optional.of("it is mounted, or in use by a VM or another program")
+                .filter(_ -> refused));
   }
 
   @Test
