@@ -245,6 +245,7 @@ class VmCommandsTest extends CommandTest {
 
   @Test
   void adoptsAGuestOnClusterStorage() throws IOException {
+    configured(YAML.replace("drbd100", "drbd999"));
     libvirtRuns(
         "<disk><source dev='/dev/drbd100'/></disk><disk><source file='/d.iso'/><readonly/></disk>");
     vm("adopt db --yes");
@@ -273,6 +274,7 @@ class VmCommandsTest extends CommandTest {
 
   @Test
   void adoptRefusesAXenFileThatDiffersFromTheRunningGuest() throws IOException {
+    configured(YAML.replace("drbd100", "drbd999"));
     tool("xl", "echo '{\"uuid\": \"1111\", \"disks\": [{\"pdev_path\": \"/dev/drbd100\"}]}'");
     Path file = directory().resolve("db.cfg");
     String config = "name = 'db'\nuuid = '%s'\ndisk = ['%s,raw,xvda,rw']\n";
@@ -284,6 +286,45 @@ class VmCommandsTest extends CommandTest {
     Files.writeString(file, config.formatted("1111", "/dev/drbd100"));
     vm("adopt db --yes --config " + file);
     assertThat(commits()).hasSize(1);
+  }
+
+  @Test
+  void aVolumeOfAnotherVmIsNotShownGrownOrDeleted() {
+    String otherGuest =
+        "uuid = 'abcdef01-0000-4000-8000-000000000000'; vif = ['mac=00:16:3e:ab:cd:ef']";
+    for (String yaml :
+        List.of(YAML.replace("vm1-disk", "old-disk"), YAML.replace("vcpus = 2", otherGuest))) {
+      configured(yaml);
+      assertThat(vm("remove vm1 --delete-disks --confirm vm1 --yes").err())
+          .contains("wrong-volume");
+      assertThat(vm("resize vm1 --disk +1G").err()).contains("wrong-volume");
+      assertThat(vm("show vm1").out()).contains("/dev/drbd100").doesNotContain("vm1-disk");
+    }
+    assertThat(orders()).isEmpty();
+    assertThat(jobs()).isEmpty();
+  }
+
+  @Test
+  void aSharedDiskIsNeitherDeletedNorAdopted() throws IOException {
+    Path file =
+        Files.writeString(
+            directory().resolve("vm3.cfg"), "disk = ['phy:/dev/drbd/by-res/vm1-disk/0,xvda,r']");
+    configured(YAML.replace("/nowhere/vm3.cfg", file.toString()));
+    assertThat(vm("remove vm1 --delete-disks --confirm vm1 --yes").err())
+        .contains("also used by vm3");
+    libvirtRuns("<disk><source dev='/dev/drbd100'/></disk>");
+    assertThat(vm("adopt db --yes").err()).containsIgnoringWhitespaces("also used by vm1 and vm3");
+    assertThat(orders()).isEmpty();
+    assertThat(commits()).isEmpty();
+  }
+
+  @Test
+  void createPrintsTheReplicationAddresses() {
+    assertThat(vm("create web --image d.raw").out()).contains("192.168.9.2 (bob)");
+  }
+
+  private void configured(String yaml) {
+    daemon().on(Endpoints.CONFIG, _ -> new Revision(12, Samples.NOW, yaml, "root", ""));
   }
 
   private void libvirtRuns(String devices) throws IOException {

@@ -26,9 +26,13 @@ import ha.model.job.JobState;
 import ha.model.job.JobStep;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ownership.VolumeConflict;
+import ha.model.ownership.VolumeOwnership;
 import ha.model.vm.CloudInitSeed;
 import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
+import ha.model.volume.ManagedVolume;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -199,6 +203,50 @@ final class CreateVmTest {
             new CloudInitSettings(
                 Optional.empty(), keys, Optional.empty(), Optional.empty(), List.of()));
     assertRefused("exceed 8 KiB");
+  }
+
+  @Test
+  void anOldVmDoesNotOwnANewVolumeOfTheSameName() throws Refusal {
+    start = false;
+    submit(false);
+    finish();
+    String old = leader.yaml();
+    leader.configure(TestLeader.YAML);
+    leader.commit(List.of(new LedgerEntry.VolumeChanged(leader.now, DISK, Optional.empty())));
+    submit(false);
+    finish();
+    assertThat(ownVolumes()).extracting(ManagedVolume::minor).containsExactly(101);
+    assertThat(conflicts()).isEmpty();
+
+    leader.configure(old);
+    assertThat(ownVolumes()).isEmpty();
+    assertThat(conflicts())
+        .containsExactly("web uses /dev/drbd100, which is not the device of its volume web-disk");
+
+    // Older versions also reused the minor.
+    String reused =
+        Json.text(leader.record.volumes().getFirst()).replace("\"minor\":101", "\"minor\":100");
+    leader.commit(
+        List.of(
+            new LedgerEntry.VolumeChanged(
+                leader.now, DISK, Optional.of(Json.read(reused, ManagedVolume.class)))));
+    assertThat(ownVolumes()).isEmpty();
+    assertThat(conflicts())
+        .singleElement()
+        .asString()
+        .contains("a deleted volume of the same name");
+  }
+
+  private List<ManagedVolume> ownVolumes() {
+    return new VolumeOwnership(
+            leader.context().definitions(), leader.record.volumes(), _ -> Optional.empty())
+        .volumesOf(new ResourceId(name));
+  }
+
+  private List<String> conflicts() {
+    return VolumeOwnership.conflicts(leader.context().definitions(), leader.record).stream()
+        .map(VolumeConflict::text)
+        .toList();
   }
 
   private void useIso() {

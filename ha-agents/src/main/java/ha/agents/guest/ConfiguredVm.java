@@ -11,6 +11,7 @@ import ha.model.definition.AgentTrait;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ownership.VolumeOwnership;
 import ha.model.system.TextFile;
 import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
@@ -76,10 +77,17 @@ public record ConfiguredVm(Primitive resource) {
     return definition().map(VmDefinition::writableDisks).orElse(List.of());
   }
 
-  /** The managed volumes that are disks of this VM, in the order of its definition. */
-  public List<ManagedVolume> volumes(List<ManagedVolume> allVolumes) {
-    return disks().stream()
-        .flatMap(disk -> allVolumes.stream().filter(volume -> volume.isAt(disk)))
+  /** Includes the VMs whose definitions are files on this node. */
+  public static VolumeOwnership ownership(Definitions definitions, List<ManagedVolume> volumes) {
+    return new VolumeOwnership(
+        definitions, volumes, vm -> new ConfiguredVm(vm).definition().map(VmDefinition::text));
+  }
+
+  /** The VM's own managed volumes that it can write to, in the order of its definition. */
+  public List<ManagedVolume> volumes(VolumeOwnership ownership) {
+    List<String> disks = disks();
+    return ownership.volumesOf(name()).stream()
+        .filter(volume -> disks.stream().anyMatch(volume::isAt))
         .toList();
   }
 

@@ -3,9 +3,9 @@ package ha.storage.plan;
 import ha.api.Refusal;
 import ha.api.job.VolumeRequest.CreateVm;
 import ha.model.ResourceId;
-import ha.model.Sha256;
 import ha.model.Sizes;
 import ha.model.ledger.EntryLimits;
+import ha.model.ownership.GuestIdentity;
 import ha.model.vm.CloudInitSeed;
 import ha.model.vm.PlannedVm;
 import ha.model.volume.ManagedVolume;
@@ -40,7 +40,7 @@ record NewVm(PlannedVm vm, ManagedVolume volume, List<String> warnings) {
                     Optional.empty(),
                     Optional.empty());
     // The guest on the volume knows its MAC address, so a later VM on it must get the same one.
-    String id = Sha256.hex(disk.id()).substring(0, 32);
+    String id = GuestIdentity.of(disk).digits();
     ManagedVolume volume =
         request
             .cloudInit()

@@ -10,6 +10,7 @@ import ha.model.ResourceId;
 import ha.model.Sha256;
 import ha.model.Sizes;
 import ha.model.message.Fix;
+import ha.model.ownership.VolumeOwnership;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
 import ha.model.volume.VolumeFileSystem;
@@ -113,9 +114,10 @@ final class NewVolumes {
       }
       replicas.add(space.getValue().allocate(name, backingBytes, address(host, target)));
     }
+    Set<String> former = VolumeOwnership.formerDevices(context.record());
     int minor =
         IntStream.iterate(FIRST_MINOR, n -> n + 1)
-            .filter(n -> !minors.contains(n))
+            .filter(n -> !minors.contains(n) && !former.contains("/dev/drbd" + n))
             .findFirst()
             .orElseThrow();
     String id =

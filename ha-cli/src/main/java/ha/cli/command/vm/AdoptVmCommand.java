@@ -1,5 +1,6 @@
 package ha.cli.command.vm;
 
+import ha.agents.guest.ConfiguredVm;
 import ha.agents.libvirt.LibvirtDefinition;
 import ha.agents.vm.VmDefinition;
 import ha.agents.vm.VmParameters;
@@ -14,8 +15,11 @@ import ha.cli.command.config.ResourceEditor;
 import ha.cli.command.support.PreviewOptions;
 import ha.cli.command.support.RequestOptions;
 import ha.cli.command.vm.DiskResources.DiskResource;
+import ha.model.Phrases;
 import ha.model.ResourceId;
+import ha.model.definition.Definitions;
 import ha.model.message.Fix;
+import ha.model.ownership.VolumeOwnership;
 import ha.model.system.TextFile;
 import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
@@ -125,7 +129,9 @@ final class AdoptVmCommand implements Callable<Integer> {
   }
 
   private List<DiskResource> storage(VmDefinition vm, List<ManagedVolume> volumes) {
-    DiskResources resources = new DiskResources(new Session(context).definitions(), volumes);
+    Definitions definitions = new Session(context).definitions();
+    requireUnusedVolumes(vm, ConfiguredVm.ownership(definitions, volumes));
+    DiskResources resources = new DiskResources(definitions, volumes);
     if (vm.writableDisks().isEmpty()) {
       throw unsupported("no writable disk was found", "add the VM with hactl resource add");
     }
@@ -140,6 +146,22 @@ final class AdoptVmCommand implements Callable<Integer> {
                             + disk
                             + " --format FORMAT --no-cloud-init")))
         .toList();
+  }
+
+  private void requireUnusedVolumes(VmDefinition vm, VolumeOwnership ownership) {
+    for (String disk : vm.writableDisks()) {
+      List<ResourceId> others =
+          ownership.volumeAt(DiskResources.real(disk).toString()).stream()
+              .flatMap(volume -> ownership.usersOf(volume).stream())
+              .filter(user -> !user.equals(name))
+              .toList();
+      if (!others.isEmpty()) {
+        throw unsupported(
+            "its disk " + disk + " is also used by " + Phrases.all(others),
+            "remove the other resource first; to share the disk, add the VM with hactl resource"
+                + " add");
+      }
+    }
   }
 
   /** With another UUID, the cluster would not recognize the VM, and would start a second copy. */

@@ -64,7 +64,7 @@ record DiskResources(Definitions definitions, List<ManagedVolume> volumes) {
         || AttributeSet.says(clone.options(), OptionNames.Resource.PROMOTED_MAX, "2");
   }
 
-  private static Path real(String path) {
+  static Path real(String path) {
     try {
       return Path.of(path).toRealPath();
     } catch (IOException e) {

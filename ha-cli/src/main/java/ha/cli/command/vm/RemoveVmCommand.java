@@ -1,7 +1,9 @@
 package ha.cli.command.vm;
 
 import ha.api.ApiError;
+import ha.api.Endpoints;
 import ha.api.Order;
+import ha.api.RequestError;
 import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest;
 import ha.cli.CommandFailure;
@@ -67,12 +69,8 @@ final class RemoveVmCommand implements Callable<Integer> {
     }
     ClusterVm vm = ClusterVm.named(new Session(context), name);
     List<ResourceId> volumes = vm.volumes().stream().map(ManagedVolume::name).toList();
-    if (deleteDisks && (volumes.isEmpty() || volumes.size() != vm.config().disks().size())) {
-      throw new CommandFailure(
-          ApiError.Kind.REFUSED,
-          VolumeError.VM_UNSUPPORTED,
-          "not all disks of " + name + " are volumes that the cluster has created",
-          Fix.advice("omit --delete-disks, and delete the disks yourself"));
+    if (deleteDisks) {
+      requireDeletable(vm);
     }
     ResourceEditor.ResourceChange removal =
         edits -> {
@@ -95,7 +93,48 @@ final class RemoveVmCommand implements Callable<Integer> {
               removal,
               () -> VmCommands.clearStop(context, name, options.reason()));
     }
-    return code == ExitCode.OK ? finish(volumes) : code;
+    return code == ExitCode.OK ? finish(vm) : code;
+  }
+
+  private void requireDeletable(ClusterVm vm) {
+    Fix keep = Fix.advice("omit --delete-disks");
+    vm.requireOwnDisks(keep);
+    if (vm.volumes().isEmpty() || vm.volumes().size() != vm.config().disks().size()) {
+      throw new CommandFailure(
+          ApiError.Kind.REFUSED,
+          VolumeError.VM_UNSUPPORTED,
+          "not all disks of " + name + " are volumes that the cluster has created",
+          Fix.advice("omit --delete-disks, and delete the disks yourself"));
+    }
+    for (ManagedVolume volume : vm.volumes()) {
+      List<ResourceId> others = otherUsers(vm, volume);
+      if (!others.isEmpty()) {
+        throw new CommandFailure(
+            ApiError.Kind.REFUSED,
+            VolumeError.VOLUME_IN_USE,
+            "the volume '" + volume.name() + "' is also used by " + Phrases.all(others),
+            keep);
+      }
+    }
+  }
+
+  private List<ResourceId> otherUsers(ClusterVm vm, ManagedVolume volume) {
+    return vm.ownership().usersOf(volume).stream().filter(user -> !user.equals(name)).toList();
+  }
+
+  /** The question and the shutdown can take long enough for the volume's name to be reused. */
+  private void requireSameVolume(ManagedVolume confirmed) {
+    if (new Session(context)
+        .ask(Endpoints.MANAGED_VOLUMES).volumes().stream()
+            .noneMatch(volume -> volume.id().equals(confirmed.id()))) {
+      throw new CommandFailure(
+          ApiError.Kind.CONFLICT,
+          RequestError.CLUSTER_STATE_CHANGED,
+          name
+              + " was removed, but another command has already deleted its volume "
+              + confirmed.name(),
+          Fix.hactl("volume", "list"));
+    }
   }
 
   /** A removed resource has no constraints, so its volume could be demoted while it stops. */
@@ -113,20 +152,23 @@ final class RemoveVmCommand implements Callable<Integer> {
     return runner.carryOut(stop, Verdict.stopped(name));
   }
 
-  private int finish(List<ResourceId> volumes) {
+  private int finish(ClusterVm vm) {
+    List<ManagedVolume> volumes = vm.volumes();
     int code = ExitCode.OK;
-    for (ResourceId volume : volumes) {
+    for (ManagedVolume volume : volumes) {
       if (deleteDisks && code == ExitCode.OK) {
+        requireSameVolume(volume);
         Context output =
             volume.equals(volumes.getLast()) ? context : VmCommands.withoutJson(context);
         code =
             new JobStarter(output, JobOptions.of(options, preview))
-                .run(new VolumeRequest.RemoveVolume(volume));
-      } else if (!context.json()) {
+                .run(new VolumeRequest.RemoveVolume(volume.name()));
+      } else if (!context.json() && otherUsers(vm, volume).isEmpty()) {
         context.print(
             context
                 .page()
-                .remark("The disk remains. To delete it, run: hactl volume remove " + volume));
+                .remark(
+                    "The disk remains. To delete it, run: hactl volume remove " + volume.name()));
       }
     }
     return code;

@@ -81,12 +81,14 @@ final class ResizeVmCommand implements Callable<Integer> {
   }
 
   private int grow(ClusterVm vm, String size) {
+    Fix byName = Fix.hactl("volume", "grow", "VOLUME", "--size", size);
+    vm.requireOwnDisks(byName);
     if (vm.config().disks().size() != 1 || vm.volumes().size() != 1) {
       throw new CommandFailure(
           ApiError.Kind.REFUSED,
           VolumeError.VM_UNSUPPORTED,
           "--disk needs a VM with one disk, on a volume that the cluster has created",
-          Fix.hactl("volume", "grow", "VOLUME", "--size", size));
+          byName);
     }
     ManagedVolume volume = vm.volumes().getFirst();
     long bytes =

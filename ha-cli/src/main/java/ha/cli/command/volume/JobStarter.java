@@ -14,9 +14,11 @@ import ha.cli.Session;
 import ha.cli.command.config.DiffView;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
+import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.job.Job;
 import ha.model.message.Fix;
+import ha.model.volume.ManagedVolume;
 import org.jspecify.annotations.Nullable;
 
 /** Starts a job, or shows what it would do, and follows it to its end. */
@@ -45,10 +47,21 @@ public record JobStarter(Context context, JobOptions options) {
     }
     if (!context.json()) {
       Page page = context.page().add(started);
+      if (request instanceof VolumeRequest.CreateVm) {
+        job.plan().volumes().forEach(volume -> page.add(replication(volume)));
+      }
       answer.warnings().forEach(warning -> page.add(Line.WARNING, warning));
       context.print(page);
     }
     return new JobFollower(context).follow(job);
+  }
+
+  private static String replication(ManagedVolume volume) {
+    return volume.name()
+        + " is replicated between "
+        + Phrases.all(
+            volume.replicas().stream().map(at -> at.address() + " (" + at.node() + ")").toList())
+        + ".";
   }
 
   /** Asks only after a dry run has shown that the job would be accepted. */

@@ -19,6 +19,7 @@ import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.runtime.config.ConfigLoader;
 import ha.model.NodeName;
+import ha.model.definition.Definitions;
 import ha.model.json.Json;
 import ha.model.ledger.Revision;
 import ha.model.message.Fix;
@@ -40,9 +41,11 @@ import java.util.stream.Stream;
 record VmResizePlanner(Function<ApiCall, CompletableFuture<ApiReply>> api, String author) {
   VmResizePlan plan(VmResizeRequest request) throws Refusal {
     Revision current = ask(Endpoints.CONFIG, "");
-    ConfiguredVm vm =
+    Definitions definitions =
         ConfigLoader.recorded(current.yaml())
-            .flatMap(definitions -> ConfiguredVm.named(definitions, request.vm()))
+            .orElseThrow(() -> new Refusal(VmErrors.notFound(request.vm())));
+    ConfiguredVm vm =
+        ConfiguredVm.named(definitions, request.vm())
             .orElseThrow(() -> new Refusal(VmErrors.notFound(request.vm())));
     VmDefinition old = inlineDefinition(vm);
     long bytes = request.memoryBytes().orElse(old.memoryBytes());
@@ -52,7 +55,7 @@ record VmResizePlanner(Function<ApiCall, CompletableFuture<ApiReply>> api, Strin
     }
     String yaml = edited(current.yaml(), vm.name().value(), resized(old, request, bytes, cpus));
     if (request.memoryBytes().isPresent()) {
-      requireMemory(vm, bytes);
+      requireMemory(definitions, vm, bytes);
     }
     return new VmResizePlan(current.number(), yaml, bytes, cpus);
   }
@@ -111,11 +114,14 @@ record VmResizePlanner(Function<ApiCall, CompletableFuture<ApiReply>> api, Strin
   }
 
   /** Otherwise, the restart would stop a VM that cannot start again. */
-  private void requireMemory(ConfiguredVm vm, long bytes) throws Refusal {
+  private void requireMemory(Definitions definitions, ConfiguredVm vm, long bytes) throws Refusal {
     Optional<NodeName> active =
         ask(Endpoints.STATUS, "").resource(vm.name()).flatMap(ResourceStatus::activeNode);
     Stream<NodeName> replicas =
-        vm.volumes(ask(Endpoints.MANAGED_VOLUMES, "").volumes()).stream()
+        vm
+            .volumes(
+                ConfiguredVm.ownership(definitions, ask(Endpoints.MANAGED_VOLUMES, "").volumes()))
+            .stream()
             .flatMap(volume -> volume.nodes().stream());
     VolumeRequest check =
         new VolumeRequest.CheckVmMemory(

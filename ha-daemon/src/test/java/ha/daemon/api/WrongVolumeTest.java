@@ -1,0 +1,100 @@
+package ha.daemon.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.model.ResourceId;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ownership.VolumeOwnership;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.VerifyState;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The VM shop owns /dev/drbd100. The volumes spare (101) and extra (102) have no user. */
+class WrongVolumeTest extends HandlerScene {
+  private static final String BASE =
+      YAML
+          + drbd("shop-disk")
+          + drbd("spare")
+          + drbd("extra")
+          + drbd("manual")
+          + vm("shop", "shop-disk", "/dev/drbd100");
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          spare        | /dev/drbd101                 | false
+          spare        | /dev/drbd100                 | true
+          spare        | /dev/drbd102                 | true
+          spare        | /dev/drbd7                   | true
+          spare        | /dev/drbd/by-res/shop-disk/0 | true
+          manual       | /dev/drbd100                 | true
+          manual       | /dev/drbd7                   | false
+          spare, shop  | /dev/drbd100                 | true
+          spare, shop  | /dev/drbd101                 | false
+          spare, extra | /dev/drbd101                 | false
+          shop-disk    | /dev/drbd100                 | false
+          web          | /dev/drbd100                 | true
+          web          | /dev/drbd101                 | false
+          """)
+  void findsDevicesThatContradictTheDependencies(String needs, String device, boolean wrong) {
+    String mount =
+        "  test: {agent: filesystem, depends-on: [%s], with: {device: %s, directory: /srv/a, type: ext4}}\n"
+            .formatted(needs, device);
+    for (String user : List.of(vm("test", needs, device), mount)) {
+      configure(BASE + user);
+      assertThat(VolumeOwnership.conflicts(inForce.orElseThrow(), record))
+          .extracting(conflict -> conflict.resource().value())
+          .isEqualTo(wrong ? List.of("test") : List.of());
+    }
+  }
+
+  private void configure(String yaml) {
+    int minor = 100;
+    for (String name : List.of("shop-disk", "spare", "extra")) {
+      ManagedVolume volume =
+          new ManagedVolume(
+              new ResourceId(name),
+              name,
+              1 << 20,
+              2 << 20,
+              minor++,
+              7900,
+              Stream.of(ALICE, BOB)
+                  .map(node ->
+                      new ManagedVolume.Backing(node, "127.0.0.1", "ha", "lv", Optional.empty()))
+                  .toList(),
+              Optional.empty(),
+              true,
+              VerifyState.NONE,
+              Optional.empty());
+      commit(new LedgerEntry.VolumeChanged(AT, volume.name(), Optional.of(volume)));
+    }
+    commit(new LedgerEntry.DefinitionsApplied(AT, yaml, "root@alice", ""));
+    inForce = read(yaml);
+  }
+
+  private static String drbd(String name) {
+    return "  %s: {agent: drbd, with: {resource: %s}, promotable: {clone-max: 2, notify: true}}\n"
+        .formatted(name, name);
+  }
+
+  private static String vm(String name, String needs, String device) {
+    return """
+    %s:
+      agent: xen
+      depends-on: [%s]
+      with:
+        definition: |
+          name = "%s"
+          disk = ["format=raw,vdev=xvda,access=rw,target=%s"]  # was /dev/drbd100
+    """
+        .formatted(name, needs, name, device)
+        .indent(2);
+  }
+}

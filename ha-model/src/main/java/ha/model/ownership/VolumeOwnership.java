@@ -1,0 +1,230 @@
+package ha.model.ownership;
+
+import ha.model.ResourceId;
+import ha.model.definition.AgentTrait;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.Definitions;
+import ha.model.definition.DeviceName;
+import ha.model.definition.DrbdVolumes;
+import ha.model.definition.MountedFileSystem;
+import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.Revision;
+import ha.model.volume.ManagedVolume;
+import ha.model.yaml.check.ResourceDependencies;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Decides which managed volumes belong to a VM or file system (safety rule S14).
+ *
+ * <p>A device path is no proof, because a configuration can outlive the volume that had the device.
+ * The resource must also depend on the volume, and a generated VM must have the {@link
+ * GuestIdentity} of one of its volumes.
+ */
+public final class VolumeOwnership {
+  private static final Pattern DEVICE =
+      Pattern.compile("(?<![\\w./-])/dev/drbd(\\d+|[/_][\\w./-]+)");
+  private static final Pattern XML_DISK = Pattern.compile("<source\\s[^<>]*>");
+  private static final Pattern XML_COMMENT = Pattern.compile("(?s)<!--.*?(-->|\\z)");
+
+  private final List<ManagedVolume> volumes;
+  private final ResourceDependencies dependencies;
+  private final List<Primitive> drbdResources;
+  private final SortedMap<ResourceId, DeviceUser> users = new TreeMap<>();
+
+  private record DeviceUser(ResourceId id, List<String> devices, Optional<String> uuid) {
+    boolean names(ManagedVolume volume) {
+      return devices.stream().anyMatch(volume::isAt);
+    }
+
+    boolean wasCreatedOn(ManagedVolume volume) {
+      return names(volume) && uuid.equals(Optional.of(GuestIdentity.of(volume).uuid()));
+    }
+  }
+
+  /**
+   * @param definitionOf the text of a VM's definition, if the caller can read it from a file
+   */
+  public VolumeOwnership(
+      Definitions definitions,
+      List<ManagedVolume> volumes,
+      Function<Primitive, Optional<String>> definitionOf) {
+    this.volumes = List.copyOf(volumes);
+    dependencies = new ResourceDependencies(definitions);
+    drbdResources = definitions.primitives().stream().filter(DrbdVolumes::isOne).toList();
+    for (Primitive resource : definitions.primitives()) {
+      Optional<String> text =
+          resource.agent().has(AgentTrait.VIRTUAL_MACHINE)
+              ? AttributeSet.withoutRule(resource.parameters(), "definition")
+                  .or(() -> definitionOf.apply(resource))
+              : MountedFileSystem.of(resource)
+                  .flatMap(MountedFileSystem::disk)
+                  .map(DeviceName::path);
+      text.map(found ->
+              new DeviceUser(resource.id(), devices(found), GuestIdentity.generatedUuid(found)))
+          .filter(user -> !user.devices().isEmpty())
+          .ifPresent(user -> users.put(user.id(), user));
+    }
+  }
+
+  /** A comment or a description may mention a former disk. */
+  private static List<String> devices(String text) {
+    Stream<String> settings =
+        text.stripLeading().startsWith("<")
+            ? XML_DISK
+                .matcher(XML_COMMENT.matcher(text).replaceAll(""))
+                .results()
+                .map(match -> match.group())
+            : text.lines().map(line -> line.split("#", 2)[0]);
+    return settings
+        .flatMap(setting -> DEVICE.matcher(setting).results())
+        .map(match -> match.group())
+        .distinct()
+        .toList();
+  }
+
+  /** The resources that must not start. Reads no files. */
+  public static List<VolumeConflict> conflicts(Definitions definitions, ClusterRecord record) {
+    if (record.volumes().isEmpty()) {
+      return List.of();
+    }
+    VolumeOwnership ownership =
+        new VolumeOwnership(definitions, record.volumes(), _ -> Optional.empty());
+    List<ManagedVolume> deleted = deletedVolumes(record);
+    return ownership.users.values().stream()
+        .flatMap(user ->
+            user.devices().stream()
+                .flatMap(device ->
+                    ownership
+                        .conflict(user, device)
+                        .or(() -> ownership.replaced(user, device, deleted))
+                        .stream()))
+        .toList();
+  }
+
+  /** The devices that a rollback or a recent copy of the configuration may name. */
+  public static Set<String> formerDevices(ClusterRecord record) {
+    Set<String> devices = new TreeSet<>();
+    deletedVolumes(record).stream()
+        .filter(ManagedVolume::complete)
+        .forEach(volume -> devices.add(volume.device()));
+    for (Revision revision : record.revisions()) {
+      DEVICE.matcher(revision.yaml()).results().forEach(match -> devices.add(match.group()));
+    }
+    return devices;
+  }
+
+  private static List<ManagedVolume> deletedVolumes(ClusterRecord record) {
+    return record.jobs().stream()
+        .flatMap(job -> job.plan().volumes().stream())
+        .filter(old -> record.volumes().stream().noneMatch(now -> now.id().equals(old.id())))
+        .toList();
+  }
+
+  /** The volumes that are proven to belong to a resource, in the order of its definition. */
+  public List<ManagedVolume> volumesOf(ResourceId resource) {
+    DeviceUser user = users.get(resource);
+    if (user == null
+        || (user.uuid().isPresent() && volumes.stream().noneMatch(user::wasCreatedOn))) {
+      return List.of();
+    }
+    return user.devices().stream()
+        .filter(device -> conflict(user, device).isEmpty())
+        .flatMap(device -> volumeAt(device).stream())
+        .filter(volume -> dependsOn(user, volume.name().value()))
+        .distinct()
+        .toList();
+  }
+
+  /** The VMs and file systems that name the volume's device, even wrongly or only for reading. */
+  public List<ResourceId> usersOf(ManagedVolume volume) {
+    return users.values().stream().filter(user -> user.names(volume)).map(DeviceUser::id).toList();
+  }
+
+  /** The volume that has this device now, whichever resource it belongs to. */
+  public Optional<ManagedVolume> volumeAt(String device) {
+    return volumes.stream().filter(volume -> volume.isAt(device)).findFirst();
+  }
+
+  /** A missing dependency alone is no conflict, because such a configuration can work. */
+  private Optional<VolumeConflict> conflict(DeviceUser user, String device) {
+    Optional<ManagedVolume> actual = volumeAt(device);
+    if (actual.isEmpty()) {
+      boolean mayBeManual =
+          !device.matches("/dev/drbd\\d+")
+              || required(user).anyMatch(name -> named(name).isEmpty());
+      return unusedDependency(user)
+          .filter(_ -> !mayBeManual)
+          .map(name -> new VolumeConflict(user.id(), device, Optional.of(name), Optional.empty()));
+    }
+    ManagedVolume volume = actual.get();
+    String name = volume.name().value();
+    boolean declared = dependsOn(user, name);
+    boolean taken = others(user).anyMatch(other -> other.names(volume) && dependsOn(other, name));
+    if (user.wasCreatedOn(volume) || (declared && !taken)) {
+      return Optional.empty();
+    }
+    // With a manual device among the disks, an unused dependency may provide that device.
+    Optional<String> expected =
+        unusedDependency(user)
+            .filter(_ -> user.devices().stream().allMatch(each -> volumeAt(each).isPresent()));
+    return expected.isPresent() || (taken && !declared)
+        ? Optional.of(new VolumeConflict(user.id(), device, expected, Optional.of(volume.name())))
+        : Optional.empty();
+  }
+
+  /** Older versions gave a new volume both the name and the device of a deleted one. */
+  private Optional<VolumeConflict> replaced(
+      DeviceUser user, String device, List<ManagedVolume> deleted) {
+    return volumeAt(device)
+        .flatMap(now ->
+            deleted.stream()
+                .filter(old -> old.isAt(device) && user.wasCreatedOn(old))
+                .findFirst()
+                .map(old ->
+                    new VolumeConflict(
+                        user.id(),
+                        device,
+                        Optional.of(old.name().value()),
+                        Optional.of(now.name()))));
+  }
+
+  /** A DRBD resource that the user needs neither as a disk nor through another resource. */
+  private Optional<String> unusedDependency(DeviceUser user) {
+    return required(user)
+        .filter(name -> named(name).filter(user::names).isEmpty())
+        .filter(name ->
+            others(user)
+                .noneMatch(other ->
+                    dependencies.dependsOn(user.id(), other.id()) && dependsOn(other, name)))
+        .findFirst();
+  }
+
+  private Stream<String> required(DeviceUser user) {
+    return drbdResources.stream()
+        .filter(drbd -> dependencies.dependsOn(user.id(), drbd.id()))
+        .flatMap(drbd -> DrbdVolumes.name(drbd).stream());
+  }
+
+  private boolean dependsOn(DeviceUser user, String drbdName) {
+    return drbdResources.stream()
+        .filter(drbd -> DrbdVolumes.name(drbd).equals(Optional.of(drbdName)))
+        .anyMatch(drbd -> dependencies.dependsOn(user.id(), drbd.id()));
+  }
+
+  private Optional<ManagedVolume> named(String name) {
+    return volumes.stream().filter(volume -> volume.name().value().equals(name)).findFirst();
+  }
+
+  private Stream<DeviceUser> others(DeviceUser user) {
+    return users.values().stream().filter(other -> !other.id().equals(user.id()));
+  }
+}
