@@ -53,7 +53,7 @@ public final class WrongVolumes {
         .toList();
   }
 
-  record ResourceOnWrongVolume(String device, String cause) implements ProblemKind {
+  public record ResourceOnWrongVolume(String device, String cause) implements ProblemKind {
     @Override
     public String text() {
       return cause;
