@@ -4,7 +4,6 @@ import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.agents.command.Commands;
 import ha.agents.command.MonoClock;
-import ha.agents.command.Pause;
 import ha.model.Durations;
 import ha.model.FixedMap;
 import ha.model.MonoTime;
@@ -74,7 +73,7 @@ public record AgentCall(
     if (remaining().compareTo(moment) <= 0) {
       return false;
     }
-    Pause.of(moment);
+    clock.sleep(moment);
     return true;
   }
 

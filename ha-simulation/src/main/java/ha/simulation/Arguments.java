@@ -9,6 +9,7 @@ import java.util.Optional;
  * @param one only this seed
  * @param nodes 0: by chance
  * @param witness the last of three nodes is a witness
+ * @param volume the resources are a volume with contents and its user
  * @param variants all broken variants, each until it is caught
  * @param rough hours on bad machines, in which nobody is to be fenced
  * @param shrink whether to cut schedules of violations down
@@ -20,6 +21,7 @@ record Arguments(
     boolean traced,
     int nodes,
     boolean witness,
+    boolean volume,
     Variant variant,
     boolean variants,
     boolean rough,
@@ -29,8 +31,8 @@ record Arguments(
   static final String USAGE =
       """
       Usage: simulate [--seeds N] [--from SEED] [--nodes 2..32 | --witness] [--threads N]
-                      [--variant NAME] [--keep-going] [--no-shrink]
-             simulate --seed SEED [--trace] [--nodes 2..32 | --witness] [--variant NAME]
+                      [--volume] [--variant NAME] [--keep-going] [--no-shrink]
+             simulate --seed SEED [--trace] [--nodes 2..32 | --witness] [--volume] [--variant NAME]
              simulate --variants [--seeds N]
              simulate --rough [--seeds N] [--from SEED] [--nodes N]
       """;
@@ -47,6 +49,7 @@ record Arguments(
     boolean traced = false;
     int nodes = 0;
     boolean witness = false;
+    boolean volume = false;
     Variant variant = Variant.SOUND;
     boolean variants = false;
     boolean rough = false;
@@ -58,6 +61,7 @@ record Arguments(
       switch (arg) {
         case "--trace" -> traced = true;
         case "--witness" -> witness = true;
+        case "--volume" -> volume = true;
         case "--variants" -> variants = true;
         case "--rough" -> rough = true;
         case "--no-shrink" -> shrink = false;
@@ -72,7 +76,7 @@ record Arguments(
       }
     }
     return new Arguments(
-        seeds, from, one, traced, nodes, witness, variant, variants, rough, threads, shrink,
+        seeds, from, one, traced, nodes, witness, volume, variant, variants, rough, threads, shrink,
         keepGoing);
   }
 
@@ -82,6 +86,7 @@ record Arguments(
         + seed
         + " --trace"
         + (witness ? " --witness" : "")
+        + (volume ? " --volume" : "")
         + (nodes > 0 ? " --nodes " + nodes : "")
         + (variant.equals(Variant.SOUND) ? "" : " --variant " + variant.name());
   }

@@ -1,6 +1,7 @@
 package ha.simulation;
 
 import ha.simulation.fault.Fault;
+import ha.simulation.world.Weakness;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,7 +51,13 @@ final class Campaign {
   private static Simulation.Order order(
       Arguments arguments, Variant variant, long seed, boolean traced) {
     return new Simulation.Order(
-        seed, arguments.nodes(), arguments.witness(), variant, traced, Optional.empty());
+        seed,
+        arguments.nodes(),
+        arguments.witness(),
+        variant,
+        traced,
+        Optional.empty(),
+        arguments.volume() || variant.weaknesses().stream().anyMatch(Weakness::needsVolume));
   }
 
   private int one(Arguments arguments) {

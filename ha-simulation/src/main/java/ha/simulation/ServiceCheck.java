@@ -12,6 +12,7 @@ import ha.simulation.fault.Operators;
 import ha.simulation.world.Instance;
 import ha.simulation.world.Machine;
 import ha.simulation.world.SimulatedDaemon;
+import ha.simulation.world.SimulatedVolume;
 import ha.simulation.world.World;
 import java.util.List;
 import java.util.Optional;
@@ -94,6 +95,7 @@ record ServiceCheck(World world) {
       return Optional.of("a watchdog reset is pending");
     }
     return whyNotRunning(Set.of())
+        .or(() -> world.volume().flatMap(volume -> whyNotRedundant(volume, leader.get())))
         .or(() -> removedButActive(leader.get().definitions()))
         .or(() ->
             view.settled()
@@ -104,6 +106,19 @@ record ServiceCheck(World world) {
                     leader.get().core().controller().record(), leader.get().definitions())
                 .map(order -> "an order stands: " + order)
                 .findFirst());
+  }
+
+  private static Optional<String> whyNotRedundant(SimulatedVolume volume, SimulatedDaemon leader) {
+    if (!volume.servers().stream().allMatch(server -> server.replica().isInSync())) {
+      return Optional.of("the replicas are not in sync: " + volume.servers());
+    }
+    if (volume.servers().stream()
+        .noneMatch(server -> server.isOpen() && server.replica().read().isPresent())) {
+      return Optional.of(volume.user() + " does not write: " + volume.servers());
+    }
+    return leader.core().controller().record().outdatedReplicas(volume.name()).keySet().stream()
+        .findFirst()
+        .map(node -> "the replica on " + node + " is still marked as outdated");
   }
 
   private Optional<String> removedButActive(Definitions definitions) {

@@ -6,6 +6,7 @@ import ha.model.plan.Plan;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.BlueprintWriter;
 import ha.simulation.cluster.ConfigEditor.Change;
+import ha.simulation.cluster.VolumeWorkload;
 import ha.simulation.fault.Fault;
 import ha.simulation.fault.FaultPlanner;
 import ha.simulation.fault.Injector;
@@ -16,6 +17,7 @@ import ha.simulation.oracle.Violation;
 import ha.simulation.time.Dice;
 import ha.simulation.world.Machine;
 import ha.simulation.world.SimulatedDaemon;
+import ha.simulation.world.SimulatedVolume;
 import ha.simulation.world.World;
 import java.time.Duration;
 import java.util.List;
@@ -44,6 +46,7 @@ final class Simulation {
   private final List<Fault> faults;
   private final Duration chaosLength;
   private final Optional<OutageRun> outage;
+  private final Optional<VolumeRun> volume;
   private final Dice dice;
   private Duration recovery = Duration.ZERO;
 
@@ -53,6 +56,7 @@ final class Simulation {
    * @param nodes 0: by chance
    * @param witness two nodes, and a third daemon that only votes; {@code nodes} does not count
    * @param schedule instead of the seed's own
+   * @param volume whether the resources are a volume with contents and its user
    */
   record Order(
       long seed,
@@ -60,10 +64,21 @@ final class Simulation {
       boolean witness,
       Variant variant,
       boolean traced,
-      Optional<List<Fault>> schedule) {
+      Optional<List<Fault>> schedule,
+      boolean volume) {
+    Order(
+        long seed,
+        int nodes,
+        boolean witness,
+        Variant variant,
+        boolean traced,
+        Optional<List<Fault>> schedule) {
+      this(seed, nodes, witness, variant, traced, schedule, false);
+    }
+
     /** The same with these faults. */
     Order with(List<Fault> faults) {
-      return new Order(seed, nodes, witness, variant, traced, Optional.of(faults));
+      return new Order(seed, nodes, witness, variant, traced, Optional.of(faults), volume);
     }
   }
 
@@ -75,11 +90,17 @@ final class Simulation {
   Simulation(Order order, UnaryOperator<Blueprint> changed) {
     this.seed = order.seed();
     Dice all = new Dice(order.seed());
-    Blueprint blueprint =
+    Optional<VolumeWorkload> workload =
+        order.volume()
+            ? Optional.of(all.chance(0.8) ? VolumeWorkload.VM : VolumeWorkload.FILE_SYSTEM)
+            : Optional.empty();
+    int nodes = order.volume() && order.nodes() == 0 ? all.pick(List.of(2, 2, 3)) : order.nodes();
+    Blueprint random =
         changed.apply(
             order.witness()
                 ? BlueprintWriter.withWitness(all.split())
-                : BlueprintWriter.write(all.split(), order.nodes()));
+                : BlueprintWriter.write(all.split(), nodes));
+    Blueprint blueprint = workload.map(chosen -> chosen.emptied(random)).orElse(random);
     Dice faultDice = all.split();
     World.Setup setup =
         new World.Setup(
@@ -99,16 +120,22 @@ final class Simulation {
     this.operators = new Operators(world, all.split());
     this.injector = new Injector(world, operators);
     this.dice = all.split();
+    this.volume =
+        workload.map(chosen -> new VolumeRun(world, pacer, operators, chosen, all.split()));
     // Without an outage, the random faults begin while the cluster is still forming.
     this.outage =
-        faultDice.chance(0.15)
+        order.volume() || faultDice.chance(0.15)
             ? Optional.empty()
             : Optional.of(new OutageRun(world, pacer, operators, all.split()));
-    this.chaosLength = faultDice.millis(20_000, 150_000);
+    this.chaosLength =
+        order.volume() ? faultDice.millis(120_000, 240_000) : faultDice.millis(20_000, 150_000);
     this.faults =
         order
             .schedule()
-            .orElseGet(() -> FaultPlanner.plan(faultDice, world.settings(), chaosLength));
+            .orElseGet(() ->
+                order.volume()
+                    ? FaultPlanner.planForVolume(faultDice, world.settings(), chaosLength)
+                    : FaultPlanner.plan(faultDice, world.settings(), chaosLength));
   }
 
   /** The outage that this seed has drawn. */
@@ -122,13 +149,19 @@ final class Simulation {
       world.timeline().after(dice.millis(0, 3000), machine::powerOn);
     }
     outage.ifPresent(this::run);
+    volume.ifPresent(this::run);
     return verdict.violation();
   }
 
   Run run() {
-    boolean injected = runOutage().isEmpty();
-    if (injected) {
-      runRandomFaults();
+    boolean injected;
+    try {
+      injected = runOutage().isEmpty();
+      if (injected) {
+        runRandomFaults();
+      }
+    } finally {
+      world.volume().ifPresent(SimulatedVolume::close);
     }
     return new Run(
         seed,
@@ -151,6 +184,17 @@ final class Simulation {
     }
     if (!pacer.isStopped()) {
       injector.heal();
+      recover();
+    }
+  }
+
+  private void run(VolumeRun steps) {
+    pacer.require(LIVENESS, "the boot", steady(health::whyNotWell));
+    if (!pacer.isStopped()) {
+      steps.create();
+    }
+    if (!pacer.isStopped() && dice.chance(0.25)) {
+      steps.loseServer();
       recover();
     }
   }

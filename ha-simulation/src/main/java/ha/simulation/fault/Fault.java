@@ -62,6 +62,9 @@ public record Fault(Kind kind, Duration at, int a, int b, Duration span, long sa
     CLOCK_JUMP(2),
     ALL_POWER_LOSS(1),
     BOOT_APART(1),
+    REPLICA_DISK_FAILS(8),
+    REPLICATION_CUT(8),
+    REPLICA_HOST_DIES(8),
     STANDBY(3),
     UNSTANDBY(3),
     MIGRATE(5),
@@ -78,6 +81,8 @@ public record Fault(Kind kind, Duration at, int a, int b, Duration span, long sa
     CHANGE_TIMING(2),
     CHANGE_VOTES(1),
     LEAVE(3),
+    ROLLBACK(3),
+    SHUTDOWN_ALL(2),
     FENCE_ORDERED(1),
     FENCE_OFF(1),
     CONFIRM_OFF(2),
@@ -103,6 +108,21 @@ public record Fault(Kind kind, Duration at, int a, int b, Duration span, long sa
       return switch (this) {
         case RESOURCE_BY_HAND, DISK_RESTORED, CONFIRM_FALSELY -> true;
         default -> false;
+      };
+    }
+
+    boolean needsVolume() {
+      return switch (this) {
+        case REPLICA_DISK_FAILS, REPLICATION_CUT, REPLICA_HOST_DIES, ROLLBACK, SHUTDOWN_ALL -> true;
+        default -> false;
+      };
+    }
+
+    /** A run with a volume has no other resources, and no fault that would excuse a lost write. */
+    boolean suitsVolume() {
+      return switch (this) {
+        case ADD_RESOURCE, RENAME_RESOURCE, REMOVE_RESOURCE, CHANGE_WHILE_AWAY -> false;
+        default -> !isRare();
       };
     }
 

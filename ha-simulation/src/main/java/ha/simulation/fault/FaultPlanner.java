@@ -5,7 +5,9 @@ import ha.simulation.fault.Fault.Kind;
 import ha.simulation.time.Dice;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 
 /** Draws a schedule: some kinds of faults only, at a rate that differs from seed to seed. */
 public final class FaultPlanner {
@@ -21,20 +23,48 @@ public final class FaultPlanner {
 
   /** Faults in the order of their moments, all before {@code end}. */
   public static List<Fault> plan(Dice dice, ClusterSettings settings, Duration end) {
-    return new FaultPlanner(dice, settings).plan(end);
+    FaultPlanner planner = new FaultPlanner(dice, settings);
+    return planner.plan(planner.kinds(), List.of(500L, 1500L, 4000L, 9000L), end);
   }
 
-  private List<Fault> plan(Duration end) {
+  /** The same for a cluster with a volume. Faults are rarer, so that the VM runs between them. */
+  public static List<Fault> planForVolume(Dice dice, ClusterSettings settings, Duration end) {
+    FaultPlanner planner = new FaultPlanner(dice, settings);
+    return planner.plan(planner.volumeKinds(), List.of(3000L, 8000L, 15_000L), end);
+  }
+
+  private List<Kind> volumeKinds() {
+    List<Kind> enabled = new ArrayList<>();
+    double share = dice.pick(List.of(0.0, 0.05, 0.15, 0.4));
+    for (Kind kind : Kind.values()) {
+      boolean frequent =
+          kind.needsVolume()
+              || Set.of(Kind.POWER_LOSS, Kind.ALL_POWER_LOSS, Kind.DAEMON_KILL, Kind.MIGRATE)
+                  .contains(kind);
+      if (kind.suitsVolume() && dice.chance(frequent ? 0.6 : share)) {
+        enabled.addAll(Collections.nCopies(kind.weight(), kind));
+      }
+    }
+    return enabled;
+  }
+
+  private List<Kind> kinds() {
     List<Kind> enabled = new ArrayList<>();
     double share = dice.pick(List.of(0.15, 0.3, 0.5, 0.8));
     for (Kind kind : Kind.values()) {
-      boolean on = dice.chance(kind.isRare() ? RARE : kind == Kind.APPLY ? 0.7 : share);
+      boolean on =
+          !kind.needsVolume()
+              && dice.chance(kind.isRare() ? RARE : kind == Kind.APPLY ? 0.7 : share);
       for (int i = 0; on && i < kind.weight(); i++) {
         enabled.add(kind);
       }
     }
+    return enabled;
+  }
+
+  private List<Fault> plan(List<Kind> enabled, List<Long> meansMillis, Duration end) {
     List<Fault> faults = new ArrayList<>();
-    long meanMillis = dice.pick(List.of(500L, 1500L, 4000L, 9000L));
+    long meanMillis = dice.pick(meansMillis);
     Duration at = Duration.ZERO;
     while (!enabled.isEmpty()) {
       boolean close = dice.chance(0.3);
@@ -71,6 +101,8 @@ public final class FaultPlanner {
       case KILL_DURING_START -> dice.millis(100, 1500);
       case POWER_LOSS, ALL_POWER_LOSS, BOOT_APART -> dice.millis(1000, 40_000);
       case DISK_SLOW, DISK_FULL, DEVICE_HELD -> dice.millis(500, 15_000);
+      case REPLICA_DISK_FAILS, REPLICATION_CUT, REPLICA_HOST_DIES ->
+          dice.millis(500, dice.pick(List.of(8000L, 40_000L, 120_000L)));
       case LEAVE -> dice.millis(1000, 30_000);
       default -> dice.millis(2000, 40_000);
     };

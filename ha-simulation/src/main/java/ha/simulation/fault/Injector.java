@@ -1,10 +1,13 @@
 package ha.simulation.fault;
 
 import ha.membership.ledger.MemoryDisk;
+import ha.simulation.drbd.ModelReplica;
 import ha.simulation.world.Instance;
 import ha.simulation.world.Machine;
 import ha.simulation.world.MachinePower;
 import ha.simulation.world.Network;
+import ha.simulation.world.ReplicaServer;
+import ha.simulation.world.SimulatedVolume;
 import ha.simulation.world.Trouble;
 import ha.simulation.world.World;
 import java.time.Duration;
@@ -90,8 +93,28 @@ public final class Injector {
         world.sharedDisk().cut(a, true);
         after(fault.span(), () -> world.sharedDisk().cut(a, false));
       }
+      case REPLICA_DISK_FAILS -> {
+        ModelReplica replica = replicaServer(fault).replica();
+        replica.failDisk();
+        after(fault.span(), replica::returnDisk);
+      }
+      case REPLICATION_CUT -> world.volume().orElseThrow().cut(fault.span());
+      case REPLICA_HOST_DIES -> {
+        Machine host = replicaServer(fault).machine();
+        host.breakDown();
+        after(
+            fault.span(),
+            () -> {
+              host.repair();
+              host.powerOn();
+            });
+      }
       default -> injectLocal(fault, a);
     }
+  }
+
+  private ReplicaServer replicaServer(Fault fault) {
+    return world.volume().orElseThrow().servers().get(fault.a() % 2);
   }
 
   /** Faults of the agents, the disk and the clock of one machine. */
@@ -324,6 +347,9 @@ public final class Injector {
   // ---- agents --------------------------------------------------------------------------------
 
   private String anyResource(Fault fault) {
+    if (world.volume().isPresent()) {
+      return world.volume().get().user();
+    }
     var duties = world.blueprint().duties();
     return duties.get(fault.chosen(duties.size(), 1)).id();
   }
@@ -354,6 +380,7 @@ public final class Injector {
     repairs++;
     world.clearTraps();
     world.sharedDisk().heal();
+    world.volume().ifPresent(SimulatedVolume::heal);
     world.trace().note("fault", "everything is mended");
     world.network().heal();
     for (Machine machine : world.machines()) {

@@ -28,7 +28,9 @@ import ha.simulation.cluster.ConfigEditor;
 import ha.simulation.cluster.ConfigEditor.Change;
 import ha.simulation.time.Dice;
 import ha.simulation.world.Machine;
+import ha.simulation.world.ReplicaServer;
 import ha.simulation.world.SimulatedDaemon;
+import ha.simulation.world.SimulatedVolume;
 import ha.simulation.world.Weakness;
 import ha.simulation.world.World;
 import java.time.Duration;
@@ -53,6 +55,7 @@ public final class Operators {
   private final ConfigEditor editor;
   private final List<Definitions> submitted = new ArrayList<>();
   private final Set<Machine> keptOff = new HashSet<>();
+  private final List<String> revisions = new ArrayList<>();
   private String yaml;
   private long round;
   private int unanswered;
@@ -108,6 +111,7 @@ public final class Operators {
       case CLEANUP -> order(at, new Order.CleanupOrder(Optional.empty(), Optional.empty(), why));
       case LEAVE -> leave(about, fault.span());
       case FENCE_ORDERED -> order(at, new Order.FenceOrder(about.name(), FenceMode.REBOOT, why));
+      case SHUTDOWN_ALL -> shutDown(at, about, fault.span());
       case FENCE_OFF -> fenceOff(at, about);
       case CONFIRM_OFF -> {
         if (!about.isPowered()) {
@@ -127,6 +131,10 @@ public final class Operators {
       case REMOVE_RESOURCE -> apply(at, Change.REMOVE, about);
       case CHANGE_TIMING -> apply(at, Change.TIMING, about);
       case CHANGE_VOTES -> apply(at, Change.VOTES, about);
+      case ROLLBACK -> {
+        submit(at, revisions.get(fault.chosen(revisions.size() - 1, 0)), "rollback");
+        later(fault.span(), () -> rollForward(at));
+      }
       case CHANGE_WHILE_AWAY -> changeWhileAway(fault, at, about);
       default -> throw new IllegalStateException("no order: " + fault);
     }
@@ -140,6 +148,37 @@ public final class Operators {
     later(Duration.ofSeconds(4), () -> apply(at, change, away));
     later(Duration.ofSeconds(6), () -> apply(at, Change.ADD, away));
     later(fault.span().plusSeconds(25), () -> maintenance(at, away, false));
+  }
+
+  /** One server returns before the others. */
+  private void shutDown(Machine at, Machine first, Duration span) {
+    order(at, new Order.ShutdownOrder(Duration.ofMinutes(1), true, WHY));
+    keptOff.addAll(world.machines());
+    later(span, first::powerOn);
+    later(span.multipliedBy(2), () -> world.machines().forEach(Machine::powerOn));
+  }
+
+  /** Makes the active configuration a target for rollbacks. */
+  public void rememberRevision(SimulatedDaemon leader) {
+    readConfiguration(leader);
+    if (!revisions.contains(yaml)) {
+      revisions.add(yaml);
+    }
+  }
+
+  private void rollForward(Machine at) {
+    submit(at, revisions.getLast(), "roll-forward");
+  }
+
+  /** Undoes rollbacks, and resets a server whose repaired disk is still detached. */
+  private void restoreVolume(Machine at, SimulatedVolume volume) {
+    rollForward(at);
+    for (ReplicaServer server : volume.servers()) {
+      if (server.replica().isDiskless()) {
+        server.machine().powerOff("reset after a disk repair");
+        server.machine().powerOn();
+      }
+    }
   }
 
   /** The next tidy-up cancels the action. */
@@ -281,6 +320,7 @@ public final class Operators {
           }
         });
     fenceAbsentDeadNodes(at);
+    world.volume().ifPresent(volume -> restoreVolume(at, volume));
     for (Duty duty : duties(at)) {
       ResourceId resource = new ResourceId(duty.handle());
       order(at, new Order.TargetRoleOrder(resource, Role.STARTED, never, why));
@@ -362,6 +402,10 @@ public final class Operators {
       world.machines().forEach(m -> m.daemon().ifPresent(daemon -> daemon.appendUnchecked(next)));
       return;
     }
+    submit(at, next, change.name().toLowerCase(Locale.ROOT));
+  }
+
+  private void submit(Machine at, String next, String change) {
     ApplyRequest request = new ApplyRequest("ha.yaml", next, false, Optional.empty(), "simulated");
     call(
         at,
@@ -380,9 +424,9 @@ public final class Operators {
         });
   }
 
-  private void acknowledged(String text, Change change) {
+  private void acknowledged(String text, String change) {
     yaml = text;
-    world.counters().count("applied " + change.name().toLowerCase(Locale.ROOT));
+    world.counters().count("applied " + change);
   }
 
   private void order(Machine at, Order order) {

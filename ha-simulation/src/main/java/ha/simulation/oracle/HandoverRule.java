@@ -32,7 +32,7 @@ final class HandoverRule {
   HandoverRule(World world, RunVerdict verdict) {
     this.world = world;
     this.verdict = verdict;
-    this.vmOfVolume = MigrationVolumes.of(world.blueprint().definitions());
+    this.vmOfVolume = new TreeMap<>(MigrationVolumes.of(world.blueprint().definitions()));
   }
 
   /** The node beside which this operation may promote the volume. */
@@ -44,6 +44,9 @@ final class HandoverRule {
 
   void begins(SimulatedDaemon daemon, PlannedAction.Operation action) {
     String service = Blueprint.service(action);
+    if (world.volume().isPresent()) {
+      vmOfVolume.putAll(MigrationVolumes.of(daemon.definitions()));
+    }
     if (source(action).isPresent()) {
       inProgress.add(service);
       world.counters().count("promotions for a migration");

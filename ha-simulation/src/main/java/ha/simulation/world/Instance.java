@@ -92,6 +92,12 @@ public final class Instance {
     promoted = active && (promoted || nowPromoted);
   }
 
+  /** Follows the state of a DRBD replica. */
+  void mirror(boolean up, boolean primary) {
+    active = up;
+    promoted = primary;
+  }
+
   void demote() {
     promoted = false;
   }

@@ -322,6 +322,7 @@ public final class Machine {
       crashDisk();
     }
     truth.keySet().stream().toList().forEach(this::vanish);
+    world.volume().flatMap(v -> v.on(this)).ifPresent(server -> server.replica().vanish());
   }
 
   private void vanish(String resource) {

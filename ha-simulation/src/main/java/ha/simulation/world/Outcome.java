@@ -16,6 +16,15 @@ public record Outcome(Status status, int exitCode) {
     return new Outcome(Status.DONE, exitCode);
   }
 
+  /** A degraded resource counts as running. */
+  static Outcome of(AgentResult result) {
+    return switch (result) {
+      case AgentResult.Ok _ -> OK;
+      case AgentResult.Promoted _ -> done(OcfExitCode.RUNNING_PROMOTED);
+      case AgentResult other -> new Outcome(OcfCodes.status(other), OcfCodes.exitCode(other));
+    };
+  }
+
   AgentResult result() {
     return switch (status) {
       case TIMED_OUT -> new AgentResult.TimedOut("");

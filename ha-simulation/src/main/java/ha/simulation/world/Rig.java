@@ -171,6 +171,10 @@ final class Rig {
 
   /** A service that has already detached from its agent keeps starting. */
   private void interruptStart(PlannedAction.Operation action, Instance instance, boolean done) {
+    if (lacksVolume(action, machine)) {
+      instance.endBegun(false);
+      return;
+    }
     if (done || dice.chance(0.3)) {
       instance.endBegun(done);
       return;
@@ -220,12 +224,16 @@ final class Rig {
       instance.endBegun(dice.chance(0.6));
       return Outcome.FAILED;
     }
-    boolean fails = has(Trouble.Kind.START_FAILS, action);
+    boolean fails = has(Trouble.Kind.START_FAILS, action) || lacksVolume(action, machine);
     instance.endBegun(!fails);
     if (!fails && has(Trouble.Kind.CRASHES, action)) {
       world.timeline().after(dice.millis(200, 2000), () -> dies(Blueprint.service(action)));
     }
     return fails ? Outcome.FAILED : Outcome.OK;
+  }
+
+  private boolean lacksVolume(PlannedAction.Operation action, Machine host) {
+    return world.volume().filter(v -> v.prevents(Blueprint.service(action), host)).isPresent();
   }
 
   private Outcome look(PlannedAction.Operation action, Instance instance) {
@@ -254,6 +262,7 @@ final class Rig {
     boolean possible =
         here.isUp()
             && target.isPowered()
+            && !lacksVolume(run.action, target)
             && target.powerNumber() == run.targetPower
             && (world.blueprint().hardware().migrationNetwork()
                 || (world.network().isOpen(machine, target)

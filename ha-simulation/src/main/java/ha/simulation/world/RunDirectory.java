@@ -12,6 +12,7 @@ import ha.model.snapshot.OperationRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -22,9 +23,11 @@ final class RunDirectory {
   private final Map<ResourceId, InterruptedOperation> unfinished = new TreeMap<>();
   private final Map<ResourceId, OrphanedResource> started = new TreeMap<>();
 
+  private final Map<ResourceId, SortedMap<String, String>> parameters = new TreeMap<>();
   private Optional<LastMan> lastMan = Optional.empty();
 
   void clear() {
+    parameters.clear();
     lastMan = Optional.empty();
     unfinished.clear();
     started.clear();
@@ -45,6 +48,12 @@ final class RunDirectory {
     return new CoreEvent.Inherited(
         world.has(Weakness.FORGET_INTERRUPTED) ? List.of() : List.copyOf(unfinished.values()),
         world.has(Weakness.APPLY_IGNORES_RENAME) ? List.of() : List.copyOf(started.values()));
+  }
+
+  /** The operations of a removed resource have no parameters, and get the last known ones. */
+  SortedMap<String, String> parameters(PlannedAction.Operation action) {
+    return parameters.merge(
+        action.base(), action.parameters(), (old, now) -> now.isEmpty() ? old : now);
   }
 
   void beginning(PlannedAction.Operation action) {

@@ -335,7 +335,7 @@ public final class SimulatedDaemon {
         ApiReply reply = ApiReply.ok(e.what().answer().apply(List.of()));
         later(Duration.ZERO, () -> step(new CoreEvent.FactsGathered(e.number(), reply)));
       }
-      case CoreEffect.MonitorNow _ -> {}
+      case CoreEffect.MonitorNow _ -> executor.monitorReplicaNow();
       case CoreEffect.GatherFacts _, CoreEffect.ToTell _, CoreEffect.NodeOff _ -> {}
       case CoreEffect.DefinitionsChanged e -> use(e.definitions());
       case CoreEffect.CheckFencing e -> fences.check(e);

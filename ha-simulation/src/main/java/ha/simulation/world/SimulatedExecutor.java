@@ -1,5 +1,6 @@
 package ha.simulation.world;
 
+import ha.agents.AgentResult;
 import ha.agents.executor.ExecutorEffect;
 import ha.agents.executor.ExecutorEvent;
 import ha.agents.executor.ExecutorJob;
@@ -11,6 +12,7 @@ import ha.agents.executor.OperationResult.Refused;
 import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.CoreEvent;
 import ha.model.MonoTime;
+import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.definition.AgentTrait;
 import ha.model.plan.PlannedAction;
@@ -35,6 +37,7 @@ final class SimulatedExecutor {
   private final SimulatedDaemon daemon;
   private final Dice dice;
   private final ExecutorMachine machine = new ExecutorMachine(LIMIT);
+  private Optional<HostedDrbdAgent> drbd = Optional.empty();
 
   SimulatedExecutor(World world, SimulatedDaemon daemon, Dice dice) {
     this.world = world;
@@ -50,6 +53,10 @@ final class SimulatedExecutor {
 
   void cancelRecurring(CoreEffect.CancelRecurring order) {
     step(new ExecutorEvent.RecurringCancelled(order.operation()));
+  }
+
+  void monitorReplicaNow() {
+    drbd.ifPresent(HostedDrbdAgent::monitorNow);
   }
 
   void cancelQueued() {
@@ -107,7 +114,8 @@ final class SimulatedExecutor {
       case ExecutorEffect.Run(ExecutorJob job) -> daemon.later(dice.millis(0, 8), () -> begin(job));
       case ExecutorEffect.Begin ignored -> {}
       case ExecutorEffect.Tell(OperationResult result) -> told(result);
-      case ExecutorEffect.EndWatch ignored -> {}
+      case ExecutorEffect.EndWatch(ResourceId resource) ->
+          drbd.ifPresent(agent -> agent.endWatch(resource));
       case ExecutorEffect.WakeAt(MonoTime moment) ->
           daemon.later(
               moment.since(daemon.machine().mono()).plus(MOMENT),
@@ -134,22 +142,48 @@ final class SimulatedExecutor {
     daemon.machine().runDirectory().beginning(action);
     MonoTime began = daemon.machine().mono();
     Instant wall = daemon.machine().wall();
+    Optional<HostedDrbdAgent> real = realAgent(action);
+    if (real.isPresent()) {
+      real.get()
+          .perform(
+              order,
+              result -> {
+                world.observer().operationEnded(daemon.machine(), action, Outcome.of(result));
+                ended(job, Outcome.of(result), result, began, wall);
+              });
+      return;
+    }
     daemon
         .machine()
         .rig()
-        .run(action, outcome -> daemon.post(() -> ended(job, action, outcome, began, wall)));
+        .run(
+            action,
+            outcome ->
+                daemon.post(() -> {
+                  scores(action, outcome);
+                  ended(job, outcome, outcome.result(), began, wall);
+                }));
+  }
+
+  private Optional<HostedDrbdAgent> realAgent(PlannedAction.Operation action) {
+    if (drbd.isEmpty()) {
+      drbd =
+          world
+              .volume()
+              .flatMap(volume ->
+                  volume
+                      .on(daemon.machine())
+                      .map(server -> new HostedDrbdAgent(daemon, volume, server, this::step)));
+    }
+    return drbd.filter(_ -> action.agent().has(AgentTrait.DRBD));
   }
 
   private void ended(
-      ExecutorJob job,
-      PlannedAction.Operation action,
-      Outcome outcome,
-      MonoTime began,
-      Instant wall) {
-    scores(action, outcome);
+      ExecutorJob job, Outcome outcome, AgentResult result, MonoTime began, Instant wall) {
+    PlannedAction.Operation action = job.request().action();
     note(action, "ends: " + outcome.status() + " " + outcome.exitCode());
     Duration took = daemon.machine().mono().since(began);
-    Finished end = new Finished(job.request(), outcome.result(), "", wall, took, "");
+    Finished end = new Finished(job.request(), result, "", wall, took, "");
     daemon.machine().runDirectory().ended(action, outcome, end.record());
     step(new ExecutorEvent.Ended(job, end));
     daemon.later(dice.millis(0, 4), () -> step(new ExecutorEvent.Released(job, Optional.empty())));
@@ -163,8 +197,8 @@ final class SimulatedExecutor {
 
   /** A promotable's agent says how suitable its node is. */
   private void scores(PlannedAction.Operation action, Outcome outcome) {
-    boolean drbd = action.agent().has(AgentTrait.DRBD);
-    if (!drbd && !action.agent().toString().contains("stateful")) {
+    boolean replica = action.agent().has(AgentTrait.DRBD);
+    if (!replica && !action.agent().toString().contains("stateful")) {
       return;
     }
     String attribute = PromotionScore.attribute(action.resource());
@@ -180,7 +214,7 @@ final class SimulatedExecutor {
     if (says) {
       daemon.later(Duration.ZERO, () -> daemon.step(new CoreEvent.AttributeSet(attribute, score)));
     }
-    if (says && drbd) {
+    if (says && replica) {
       String volume = action.resource().base();
       Optional<String> state =
           score.map(_ -> world.storage().replicaState(daemon.machine().name(), volume));

@@ -51,5 +51,14 @@ public enum Weakness {
   /** The planner does not know that a resource has already caused a fence of a node. */
   FORGET_CAUSED_FENCES,
   /** The survivor of two nodes reboots a peer that is to stay off. */
-  PEER_FENCE_REBOOTS
+  PEER_FENCE_REBOOTS,
+  /** Only a lost connection marks a replica as outdated; a failed disk does not. */
+  FAILED_DISK_IS_NOT_MARKED,
+  /** A mark is lifted on the marked node's report alone, and the Primary does not restore it. */
+  ONE_SIDE_LIFTS_MARK;
+
+  /** Whether only a run with a volume can reveal it. */
+  public boolean needsVolume() {
+    return compareTo(FAILED_DISK_IS_NOT_MARKED) >= 0;
+  }
 }

@@ -8,6 +8,7 @@ import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.NodeState;
 import ha.model.snapshot.Snapshot;
+import ha.model.volume.ManagedVolume;
 import ha.policy.Scheduler;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.time.Dice;
@@ -15,6 +16,7 @@ import ha.simulation.time.Timeline;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -38,6 +40,7 @@ public final class World {
   private final SimulatedStorage storage = new SimulatedStorage();
   private final List<Machine> machines = new ArrayList<>();
   private final List<BiPredicate<Machine, PlannedAction.Operation>> traps = new ArrayList<>();
+  private Optional<SimulatedVolume> volume = Optional.empty();
   private long numbers;
 
   /**
@@ -88,6 +91,17 @@ public final class World {
 
   public SimulatedStorage storage() {
     return storage;
+  }
+
+  /** The volume with contents, if this run has one. */
+  public Optional<SimulatedVolume> volume() {
+    return volume;
+  }
+
+  /** From now on, the product's DRBD agent manages this volume. The caller must close it. */
+  public void addVolume(
+      ManagedVolume created, String user, Dice dice, SimulatedVolume.VolumeObserver rule) {
+    volume = Optional.of(new SimulatedVolume(this, created, user, dice, rule));
   }
 
   public Counters counters() {

@@ -43,7 +43,7 @@ import java.util.function.Supplier;
  * What agents may know of the cluster: the status that everybody else is given, too. Without an
  * answer in time nothing is known.
  */
-record ClusterFacts(
+public record ClusterFacts(
     NodeName self,
     Function<ApiCall, CompletableFuture<ApiReply>> api,
     Supplier<ClusterRecord> state,

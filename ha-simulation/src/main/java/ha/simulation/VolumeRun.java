@@ -1,0 +1,68 @@
+package ha.simulation;
+
+import ha.api.Endpoints;
+import ha.daemon.call.ApiCall;
+import ha.model.NodeName;
+import ha.model.job.JobState;
+import ha.model.json.Json;
+import ha.model.ledger.ClusterRecord;
+import ha.simulation.cluster.VolumeWorkload;
+import ha.simulation.fault.Operators;
+import ha.simulation.oracle.VolumeRule;
+import ha.simulation.time.Dice;
+import ha.simulation.world.Machine;
+import ha.simulation.world.SimulatedDaemon;
+import ha.simulation.world.SimulatedVolume;
+import ha.simulation.world.World;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The parts of a run that only a cluster with a volume has. */
+record VolumeRun(
+    World world, Pacer pacer, Operators operators, VolumeWorkload workload, Dice dice) {
+  /** Runs the product's job in a healthy cluster. Its revisions are the targets of rollbacks. */
+  void create() {
+    ServiceCheck health = new ServiceCheck(world);
+    SimulatedDaemon leader = health.leader().orElseThrow();
+    List<NodeName> hosts = health.hosts().stream().map(Machine::name).toList();
+    String job = Json.text(workload.job(hosts.subList(hosts.size() - 2, hosts.size())));
+    leader.call(
+        ApiCall.to(Endpoints.SUBMIT_JOB, job, "root@" + health.hosts().getFirst()),
+        reply -> {
+          if (!reply.succeeded()) {
+            pacer.verdict().report("LIVENESS", "the job was refused: " + reply.body());
+          }
+        });
+    pacer.require(
+        Simulation.LIVENESS,
+        "the job was submitted",
+        () -> {
+          operators.rememberRevision(leader);
+          ClusterRecord state = leader.core().controller().record();
+          if (world.volume().isEmpty() && !state.volumes().isEmpty()) {
+            world.addVolume(
+                state.volumes().getFirst(),
+                workload.user(),
+                dice.split(),
+                new VolumeRule(pacer.verdict(), workload.user()));
+          }
+          return state.jobs().stream().anyMatch(one -> one.state() == JobState.DONE)
+              ? health.whyNotWell()
+              : Optional.of("the job is not done");
+        });
+  }
+
+  /** Either server dies, and the writes must continue without it. */
+  void loseServer() {
+    dice.pick(world.volume().orElseThrow().servers()).machine().breakDown();
+    long before = world.counters().of(SimulatedVolume.WRITES);
+    pacer.require(
+        Duration.ofSeconds(90),
+        "a server died",
+        () ->
+            world.counters().of(SimulatedVolume.WRITES) > before
+                ? Optional.empty()
+                : Optional.of("nothing is written: " + world.volume().orElseThrow().servers()));
+  }
+}

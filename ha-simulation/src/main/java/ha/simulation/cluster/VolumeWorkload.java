@@ -1,0 +1,119 @@
+package ha.simulation.cluster;
+
+import ha.api.job.HostInventory;
+import ha.api.job.JobMessages;
+import ha.api.job.VmHost;
+import ha.api.job.VolumeRequest;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.vm.DiskImage;
+import ha.model.vm.HypervisorType;
+import ha.model.volume.VolumeFileSystem;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The command that creates the volume of a run, and with it the resource that writes to it. */
+public enum VolumeWorkload {
+  /** {@code hactl vm create web}. */
+  VM("web-disk", "web"),
+  /** {@code hactl volume create data} with a file system. */
+  FILE_SYSTEM("data", "data-fs");
+
+  private static final long GIB = 1L << 30;
+
+  private final String volume;
+  private final String user;
+
+  VolumeWorkload(String volume, String user) {
+    this.volume = volume;
+    this.user = user;
+  }
+
+  public String user() {
+    return user;
+  }
+
+  /** The cluster without any resource, but with the oracle's rules for the ones to be created. */
+  public Blueprint emptied(Blueprint cluster) {
+    String yaml = cluster.yaml().substring(0, cluster.yaml().indexOf("\nresources:") + 1);
+    return new Blueprint(
+        cluster.nodes(),
+        yaml,
+        Blueprint.read(yaml).definitions().orElseThrow(),
+        List.of(
+            new Blueprint.Duty(volume, volume, Blueprint.Spread.PAIR),
+            new Blueprint.Duty(user, user, Blueprint.Spread.ONCE)),
+        List.of(new Blueprint.Need(user, volume, true, true)),
+        cluster.hardware());
+  }
+
+  /** The job for two KVM hosts with a blank disk each. */
+  public JobMessages.JobSubmission job(List<NodeName> pair) {
+    VolumeRequest.StorageTarget disks =
+        new VolumeRequest.StorageTarget(
+            pair, Optional.empty(), new TreeMap<>(Map.of("*", "/dev/sdb")), Optional.empty());
+    VolumeRequest request =
+        switch (this) {
+          case VM ->
+              new VolumeRequest.CreateVm(
+                  new ResourceId(user),
+                  GIB,
+                  1,
+                  Optional.of(
+                      new DiskImage(
+                          pair.getFirst(), "/srv/debian.qcow2", DiskImage.ImageFormat.QCOW2)),
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  disks,
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  true,
+                  true);
+          case FILE_SYSTEM ->
+              new VolumeRequest.CreateVolume(
+                  new ResourceId(volume),
+                  GIB,
+                  disks,
+                  Optional.of(new VolumeFileSystem(VolumeFileSystem.Type.EXT4, "/srv/data")),
+                  Optional.empty());
+        };
+    return new JobMessages.JobSubmission(
+        new JobMessages.JobRequest(request, false, ""),
+        List.of(host(pair.getFirst(), "10.0.1.1"), host(pair.getLast(), "10.0.1.2")),
+        new TreeMap<>());
+  }
+
+  private static HostInventory host(NodeName node, String address) {
+    VmHost kvm =
+        new VmHost(
+            HypervisorType.KVM,
+            List.of(),
+            Optional.empty(),
+            Optional.of(
+                new VmHost.HypervisorFacts(
+                    List.of(), "pc-q35-7.2", List.of("qemu64"), 16 * GIB, 8 * GIB, 0)),
+            List.of("br0"),
+            Optional.of(new VmHost.InspectedImage(GIB, Optional.empty())),
+            Optional.empty());
+    return new HostInventory(
+        node,
+        node.value(),
+        List.of(address),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        Optional.of(new HostInventory.InspectedDisk(100 * GIB, Optional.empty(), Optional.empty())),
+        false,
+        Optional.empty(),
+        new TreeMap<>(),
+        Optional.of(kvm));
+  }
+}
