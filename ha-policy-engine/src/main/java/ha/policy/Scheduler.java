@@ -1,5 +1,7 @@
 package ha.policy;
 
+import ha.policy.ordering.FormerOrderings;
+import ha.policy.facts.FormerResources;
 import ha.model.definition.Definitions;
 import ha.model.plan.Plan;
 import ha.model.snapshot.CannotRun;
@@ -80,6 +82,7 @@ public final class Scheduler {
     DecisionFacts facts = new DecisionFacts(definitions, snapshot, now);
     NodeStandings.read(facts);
     DefinedResources.read(facts);
+FormerResources.read(facts);
     HistoryReader.read(facts);
     LostTickets.read(facts);
     DefinedResources.sort(facts);
@@ -100,11 +103,23 @@ public final class Scheduler {
     return places;
   }
 
-  /** What must be done for it, and in which order. */
+  /** The possible operations and their order, if a former configuration were still active. */
+private static ActionGraph formerGraph(Definitions former, DecisionFacts current) {
+Snapshot snapshot = current.snapshot.withFormerConfigurations(List.of());
+ActionGraph graph = new ActionGraph(place(understand(former, snapshot, current.now), List.of()));
+PrimitiveActions.create(graph);
+CollectiveActions.create(graph);
+ConstraintOrderings.apply(graph);
+return graph;
+}
+
+/** What must be done for it, and in which order. */
   private static ActionGraph act(Placements places) {
     ActionGraph graph = new ActionGraph(places);
     Cleanup.outdated(graph);
     ChangedDefinitions.apply(graph);
+List<FormerOrderings> former = graph.facts.snapshot.formerConfigurations().stream().map(definitions -> new FormerOrderings(graph, formerGraph(definitions, graph.facts))).toList();
+former.forEach(FormerOrderings::restartUsers);
     PrimitiveActions.create(graph);
     Reloads.create(graph);
     Cleanup.create(graph);
@@ -112,6 +127,7 @@ public final class Scheduler {
     BundleActions.orderProbes(graph);
     CollectiveActions.create(graph);
     ConstraintOrderings.apply(graph);
+former.forEach(FormerOrderings::apply);
     ContainerOrderings.apply(graph);
     RecurringActions.create(graph);
     Reloads.order(graph);

@@ -33,7 +33,9 @@ final class SavedSituation {
   private static final Set<String> DIGESTS =
       Set.of("parametersDigest", "restartDigest", "openDigest");
 
-  /** No identifier contains these. */
+  private static final String FORMER = "/snapshot/formerConfigurations";
+
+/** No identifier contains these. */
   private static final Pattern FREE_TEXT = Pattern.compile("[\\s=]|://");
 
   private final SecretMasking masking = new SecretMasking();
@@ -46,7 +48,11 @@ final class SavedSituation {
     // Alerts do not affect a plan, and their URLs are secrets.
     ((ObjectNode) tree.get("definitions")).putObject("alerts");
     replace(tree.get("definitions"), false, this::learn);
-    replace(tree, false, this::mask);
+    replace(tree.at(FORMER), false, this::learn);
+replace(tree, false, this::mask);
+for (int i = 0; i < tree.at(FORMER).size(); i++) {
+removeDigests(changedIds(original.at(FORMER).get(i), tree.at(FORMER).get(i)));
+}
     removeDigests(changedIds(original.get("definitions"), tree.get("definitions")));
     masked = !tree.equals(original);
   }

@@ -1,5 +1,9 @@
 package ha.cli.situation;
 
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ResourceId;
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.ApiJson;
@@ -108,7 +112,7 @@ final class SituationFiles {
     return new SituationFacts(
         name(Path.of(file)),
         definitions,
-        saved.map(Saved::snapshot).orElseGet(() -> WhatIf.allUp(definitions)),
+        saved.map(s -> s.snapshotFor(definitions)).orElseGet(() -> WhatIf.allUp(definitions)),
         date.or(() -> saved.flatMap(s -> s.whole().map(ClusterSituation::at))).orElse(now),
         0,
         all.witnesses(),
@@ -149,7 +153,16 @@ final class SituationFiles {
   }
 
   /** A state, or more than that. */
-  private record Saved(Snapshot snapshot, Optional<ClusterSituation> whole) {}
+  private record Saved(Snapshot snapshot, Optional<ClusterSituation> whole) {
+/** If {@code next} removes resources, the saved configuration determines how they stop. */
+Snapshot snapshotFor(Definitions next) {
+Set<ResourceId> kept = next.primitives().stream().map(Primitive::id).collect(Collectors.toSet());
+List<Definitions> former = new ArrayList<>(snapshot.formerConfigurations());
+whole.map(ClusterSituation::definitions).filter(old -> old.primitives().stream().anyMatch(p -> !kept.contains(p.id())))
+.ifPresent(old -> former.addFirst(old.withoutAlerts()));
+return snapshot.withFormerConfigurations(former);
+}
+}
 
   private Saved saved(Path file) {
     byte[] json =

@@ -1,5 +1,6 @@
 package ha.daemon.controller;
 
+import ha.daemon.controller.state.FormerConfigurations;
 import ha.daemon.controller.event.ControllerEffect;
 import ha.daemon.controller.event.ControllerEvent;
 import ha.daemon.controller.event.ControllerMessage;
@@ -114,7 +115,7 @@ public final class Controller {
   private ControllerView read(ClusterRecord record) {
     return new ControllerView(
         record,
-        record.revision().flatMap(r -> reader.apply(r.yaml())).map(IndexedDefinitions::new));
+        record.revision().flatMap(r -> reader.apply(r.yaml())).map(IndexedDefinitions::new), new FormerConfigurations(reader));
   }
 
   private ControllerView view(ClusterRecord record) {
@@ -152,7 +153,7 @@ public final class Controller {
             reports,
             isSettled(),
             view.isDefined() ? hold.waitingFor(view, reports.keySet(), now.mono()) : Set.of(),
-            leadership.heldBack()));
+            leadership.heldBack(), view.former()));
   }
 
   /** The newest term this node takes part in. */
@@ -355,7 +356,7 @@ public final class Controller {
 
   private void committed(Position position, LedgerEntry entry, Step step) {
     ClusterRecord was = view.record();
-    view = new ControllerView(was.apply(position, entry), view.indexed());
+    view = new ControllerView(was.apply(position, entry), view.indexed(), view.former());
     withAlerts().ifPresent(d -> step.add(new CoreEffect.TellEntry(entry, was, view.record(), d)));
     switch (entry) {
       case LedgerEntry.DefinitionsApplied ignored -> {

@@ -1,5 +1,7 @@
 package ha.daemon.controller;
 
+import java.util.HashMap;
+import java.util.Map;
 import ha.daemon.controller.event.ControllerEvent;
 import ha.daemon.controller.event.ControllerEvent.FenceProgress;
 import ha.daemon.controller.event.CoreEffect;
@@ -74,7 +76,8 @@ final class Scenario {
       case "lost" -> lost(new NodeName(words[1]));
       case "problems" -> problems();
       case "rename" -> rename(words[1], words[2]);
-      case "swap" -> swap(words[1], words[2]);
+      case "remove" -> remove(Arrays.asList(words).subList(1, words.length));
+case "swap" -> swap(words[1], words[2]);
       case "restart" -> restart(words);
       case "reboot" -> reboot(new NodeName(words[1]));
       case "holding" -> names.forEach(n -> say(n + ": " + cluster.node(n).holding()));
@@ -138,7 +141,14 @@ final class Scenario {
     commit(new LedgerEntry.DefinitionsApplied(wall(), yaml(), "root", "", removals));
   }
 
-  /** {@code rename web www}: applies that change as the API does. */
+  /** {@code remove web disk}: applies the configuration without these, and without constraints. */
+private void remove(List<String> removed) {
+removed.forEach(name -> resources.removeIf(line -> line.startsWith("  " + name + ":")));
+constraints.clear();
+carryOut("apply");
+}
+
+/** {@code rename web www}: applies that change as the API does. */
   private void rename(String from, String to) {
     resources.replaceAll(line -> line.replace("  " + from + ":", "  " + to + ":"));
     Removal removal = new Removal(List.of(new ResourceId(from)), List.of(new ResourceId(to)));
@@ -156,12 +166,14 @@ final class Scenario {
         words.length > 2
             ? List.of(new InterruptedOperation(new ResourceId(words[4]), agent, words[3]))
             : List.of();
-    cluster.restart(node);
+Map<ResourceId, AgentRef> agents = new HashMap<>();
+cluster.node(node).report().history().forEach(op -> agents.put(op.resource(), op.agent()));
+cluster.restart(node);
     step(
         words[1],
         new CoreEvent.Inherited(
             interrupted,
-            cluster.on(node).stream().map(id -> new OrphanedResource(id, agent)).toList()));
+            cluster.on(node).stream().map(id -> new OrphanedResource(id, agents.getOrDefault(id, agent))).toList()));
   }
 
   /** {@code reboot bob}: a new daemon, and nothing runs there. */

@@ -44,7 +44,12 @@ public final class ActionGraph {
     withdrawn[r.index] = why;
   }
 
-  /** The node that the resource is given; null if it is given none. */
+  /** Requires a restart. It has an effect only before the resource's actions are created. */
+public void restart(Resource r, Reason why) {
+redefinitions.restarts.putIfAbsent(r, why);
+}
+
+/** The node that the resource is given; null if it is given none. */
   public @Nullable Node assigned(Resource r) {
     return withdrawn[r.index] == null ? places.assigned(r) : null;
   }

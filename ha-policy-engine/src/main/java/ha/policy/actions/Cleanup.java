@@ -82,7 +82,7 @@ public final class Cleanup {
 
   /** Whether nobody defines it; of a clone that wants no copies the definition is there. */
   private static boolean isGone(Resource r) {
-    return r.orphan && !r.inAnonymousClone();
+    return r.removedFrom.isPresent() || (r.orphan && !r.inAnonymousClone());
   }
 
   private static void forgetForeign(ActionGraph graph, DecisionFacts.History history) {

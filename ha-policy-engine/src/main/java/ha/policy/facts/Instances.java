@@ -157,13 +157,7 @@ final class Instances {
             Optional.empty(),
             SourcePosition.NONE);
     Resource orphan = DefinedResources.orphan(facts, definition);
-    if (facts.options.stopOrphanResources()) {
-      Reason gone = Reason.of("orphan", orphan + " was removed from the configuration");
-      orphan.setNextRole(Role.STOPPED, gone);
-      orphan.scores.forbidAll(gone);
-    } else {
-      orphan.managed = false;
-    }
+    
     sample
         .imported()
         .container()

@@ -70,7 +70,7 @@ public final class OperationOptions {
       Duration interval,
       Optional<OperationDefinition> operation) {
     List<AttributeSet> own = operation.map(OperationDefinition::options).orElse(List.of());
-    List<AttributeSet> defaults = facts.definitions.operationDefaults();
+    List<AttributeSet> defaults = r.removedFrom.orElse(facts.definitions).operationDefaults();
     if (own.isEmpty() && defaults.isEmpty()) {
       return Map.of();
     }

@@ -1,5 +1,6 @@
 package ha.policy.facts;
 
+import ha.model.definition.Definitions;
 import ha.model.FixedMap;
 import ha.model.ResourceId;
 import ha.model.Role;
@@ -73,6 +74,10 @@ public final class Resource {
   public boolean notify;
   public boolean unique = true;
   public boolean orphan;
+
+/** For a removed resource: the last configuration that defined it, if that is known. */
+public Optional<Definitions> removedFrom = Optional.empty();
+
   public boolean liveMigration;
   public Requires requires = Requires.FENCING;
   public MultipleActive multipleActive = MultipleActive.STOP_START;

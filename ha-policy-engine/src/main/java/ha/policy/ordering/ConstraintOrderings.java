@@ -310,7 +310,7 @@ public final class ConstraintOrderings {
   }
 
   /** The stop of what nobody manages never comes, and nothing waits for it. */
-  private static boolean leftAlone(Action action) {
+  static boolean leftAlone(Action action) {
     Resource r = action.resource;
     return r != null && r.isPrimitive() && !r.managed && !r.blocked && isDown(action.operation);
   }

@@ -1,5 +1,6 @@
 package ha.policy.plan;
 
+import ha.policy.ordering.FormerOrderings;
 import ha.model.FixedMap;
 import ha.model.ResourceId;
 import ha.model.Role;
@@ -97,8 +98,7 @@ public final class PlanWriter {
   }
 
   private List<Decision> decisions() {
-    List<Decision> decisions = new ArrayList<>();
-    for (Resource r : graph.facts.primitives) {
+    List<Decision> decisions = new ArrayList<>(); for (Resource r : FormerOrderings.inStopOrder(graph)) {
       if (!(r.orphan && r.active.isEmpty())) {
         Decision decision = Decisions.of(graph, r, verdicts);
         decisions.add(decision);

@@ -115,6 +115,6 @@ public final class LookAhead {
       nodes.computeIfPresent(
           told.node(), (name, state) -> WhatIf.with(state, a -> a.put(told.name(), told.value())));
     }
-    return new Snapshot(snapshot.quorate(), nodes, snapshot.tickets());
+    return snapshot.withNodes(nodes);
   }
 }

@@ -37,7 +37,7 @@ public final class SnapshotAfterPlan {
     inOrder(plan).forEach(index -> after.carryOut(plan.actions().get(index)));
     SortedMap<NodeName, NodeState> states = new TreeMap<>();
     after.nodes.forEach((name, node) -> states.put(name, node.state()));
-    return new Snapshot(before.quorate(), states, before.tickets());
+    return before.withNodes(states);
   }
 
   /**

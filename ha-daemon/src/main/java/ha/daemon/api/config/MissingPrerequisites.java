@@ -106,7 +106,7 @@ public final class MissingPrerequisites {
             n.history(),
             n.failures(),
             n.fenceWanted()));
-    return new Snapshot(snapshot.quorate(), nodes, snapshot.tickets());
+    return snapshot.withNodes(nodes);
   }
 
   /** A node's attributes, with its answer in place of its earlier reports. */

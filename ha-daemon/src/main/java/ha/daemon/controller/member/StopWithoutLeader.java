@@ -1,5 +1,7 @@
 package ha.daemon.controller.member;
 
+import ha.model.snapshot.OperationRecord;
+import ha.daemon.controller.state.OrphanedResource;
 import ha.daemon.controller.event.ControllerEffect;
 import ha.daemon.controller.event.PendingPlans;
 import ha.daemon.controller.event.Step;
@@ -96,7 +98,7 @@ public final class StopWithoutLeader {
       PlanInputs inputs = inputs(local, view, self, step.now());
       pendingPlans.ask(
           this,
-          () -> inputs,
+          () -> inputs.withFormer(view.former(), view.record()),
           (plan, _, then) -> {
             // What was found out since may say something else: it is asked anew.
             if (known == local.version() && local.isIdle() && !then.now().pledged()) {
@@ -146,7 +148,7 @@ public final class StopWithoutLeader {
     boolean onlyDemotes = !local.isLeaving() && NoQuorumPolicy.onlyDemotes(view.definitions());
     // The policy says itself what is demoted; for all else everything is to be stopped.
     Definitions meant = NoQuorumPolicy.withoutQuorum(definitions, !onlyDemotes);
-    Snapshot alone = alone(local, self, attributes, !onlyDemotes);
+    Snapshot alone = alone(evidence(local, view), self, attributes, !onlyDemotes);
     return new PlanInputs(meant, alone, now.wall());
   }
 
@@ -197,10 +199,21 @@ public final class StopWithoutLeader {
     };
   }
 
-  private static Snapshot alone(
-      LocalNode local, NodeName self, SortedMap<String, String> attributes, boolean quorate) {
+  /** No probe finds a removed resource that an earlier daemon started, so it is assumed to run. */
+private static List<OperationRecord> evidence(LocalNode local, ControllerView view) {
+List<OperationRecord> all = new ArrayList<>(local.evidence());
+SortedSet<ResourceId> active = local.active();
+for (OrphanedResource leftover : local.nodeReport().leftovers()) {
+if (view.indexed().orElseThrow().primitive(leftover.resource()).isEmpty() && !active.contains(leftover.resource())) {
+all.add(leftover.asRunning());
+}
+}
+return all;
+}
+
+private static Snapshot alone(List<OperationRecord> history, NodeName self, SortedMap<String, String> attributes, boolean quorate) {
     NodeState state =
-        new NodeState(self, Standing.MEMBER, attributes, local.evidence(), List.of(), false);
+        new NodeState(self, Standing.MEMBER, attributes, history, List.of(), false);
     return new Snapshot(quorate, new TreeMap<>(Map.of(self, state)), new TreeMap<>());
   }
 }

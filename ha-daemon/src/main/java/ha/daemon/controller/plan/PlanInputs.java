@@ -1,5 +1,6 @@
 package ha.daemon.controller.plan;
 
+import ha.daemon.controller.state.FormerConfigurations;
 import ha.daemon.controller.state.LeaderView;
 import ha.daemon.controller.state.MemberFacts;
 import ha.model.NodeName;
@@ -27,7 +28,7 @@ public record PlanInputs(Definitions definitions, Snapshot snapshot, Instant at)
       Definitions definitions, ClusterRecord record, LeaderView leading, Instant at) {
     SortedMap<NodeName, MemberFacts> members = new TreeMap<>();
     leading.members().forEach((node, report) -> members.put(node, MemberFacts.of(report)));
-    PlanInputs all = of(definitions, record, members, Optional.empty(), at);
+    PlanInputs all = of(definitions, record, members, Optional.empty(), at).withFormer(leading.former(), record);
     return new PlanInputs(
         all.definitions.withoutWitnesses(), all.snapshot.without(all.definitions.witnesses()), at);
   }
@@ -51,7 +52,12 @@ public record PlanInputs(Definitions definitions, Snapshot snapshot, Instant at)
     return new PlanInputs(overlaid, new SnapshotBuilder(overlaid, record, at).build(members), at);
   }
 
-  /** The plan; the same whoever makes it, and wherever. */
+  /** Adds the former definitions of removed resources; see {@link FormerConfigurations#addTo}. */
+public PlanInputs withFormer(FormerConfigurations former, ClusterRecord record) {
+return new PlanInputs(definitions, former.addTo(snapshot, definitions, record.revisions()), at);
+}
+
+/** The plan; the same whoever makes it, and wherever. */
   public Plan decide(Decider decider) {
     return EvacuationGuard.plan(definitions, d -> decider.decide(d, snapshot, at));
   }
@@ -69,7 +75,7 @@ public record PlanInputs(Definitions definitions, Snapshot snapshot, Instant at)
     return Optional.of(
         new PlanInputs(
             NoQuorumPolicy.withoutQuorum(definitions, stopsAll),
-            new Snapshot(stopsAll, snapshot.nodes(), snapshot.tickets()),
+            new Snapshot(stopsAll, snapshot.nodes(), snapshot.tickets(), snapshot.formerConfigurations()),
             at));
   }
 }

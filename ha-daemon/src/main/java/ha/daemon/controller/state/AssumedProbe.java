@@ -1,5 +1,6 @@
 package ha.daemon.controller.state;
 
+import ha.model.snapshot.OcfExitCode;
 import ha.model.OperationKey;
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
@@ -10,6 +11,11 @@ import java.util.Optional;
 /** Creates the history record for a state that is assumed, because a probe cannot determine it. */
 public final class AssumedProbe {
   private AssumedProbe() {}
+
+/** True if the record only assumes that the resource runs, so that its role is unknown. */
+static boolean isRunning(OperationRecord op) {
+return op.equals(of(op.resource(), op.agent(), OcfExitCode.OK).numbered(op.callId()));
+}
 
   /** The record has no time, so it never counts as newer than a real result. */
   public static OperationRecord of(ResourceId resource, AgentRef agent, int exitCode) {
