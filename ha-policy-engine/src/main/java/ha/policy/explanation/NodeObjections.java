@@ -8,6 +8,7 @@ import ha.model.definition.Constraint.Preference;
 import ha.model.definition.Rule;
 import ha.model.ledger.OperatorOverride.Move;
 import ha.model.message.Fix;
+import ha.model.ownership.VolumeConflict;
 import ha.model.plan.Answer.Cause;
 import ha.model.plan.Answer.Remedy;
 import ha.model.plan.Decision;
@@ -92,6 +93,9 @@ final class NodeObjections {
           reason,
           "it is being moved" + known.ordered(id),
           Remedy.wait("the move ends when the resource runs on its new node"));
+    }
+    if (id.startsWith(VolumeConflict.CONSTRAINT)) {
+      return plain(reason, "its disk is not its own volume; see hactl status");
     }
     if (id.startsWith("replica-behind/")) {
       return plain(

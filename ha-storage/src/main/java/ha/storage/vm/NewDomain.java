@@ -1,5 +1,6 @@
 package ha.storage.vm;
 
+import ha.model.ownership.GuestIdentity;
 import ha.model.vm.HypervisorType;
 import java.util.Optional;
 
@@ -27,12 +28,12 @@ public record NewDomain(
 
   public static String macAddress(HypervisorType hypervisor, String id) {
     String vendor = hypervisor == HypervisorType.XEN ? "00:16:3e" : "52:54:00";
-    return vendor + id.substring(0, 6).replaceAll("..", ":$0");
+    return vendor + new GuestIdentity(id).macSuffix();
   }
 
   /** An RFC 9562 UUID of version 4. */
   public static String uuid(String id) {
-    return id.replaceFirst("(.{8})(.{4}).(.{3}).(.{3})(.{12})", "$1-$2-4$3-8$4-$5");
+    return new GuestIdentity(id).uuid();
   }
 
   public String definition() {

@@ -11,6 +11,7 @@ import ha.api.job.VolumeError;
 import ha.daemon.api.replica.OutdatedReplicas;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.PlanSummaries;
+import ha.daemon.api.view.WrongVolumes;
 import ha.daemon.api.whatif.FailoverCheck;
 import ha.daemon.call.Considered;
 import ha.daemon.controller.leader.RedefinedFailures;
@@ -238,6 +239,7 @@ public final class ApplyHandler {
           Fix.advice("write cluster: {name: " + name + "}"));
     }
     new OutdatedReplicas(s, now).requireRememberedBy(next);
+    WrongVolumes.requireNoNewConflict(now, next, s.record());
     NodeChanges nodes = new NodeChanges(s, now, next);
     nodes.requireRemovedNodesOff();
     nodes.requireQuorum();

@@ -28,7 +28,8 @@ public record PlanInputs(Definitions definitions, Snapshot snapshot, Instant at)
       Definitions definitions, ClusterRecord record, LeaderView leading, Instant at) {
     SortedMap<NodeName, MemberFacts> members = new TreeMap<>();
     leading.members().forEach((node, report) -> members.put(node, MemberFacts.of(report)));
-    PlanInputs all = of(definitions, record, members, Optional.empty(), at).withFormer(leading.former(), record);
+    PlanInputs all =
+        of(definitions, record, members, Optional.empty(), at).withFormer(leading.former(), record);
     return new PlanInputs(
         all.definitions.withoutWitnesses(), all.snapshot.without(all.definitions.witnesses()), at);
   }
@@ -48,16 +49,17 @@ public record PlanInputs(Definitions definitions, Snapshot snapshot, Instant at)
         EffectiveConfig.overrides(definitions, record).stream()
             .filter(order -> !without.equals(Optional.of(order)))
             .toList();
-    Definitions overlaid = EffectiveConfig.apply(definitions, orders, at);
+    Definitions overlaid =
+        WrongVolumeGuard.apply(EffectiveConfig.apply(definitions, orders, at), record, members);
     return new PlanInputs(overlaid, new SnapshotBuilder(overlaid, record, at).build(members), at);
   }
 
   /** Adds the former definitions of removed resources; see {@link FormerConfigurations#addTo}. */
-public PlanInputs withFormer(FormerConfigurations former, ClusterRecord record) {
-return new PlanInputs(definitions, former.addTo(snapshot, definitions, record.revisions()), at);
-}
+  public PlanInputs withFormer(FormerConfigurations former, ClusterRecord record) {
+    return new PlanInputs(definitions, former.addTo(snapshot, definitions, record.revisions()), at);
+  }
 
-/** The plan; the same whoever makes it, and wherever. */
+  /** The plan; the same whoever makes it, and wherever. */
   public Plan decide(Decider decider) {
     return EvacuationGuard.plan(definitions, d -> decider.decide(d, snapshot, at));
   }
@@ -75,7 +77,8 @@ return new PlanInputs(definitions, former.addTo(snapshot, definitions, record.re
     return Optional.of(
         new PlanInputs(
             NoQuorumPolicy.withoutQuorum(definitions, stopsAll),
-            new Snapshot(stopsAll, snapshot.nodes(), snapshot.tickets(), snapshot.formerConfigurations()),
+            new Snapshot(
+                stopsAll, snapshot.nodes(), snapshot.tickets(), snapshot.formerConfigurations()),
             at));
   }
 }
