@@ -1,7 +1,5 @@
 package ha.policy;
 
-import ha.policy.ordering.FormerOrderings;
-import ha.policy.facts.FormerResources;
 import ha.model.definition.Definitions;
 import ha.model.plan.Plan;
 import ha.model.snapshot.CannotRun;
@@ -19,6 +17,7 @@ import ha.policy.actions.Reloads;
 import ha.policy.actions.Unfencing;
 import ha.policy.facts.DecisionFacts;
 import ha.policy.facts.DefinedResources;
+import ha.policy.facts.FormerResources;
 import ha.policy.facts.HistoryReader;
 import ha.policy.facts.LostTickets;
 import ha.policy.facts.NodeStandings;
@@ -26,6 +25,7 @@ import ha.policy.ordering.Circles;
 import ha.policy.ordering.ColocationOrderings;
 import ha.policy.ordering.ConstraintOrderings;
 import ha.policy.ordering.ContainerOrderings;
+import ha.policy.ordering.FormerOrderings;
 import ha.policy.ordering.HandoverOrderings;
 import ha.policy.ordering.LoadOrderings;
 import ha.policy.ordering.Migrations;
@@ -82,7 +82,7 @@ public final class Scheduler {
     DecisionFacts facts = new DecisionFacts(definitions, snapshot, now);
     NodeStandings.read(facts);
     DefinedResources.read(facts);
-FormerResources.read(facts);
+    FormerResources.read(facts);
     HistoryReader.read(facts);
     LostTickets.read(facts);
     DefinedResources.sort(facts);
@@ -104,22 +104,26 @@ FormerResources.read(facts);
   }
 
   /** The possible operations and their order, if a former configuration were still active. */
-private static ActionGraph formerGraph(Definitions former, DecisionFacts current) {
-Snapshot snapshot = current.snapshot.withFormerConfigurations(List.of());
-ActionGraph graph = new ActionGraph(place(understand(former, snapshot, current.now), List.of()));
-PrimitiveActions.create(graph);
-CollectiveActions.create(graph);
-ConstraintOrderings.apply(graph);
-return graph;
-}
+  private static ActionGraph formerGraph(Definitions former, DecisionFacts current) {
+    Snapshot snapshot = current.snapshot.withFormerConfigurations(List.of());
+    ActionGraph graph =
+        new ActionGraph(place(understand(former, snapshot, current.now), List.of()));
+    PrimitiveActions.create(graph);
+    CollectiveActions.create(graph);
+    ConstraintOrderings.apply(graph);
+    return graph;
+  }
 
-/** What must be done for it, and in which order. */
+  /** What must be done for it, and in which order. */
   private static ActionGraph act(Placements places) {
     ActionGraph graph = new ActionGraph(places);
     Cleanup.outdated(graph);
     ChangedDefinitions.apply(graph);
-List<FormerOrderings> former = graph.facts.snapshot.formerConfigurations().stream().map(definitions -> new FormerOrderings(graph, formerGraph(definitions, graph.facts))).toList();
-former.forEach(FormerOrderings::restartUsers);
+    List<FormerOrderings> former =
+        graph.facts.snapshot.formerConfigurations().stream()
+            .map(definitions -> new FormerOrderings(graph, formerGraph(definitions, graph.facts)))
+            .toList();
+    former.forEach(FormerOrderings::restartUsers);
     PrimitiveActions.create(graph);
     Reloads.create(graph);
     Cleanup.create(graph);
@@ -127,7 +131,7 @@ former.forEach(FormerOrderings::restartUsers);
     BundleActions.orderProbes(graph);
     CollectiveActions.create(graph);
     ConstraintOrderings.apply(graph);
-former.forEach(FormerOrderings::apply);
+    former.forEach(FormerOrderings::apply);
     ContainerOrderings.apply(graph);
     RecurringActions.create(graph);
     Reloads.order(graph);

@@ -35,7 +35,7 @@ final class SavedSituation {
 
   private static final String FORMER = "/snapshot/formerConfigurations";
 
-/** No identifier contains these. */
+  /** No identifier contains these. */
   private static final Pattern FREE_TEXT = Pattern.compile("[\\s=]|://");
 
   private final SecretMasking masking = new SecretMasking();
@@ -49,10 +49,10 @@ final class SavedSituation {
     ((ObjectNode) tree.get("definitions")).putObject("alerts");
     replace(tree.get("definitions"), false, this::learn);
     replace(tree.at(FORMER), false, this::learn);
-replace(tree, false, this::mask);
-for (int i = 0; i < tree.at(FORMER).size(); i++) {
-removeDigests(changedIds(original.at(FORMER).get(i), tree.at(FORMER).get(i)));
-}
+    replace(tree, false, this::mask);
+    for (int i = 0; i < tree.at(FORMER).size(); i++) {
+      removeDigests(changedIds(original.at(FORMER).get(i), tree.at(FORMER).get(i)));
+    }
     removeDigests(changedIds(original.get("definitions"), tree.get("definitions")));
     masked = !tree.equals(original);
   }

@@ -1,9 +1,5 @@
 package ha.cli.situation;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import ha.model.definition.ResourceDefinition.Primitive;
-import ha.model.ResourceId;
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.ApiJson;
@@ -13,7 +9,9 @@ import ha.cli.Context;
 import ha.cli.input.DefinitionsFile;
 import ha.cli.input.InputFile;
 import ha.cli.situation.SituationFacts.Origin;
+import ha.model.ResourceId;
 import ha.model.definition.Definitions;
+import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.json.Json;
 import ha.model.message.Fix;
 import ha.model.snapshot.Snapshot;
@@ -26,11 +24,13 @@ import ha.pacemaker.cib.FileFormat;
 import ha.policy.whatif.WhatIf;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reads situations from files. */
 final class SituationFiles {
@@ -154,15 +154,18 @@ final class SituationFiles {
 
   /** A state, or more than that. */
   private record Saved(Snapshot snapshot, Optional<ClusterSituation> whole) {
-/** If {@code next} removes resources, the saved configuration determines how they stop. */
-Snapshot snapshotFor(Definitions next) {
-Set<ResourceId> kept = next.primitives().stream().map(Primitive::id).collect(Collectors.toSet());
-List<Definitions> former = new ArrayList<>(snapshot.formerConfigurations());
-whole.map(ClusterSituation::definitions).filter(old -> old.primitives().stream().anyMatch(p -> !kept.contains(p.id())))
-.ifPresent(old -> former.addFirst(old.withoutAlerts()));
-return snapshot.withFormerConfigurations(former);
-}
-}
+    /** If {@code next} removes resources, the saved configuration determines how they stop. */
+    Snapshot snapshotFor(Definitions next) {
+      Set<ResourceId> kept =
+          next.primitives().stream().map(Primitive::id).collect(Collectors.toSet());
+      List<Definitions> former = new ArrayList<>(snapshot.formerConfigurations());
+      whole
+          .map(ClusterSituation::definitions)
+          .filter(old -> old.primitives().stream().anyMatch(p -> !kept.contains(p.id())))
+          .ifPresent(old -> former.addFirst(old.withoutAlerts()));
+      return snapshot.withFormerConfigurations(former);
+    }
+  }
 
   private Saved saved(Path file) {
     byte[] json =

@@ -1,6 +1,5 @@
 package ha.daemon.controller;
 
-import ha.daemon.controller.state.FormerConfigurations;
 import ha.daemon.controller.event.ControllerEffect;
 import ha.daemon.controller.event.ControllerEvent;
 import ha.daemon.controller.event.ControllerMessage;
@@ -21,6 +20,7 @@ import ha.daemon.controller.member.StopWithoutLeader;
 import ha.daemon.controller.member.UncleanExit;
 import ha.daemon.controller.state.ControllerView;
 import ha.daemon.controller.state.FenceCheckResult;
+import ha.daemon.controller.state.FormerConfigurations;
 import ha.daemon.controller.state.IndexedDefinitions;
 import ha.daemon.controller.state.LeaderView;
 import ha.daemon.controller.state.NodeActivity;
@@ -115,7 +115,8 @@ public final class Controller {
   private ControllerView read(ClusterRecord record) {
     return new ControllerView(
         record,
-        record.revision().flatMap(r -> reader.apply(r.yaml())).map(IndexedDefinitions::new), new FormerConfigurations(reader));
+        record.revision().flatMap(r -> reader.apply(r.yaml())).map(IndexedDefinitions::new),
+        new FormerConfigurations(reader));
   }
 
   private ControllerView view(ClusterRecord record) {
@@ -153,7 +154,8 @@ public final class Controller {
             reports,
             isSettled(),
             view.isDefined() ? hold.waitingFor(view, reports.keySet(), now.mono()) : Set.of(),
-            leadership.heldBack(), view.former()));
+            leadership.heldBack(),
+            view.former()));
   }
 
   /** The newest term this node takes part in. */

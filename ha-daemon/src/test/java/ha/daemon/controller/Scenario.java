@@ -1,7 +1,5 @@
 package ha.daemon.controller;
 
-import java.util.HashMap;
-import java.util.Map;
 import ha.daemon.controller.event.ControllerEvent;
 import ha.daemon.controller.event.ControllerEvent.FenceProgress;
 import ha.daemon.controller.event.CoreEffect;
@@ -28,8 +26,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -77,7 +77,7 @@ final class Scenario {
       case "problems" -> problems();
       case "rename" -> rename(words[1], words[2]);
       case "remove" -> remove(Arrays.asList(words).subList(1, words.length));
-case "swap" -> swap(words[1], words[2]);
+      case "swap" -> swap(words[1], words[2]);
       case "restart" -> restart(words);
       case "reboot" -> reboot(new NodeName(words[1]));
       case "holding" -> names.forEach(n -> say(n + ": " + cluster.node(n).holding()));
@@ -142,13 +142,13 @@ case "swap" -> swap(words[1], words[2]);
   }
 
   /** {@code remove web disk}: applies the configuration without these, and without constraints. */
-private void remove(List<String> removed) {
-removed.forEach(name -> resources.removeIf(line -> line.startsWith("  " + name + ":")));
-constraints.clear();
-carryOut("apply");
-}
+  private void remove(List<String> removed) {
+    removed.forEach(name -> resources.removeIf(line -> line.startsWith("  " + name + ":")));
+    constraints.clear();
+    carryOut("apply");
+  }
 
-/** {@code rename web www}: applies that change as the API does. */
+  /** {@code rename web www}: applies that change as the API does. */
   private void rename(String from, String to) {
     resources.replaceAll(line -> line.replace("  " + from + ":", "  " + to + ":"));
     Removal removal = new Removal(List.of(new ResourceId(from)), List.of(new ResourceId(to)));
@@ -166,14 +166,16 @@ carryOut("apply");
         words.length > 2
             ? List.of(new InterruptedOperation(new ResourceId(words[4]), agent, words[3]))
             : List.of();
-Map<ResourceId, AgentRef> agents = new HashMap<>();
-cluster.node(node).report().history().forEach(op -> agents.put(op.resource(), op.agent()));
-cluster.restart(node);
+    Map<ResourceId, AgentRef> agents = new HashMap<>();
+    cluster.node(node).report().history().forEach(op -> agents.put(op.resource(), op.agent()));
+    cluster.restart(node);
     step(
         words[1],
         new CoreEvent.Inherited(
             interrupted,
-            cluster.on(node).stream().map(id -> new OrphanedResource(id, agents.getOrDefault(id, agent))).toList()));
+            cluster.on(node).stream()
+                .map(id -> new OrphanedResource(id, agents.getOrDefault(id, agent)))
+                .toList()));
   }
 
   /** {@code reboot bob}: a new daemon, and nothing runs there. */

@@ -130,11 +130,23 @@ public record Definitions(
   }
 
   /** The same without the alerts, which affect no plan and whose URLs are secrets. */
-public Definitions withoutAlerts() {
-return new Definitions(cluster, clusterOptions, nodes, resources, constraints, fenceDevices, fencingTopology, resourceDefaults, operationDefaults, tags, access, new TreeMap<>());
-}
+  public Definitions withoutAlerts() {
+    return new Definitions(
+        cluster,
+        clusterOptions,
+        nodes,
+        resources,
+        constraints,
+        fenceDevices,
+        fencingTopology,
+        resourceDefaults,
+        operationDefaults,
+        tags,
+        access,
+        new TreeMap<>());
+  }
 
-/** The same with other defaults of operations. */
+  /** The same with other defaults of operations. */
   public Definitions withOperationDefaults(List<AttributeSet> sets) {
     return with(clusterOptions, nodes, sets);
   }

@@ -1,9 +1,9 @@
 package ha.model.snapshot;
 
-import ha.model.definition.Definitions;
-import java.util.List;
 import ha.model.FixedMap;
 import ha.model.NodeName;
+import ha.model.definition.Definitions;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,25 +19,31 @@ import java.util.TreeMap;
  *     first one that defines it prescribes
  */
 public record Snapshot(
-    boolean quorate, SortedMap<NodeName, NodeState> nodes, SortedMap<String, TicketState> tickets, List<Definitions> formerConfigurations) {
+    boolean quorate,
+    SortedMap<NodeName, NodeState> nodes,
+    SortedMap<String, TicketState> tickets,
+    List<Definitions> formerConfigurations) {
   public Snapshot {
     nodes = FixedMap.copyOf(nodes);
     tickets = FixedMap.copyOf(tickets);
-formerConfigurations = List.copyOf(formerConfigurations);
-}
+    formerConfigurations = List.copyOf(formerConfigurations);
+  }
 
-/** A snapshot without former configurations. */
-public Snapshot(boolean quorate, SortedMap<NodeName, NodeState> nodes, SortedMap<String, TicketState> tickets) {
-this(quorate, nodes, tickets, List.of());
-}
+  /** A snapshot without former configurations. */
+  public Snapshot(
+      boolean quorate,
+      SortedMap<NodeName, NodeState> nodes,
+      SortedMap<String, TicketState> tickets) {
+    this(quorate, nodes, tickets, List.of());
+  }
 
-public Snapshot withNodes(SortedMap<NodeName, NodeState> others) {
-return new Snapshot(quorate, others, tickets, formerConfigurations);
-}
+  public Snapshot withNodes(SortedMap<NodeName, NodeState> others) {
+    return new Snapshot(quorate, others, tickets, formerConfigurations);
+  }
 
-public Snapshot withFormerConfigurations(List<Definitions> others) {
-return new Snapshot(quorate, nodes, tickets, others);
-}
+  public Snapshot withFormerConfigurations(List<Definitions> others) {
+    return new Snapshot(quorate, nodes, tickets, others);
+  }
 
   /** The same without these nodes. */
   public Snapshot without(Set<NodeName> some) {

@@ -45,11 +45,11 @@ public final class ActionGraph {
   }
 
   /** Requires a restart. It has an effect only before the resource's actions are created. */
-public void restart(Resource r, Reason why) {
-redefinitions.restarts.putIfAbsent(r, why);
-}
+  public void restart(Resource r, Reason why) {
+    redefinitions.restarts.putIfAbsent(r, why);
+  }
 
-/** The node that the resource is given; null if it is given none. */
+  /** The node that the resource is given; null if it is given none. */
   public @Nullable Node assigned(Resource r) {
     return withdrawn[r.index] == null ? places.assigned(r) : null;
   }

@@ -67,26 +67,28 @@ public final class DefinedResources {
   }
 
   /** Adds a resource that only history knows. */
-  public static Resource orphan(DecisionFacts facts, ResourceDefinition definition) { DefinedResources reader = new DefinedResources(facts);
+  public static Resource orphan(DecisionFacts facts, ResourceDefinition definition) {
+    DefinedResources reader = new DefinedResources(facts);
     Resource orphan = reader.build(definition, null, -1);
     orphan.makeOrphan();
-orphan.children.forEach(Resource::makeOrphan);
+    orphan.children.forEach(Resource::makeOrphan);
     facts.resources.add(orphan);
     facts.haveFenceDevice |= orphan.isFenceDevice();
     orphan.primitives().forEach(primitive -> retire(facts, primitive));
     return orphan;
   }
 
-private static void retire(DecisionFacts facts, Resource orphan) {
-ConnectionReader.link(facts, orphan);
-if (facts.options.stopOrphanResources()) {
-Reason gone = Reason.of("orphan", orphan.definition.id() + " was removed from the configuration");
-orphan.setNextRole(Role.STOPPED, gone);
-orphan.scores.forbidAll(gone);
-} else {
-orphan.managed = false;
-}
-}
+  private static void retire(DecisionFacts facts, Resource orphan) {
+    ConnectionReader.link(facts, orphan);
+    if (facts.options.stopOrphanResources()) {
+      Reason gone =
+          Reason.of("orphan", orphan.definition.id() + " was removed from the configuration");
+      orphan.setNextRole(Role.STOPPED, gone);
+      orphan.scores.forbidAll(gone);
+    } else {
+      orphan.managed = false;
+    }
+  }
 
   /** Adds an instance to a clone: one that history knows beyond those wanted. */
   static Resource addInstance(DecisionFacts facts, Resource clone, int number) {
@@ -142,7 +144,7 @@ orphan.managed = false;
     Resource r =
         new Resource(facts.all.size(), id, variant, definition, parent, facts.nodes.size());
     r.instance = instance;
-r.removedFrom = parent == null ? Optional.empty() : parent.removedFrom;
+    r.removedFrom = parent == null ? Optional.empty() : parent.removedFrom;
     facts.all.add(r);
     options(r);
     settings(r);

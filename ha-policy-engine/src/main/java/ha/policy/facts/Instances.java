@@ -1,10 +1,8 @@
 package ha.policy.facts;
 
 import ha.model.ResourceId;
-import ha.model.Role;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.SourcePosition;
-import ha.model.plan.Reason;
 import ha.model.snapshot.OperationRecord;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -157,7 +155,7 @@ final class Instances {
             Optional.empty(),
             SourcePosition.NONE);
     Resource orphan = DefinedResources.orphan(facts, definition);
-    
+
     sample
         .imported()
         .container()

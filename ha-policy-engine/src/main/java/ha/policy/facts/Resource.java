@@ -1,10 +1,10 @@
 package ha.policy.facts;
 
-import ha.model.definition.Definitions;
 import ha.model.FixedMap;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.definition.AgentRef;
+import ha.model.definition.Definitions;
 import ha.model.definition.OperationDefinition;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.SourcePosition;
@@ -75,8 +75,8 @@ public final class Resource {
   public boolean unique = true;
   public boolean orphan;
 
-/** For a removed resource: the last configuration that defined it, if that is known. */
-public Optional<Definitions> removedFrom = Optional.empty();
+  /** For a removed resource: the last configuration that defined it, if that is known. */
+  public Optional<Definitions> removedFrom = Optional.empty();
 
   public boolean liveMigration;
   public Requires requires = Requires.FENCING;

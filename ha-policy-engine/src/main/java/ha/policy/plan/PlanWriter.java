@@ -1,6 +1,5 @@
 package ha.policy.plan;
 
-import ha.policy.ordering.FormerOrderings;
 import ha.model.FixedMap;
 import ha.model.ResourceId;
 import ha.model.Role;
@@ -14,6 +13,7 @@ import ha.policy.actions.ActionGraph;
 import ha.policy.actions.Ordering;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
+import ha.policy.ordering.FormerOrderings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -98,7 +98,8 @@ public final class PlanWriter {
   }
 
   private List<Decision> decisions() {
-    List<Decision> decisions = new ArrayList<>(); for (Resource r : FormerOrderings.inStopOrder(graph)) {
+    List<Decision> decisions = new ArrayList<>();
+    for (Resource r : FormerOrderings.inStopOrder(graph)) {
       if (!(r.orphan && r.active.isEmpty())) {
         Decision decision = Decisions.of(graph, r, verdicts);
         decisions.add(decision);

@@ -57,7 +57,9 @@ public final class WhatIf {
       Definitions definitions, Snapshot snapshot, Instant now, List<Injection> injections) {
     WhatIf whatIf = new WhatIf(definitions, snapshot, now);
     injections.forEach(whatIf::inject);
-    return new Outcome(new Snapshot(whatIf.quorate, whatIf.nodes, whatIf.tickets, snapshot.formerConfigurations()), whatIf.unknown);
+    return new Outcome(
+        new Snapshot(whatIf.quorate, whatIf.nodes, whatIf.tickets, snapshot.formerConfigurations()),
+        whatIf.unknown);
   }
 
   /** Every defined node takes part, nothing runs, every ticket is granted. */

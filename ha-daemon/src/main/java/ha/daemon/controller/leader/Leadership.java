@@ -409,7 +409,9 @@ public final class Leadership {
   Supplier<PlanInputs> inputs(ControllerView view, Optional<OverrideFact> without, Instant at) {
     TreeMap<NodeName, MemberFacts> facts = new TreeMap<>();
     members.forEach((node, member) -> facts.put(node, member.facts()));
-    return () -> PlanInputs.of(view.definitions(), view.record(), facts, without, at).withFormer(view.former(), view.record());
+    return () ->
+        PlanInputs.of(view.definitions(), view.record(), facts, without, at)
+            .withFormer(view.former(), view.record());
   }
 
   private void decided(PreparedPlan plan, ControllerView view, Step step) {

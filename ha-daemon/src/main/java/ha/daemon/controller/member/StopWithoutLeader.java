@@ -1,7 +1,5 @@
 package ha.daemon.controller.member;
 
-import ha.model.snapshot.OperationRecord;
-import ha.daemon.controller.state.OrphanedResource;
 import ha.daemon.controller.event.ControllerEffect;
 import ha.daemon.controller.event.PendingPlans;
 import ha.daemon.controller.event.Step;
@@ -13,6 +11,7 @@ import ha.daemon.controller.plan.SnapshotBuilder;
 import ha.daemon.controller.plan.Transition;
 import ha.daemon.controller.state.ControllerView;
 import ha.daemon.controller.state.Now;
+import ha.daemon.controller.state.OrphanedResource;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -20,6 +19,7 @@ import ha.model.definition.Definitions;
 import ha.model.detection.Detection;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.NodeState;
+import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.Snapshot;
 import ha.model.snapshot.Standing;
 import java.time.Duration;
@@ -200,20 +200,24 @@ public final class StopWithoutLeader {
   }
 
   /** No probe finds a removed resource that an earlier daemon started, so it is assumed to run. */
-private static List<OperationRecord> evidence(LocalNode local, ControllerView view) {
-List<OperationRecord> all = new ArrayList<>(local.evidence());
-SortedSet<ResourceId> active = local.active();
-for (OrphanedResource leftover : local.nodeReport().leftovers()) {
-if (view.indexed().orElseThrow().primitive(leftover.resource()).isEmpty() && !active.contains(leftover.resource())) {
-all.add(leftover.asRunning());
-}
-}
-return all;
-}
+  private static List<OperationRecord> evidence(LocalNode local, ControllerView view) {
+    List<OperationRecord> all = new ArrayList<>(local.evidence());
+    SortedSet<ResourceId> active = local.active();
+    for (OrphanedResource leftover : local.nodeReport().leftovers()) {
+      if (view.indexed().orElseThrow().primitive(leftover.resource()).isEmpty()
+          && !active.contains(leftover.resource())) {
+        all.add(leftover.asRunning());
+      }
+    }
+    return all;
+  }
 
-private static Snapshot alone(List<OperationRecord> history, NodeName self, SortedMap<String, String> attributes, boolean quorate) {
-    NodeState state =
-        new NodeState(self, Standing.MEMBER, attributes, history, List.of(), false);
+  private static Snapshot alone(
+      List<OperationRecord> history,
+      NodeName self,
+      SortedMap<String, String> attributes,
+      boolean quorate) {
+    NodeState state = new NodeState(self, Standing.MEMBER, attributes, history, List.of(), false);
     return new Snapshot(quorate, new TreeMap<>(Map.of(self, state)), new TreeMap<>());
   }
 }

@@ -1,9 +1,9 @@
 package ha.daemon.controller.state;
 
-import ha.model.snapshot.OcfExitCode;
 import ha.model.OperationKey;
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
+import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
 import java.time.Duration;
 import java.util.Optional;
@@ -12,10 +12,10 @@ import java.util.Optional;
 public final class AssumedProbe {
   private AssumedProbe() {}
 
-/** True if the record only assumes that the resource runs, so that its role is unknown. */
-static boolean isRunning(OperationRecord op) {
-return op.equals(of(op.resource(), op.agent(), OcfExitCode.OK).numbered(op.callId()));
-}
+  /** True if the record only assumes that the resource runs, so that its role is unknown. */
+  static boolean isRunning(OperationRecord op) {
+    return op.equals(of(op.resource(), op.agent(), OcfExitCode.OK).numbered(op.callId()));
+  }
 
   /** The record has no time, so it never counts as newer than a real result. */
   public static OperationRecord of(ResourceId resource, AgentRef agent, int exitCode) {

@@ -5,7 +5,8 @@ import ha.model.ledger.ClusterRecord;
 import java.util.Optional;
 
 /** The record, and the definitions in force as it holds them. */
-public record ControllerView(ClusterRecord record, Optional<IndexedDefinitions> indexed, FormerConfigurations former) {
+public record ControllerView(
+    ClusterRecord record, Optional<IndexedDefinitions> indexed, FormerConfigurations former) {
   public boolean isDefined() {
     return indexed.isPresent();
   }

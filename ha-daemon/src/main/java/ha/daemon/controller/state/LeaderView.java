@@ -19,9 +19,16 @@ public record LeaderView(
     SortedMap<NodeName, NodeReport> members,
     boolean settled,
     Set<NodeName> waitingFor,
-    List<DeferredAction> heldBack, FormerConfigurations former) {
-/** A view that cannot look up removed resources. */
-public LeaderView(Term term, Plan plan, SortedMap<NodeName, NodeReport> members, boolean settled, Set<NodeName> waitingFor, List<DeferredAction> heldBack) {
-this(term, plan, members, settled, waitingFor, heldBack, FormerConfigurations.NONE);
-}
+    List<DeferredAction> heldBack,
+    FormerConfigurations former) {
+  /** A view that cannot look up removed resources. */
+  public LeaderView(
+      Term term,
+      Plan plan,
+      SortedMap<NodeName, NodeReport> members,
+      boolean settled,
+      Set<NodeName> waitingFor,
+      List<DeferredAction> heldBack) {
+    this(term, plan, members, settled, waitingFor, heldBack, FormerConfigurations.NONE);
+  }
 }
