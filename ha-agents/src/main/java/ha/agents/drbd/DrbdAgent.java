@@ -35,11 +35,13 @@ public final class DrbdAgent implements ResourceAgent {
   private final Path system;
   private final DisconnectedPrimary writingAlone;
   private final Reconnection reconnection;
+  private final BackingDisks disks;
   private final ResyncProgress resyncs = new ResyncProgress();
 
   public DrbdAgent(AgentSettings settings, Path system) {
     this.settings = settings;
     this.system = system;
+    this.disks = new BackingDisks(settings.cluster(), system);
     this.reconnection = new Reconnection(settings.cluster());
     this.writingAlone = new DisconnectedPrimary(settings.cluster());
   }
@@ -75,24 +77,28 @@ public final class DrbdAgent implements ResourceAgent {
     ReplicaMarks marks = marks(call, drbd);
     Facts facts = settings.cluster().facts();
     return switch (drbd.look()) {
-      case Found.Unclear unclear -> unclear.result();
+      case Found.Unclear unclear -> disks.unanswered(call, resource.get(), unclear.result());
       case Found.Absent absent -> {
         ReplicaAttributes.gone(call);
         yield AgentResult.NOT_RUNNING;
       }
       case Found.There there -> {
+        BackingDisks.DiskReport disk = disks.check(call, drbd, there.state());
         String resync = resyncs.words(drbd, there.state(), call.clock().now());
-        new ReplicaAttributes(call, drbd, facts).publish(there.state(), resync);
+        new ReplicaAttributes(call, drbd, facts).publish(there.state(), resync + disk.words());
         new TwoPrimaries(call, drbd).disallowIfUnused(there.state());
         writingAlone.see(call, drbd, facts, there.state());
         DrbdPeers peers = DrbdPeers.of(facts, call, drbd.configuration(there.state()));
         marks.update(there.state(), peers);
         // Not in a probe, which also runs in maintenance mode.
         if (!call.interval().isZero()) {
-          marks.outdateDisk(there.state(), peers);
+          // A metadata write to a hanging disk would block all DRBD commands on this node.
+          if (!disk.busy()) {
+            marks.outdateDisk(there.state(), peers);
+          }
           reconnection.attempt(call, drbd, there.state());
         }
-        yield role(there.state());
+        yield disk.addTo(role(there.state()));
       }
     };
   }
@@ -198,6 +204,7 @@ public final class DrbdAgent implements ResourceAgent {
           return unclear.result();
         }
         case Found.Absent absent -> {
+          disks.forget(resource.get());
           ReplicaAttributes.gone(call);
           return AgentResult.OK;
         }

@@ -4,12 +4,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The state and the counters of a DRBD resource. Counters are summed over its volumes; the states
  * are those of the last volume and peer.
  *
  * @param replication such as {@code Established}, {@code SyncTarget} or {@code VerifyS}
+ * @param suspended the reasons why the I/O is suspended, separated by commas, or {@code no}
+ * @param resyncSuspended the same for the resynchronization
  */
 public record DrbdStatistics(
     String role,
@@ -20,7 +23,18 @@ public record DrbdStatistics(
     String replication,
     long sizeKib,
     long outOfSyncKib,
-    long readKib) {
+    long readKib,
+    String suspended,
+    String resyncSuspended,
+    IoCounters io) {
+
+  /**
+   * The numbers of pending requests, and counters that change whenever data is transferred.
+   *
+   * @param userPending requests from the user of the DRBD device, such as a VM
+   */
+  public record IoCounters(
+      long userPending, long diskPending, long peerPending, long diskProgress, long peerProgress) {}
 
   /** The command whose output {@link #parse} reads. */
   public static List<String> command(String resource) {
@@ -54,7 +68,19 @@ public record DrbdStatistics(
                 states.getOrDefault("peer-device replication", "Off"),
                 counters.getOrDefault("size", 0L),
                 counters.getOrDefault("out-of-sync", 0L),
-                counters.getOrDefault("read", 0L)));
+                counters.getOrDefault("read", 0L),
+                states.getOrDefault("resource suspended", "no"),
+                states.getOrDefault("peer-device resync-suspended", "no"),
+                new IoCounters(
+                    sum(counters, "upper-pending"),
+                    sum(counters, "lower-pending"),
+                    sum(counters, "pending"),
+                    sum(counters, "read", "written"),
+                    sum(counters, "sent", "received"))));
+  }
+
+  private static long sum(Map<String, Long> counters, String... names) {
+    return Stream.of(names).mapToLong(name -> counters.getOrDefault(name, 0L)).sum();
   }
 
   /** True if a resource in the output of {@link #command} holds its I/O back. */
@@ -63,6 +89,20 @@ public record DrbdStatistics(
         .lines()
         .map(line -> Events2.values(Events2.words(line)).getOrDefault("suspended", "no"))
         .anyMatch(reason -> !reason.equals("no"));
+  }
+
+  public boolean isSuspended() {
+    return !suspended.equals("no");
+  }
+
+  /** True if the I/O is suspended because no disk is up to date, and not also for fencing. */
+  boolean waitsOnlyForData() {
+    return suspended.equals("no-data");
+  }
+
+  /** {@code reason} is {@code user}, {@code peer} or {@code dependency}. */
+  public boolean isResyncPausedBy(String reason) {
+    return resyncSuspended.contains(reason);
   }
 
   public boolean isPrimary() {

@@ -1,0 +1,116 @@
+package ha.agents.drbd;
+
+import ha.agents.AgentCall;
+import ha.agents.AgentResult;
+import ha.agents.AgentResult.Ok;
+import ha.agents.AgentResult.Promoted;
+import ha.agents.ClusterView;
+import ha.agents.Operation;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The part of the monitor that handles hanging and failing disks. A disk fault only degrades the
+ * result: a recovery could not stop a VM that waits for its disk, and would get the node fenced.
+ * Calls for different resources may run concurrently.
+ */
+final class BackingDisks {
+  private final ClusterView cluster;
+  private final Path system;
+  private final Map<String, WatchedDisk> disks = new ConcurrentHashMap<>();
+
+  private static final class WatchedDisk {
+    final StallDetector stalls = new StallDetector();
+    final LastCopy lastCopy = new LastCopy();
+    int minor;
+  }
+
+  /**
+   * The result of a check. Both texts are empty if the disk works.
+   *
+   * @param words for the replica's attribute, each with a leading space
+   * @param busy whether the local disk has pending requests
+   */
+  record DiskReport(String words, String problem, boolean busy) {
+    AgentResult addTo(AgentResult running) {
+      if (problem.isEmpty()) {
+        return running;
+      }
+      String reason = running.reason().isEmpty() ? problem : problem + "; " + running.reason();
+      return running instanceof Promoted ? new Promoted(true, reason) : new Ok(true, reason);
+    }
+  }
+
+  BackingDisks(ClusterView cluster, Path system) {
+    this.cluster = cluster;
+    this.system = system;
+  }
+
+  DiskReport check(AgentCall call, Drbd drbd, DrbdState state) throws InterruptedException {
+    WatchedDisk disk = disks.computeIfAbsent(state.resource(), _ -> new WatchedDisk());
+    disk.minor = state.volumes().isEmpty() ? -1 : state.volumes().getFirst().minor();
+    // Other operations are on the path of a failover, and probes also run in maintenance mode.
+    Optional<DrbdStatistics> statistics = isRecurring(call) ? drbd.statistics() : Optional.empty();
+    String problem = "";
+    if (statistics.isPresent()) {
+      disk.stalls.sample(statistics.get(), call.clock().now());
+      if (ManagedDrbdFile.isManaged(read(ManagedDrbdFile.path(state.resource())))) {
+        boolean outdated = cluster.outdatedReplicas(call.resource()).containsKey(call.node());
+        problem =
+            disk.lastCopy.recover(
+                new DiskCommands(call, state.resource(), disk.minor), statistics.get(), outdated);
+      }
+    }
+    boolean busy = statistics.filter(now -> now.io().diskPending() > 0).isPresent();
+    return disk.stalls
+        .stall()
+        .map(stall -> new DiskReport(stall.word, stall.problem, busy))
+        .orElse(new DiskReport("", problem, busy));
+  }
+
+  /**
+   * The result of a monitor that could not query DRBD. DRBD 8.4 runs one command at a time, so a
+   * command that waits for a hanging disk blocks the queries for all resources. {@code /proc/drbd}
+   * still shows the role then.
+   */
+  AgentResult unanswered(AgentCall call, String resource, AgentResult failure) {
+    WatchedDisk disk = disks.get(resource);
+    if (disk == null || !isRecurring(call) || !(failure instanceof AgentResult.TimedOut)) {
+      return failure;
+    }
+    Matcher role =
+        Pattern.compile("(?m)^ *" + disk.minor + ": cs:\\S+ ro:(Primary|Secondary)/")
+            .matcher(read("/proc/drbd"));
+    if (!role.find()) {
+      return failure;
+    }
+    String reason =
+        "drbdsetup does not respond, so the replication state is unknown; a disk of this node may"
+            + " hang";
+    return role.group(1).equals("Primary") ? new Promoted(true, reason) : new Ok(true, reason);
+  }
+
+  /** Call this when the replica is stopped. */
+  void forget(String resource) {
+    disks.remove(resource);
+  }
+
+  private static boolean isRecurring(AgentCall call) {
+    return call.operation() == Operation.MONITOR && !call.interval().isZero();
+  }
+
+  private String read(String path) {
+    try {
+      return Files.readString(system.resolve(path.substring(1)), StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      return "";
+    }
+  }
+}

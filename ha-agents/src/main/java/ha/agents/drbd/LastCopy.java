@@ -1,0 +1,96 @@
+package ha.agents.drbd;
+
+import ha.model.MonoTime;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Keeps a managed volume usable after an I/O error on its only up-to-date disk. DRBD detaches that
+ * disk and suspends the I/O. Attaching it again repeats the failed request. If the error recurs,
+ * the resynchronization is paused, and if it still recurs, the waiting requests fail.
+ *
+ * <p>{@code on-io-error pass_on} is no alternative in DRBD 8.4. The source of a resynchronization
+ * acknowledges a failed write and keeps the old data. In other states, one failed read makes the
+ * disk Inconsistent, and all later writes fail.
+ */
+final class LastCopy {
+  /** A process that waits for I/O cannot be stopped, so the suspension must end. */
+  private static final Duration MAX_SUSPENSION = Duration.ofMinutes(1);
+
+  /** A disk can retry a bad sector for minutes before it reports the error. */
+  private static final Duration SAME_ERROR = Duration.ofMinutes(4);
+
+  private static final Duration RESYNC_RETRY = Duration.ofMinutes(10);
+  private static final String NO_DISK = "no up-to-date disk is accessible";
+
+  private Optional<MonoTime> suspendedSince = Optional.empty();
+  private Optional<MonoTime> pausedSince = Optional.empty();
+  private Optional<MonoTime> attachedAt = Optional.empty();
+  private boolean wasMissing;
+
+  /** Takes the next step, if any. Returns the problem to report, or an empty text. */
+  String recover(DiskCommands commands, DrbdStatistics state, boolean outdated)
+      throws InterruptedException {
+    MonoTime now = commands.call().clock().now();
+    suspendedSince = Optional.of(suspendedSince.orElse(now)).filter(_ -> state.waitsOnlyForData());
+    pausedSince = Optional.of(pausedSince.orElse(now)).filter(_ -> state.isResyncPausedBy("user"));
+    attachedAt = attachedAt.filter(at -> now.before(at.plus(SAME_ERROR)));
+    if (suspendedSince.filter(since -> since.plus(MAX_SUSPENSION).before(now)).isPresent()) {
+      failWaitingRequests(commands);
+    }
+    if (state.isPrimary() && state.isDiskless() && !state.isPeerUpToDate()) {
+      return outdated ? NO_DISK : attach(commands, state, now);
+    }
+    wasMissing = false;
+    if (pausedSince.filter(since -> since.plus(RESYNC_RETRY).before(now)).isPresent()
+        && commands.admin("resume-sync")) {
+      pausedSince = Optional.empty();
+    }
+    if (pausedSince.isPresent() && state.isResyncing()) {
+      return "the resynchronization is paused and will be retried; check this node's kernel log for"
+          + " bad sectors";
+    }
+    return attachedAt.isPresent() ? "the disk was attached again after an I/O error" : "";
+  }
+
+  /** The kernel also refuses a disk of another data generation than the Primary has last used. */
+  private String attach(DiskCommands commands, DrbdStatistics state, MonoTime now)
+      throws InterruptedException {
+    if (!commands.isAheadOfPeer()) {
+      // This is no bad sector: the whole disk is missing or stale.
+      wasMissing = true;
+      attachedAt = Optional.empty();
+      if (!commands.refreshLogicalVolume() || !commands.isAheadOfPeer()) {
+        return NO_DISK;
+      }
+    }
+    // Even while suspended, DRBD acknowledges a write that has reached only an Inconsistent peer.
+    // The log is rate-limited, so it proves nothing after a failure of the whole disk.
+    boolean resyncing = state.peerDisk().equals("Inconsistent");
+    if (resyncing && (wasMissing || !commands.loggedNoWriteError())) {
+      return "the disk failed during a resynchronization, and may lack the last writes; to accept"
+          + " that, run 'hactl restart "
+          + commands.call().resource().base()
+          + "'";
+    }
+    if (attachedAt.isPresent()) {
+      if (resyncing && state.isConnected() && pausedSince.isEmpty()) {
+        commands.admin("pause-sync");
+      } else {
+        failWaitingRequests(commands);
+      }
+    }
+    if (commands.canAttach() && commands.admin("attach")) {
+      attachedAt = Optional.of(now);
+      suspendedSince = Optional.empty();
+      wasMissing = false;
+    }
+    return NO_DISK;
+  }
+
+  private void failWaitingRequests(DiskCommands commands) throws InterruptedException {
+    if (suspendedSince.isPresent() && commands.admin("resume-io")) {
+      suspendedSince = Optional.empty();
+    }
+  }
+}
