@@ -46,6 +46,7 @@ nav:
           - docs/FENCE-TESTING.md
           - docs/WITNESS.md
           - docs/VOLUMES.md
+          - docs/DISK-FAILURES.md
           - docs/STORAGE.md
           - docs/VM-COMMANDS.md
           - docs/VIRTUAL-MACHINES.md

@@ -1,41 +1,133 @@
 package ha.storage.host;
 
+import ha.agents.drbd.ManagedDrbdFile;
 import ha.model.volume.ManagedVolume;
+import ha.model.volume.ResyncRates;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The text of a managed volume's file in {@code /etc/drbd.d}. It has no shared secret, because
  * {@code drbdadm} would pass that to {@code drbdsetup} as an argument (safety rule S12).
  */
-public record DrbdConfigFile(ManagedVolume volume, boolean drbd9) {
+public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates rates) {
   public static final String HANDLER = "had-fence-peer";
 
+  /** DRBD requests at most half of these 4 KiB buffers per 100 ms, which allows 1.5 GiB/s. */
+  static final Map<String, String> NET_OPTIONS = Map.of("max-buffers", "80000");
+
+  /** Gives the agent time to attach the last good disk again after an error. */
+  static final Map<String, String> RESOURCE_OPTIONS = Map.of("on-no-data-accessible", "suspend-io");
+
+  private static final String FENCING = "resource-and-stonith";
+  private static final String CHECKSUM =
+      "  # The cluster updates the lines above unless you edit them. Checksum: ";
+  private static final Pattern SETTINGS_SECTION = Pattern.compile("\\b(net|disk|options)\\s*\\{");
+
+  /** Otherwise DRBD 9 promotes a replica when any program opens it. */
+  private static final String NO_AUTO_PROMOTE = "    auto-promote no;\n";
+
+  /** The disk options in the files of older versions, which have no checksum. */
+  private static final String LEGACY_DISK_OPTIONS = "    resync-rate 10M;\n    c-fill-target 1M;\n";
+
+  public DrbdConfigFile(ManagedVolume volume, boolean drbd9) {
+    this(volume, drbd9, ResyncRates.DEFAULT);
+  }
+
+  /**
+   * The values are spelled as {@code drbdsetup show} prints them. DRBD requests data every 100 ms,
+   * so a fixed {@code c-fill-target} limits the rate. Keeping 200 ms of data in flight suits any
+   * disk and link.
+   */
+  static Map<String, String> diskOptions(ResyncRates rates) {
+    return Map.of(
+        "c-plan-ahead",
+        "5",
+        "c-fill-target",
+        "0s",
+        "c-delay-target",
+        "2",
+        "resync-rate",
+        rates.minimum() * 1024 + "k",
+        "c-min-rate",
+        rates.minimum() * 1024 + "k",
+        "c-max-rate",
+        rates.maximum() * 1024 + "k");
+  }
+
   static String path(ManagedVolume volume) {
-    return "/etc/drbd.d/" + volume.name() + ".res";
+    return ManagedDrbdFile.path(volume.name().value());
   }
 
   /** The first line. A file without it is never changed or deleted. */
   static String mark(ManagedVolume volume) {
-    return "# Managed volume " + volume.id() + ".";
+    return ManagedDrbdFile.mark(volume.id());
   }
 
   /**
    * For the cluster's use: a Primary that loses its peer suspends its writes and asks the cluster.
    */
   public String withFencing(String handler) {
-    return text(
-        "resource-and-stonith",
-        volume.hasClusterFileSystem(),
-        "  handlers {\n    fence-peer \"" + handler + "\";\n  }\n");
+    return currentSettings()
+        + section("handlers", "    fence-peer \"" + handler + "\";\n")
+        + hosts();
+  }
+
+  /**
+   * The file {@code old} with the current settings, or empty if a user has edited its settings. The
+   * handlers, disks and addresses are kept, because only a job may change them.
+   */
+  Optional<String> updated(String old) {
+    String expected =
+        old.contains(CHECKSUM)
+            ? withChecksum(old.substring(0, old.indexOf(CHECKSUM)))
+            : text(FENCING, volume.hasClusterFileSystem(), "", LEGACY_DISK_OPTIONS);
+    if (!old.startsWith(mark(volume)) || !old.startsWith(expected)) {
+      return Optional.empty();
+    }
+    String rest = old.substring(expected.length()).replace(section("options", NO_AUTO_PROMOTE), "");
+    return SETTINGS_SECTION.matcher(rest).find()
+        ? Optional.empty()
+        : Optional.of(currentSettings() + rest);
   }
 
   /**
    * For a volume without data. The cluster does not know it yet, and would never resume its writes.
    */
   String withoutFencing() {
-    return text("dont-care", true, "");
+    return settings("dont-care", true, Map.of("on-no-data-accessible", "io-error")) + hosts();
   }
 
-  private String text(String fencingPolicy, boolean twoPrimaries, String handlers) {
+  private String currentSettings() {
+    return withChecksum(settings(FENCING, volume.hasClusterFileSystem(), RESOURCE_OPTIONS));
+  }
+
+  private static String withChecksum(String settings) {
+    return settings + CHECKSUM + Integer.toHexString(settings.hashCode()) + "\n";
+  }
+
+  private String settings(
+      String fencingPolicy, boolean twoPrimaries, Map<String, String> resourceOptions) {
+    return text(fencingPolicy, twoPrimaries, lines(NET_OPTIONS), lines(diskOptions(rates)))
+        + section("options", lines(resourceOptions) + (drbd9 ? NO_AUTO_PROMOTE : ""));
+  }
+
+  private static String section(String name, String lines) {
+    return "  " + name + " {\n" + lines + "  }\n";
+  }
+
+  private static String lines(Map<String, String> options) {
+    return options.entrySet().stream()
+        .map(option -> "    " + option.getKey() + " " + option.getValue() + ";\n")
+        .sorted()
+        .collect(Collectors.joining());
+  }
+
+  /** This template also recognizes the files of older versions, so add new options to the maps. */
+  private String text(
+      String fencingPolicy, boolean twoPrimaries, String netOptions, String diskOptions) {
     String fencing = "    fencing " + fencingPolicy + ";\n";
     return """
     %s Written by 'hactl volume'; 'replace-disk' overwrites your changes.
@@ -50,25 +142,23 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9) {
         ping-timeout 10;
         timeout 30;
         verify-alg crc32c;
-      }
+    %s  }
       disk {
     %s    on-io-error detach;
-        resync-rate 10M;
-        c-fill-target 1M;
-      }
-    %s%s%s%s}
+    %s  }
     """
         .formatted(
             mark(volume),
             volume.name(),
             drbd9 ? fencing : "",
             twoPrimaries ? "yes" : "no",
+            netOptions,
             drbd9 ? "" : fencing,
-            handlers,
-            // Otherwise DRBD 9 promotes a replica when any program opens it.
-            drbd9 ? "  options {\n    auto-promote no;\n  }\n" : "",
-            host(0),
-            host(1));
+            diskOptions);
+  }
+
+  private String hosts() {
+    return host(0) + host(1) + "}\n";
   }
 
   private String host(int index) {

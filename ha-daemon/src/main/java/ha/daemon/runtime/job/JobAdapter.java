@@ -4,6 +4,8 @@ import ha.agents.AgentSettings;
 import ha.agents.command.MonoClock;
 import ha.api.ApiError;
 import ha.api.Endpoints;
+import ha.api.Order;
+import ha.api.OrderRequest;
 import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.JobMessages.StepReply;
@@ -61,6 +63,7 @@ public final class JobAdapter implements AutoCloseable {
   private final StorageHost host;
   private final Function<ApiCall, CompletableFuture<ApiReply>> api;
   private final JobRequests requests;
+  private final VolumeReconciler reconciler;
   private final ExecutorService owner =
       new ThreadPoolExecutor(
           0,
@@ -95,6 +98,21 @@ public final class JobAdapter implements AutoCloseable {
             InstalledVersion.home().resolve("drbd").resolve(DrbdConfigFile.HANDLER).toString());
     this.requests = new JobRequests(self, host, api);
     this.worker = new JobWorker(self);
+    this.reconciler =
+        new VolumeReconciler(
+            self,
+            host,
+            pass -> Thread.ofPlatform().daemon().name("drbd-settings").start(pass),
+            this::retryStart);
+  }
+
+  /** The replica may have failed to start while its DRBD file was missing. */
+  private void retryStart(ResourceId volume) {
+    Order cleanup =
+        new Order.CleanupOrder(
+            Optional.of(volume), Optional.of(self), "the missing DRBD file was written");
+    var _ =
+        api.apply(ApiCall.to(Endpoints.ORDER, Json.text(new OrderRequest(cleanup)), "had@" + self));
   }
 
   public JobRequests requests() {
@@ -106,6 +124,8 @@ public final class JobAdapter implements AutoCloseable {
     ClusterRecord current = core.controller().record();
     boolean leads = core.controller().isLeading();
     core.controller().definitions().ifPresent(requests::use);
+    reconciler.tick(
+        core.mayAct(now) ? core.controller().definitions() : Optional.empty(), current, now);
     if (!current.jobs().equals(handedOver) || (active && !now.before(nextPoll))) {
       handedOver = current.jobs();
       active = handedOver.stream().anyMatch(job -> job.state().isActive());
@@ -209,6 +229,7 @@ public final class JobAdapter implements AutoCloseable {
   /** The next daemon repeats an interrupted step. */
   @Override
   public void close() {
+    reconciler.stop();
     owner.shutdownNow();
     steps.values().forEach(Thread::interrupt);
   }

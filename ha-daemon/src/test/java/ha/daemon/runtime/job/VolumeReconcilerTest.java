@@ -1,0 +1,160 @@
+package ha.daemon.runtime.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.agents.command.Command;
+import ha.agents.command.CommandOutcome;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
+import ha.model.job.JobStep;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.VerifyState;
+import ha.model.yaml.YamlReader;
+import ha.storage.host.DrbdConfigFile;
+import ha.storage.host.StorageHost;
+import ha.storage.job.JobUpdate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class VolumeReconcilerTest {
+  private static final NodeName ALICE = new NodeName("alice");
+  private static final ResourceId WEB = new ResourceId("web");
+  private static final ManagedVolume VOLUME =
+      new ManagedVolume(
+          WEB,
+          "id",
+          1,
+          1,
+          100,
+          7900,
+          List.of(backing("alice"), backing("bob")),
+          Optional.empty(),
+          true,
+          VerifyState.NONE,
+          Optional.empty());
+  private static final String YAML =
+      """
+      cluster: {name: test, fencing: false, resync-max-rate: 8}
+      nodes: {alice: {links: [10.0.0.1]}, bob: {links: [10.0.0.2]}}
+      resources:
+        web: {agent: drbd, with: {resource: web}, promotable: {clone-max: 2, notify: true}}
+      """;
+
+  private final List<String> commands = new ArrayList<>();
+  private final VolumeReconciler reconciler =
+      new VolumeReconciler(ALICE, new OneFileHost(), Runnable::run, _ -> {});
+  private String file = new DrbdConfigFile(VOLUME, false).withFencing("handler");
+  private MonoTime now = new MonoTime(0);
+
+  @Test
+  void appliesTheRatesAndThenStartsNoMorePrograms() {
+    tick();
+    assertThat(file).contains("c-max-rate 8192k;", "c-min-rate 8192k;");
+    commands.clear();
+    tick();
+    assertThat(commands).isEmpty();
+  }
+
+  @Test
+  void doesNothingInMaintenanceMode() {
+    for (OperatorOverride mode :
+        List.of(
+            new OperatorOverride.ClusterMaintenance(Optional.empty()),
+            new OperatorOverride.NodeMaintenance(ALICE, Optional.empty()),
+            new OperatorOverride.Unmanaged(WEB, Optional.empty()))) {
+      tick(new LedgerEntry.OverrideSet(Instant.EPOCH, mode, "root", ""));
+      assertThat(commands).as(mode.key()).isEmpty();
+    }
+  }
+
+  @Test
+  void leavesTheFileToAJobButTunesItsResync() {
+    tick(job(JobAction.ATTACH));
+    assertThat(commands).isEmpty();
+    tick(job(JobAction.WAIT_UNTIL_SYNCED));
+    assertThat(commands).containsExactly("drbdsetup");
+    assertThat(file).doesNotContain("8192k");
+  }
+
+  private void tick(LedgerEntry... changes) {
+    List<LedgerEntry> entries = new ArrayList<>(List.of(changes));
+    entries.add(new LedgerEntry.VolumeChanged(Instant.EPOCH, WEB, Optional.of(VOLUME)));
+    entries.add(
+        new LedgerEntry.AttributeChanged(
+            Instant.EPOCH, ALICE, "drbd-web", Optional.of("role=Primary"), "agent"));
+    ClusterRecord record = ClusterRecord.EMPTY;
+    for (LedgerEntry entry : entries) {
+      record = record.apply(record.position(), entry);
+    }
+    now = now.plus(Duration.ofMinutes(1));
+    reconciler.tick(
+        Optional.of(YamlReader.definitionsIn("cluster.yaml", YAML).orElseThrow()), record, now);
+  }
+
+  private static LedgerEntry job(JobAction action) {
+    JobPlan plan =
+        new JobPlan(
+            JobPlan.JobKind.REPLACE_DISK,
+            List.of(VOLUME),
+            List.of(new JobStep(action, WEB, List.of(ALICE))),
+            List.of(),
+            0,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    return new LedgerEntry.JobChanged(
+        Instant.EPOCH, JobUpdate.start(1, plan, "root", Instant.EPOCH), "");
+  }
+
+  private static ManagedVolume.Backing backing(String node) {
+    return new ManagedVolume.Backing(new NodeName(node), "10.0.0.1", "ha", "web", Optional.empty());
+  }
+
+  private final class OneFileHost implements StorageHost {
+    @Override
+    public CommandOutcome run(Command command, Duration timeout) {
+      commands.add(command.arguments().getFirst());
+      return new CommandOutcome.Exited(0, "", Duration.ZERO);
+    }
+
+    @Override
+    public boolean hasProgram(String program) {
+      return true;
+    }
+
+    @Override
+    public String fenceHandler() {
+      return "handler";
+    }
+
+    @Override
+    public Optional<String> read(String path) {
+      return Optional.of(path.equals("/proc/drbd") ? "version: 8.4.11 (api:1/proto:86-101)" : file);
+    }
+
+    @Override
+    public void write(String path, String text) {
+      file = text;
+    }
+
+    @Override
+    public void delete(String path) {
+      throw new AssertionError(path);
+    }
+
+    @Override
+    public List<String> list(String directory) {
+      return List.of();
+    }
+  }
+}

@@ -1,0 +1,34 @@
+package ha.model.volume;
+
+import ha.model.definition.DefinitionKeys;
+import ha.model.definition.Definitions;
+import ha.model.definition.OptionNames.Cluster;
+import java.util.function.UnaryOperator;
+
+/**
+ * The speed limits for resynchronizing a managed volume, in MiB/s.
+ *
+ * @param minimum the rate to which DRBD slows down while the volume is in use
+ */
+public record ResyncRates(int minimum, int maximum) {
+  public static final ResyncRates DEFAULT =
+      read(option -> DefinitionKeys.CLUSTER_OPTIONS.get(option).usual().orElseThrow());
+
+  public static ResyncRates of(Definitions definitions) {
+    return read(definitions::clusterOptionWithoutRule);
+  }
+
+  /** True if the configuration has one of the options, which older daemons cannot read. */
+  public static boolean areSetIn(Definitions definitions) {
+    return definitions.clusterOptions().stream()
+        .anyMatch(set ->
+            set.values().containsKey(Cluster.RESYNC_MIN_RATE)
+                || set.values().containsKey(Cluster.RESYNC_MAX_RATE));
+  }
+
+  private static ResyncRates read(UnaryOperator<String> option) {
+    int maximum = Integer.parseInt(option.apply(Cluster.RESYNC_MAX_RATE));
+    return new ResyncRates(
+        Math.min(maximum, Integer.parseInt(option.apply(Cluster.RESYNC_MIN_RATE))), maximum);
+  }
+}

@@ -1,0 +1,153 @@
+package ha.storage.host;
+
+import ha.agents.drbd.DrbdStatistics;
+import ha.model.NodeName;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.ResyncRates;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+
+/**
+ * Updates the DRBD settings of this node's managed volumes while they are in use. It sets single
+ * options, because {@code drbdadm adjust} would also attach disks and disallow two primaries.
+ */
+public final class DrbdSettings {
+  private static final Pattern ADDRESS = Pattern.compile("(?m)^\\s*address\\s+(ipv[46] \\S+);");
+  private static final int NO_MINOR = -1;
+
+  private final StorageTools tools;
+  private final NodeName self;
+  private final ResyncRates rates;
+
+  public DrbdSettings(StorageHost host, NodeName self, ResyncRates rates) {
+    this.tools = new StorageTools(host);
+    this.self = self;
+    this.rates = rates;
+  }
+
+  /**
+   * Writes the volume's file if it is missing or has older settings.
+   *
+   * @param permitted checked just before the change, because the queries can take long
+   * @return true if a missing file was written
+   * @throws IOException also if a user has edited the settings, which are then kept
+   */
+  public boolean updateFile(ManagedVolume volume, BooleanSupplier permitted)
+      throws IOException, InterruptedException {
+    DrbdDevice drbd = new DrbdDevice(tools, volume);
+    String path = DrbdConfigFile.path(volume);
+    Optional<String> old = tools.host().read(path);
+    DrbdConfigFile file = new DrbdConfigFile(volume, drbd.isDrbd9(), rates);
+    String text;
+    if (old.isPresent()) {
+      text =
+          file.updated(old.get())
+              .orElseThrow(() ->
+                  new IOException(
+                      path
+                          + " was edited, so it is left unchanged; to use the cluster's settings,"
+                          + " delete it"));
+    } else {
+      // After a restore, the recorded path may belong to another volume.
+      new Lvm(tools).requireOwn(volume, volume.on(self).orElseThrow());
+      text = file.withFencing(tools.host().fenceHandler());
+    }
+    if (old.equals(Optional.of(text)) || !permitted.getAsBoolean()) {
+      return false;
+    }
+    drbd.writeConfiguration(_ -> text);
+    return old.isEmpty();
+  }
+
+  /**
+   * Sets the options that differ. DRBD 9 has other commands, and uses the file at its next start.
+   */
+  public void updateKernel(ManagedVolume volume, List<ManagedVolume> all)
+      throws IOException, InterruptedException {
+    String states = tools.query(DrbdStatistics.command("all"));
+    DrbdDevice drbd = new DrbdDevice(tools, volume);
+    DrbdStatistics state = DrbdStatistics.parse(drbd.name(), states).orElse(null);
+    if (state == null || state.isSuspended() || drbd.isDrbd9()) {
+      return;
+    }
+    String shown = tools.query("drbdsetup", "show", drbd.name(), "--show-defaults");
+    List<String> addresses =
+        StorageTools.found(ADDRESS, shown).map(address -> address.replace(' ', ':')).toList();
+    // DRBD sends allow-two-primaries to the peer with every change of a network option.
+    boolean migrating =
+        !volume.hasClusterFileSystem() && differs(shown, "allow-two-primaries", "no");
+    if (addresses.size() == 2 && !migrating) {
+      // The peer's address is shown first.
+      set(
+          shown,
+          DrbdConfigFile.NET_OPTIONS,
+          "net-options",
+          addresses.getLast(),
+          addresses.getFirst());
+    }
+    set(shown, DrbdConfigFile.RESOURCE_OPTIONS, "resource-options", drbd.name());
+    Map<String, String> disk = new TreeMap<>(DrbdConfigFile.diskOptions(rates));
+    disk.put(
+        "resync-after",
+        Integer.toString(state.isResyncing() ? predecessor(volume, all, states) : NO_MINOR));
+    set(shown, disk, "disk-options", Integer.toString(volume.minor()));
+  }
+
+  /**
+   * The minor whose resynchronization runs before this one. Both nodes order by minor, so they
+   * cannot wait for each other. The order is not in the files, because DRBD does not follow it
+   * across a stopped volume, and a paused volume would block all later ones.
+   */
+  private static int predecessor(ManagedVolume volume, List<ManagedVolume> all, String states) {
+    return all.stream()
+        .filter(other -> other.minor() < volume.minor() && shareVolumeGroup(volume, other))
+        .filter(other ->
+            DrbdStatistics.parse(other.name().value(), states)
+                .filter(DrbdSettings::isRunningOrQueued)
+                .isPresent())
+        .mapToInt(ManagedVolume::minor)
+        .max()
+        .orElse(NO_MINOR);
+  }
+
+  private static boolean isRunningOrQueued(DrbdStatistics state) {
+    return state.isResyncing()
+        && !state.isResyncPausedBy("user")
+        && (!state.isResyncPausedBy("peer") || state.isResyncPausedBy("dependency"));
+  }
+
+  private static boolean shareVolumeGroup(ManagedVolume one, ManagedVolume other) {
+    return one.replicas().stream()
+        .anyMatch(replica ->
+            other
+                .on(replica.node())
+                .filter(beside -> beside.volumeGroup().equals(replica.volumeGroup()))
+                .isPresent());
+  }
+
+  private void set(String shown, Map<String, String> options, String... command)
+      throws IOException, InterruptedException {
+    List<String> arguments = new ArrayList<>(List.of(command));
+    options.forEach((name, value) -> {
+      if (differs(shown, name, value)) {
+        arguments.add("--" + name + "=" + value);
+      }
+    });
+    if (arguments.size() > command.length) {
+      arguments.addFirst("drbdsetup");
+      tools.run(arguments.toArray(String[]::new));
+    }
+  }
+
+  /** False if the option is not shown, as with the disk options of a replica without a disk. */
+  private static boolean differs(String shown, String option, String value) {
+    return StorageTools.found(Pattern.compile("(?m)^\\s*" + option + "\\s+(\\S+);"), shown)
+        .anyMatch(current -> !current.equals(value));
+  }
+}

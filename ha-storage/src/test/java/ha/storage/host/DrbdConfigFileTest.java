@@ -1,0 +1,40 @@
+package ha.storage.host;
+
+import static ha.storage.TestVolumes.WEB;
+import static ha.storage.TestVolumes.file;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.model.volume.ResyncRates;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class DrbdConfigFileTest {
+  private static final String HANDLER = "/sbin/had-fence-peer";
+  private final DrbdConfigFile current = new DrbdConfigFile(WEB, false);
+
+  @Test
+  void theBenchmarkMeasuresTheCurrentFile() throws IOException {
+    assertThat(current.withFencing(HANDLER)).isEqualTo(file("web.res"));
+  }
+
+  @Test
+  void updatesOlderFilesAndChangedRates() throws IOException {
+    assertThat(current.updated(file("web-format5.res"))).contains(file("web.res"));
+    DrbdConfigFile drbd9 = new DrbdConfigFile(WEB, true);
+    assertThat(drbd9.updated(file("web-format5-drbd9.res"))).contains(drbd9.withFencing(HANDLER));
+    String slow = new DrbdConfigFile(WEB, false, new ResyncRates(1, 2)).withFencing(HANDLER);
+    assertThat(current.updated(slow)).contains(file("web.res"));
+  }
+
+  @Test
+  void keepsEdits() throws IOException {
+    for (String old : List.of(file("web-format5.res"), file("web.res"))) {
+      assertThat(current.updated(old.replace("resync-rate ", "resync-rate 1"))).isEmpty();
+      assertThat(current.updated(old.replace("handlers", "disk { c-max-rate 5M; } handlers")))
+          .isEmpty();
+      assertThat(current.updated(old.replace("192.168.", "10.0.")))
+          .contains(file("web.res").replace("192.168.", "10.0."));
+    }
+  }
+}

@@ -1,0 +1,40 @@
+# Managed volume id100. Written by 'hactl volume'; 'replace-disk' overwrites your changes.
+resource web {
+  net {
+    protocol C;
+    fencing resource-and-stonith;
+    allow-two-primaries no;
+    after-sb-0pri disconnect;
+    after-sb-1pri disconnect;
+    after-sb-2pri disconnect;
+    ping-int 3;
+    ping-timeout 10;
+    timeout 30;
+    verify-alg crc32c;
+  }
+  disk {
+    on-io-error detach;
+    resync-rate 10M;
+    c-fill-target 1M;
+  }
+  handlers {
+    fence-peer "/sbin/had-fence-peer";
+  }
+  options {
+    auto-promote no;
+  }
+  on alice {
+    device /dev/drbd100;
+    disk /dev/ha/web;
+    meta-disk internal;
+    address ipv4 192.168.9.1:7900;
+    node-id 0;
+  }
+  on bob {
+    device /dev/drbd100;
+    disk /dev/ha/web;
+    meta-disk internal;
+    address ipv4 192.168.9.2:7900;
+    node-id 1;
+  }
+}
