@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Makes the first server of a cluster ready for the second: its key, its files, the definitions.
@@ -42,7 +43,7 @@ public record FirstServer(SetupQuestions questions, FutureNode machine, HostFact
 
   private String first() throws SetupFailure {
     String cluster = questions.ask("cluster", "", FirstServer::nameObjection);
-    List<String> links = words(questions.ask("links", proposedLinks(), this::linksObjection));
+    List<String> links = words(askLinks(proposedLinks(), this::linksObjection));
     BmcAccess bmc = bmc();
     return definitions(cluster, links, bmc, service(new FirstService("", List.of())).text());
   }
@@ -60,7 +61,7 @@ public record FirstServer(SetupQuestions questions, FutureNode machine, HostFact
     String name = known.cluster().name();
     String cluster = questions.ask("cluster", name, FirstServer::nameObjection);
     String former = String.join(", ", own.links());
-    String links = questions.ask("links", former, a -> a.equals(former) ? "" : linksObjection(a));
+    String links = askLinks(former, a -> a.equals(former) ? "" : linksObjection(a));
     String changed = NodeYaml.withDevice(text, here.name(), bmc());
     if (!cluster.equals(name)) {
       changed = YamlEdit.replace(changed, List.of("cluster", "name"), YamlEdit.value(cluster));
@@ -176,6 +177,17 @@ public record FirstServer(SetupQuestions questions, FutureNode machine, HostFact
             here.name(),
             device(here.name(), bmc),
             resources);
+  }
+
+  private String askLinks(String proposal, UnaryOperator<String> objection) throws SetupFailure {
+    if (!questions.prepared() && here.addresses().size() > 1) {
+      questions
+          .dialogue()
+          .say(
+              "Volumes replicate over the last address: list the LAN first and a direct cable"
+                  + " last.");
+    }
+    return questions.ask("links", proposal, objection);
   }
 
   private String proposedLinks() {

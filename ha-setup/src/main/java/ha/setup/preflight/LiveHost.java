@@ -69,6 +69,7 @@ public final class LiveHost {
       HostPreflight.sharedPort(source, List.copyOf(addresses.values())).ifPresent(issues::add);
       watchdog();
       otherManagers();
+      LvmFilter.check(source, definitions).ifPresent(issues::add);
       software.putAll(SoftwareVersions.of(source, issues::add));
       certificates.addAll(DeviceCertificates.of(definitions, config.node(), issues::add));
     }

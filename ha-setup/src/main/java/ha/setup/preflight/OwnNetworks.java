@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The addresses of a machine, and which of them may be links. */
 final class OwnNetworks {
@@ -27,6 +29,9 @@ final class OwnNetworks {
   private static final Pattern USB_DRIVER =
       Pattern.compile("DRIVER=(cdc_ether|cdc_eem|cdc_ncm|cdc_subset|rndis_host)");
 
+  private static final Pattern DEFAULT_ROUTE = Pattern.compile("(?m)^(\\S+)\\t0{8}\\t");
+  private static final Pattern DEFAULT_ROUTE_V6 = Pattern.compile("(?m)^0{32} 00 .* (\\S+)$");
+
   private final FactSource source;
   private final Set<String> moved;
 
@@ -39,7 +44,8 @@ final class OwnNetworks {
   }
 
   /**
-   * Those that may be links come first.
+   * Those that may be links come first, and among them the LAN, because volumes replicate over the
+   * last link.
    *
    * @param moved addresses that the cluster moves
    */
@@ -53,8 +59,29 @@ final class OwnNetworks {
     if (all.stream().anyMatch(a -> a.unfit().isEmpty() && !networks.looksLikeBmcPort(a))) {
       all.replaceAll(a -> a.unfit().isEmpty() && networks.looksLikeBmcPort(a) ? ofBmcPort(a) : a);
     }
-    all.sort(Comparator.comparing(a -> a.unfit().isPresent()));
+    Set<String> routed = networks.defaultRoutePorts();
+    all.sort(
+        Comparator.comparing((OwnAddress a) -> a.unfit().isPresent())
+            .thenComparingInt(a -> a.unfit().isPresent() ? 0 : networks.rank(a, routed)));
     return all;
+  }
+
+  /** A direct cable has no default route, no bridge for guests and no DHCP server. */
+  private int rank(OwnAddress own, Set<String> routed) {
+    if (routed.contains(own.port())) {
+      return 0;
+    }
+    return own.lent() || Files.exists(source.at("/sys/class/net/" + own.port() + "/bridge"))
+        ? 1
+        : 2;
+  }
+
+  private Set<String> defaultRoutePorts() {
+    return Stream.concat(
+            DEFAULT_ROUTE.matcher(source.text("/proc/net/route").orElse("")).results(),
+            DEFAULT_ROUTE_V6.matcher(source.text("/proc/net/ipv6_route").orElse("")).results())
+        .map(route -> route.group(1))
+        .collect(Collectors.toSet());
   }
 
   private static List<IpInterface> interfaces(FactSource source) throws ToolFailure {

@@ -91,7 +91,7 @@ class HostPreflightTest {
 
   @Test
   void oneAddressOfEachNetworkMayBeALink() {
-    assertThat(links()).containsExactly("10.0.0.1", "192.168.9.1", "172.16.0.1");
+    assertThat(links()).containsExactly("172.16.0.1", "10.0.0.1", "192.168.9.1");
     assertThat(unfit("10.0.0.50")).hasValue("shares eth0 with 10.0.0.1");
     assertThat(unfit("10.0.5.5")).hasValue("is a single-host address");
   }
@@ -278,7 +278,7 @@ class HostPreflightTest {
             + port("usb1", "16.1.15.2", 30, "global"));
     machine.file("/sys/class/net/usb1/device/uevent", "DEVTYPE=usb_interface\nDRIVER=cdc_ncm\n");
 
-    assertThat(links()).containsExactly("10.0.0.1", "192.168.9.1", "172.16.0.1");
+    assertThat(links()).containsExactly("172.16.0.1", "10.0.0.1", "192.168.9.1");
     assertThat(look().concerns()).isEmpty();
   }
 

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -189,5 +190,44 @@ class LiveHostTest {
       assertThat(codes(NODE, cluster.replace("ipport: ", "ipport: x")))
           .containsExactly("check-skipped");
     }
+  }
+
+  @Test
+  void theLanIsSuggestedBeforeADirectCable() throws Exception {
+    machine
+        .says("ip -json", Stream.of(0, 1, 2, 3).map(n -> ethernet(n, false)).toList().toString())
+        .file("/sys/class/net/eth1/bridge/stp_state", "0")
+        .file("/sys/class/net/eth1/lower_eno1/device", "")
+        .file(
+            "/proc/net/route",
+            "Iface\tDestination\tGateway\neth0\t0000000A\t00000000\neth2\t00000000\tFE02000A\n")
+        .file(
+            "/proc/net/ipv6_route",
+            "%1$s 00 %1$s 00 %1$s 00000400 00000001 00000000 00000001     eth3\n"
+                .formatted("0".repeat(32)));
+    assertThat(OwnNetworks.of(machine.source(), Set.of()))
+        .extracting(own -> own.port())
+        .containsExactly("eth2", "eth3", "eth1", "eth0");
+  }
+
+  @Test
+  void theLvmFilterMustRejectDrbdDevices() throws Exception {
+    machine.file("/etc/lvm/lvm.conf", "");
+    assertThat(warnsAboutLvm("['a|.*|']")).isTrue();
+    assertThat(codes(NODE, CLUSTER)).doesNotContain("lvm-scans-drbd");
+    assertThat(warnsAboutLvm("['a|.*|','r|^/dev/drbd|']")).isTrue();
+    assertThat(warnsAboutLvm("['r|/dev/zd.*|']")).isTrue();
+    assertThat(warnsAboutLvm("'r|^/dev/drbd|'")).isFalse();
+    assertThat(warnsAboutLvm("['a|^/dev/sd|','r/.*/']")).isFalse();
+  }
+
+  private boolean warnsAboutLvm(String filter) throws Exception {
+    machine.says("lvmconfig", "devices {\n\tglobal_filter=" + filter.replace('\'', '"') + "\n}\n");
+    String vm =
+        """
+          disk: {agent: drbd, with: {resource: r0}, promotable: {}}
+          vm: {agent: libvirt, with: {config: /etc/vm.xml}}
+        """;
+    return codes(NODE, CLUSTER + vm).contains("lvm-scans-drbd");
   }
 }

@@ -1,0 +1,70 @@
+package ha.setup.preflight;
+
+import ha.model.definition.AgentTrait;
+import ha.model.definition.Definitions;
+import ha.model.definition.DrbdVolumes;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+
+/** Checks that the host cannot activate a guest's logical volumes, which would block a demotion. */
+final class LvmFilter {
+  private static final Pattern RULE = Pattern.compile("\"([ar])[^\"]([^\"]*)[^\"]\"");
+
+  /** The device of the first managed volume. */
+  private static final String DEVICE = "/dev/drbd100";
+
+  private LvmFilter() {}
+
+  static Optional<PreflightIssue> check(FactSource source, Definitions definitions) {
+    if (definitions.primitives().stream().noneMatch(DrbdVolumes::isOne)
+        || definitions.primitives().stream()
+            .noneMatch(resource -> resource.agent().has(AgentTrait.VIRTUAL_MACHINE))
+        || !Files.isDirectory(source.at("/etc/lvm"))) {
+      return Optional.empty();
+    }
+    try {
+      List<String> settings =
+          source
+              .output("lvmconfig", "--typeconfig", "full", "devices")
+              .lines()
+              .map(String::strip)
+              .toList();
+      // With a devices file, LVM uses only the listed devices and ignores the filters.
+      boolean listed =
+          settings.contains("use_devicesfile=1")
+              && Files.exists(source.at("/etc/lvm/devices/system.devices"));
+      return listed
+              || settings.stream()
+                  .anyMatch(line -> line.startsWith("global_filter=") && rejectsDrbd(line))
+          ? Optional.empty()
+          : Optional.of(
+              PreflightIssue.warns(
+                  SetupCode.LVM_SCANS_DRBD,
+                  "LVM scans DRBD devices, so a guest's logical volumes can block the move of its"
+                      + " VM",
+                  "unless the host itself uses LVM on DRBD, put this rule first in the devices"
+                      + " section of /etc/lvm/lvm.conf: global_filter = [\"r|^/dev/drbd|\"]"));
+    } catch (FactSource.ToolFailure e) {
+      return Optional.of(e.skipped("the LVM filter"));
+    } catch (PatternSyntaxException e) {
+      return Optional.of(
+          PreflightIssue.unseen(
+              SetupCode.CHECK_SKIPPED,
+              "cannot check the LVM filter: unsupported pattern " + e.getPattern(),
+              "check that global_filter in /etc/lvm/lvm.conf rejects " + DEVICE));
+    }
+  }
+
+  /** The first matching rule decides. A device that matches no rule is accepted. */
+  private static boolean rejectsDrbd(String filter) {
+    return RULE.matcher(filter)
+        .results()
+        .filter(rule -> Pattern.compile(rule.group(2).replace("\\\\", "\\")).matcher(DEVICE).find())
+        .findFirst()
+        .filter(rule -> rule.group(1).equals("r"))
+        .isPresent();
+  }
+}
