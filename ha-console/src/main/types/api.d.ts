@@ -35,6 +35,7 @@ type ClusterStatus = {
 };
 
 type DownService = {
+  frozen?: boolean | null;
   service: string;
   since: Instant | null;
   node: string | null;
@@ -42,7 +43,13 @@ type DownService = {
 };
 
 type OutageItem = {
-  outage: { service: string; began: Instant; ended: Instant | null; resumedOn: string | null };
+  outage: {
+    service: string;
+    began: Instant;
+    ended: Instant | null;
+    cause: string;
+    resumedOn: string | null;
+  };
   planned: boolean;
   why: string;
   duration: Duration;
@@ -101,6 +108,7 @@ type ResourceStatus = {
 };
 
 type Instance = {
+  caveat?: "FROZEN" | "NOT_MONITORED" | null;
   id: string;
   node: string | null;
   state: "STOPPED" | "STARTED" | "UNPROMOTED" | "PROMOTED" | "FAILED" | "UNKNOWN";
@@ -282,7 +290,7 @@ type Job = {
   failures: { node: string | null; cause: string }[];
 };
 
-type Volume = { resource: string; nodes: string[]; current: string[] };
+type Volume = { resource: string; nodes: string[]; current: string[]; inSync?: boolean };
 type Revision = { number: number; at: Instant; author: string; reason: string };
 
 /** The answer to each question, by its path below /v1. */

@@ -177,10 +177,26 @@ public record ClusterStatus(
    * @param since when it went down (UTC)
    * @param node where it last ran
    * @param needsAction whether it is expected to stay down until an administrator acts
+   * @param frozen true if it still runs but cannot write; absent from older daemons
    */
   public record DownService(
-      ResourceId service, Optional<Instant> since, Optional<NodeName> node, boolean needsAction) {
+      ResourceId service,
+      Optional<Instant> since,
+      Optional<NodeName> node,
+      boolean needsAction,
+      Optional<Boolean> frozen) {
+    public DownService(
+        ResourceId service, Optional<Instant> since, Optional<NodeName> node, boolean needsAction) {
+      this(service, since, node, needsAction, Optional.empty());
+    }
+
     public String text() {
+      if (frozen.orElse(false)) {
+        return service
+            + " is frozen"
+            + node.map(on -> " on " + on).orElse("")
+            + " and cannot write";
+      }
       return service + " is down" + node.map(last -> " (last ran on " + last + ")").orElse("");
     }
   }

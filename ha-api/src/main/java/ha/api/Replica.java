@@ -11,6 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One side of a replicated volume, as the agent on its node says it in the attribute {@code
@@ -20,6 +23,9 @@ import java.util.TreeMap;
  * @param current generation of the data, empty if unknown
  * @param bitmap generation since which changes are noted for the peer; empty if none are
  * @param resync present during a resynchronization
+ * @param stalled where requests hang, such as "disk" or "peer"; empty if none do
+ * @param marked the cluster has recorded that this replica may lack writes
+ * @param stale why the state is unknown; absent if the report is current
  */
 public record Replica(
     NodeName node,
@@ -30,8 +36,14 @@ public record Replica(
     List<Peer> peers,
     String current,
     String bitmap,
-    Optional<Resync> resync) {
-  private static final String PREFIX = "drbd-";
+    Optional<Resync> resync,
+    String stalled,
+    boolean marked,
+    Optional<Staleness> stale) {
+  /** The start of the attribute's name; the resource's name follows. */
+  public static final String PREFIX = "drbd-";
+
+  private static final String LAST = "last-";
   private static final String NONE = "0000000000000000";
 
   public Replica {
@@ -53,6 +65,23 @@ public record Replica(
     }
   }
 
+  /** The reason why the last report of a replica may no longer be true. */
+  public enum Staleness {
+    UNREACHABLE,
+    DAEMON_STOPPED,
+    NOT_MONITORED,
+    MONITOR_FAILED;
+
+    public String text() {
+      return switch (this) {
+        case UNREACHABLE -> "no current report from the node";
+        case DAEMON_STOPPED -> "the node's daemon is stopped";
+        case NOT_MONITORED -> "not monitored, for example in maintenance mode";
+        case MONITOR_FAILED -> "its monitor has failed";
+      };
+    }
+  }
+
   /** The way to another side. */
   public record Peer(String name, String connection, String role, String disk) {
     /** Whether data goes there and comes from there. */
@@ -68,6 +97,34 @@ public record Replica(
 
   /** All sides of all volumes, by the cluster's name of the resource. */
   public static SortedMap<String, List<Replica>> all(NodeAttributes attributes) {
+    return parseAll(attributes, words -> words);
+  }
+
+  /** The last report of each replica, even if it is stale. Never show it as the current state. */
+  public static SortedMap<String, List<Replica>> lastReported(NodeAttributes attributes) {
+    SortedMap<String, List<Replica>> all =
+        parseAll(attributes, words -> words.replace(" " + LAST, " "));
+    all.values().forEach(sides -> sides.removeIf(side -> side.role().equals("Unknown")));
+    return all;
+  }
+
+  /** Renames the keys of a stale report, so that no client mistakes them for the current state. */
+  public static String asStale(String words, Staleness why) {
+    return "stale="
+        + why
+        + Stream.of(words.split(" ", -1))
+            .filter(word -> !word.isEmpty())
+            .map(word -> " " + (word.startsWith("resource=") ? "" : LAST) + word)
+            .collect(Collectors.joining());
+  }
+
+  /** Adds the cluster's outdated mark to a report. */
+  public static String asMarked(String words) {
+    return words + " marked=yes";
+  }
+
+  private static SortedMap<String, List<Replica>> parseAll(
+      NodeAttributes attributes, UnaryOperator<String> prepare) {
     SortedMap<String, List<Replica>> all = new TreeMap<>();
     attributes
         .nodes()
@@ -75,7 +132,7 @@ public record Replica(
             values.forEach((name, words) -> {
               if (name.startsWith(PREFIX)) {
                 all.computeIfAbsent(name.substring(PREFIX.length()), k -> new ArrayList<>())
-                    .add(read(node, words));
+                    .add(read(node, prepare.apply(words)));
               }
             }));
     return all;
@@ -89,7 +146,8 @@ public record Replica(
         .map(words -> read(node, words));
   }
 
-  private static Replica read(NodeName node, String words) {
+  /** Parses the value of the attribute. */
+  public static Replica read(NodeName node, String words) {
     Map<String, String> values = new LinkedHashMap<>();
     List<Peer> peers = new ArrayList<>();
     for (String word : words.split(" ", -1)) {
@@ -113,7 +171,12 @@ public record Replica(
         generation[1].equals(NONE) ? "" : generation[1],
         number(values, "resync")
             .map(percent ->
-                new Resync(percent, number(values, "resync-seconds").map(Duration::ofSeconds))));
+                new Resync(percent, number(values, "resync-seconds").map(Duration::ofSeconds))),
+        values.getOrDefault("stalled", ""),
+        values.containsKey("marked"),
+        Stream.of(Staleness.values())
+            .filter(why -> why.name().equals(values.get("stale")))
+            .findFirst());
   }
 
   private static Optional<Integer> number(Map<String, String> values, String key) {
@@ -129,8 +192,46 @@ public record Replica(
   /** True if this replica and all its peers are connected and up to date. */
   public boolean isInSync() {
     return isUpToDate()
+        && !marked
         && !peers.isEmpty()
         && peers.stream().allMatch(peer -> peer.isConnected() && peer.disk().equals("UpToDate"));
+  }
+
+  /** True if it is in sync and completes writes. A client, such as a tiebreaker, needs no disk. */
+  public boolean isHealthy() {
+    return isHealthyDisk(disk)
+        && !marked
+        && suspended.isEmpty()
+        && stalled.isEmpty()
+        && !peers.isEmpty()
+        && peers.stream().allMatch(peer -> peer.isConnected() && isHealthyDisk(peer.disk()));
+  }
+
+  public static boolean isHealthyDisk(String state) {
+    return state.equals("UpToDate") || state.equals("Client");
+  }
+
+  /** True if this replica is promoted and completes no writes. */
+  public boolean isFrozen() {
+    return isPrimary() && !(suspended.isEmpty() && stalled.isEmpty());
+  }
+
+  /** The reason why a frozen replica completes no writes. */
+  public String freezeCause() {
+    if (suspended.contains("fencing")) {
+      return "DRBD waits until the peer is fenced or marked as outdated";
+    } else if (suspended.contains("no-data")) {
+      return "no up-to-date replica is accessible";
+    } else if (!suspended.isEmpty()) {
+      return "DRBD has suspended I/O: " + suspended;
+    }
+    return hasHangingDisk()
+        ? "the local disk does not respond"
+        : "the peer does not confirm writes";
+  }
+
+  public boolean hasHangingDisk() {
+    return stalled.equals("disk");
   }
 
   /** Whether it may be written. */

@@ -112,9 +112,31 @@ public record ResourceStatus(
    *
    * @param node absent if it is stopped everywhere, or nobody leads
    * @param running the operation in flight
+   * @param caveat present if the state alone would be misleading
    */
   public record Instance(
-      ResourceId id, Optional<NodeName> node, State state, Optional<InFlight> running) {}
+      ResourceId id,
+      Optional<NodeName> node,
+      State state,
+      Optional<InFlight> running,
+      Optional<Caveat> caveat) {
+    public Instance(
+        ResourceId id, Optional<NodeName> node, State state, Optional<InFlight> running) {
+      this(id, node, state, running, Optional.empty());
+    }
+
+    public boolean has(Caveat wanted) {
+      return caveat.equals(Optional.of(wanted));
+    }
+  }
+
+  /** The reason why a running instance may not provide its service. */
+  public enum Caveat {
+    /** A volume that it depends on completes no writes. */
+    FROZEN,
+    /** The state is from before the maintenance began. */
+    NOT_MONITORED
+  }
 
   /** What an instance is as far as is known. */
   public enum State {

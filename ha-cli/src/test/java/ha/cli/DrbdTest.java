@@ -13,6 +13,9 @@ import ha.api.Here;
 import ha.api.NodeAttributes;
 import ha.api.NodeStatus;
 import ha.api.Order;
+import ha.api.Replica;
+import ha.api.job.JobMessages.JobList;
+import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.ledger.ClusterRecord.OverrideFact;
@@ -136,8 +139,8 @@ class DrbdTest extends CommandTest {
     clusterIs(with(Standing.MEMBER, behind(), new ReplicaBehind(new ResourceId("disk"), ALICE, 8)));
 
     assertThat(run().hactl("drbd", "status").out())
-        .contains("the replica on alice fell behind")
-        .contains("the replica on bob fell behind");
+        .contains("the replica on alice was marked at")
+        .contains("the replica on bob was marked at");
   }
 
   @Test
@@ -316,5 +319,36 @@ class DrbdTest extends CommandTest {
     assertThat(resolveOutdated(asked, "--yes").code()).isEqualTo(ExitCode.OK);
     assertThat(asked).content().isEqualTo("cstate r0\nprimary --force r0\n");
     assertThat(orders()).hasSize(1);
+  }
+
+  @Test
+  void statusShowsALostNodeAsUnknown() throws Exception {
+    replicas(
+        "resource=r0 role=Primary disk=UpToDate peer=bob,Connecting,Unknown,DUnknown"
+            + " suspended=fencing",
+        Replica.asStale(
+            "resource=r0 role=Secondary disk=UpToDate peer=alice,Connected,Primary,UpToDate",
+            Replica.Staleness.UNREACHABLE));
+    Golden.check("drbd-frozen", allViews());
+  }
+
+  @Test
+  void statusNamesTheWaysOutIfAllReplicasAreMarked() throws Exception {
+    String alone =
+        Replica.asMarked(
+            "resource=r0 role=Secondary disk=UpToDate peer=peer,Connecting,Unknown,DUnknown");
+    replicas(alone, alone);
+    clusterIs(with(Standing.MEMBER, behind(), new ReplicaBehind(new ResourceId("disk"), ALICE, 8)));
+    Golden.check("drbd-all-marked", allViews());
+  }
+
+  private String allViews() {
+    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of()));
+    daemon().on(Endpoints.JOBS, _ -> new JobList(List.of()));
+    Run status = run().hactl("drbd", "status");
+    assertThat(status.code()).isEqualTo(ExitCode.CONDITION_FALSE);
+    return status.out()
+        + run().hactl("volume", "list").out()
+        + run().hactl("volume", "show", "disk").out();
   }
 }

@@ -31,11 +31,21 @@ final class ReplicaMetrics {
         families.gauge(
             "had_volume_resync_remaining_seconds",
             "The estimated time until a resynchronization ends.");
+    MetricFamily known =
+        families.gauge(
+            "had_volume_state_known", "1 if the state of the replica on this node is current.");
+    MetricFamily redundant =
+        families.gauge(
+            "had_volume_in_sync", "1 if all replicas are known to be in sync and writable.");
     Replica.all(new NodeAttributes(facts.attributes()))
         .values()
         .forEach(sides -> {
           for (Replica side : sides) {
-            if (side.node().equals(facts.node())) {
+            if (side.node().equals(facts.node()) && !side.device().isEmpty()) {
+              known.add(side.stale().isEmpty(), "resource", side.device());
+              redundant.add(sides.stream().allMatch(Replica::isHealthy), "resource", side.device());
+            }
+            if (side.node().equals(facts.node()) && side.stale().isEmpty()) {
               side(side, resources, connections);
               side.resync()
                   .ifPresent(

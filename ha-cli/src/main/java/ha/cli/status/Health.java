@@ -47,6 +47,9 @@ enum Health {
   }
 
   static Health of(Instance instance) {
+    if (instance.has(ResourceStatus.Caveat.FROZEN)) {
+      return BAD;
+    }
     if (instance.running().isPresent()) {
       return BUSY;
     }

@@ -53,7 +53,7 @@ record OverridesView(ClusterStatus status, Supplier<ZoneId> zone) {
           "ticket " + o.ticket() + (o.standby() ? " granted, on standby" : " granted to this site");
       case OperatorOverride.FenceWanted o -> "fence " + o.node();
       case OperatorOverride.ReplicaBehind o ->
-          o.resource() + " must not be promoted on " + o.node() + ": its replica is outdated";
+          o.resource() + " must not be promoted on " + o.node() + ": its replica may be outdated";
     };
   }
 

@@ -173,6 +173,9 @@ final class ResourcesView {
               Tone.BAD,
               hasError(resource) ? "blocked, see above" : "blocked: " + resource.blocked()));
     }
+    if (resource.instances().stream().anyMatch(i -> i.has(ResourceStatus.Caveat.NOT_MONITORED))) {
+      notes.add(Line.of(Tone.WARNING, "not monitored"));
+    }
     if (!resource.managed()) {
       notes.add(Line.of(Tone.WARNING, "unmanaged"));
     }
@@ -240,6 +243,9 @@ final class ResourcesView {
   }
 
   private static Line state(Instance instance) {
+    if (instance.has(ResourceStatus.Caveat.FROZEN)) {
+      return Line.of(Tone.BAD, "frozen");
+    }
     return switch (instance.state()) {
       case STOPPED -> Line.of(Tone.FAINT, "stopped");
       case STARTED -> Line.of("started");

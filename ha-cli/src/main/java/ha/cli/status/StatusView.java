@@ -68,10 +68,15 @@ public final class StatusView {
           down.since()
               .map(since -> " for " + Times.rough(Duration.between(since, status.at())))
               .orElse("");
+      boolean frozen = down.frozen().orElse(false);
       table.row(
           Line.of(Tone.BAD, "✖ ").plus(Tone.STRONG, down.service().value()),
-          Line.of(Tone.BAD, "down" + age),
-          Line.of(Tone.FAINT, down.node().map(node -> "last ran on " + node).orElse("")),
+          Line.of(Tone.BAD, (frozen ? "frozen" : "down") + age),
+          Line.of(
+              Tone.FAINT,
+              down.node()
+                  .map(node -> (frozen ? "cannot write on " : "last ran on ") + node)
+                  .orElse("")),
           down.needsAction()
               ? Line.of(Tone.BAD, "an administrator must act")
               : Line.of(Tone.WARNING, "automatic recovery in progress"));

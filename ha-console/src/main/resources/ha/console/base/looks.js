@@ -34,7 +34,10 @@ function downLook({ down = [] }) {
     names.length > 3
       ? counted(names.length, "service")
       : new Intl.ListFormat("en-GB").format(names);
-  return look("bad", `${who} ${names.length > 1 ? "are" : "is"} down`);
+  return look(
+    "bad",
+    `${who} ${names.length > 1 ? "are" : "is"} ${down.every((d) => d.frozen) ? "frozen" : "down"}`,
+  );
 }
 
 const STANDINGS = {
@@ -103,7 +106,10 @@ const DOING = {
 };
 
 /** @param {Instance} instance */
-export function instanceLook({ state, running }) {
+export function instanceLook({ state, running, caveat }) {
+  if (caveat === "FROZEN" && !running) return look("bad", "frozen");
+  if (caveat === "NOT_MONITORED" && !running)
+    return look(STATES[state].sign, `last seen ${STATES[state].words}`);
   return running
     ? look("busy", DOING[running.operation] ?? `in ${running.operation}`)
     : STATES[state];

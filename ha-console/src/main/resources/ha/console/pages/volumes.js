@@ -53,9 +53,13 @@ function VolumeTable({ status, open }) {
   return answered(asked, ([managed, replicated]) => {
     if (!managed.volumes.length) return nothing("The cluster has created no volumes.");
     const rows = managed.volumes.map(({ name, bytes, complete, replicas, verify: { last } }) => {
-      const current = replicated.volumes.find((v) => v.resource === name)?.current ?? [];
+      const { current = [], inSync = true } =
+        replicated.volumes.find((v) => v.resource === name) ?? {};
       const behind = replicas.map((r) => r.node).filter((node) => !current.includes(node));
       const instances = allResources(status).find((r) => nameOf(r) === name)?.instances ?? [];
+      const unknown =
+        !status.leader ||
+        instances.some((i) => i.state === "UNKNOWN" || i.caveat === "NOT_MONITORED");
       const buttons = ["Grow", "Verify", "Remove"].map((verb) =>
         dialogButton(verb, () => open({ verb, volume: name })),
       );
@@ -64,13 +68,18 @@ function VolumeTable({ status, open }) {
         `${Number((bytes / GIB).toFixed(2))} GiB`,
         !complete
           ? signed("doubtful", "incomplete")
-          : behind.length
-            ? signed("doubtful", `not known to be in sync on ${behind.join(", ")}`)
-            : signed("ok", "in sync"),
+          : instances.some((i) => i.caveat === "FROZEN")
+            ? signed("bad", "writes frozen")
+            : behind.length || !inSync
+              ? signed(
+                  "doubtful",
+                  behind.length ? `not known to be in sync on ${behind.join(", ")}` : "not in sync",
+                )
+              : signed("ok", "in sync"),
         instances
-          .filter((i) => i.state === "PROMOTED")
+          .filter((i) => i.state === "PROMOTED" && i.caveat !== "NOT_MONITORED")
           .map((i) => i.node)
-          .join(", ") || "none",
+          .join(", ") || (unknown ? "unknown" : "none"),
         last
           ? signed(
               last.differentBytes ? "bad" : "ok",

@@ -18,7 +18,7 @@ export function DownServices({ down }) {
   return el(
     "ul.problems.down",
     { "aria-label": "Services down" },
-    shown.map(({ service, since, node, needsAction }) =>
+    shown.map(({ service, since, node, needsAction, frozen }) =>
       el(
         "li",
         sign(needsAction ? "bad" : "busy"),
@@ -27,10 +27,10 @@ export function DownServices({ down }) {
           el(
             "strong",
             resourceLink(service),
-            since ? [" has been down for ", age(since)] : " is down",
+            since ? [` has been ${frozen ? "frozen" : "down"} for `, age(since)] : " is down",
           ),
           el("span", needsAction ? "An administrator must act" : "Automatic recovery in progress"),
-          node && el("span.faint", "last ran on ", nodeLink(node)),
+          node && el("span.faint", frozen ? "cannot write on " : "last ran on ", nodeLink(node)),
         ),
       ),
     ),
@@ -73,7 +73,13 @@ export function OutageTable({ outages, report }) {
           ended
             ? resumedOn
               ? { sign: "ok", words: `resumed on ${resumedOn}` }
-              : { sign: "off", words: "stopped or removed" }
+              : {
+                  sign: "off",
+                  words:
+                    item.outage.cause === "WRITES_FROZEN"
+                      ? "not seen to resume"
+                      : "stopped or removed",
+                }
             : { sign: item.planned ? "busy" : "bad", words: "still down" },
         ),
       ];

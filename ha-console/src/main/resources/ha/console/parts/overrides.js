@@ -46,7 +46,7 @@ function read(o) {
           resourceLink(o.resource),
           " cannot be promoted on ",
           nodeLink(o.node),
-          ", whose replica is out of date",
+          ", whose replica may be outdated",
         ],
       };
     case "ClusterShutdown":

@@ -11,7 +11,6 @@ import ha.api.FailoverReadiness;
 import ha.api.FencePeerRequest;
 import ha.api.Here;
 import ha.api.LastEnd;
-import ha.api.NodeAttributes;
 import ha.api.NodeNeeds;
 import ha.api.Order;
 import ha.api.OrderRequest;
@@ -32,7 +31,6 @@ import ha.daemon.api.replica.CurrentReplicas;
 import ha.daemon.api.replica.ReplicaHandler;
 import ha.daemon.api.request.LeaderlessRequests;
 import ha.daemon.api.request.OperatorRequestHandler;
-import ha.daemon.api.status.DependencyPairs;
 import ha.daemon.api.status.FenceHistoryBuilder;
 import ha.daemon.api.status.FenceView;
 import ha.daemon.api.status.HistoryHandler;
@@ -41,6 +39,7 @@ import ha.daemon.api.status.MetricFactsBuilder;
 import ha.daemon.api.status.StatusBuilder;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.PlanSummaries;
+import ha.daemon.api.view.ReplicaReports;
 import ha.daemon.api.whatif.FailoverCheck;
 import ha.daemon.api.whatif.WhatIfHandler;
 import ha.daemon.call.ApiCall;
@@ -48,6 +47,7 @@ import ha.daemon.call.ApiReply;
 import ha.daemon.call.Considered;
 import ha.daemon.controller.plan.Decider;
 import ha.daemon.controller.plan.PlanInputs;
+import ha.daemon.controller.state.DependencyPairs;
 import ha.model.NodeName;
 import ha.model.definition.AccessRole;
 import ha.model.definition.Definitions;
@@ -176,7 +176,7 @@ final class RequestDispatcher {
     } else if (endpoint.equals(Endpoints.METRIC_FACTS)) {
       return new MetricFactsBuilder(s).build();
     } else if (endpoint.equals(Endpoints.ATTRIBUTES)) {
-      return new NodeAttributes(s.record().attributes());
+      return new ReplicaReports(s).attributes();
     } else if (endpoint.equals(Endpoints.VOLUMES)) {
       return new CurrentReplicas(s).all();
     } else if (endpoint.equals(Endpoints.MANAGED_VOLUMES)) {

@@ -42,7 +42,9 @@ public record Outage(
     NO_QUORUM,
     /** It was stopped for a move, restart, standby, shutdown or configuration change. */
     PLANNED_STOP,
-    FENCE_TEST;
+    FENCE_TEST,
+    /** It ran, but a volume that it depends on completed no writes. From format 6 on. */
+    WRITES_FROZEN;
 
     /** Whether this is a planned interruption and not a failure. */
     public boolean isPlanned() {
@@ -72,6 +74,11 @@ public record Outage(
         Optional.empty(),
         Optional.empty(),
         Optional.empty());
+  }
+
+  /** Whether the service kept running but could not write. */
+  public boolean frozen() {
+    return cause == Cause.WRITES_FROZEN;
   }
 
   public boolean ongoing() {
@@ -110,6 +117,7 @@ public record Outage(
       case RECOVERY -> "it was stopped on " + node + " to recover " + detail;
       case NO_QUORUM -> "it was stopped because " + node + " lost quorum";
       case PLANNED_STOP -> "planned stop on " + node + more;
+      case WRITES_FROZEN -> "writes were frozen on " + node + more;
       case FENCE_TEST -> "fence test of " + node;
     };
   }

@@ -4,6 +4,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -53,6 +54,8 @@ public final class OutageUpdate {
     ResourceId service = change.service();
     switch (change) {
       case ServiceChange.Running c -> running(c);
+      case ServiceChange.Frozen c -> freeze(c);
+      case ServiceChange.Thawed c -> thaw(service, c.at(), c.resumed());
       case ServiceChange.Down c ->
           begin(Outage.open(service, c.cause(), c.node(), shortened(c.detail()), c.at()));
       case ServiceChange.Stopped c -> {
@@ -108,11 +111,42 @@ public final class OutageUpdate {
     place(service, change.nodes(), change.at());
   }
 
-  /** A failure during a planned interruption ends that interruption, and begins a new outage. */
+  /** The service keeps its placement. A repeated change has no effect. */
+  private void freeze(ServiceChange.Frozen change) {
+    ResourceId service = change.service();
+    OutageLog.Service known = services.get(service);
+    if (known == null
+        || !known.nodes().contains(change.node())
+        || ongoing.containsKey(service)
+        || (change.ended().isPresent() && !change.at().isAfter(known.changedAt()))) {
+      return;
+    }
+    begin(
+        Outage.open(
+            service,
+            Outage.Cause.WRITES_FROZEN,
+            change.node(),
+            shortened(change.detail()),
+            change.at()));
+    place(service, known.nodes(), Collections.max(List.of(known.changedAt(), change.at())));
+    change.ended().ifPresent(at -> thaw(service, at, true));
+  }
+
+  private void thaw(ResourceId service, Instant at, boolean resumed) {
+    Outage open = ongoing.get(service);
+    if (open != null && open.frozen()) {
+      end(service, at, Optional.of(open.node()).filter(_ -> resumed));
+      place(service, nodes(service), ended.getLast().ended().orElseThrow());
+    }
+  }
+
+  /** A new outage replaces a freeze, and a failure replaces a planned interruption. */
   private void begin(Outage outage) {
     ResourceId service = outage.service();
     Outage open = ongoing.get(service);
-    if (open != null && (!open.cause().isPlanned() || outage.cause().isPlanned())) {
+    if (open != null
+        && !open.frozen()
+        && (!open.cause().isPlanned() || outage.cause().isPlanned())) {
       return;
     }
     OutageLog.Service known = services.get(service);

@@ -4,6 +4,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** A change in the state of a service that the leader has observed. */
 public sealed interface ServiceChange {
@@ -25,4 +26,12 @@ public sealed interface ServiceChange {
 
   /** The service is no longer configured. */
   record Removed(ResourceId service, Instant at) implements ServiceChange {}
+
+  /** The service runs but cannot write; {@code ended} is present for a past freeze. Format 6. */
+  record Frozen(
+      ResourceId service, Instant at, NodeName node, String detail, Optional<Instant> ended)
+      implements ServiceChange {}
+
+  /** The freeze is over, or can no longer be observed if {@code resumed} is false. Format 6. */
+  record Thawed(ResourceId service, Instant at, boolean resumed) implements ServiceChange {}
 }

@@ -69,7 +69,8 @@ public final class DrbdResolveCommand implements Callable<Integer> {
     Session session = runner.session();
     NodeName here = session.here();
     List<Replica> sides =
-        Replica.all(session.ask(Endpoints.ATTRIBUTES)).getOrDefault(resource.value(), List.of());
+        Replica.lastReported(session.ask(Endpoints.ATTRIBUTES))
+            .getOrDefault(resource.value(), List.of());
     Replica own = side(sides, here);
     side(sides, keep);
     if (here.equals(keep)) {

@@ -3,6 +3,7 @@ package ha.cli.command.drbd;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.Replica;
+import ha.api.ReplicaProblems;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
@@ -12,11 +13,15 @@ import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
+import ha.model.message.Fix;
+import ha.model.message.ProblemKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -28,29 +33,41 @@ import picocli.CommandLine.Command;
         "Show the state of each DRBD volume on every node. Exits with code 3 if a volume is not in"
             + " sync.")
 public record DrbdStatusCommand(Context context) implements Callable<Integer> {
-  private static final String UP_TO_DATE = "UpToDate";
 
   @Override
   public Integer call() {
     Session session = new Session(context);
     SortedMap<String, List<Replica>> all = Replica.all(session.ask(Endpoints.ATTRIBUTES));
     ClusterStatus status = session.status();
-    context.show(all, page -> volumes(page, all, status));
+    // A mark also matters while no replica of its volume is running.
+    SortedMap<String, List<Replica>> shown = new TreeMap<>(all);
+    for (OverrideFact fact : status.overrides()) {
+      if (fact.override() instanceof ReplicaBehind mark) {
+        shown.putIfAbsent(mark.resource().value(), List.of());
+      }
+    }
+    context.show(all, page -> volumes(page, shown, status));
     boolean whole =
-        all.entrySet().stream()
+        shown.entrySet().stream()
             .allMatch(e ->
-                e.getValue().stream().allMatch(DrbdStatusCommand::isWhole)
+                e.getValue().stream().allMatch(Replica::isHealthy)
                     && behind(e.getKey(), status).isEmpty());
     return whole ? ExitCode.OK : ExitCode.CONDITION_FALSE;
   }
 
-  private static void volumes(
-      Page page, SortedMap<String, List<Replica>> all, ClusterStatus status) {
+  private void volumes(Page page, SortedMap<String, List<Replica>> all, ClusterStatus status) {
     if (all.isEmpty()) {
       page.remark("No agent reports a replicated volume.");
     }
     all.forEach((resource, sides) -> {
-      page.heading(resource + " (" + sides.getFirst().device() + ")");
+      page.heading(
+          resource
+              + sides.stream()
+                  .map(Replica::device)
+                  .filter(device -> !device.isEmpty())
+                  .findFirst()
+                  .map(device -> " (" + device + ")")
+                  .orElse(""));
       Table table = new Table(Table.KEEP, Table.KEEP, Table.KEEP, 1);
       sides.forEach(side -> table.row(row(side)));
       table.onto(page, 2);
@@ -59,7 +76,16 @@ public record DrbdStatusCommand(Context context) implements Callable<Integer> {
   }
 
   private static Line[] row(Replica side) {
-    Tone disk = isWell(side.disk()) ? Tone.GOOD : Tone.BAD;
+    if (side.stale().isPresent()) {
+      Line unknown = Line.of(Tone.WARNING, "unknown");
+      return new Line[] {
+        Line.of(Tone.STRONG, side.node().value()),
+        unknown,
+        unknown,
+        Line.of(Tone.FAINT, side.stale().get().text())
+      };
+    }
+    Tone disk = Replica.isHealthyDisk(side.disk()) && !side.marked() ? Tone.GOOD : Tone.BAD;
     String peers =
         side.peers().stream()
             .map(p -> "to " + p.name() + ": " + p.connection() + peerDisk(p))
@@ -82,20 +108,7 @@ public record DrbdStatusCommand(Context context) implements Callable<Integer> {
     return peer.isConnected() ? ", " + peer.disk() + " there" : "";
   }
 
-  private static boolean isWhole(Replica side) {
-    return isWell(side.disk())
-        && side.suspended().isEmpty()
-        && !side.peers().isEmpty()
-        && side.peers().stream().allMatch(p -> p.isConnected() && isWell(p.disk()));
-  }
-
-  /** A client of the others, such as a tie-breaker, is to have no disk. */
-  private static boolean isWell(String disk) {
-    return disk.equals(UP_TO_DATE) || disk.equals("Client");
-  }
-
-  private static void findings(
-      Page page, String resource, List<Replica> sides, ClusterStatus status) {
+  private void findings(Page page, String resource, List<Replica> sides, ClusterStatus status) {
     Optional<String> split = Replica.splitBrain(sides);
     if (split.isPresent()) {
       page.add(Line.of(Tone.BAD, "  ✖ "), split.get());
@@ -106,7 +119,20 @@ public record DrbdStatusCommand(Context context) implements Callable<Integer> {
                   ", where NODE is the node whose data you want to keep; the other node's changes"
                       + " will be lost"));
     }
-    if (sides.size() == 1 && sides.getFirst().isOutdated()) {
+    ResourceId id = new ResourceId(resource);
+    for (Replica side : sides) {
+      if (side.isFrozen()) {
+        page.add(
+            Line.of(Tone.BAD, "  ✖ "),
+            new ReplicaProblems.WritesFrozen(id, side.node(), side.freezeCause()).text());
+      }
+      if (side.hasHangingDisk()) {
+        problem(page, new ReplicaProblems.DiskNotResponding(id, side.node()));
+      }
+    }
+    var blocked = ReplicaProblems.AllReplicasMarked.of(id, sides).filter(_ -> split.isEmpty());
+    blocked.ifPresent(kind -> problem(page, kind));
+    if (blocked.isEmpty() && sides.size() == 1 && sides.getFirst().isOutdated()) {
       NodeName node = sides.getFirst().node();
       page.add(
           Line.of(Tone.WARNING, "  ▲ "),
@@ -120,15 +146,30 @@ public record DrbdStatusCommand(Context context) implements Callable<Integer> {
               .plus(Tone.COMMAND, "hactl drbd resolve " + resource + " --keep " + node)
               .plus(" (on " + node + ")"));
     }
-    behind(resource, status)
-        .forEach(active ->
-            page.add(
-                Line.of(Tone.WARNING, "  ▲ "),
-                "the replica on "
-                    + ((ReplicaBehind) active.override()).node()
-                    + " fell behind "
-                    + Times.ago(active.since(), status.at())
-                    + " and is not promoted until it has caught up"));
+    List<OverrideFact> marks = behind(resource, status);
+    marks.forEach(mark -> page.add(Line.of(Tone.WARNING, "  ▲ "), markText(mark, status)));
+    if (!marks.isEmpty()) {
+      page.add(
+          Line.of("    "),
+          split.isPresent()
+              ? "A mark does not show which data to keep: each replica has writes that the other"
+                  + " lacks."
+              : "A marked replica may lack writes, and is not promoted until it has synchronized.");
+    }
+  }
+
+  private String markText(OverrideFact mark, ClusterStatus status) {
+    return "the replica on %s was marked at %s (%s)%s"
+        .formatted(
+            ((ReplicaBehind) mark.override()).node(),
+            Times.minute(mark.since(), context.zone()),
+            Times.ago(mark.since(), status.at()),
+            mark.reason().isEmpty() ? "" : ": " + mark.reason());
+  }
+
+  private static void problem(Page page, ProblemKind kind) {
+    page.add(Line.of(Tone.BAD, "  ✖ "), kind.text());
+    page.add(Line.of("    do: "), Line.of(Tone.COMMAND, Fix.text(kind.fixes())));
   }
 
   private static List<OverrideFact> behind(String resource, ClusterStatus status) {

@@ -34,7 +34,8 @@ final class VmView {
       Optional<Integer> cpus,
       List<VmDisk> disks,
       List<String> macAddresses,
-      Optional<String> file) {
+      Optional<String> file,
+      Optional<ResourceStatus.Caveat> caveat) {
 
     static VmSummary of(ClusterVm vm) {
       Optional<VmDefinition> definition = vm.config().definition();
@@ -49,10 +50,20 @@ final class VmView {
           definition.map(VmDefinition::cpus),
           vm.config().disks().stream().map(path -> VmDisk.of(path, vm.volumes())).toList(),
           definition.map(VmDefinition::macAddresses).orElse(List.of()),
-          vm.config().file());
+          vm.config().file(),
+          vm.status().stream()
+              .flatMap(status -> status.instances().stream())
+              .flatMap(instance -> instance.caveat().stream())
+              .findFirst());
     }
 
     private Line stateLine() {
+      if (caveat.isPresent()) {
+        return switch (caveat.get()) {
+          case FROZEN -> Line.of(Tone.BAD, "frozen");
+          case NOT_MONITORED -> Line.of(Tone.WARNING, "last seen running");
+        };
+      }
       if (migratingTo.isPresent()) {
         return Line.of(
             Tone.WARNING,

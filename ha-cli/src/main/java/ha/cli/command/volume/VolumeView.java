@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Shows the managed volumes, and the DRBD volumes that were created manually. */
 final class VolumeView {
@@ -34,11 +35,31 @@ final class VolumeView {
    * One volume, also as JSON.
    *
    * @param managed absent if the volume was created manually
-   * @param replicas those that are running on online nodes
+   * @param replicas those that are running or may be running
    * @param job the job that is working on it
    */
   record VolumeStatus(
       ResourceId name, Optional<ManagedVolume> managed, List<Replica> replicas, Optional<Job> job) {
+    private String nodes(Predicate<Replica> test) {
+      return Phrases.list(replicas.stream().filter(test).map(Replica::node).toList());
+    }
+
+    private boolean hasUnknown() {
+      return replicas.stream().anyMatch(replica -> replica.stale().isPresent());
+    }
+
+    private boolean isDisconnected() {
+      return replicas.stream()
+          .flatMap(replica -> replica.peers().stream())
+          .anyMatch(peer -> !peer.isConnected());
+    }
+
+    private String primary() {
+      return hasUnknown() && replicas.stream().noneMatch(Replica::isPrimary)
+          ? "unknown"
+          : nodes(Replica::isPrimary);
+    }
+
     Line state() {
       Optional<Replica.Resync> resync =
           replicas.stream().flatMap(replica -> replica.resync().stream()).findFirst();
@@ -52,12 +73,24 @@ final class VolumeView {
         return Line.of(Tone.WARNING, creating ? "being created" : "incomplete");
       } else if (replicas.isEmpty()) {
         return Line.of("stopped");
+      } else if (replicas.stream().anyMatch(Replica::isFrozen)) {
+        return Line.of(Tone.BAD, "writes frozen" + (isDisconnected() ? ", not connected" : ""));
+      } else if (replicas.stream().anyMatch(Replica::hasHangingDisk)) {
+        return Line.of(Tone.BAD, "disk hangs on " + nodes(Replica::hasHangingDisk));
       } else if (Replica.splitBrain(replicas).isPresent()) {
         return Line.of(Tone.BAD, "split brain");
       } else if (diskless.isPresent()) {
         return Line.of(Tone.BAD, "no disk on " + diskless.get().node());
       } else if (resync.isPresent()) {
         return Line.of(Tone.WARNING, resync.get().text());
+      } else if (hasUnknown()) {
+        return Line.of(
+            Tone.WARNING,
+            (isDisconnected() ? "not connected, " : "")
+                + "unknown on "
+                + nodes(replica -> replica.stale().isPresent()));
+      } else if (replicas.stream().anyMatch(Replica::marked)) {
+        return Line.of(Tone.WARNING, "not replicated, marked on " + nodes(Replica::marked));
       } else if (replicas.size() < 2 || !replicas.stream().allMatch(Replica::isInSync)) {
         return Line.of(Tone.WARNING, "not replicated");
       }
@@ -103,12 +136,7 @@ final class VolumeView {
           Line.of(managed.map(known -> Sizes.rounded(known.bytes())).orElse("-")),
           Line.of(managed.map(ManagedVolume::device).orElse("(manual)")),
           Line.of(managed.flatMap(ManagedVolume::fileSystem).map(VolumeView::mount).orElse("-")),
-          Line.of(
-              Phrases.list(
-                  volume.replicas().stream()
-                      .filter(Replica::isPrimary)
-                      .map(Replica::node)
-                      .toList())),
+          Line.of(volume.primary()),
           volume
               .state()
               .plus(
@@ -150,11 +178,15 @@ final class VolumeView {
           Line.of(replica.map(Replica::disk).orElse("")),
           Line.of(
               Tone.FAINT,
-              Phrases.list(
-                  replica.stream()
-                      .flatMap(one -> one.peers().stream())
-                      .map(Replica.Peer::connection)
-                      .toList())));
+              replica
+                  .flatMap(Replica::stale)
+                  .map(Replica.Staleness::text)
+                  .orElse(
+                      Phrases.list(
+                          replica.stream()
+                              .flatMap(one -> one.peers().stream())
+                              .map(Replica.Peer::connection)
+                              .toList()))));
     }
     table.onto(page, 2);
   }

@@ -88,7 +88,7 @@ record MigrationCheck(ApiView view, Definitions definitions, Decider decider, Pr
 
   private Stream<ResourceId> staleVolumes(NodeName node) {
     return new CurrentReplicas(view)
-        .all().volumes().stream()
+        .lastReported().volumes().stream()
             .filter(volume -> volume.nodes().contains(node) && !volume.current().contains(node))
             .map(volume -> new ResourceId(volume.resource()));
   }

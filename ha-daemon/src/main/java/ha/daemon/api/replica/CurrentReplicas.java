@@ -5,17 +5,29 @@ import ha.api.Replica;
 import ha.api.ReplicatedVolumes;
 import ha.api.ReplicatedVolumes.Volume;
 import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.ReplicaReports;
 import ha.model.ResourceId;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
 import ha.model.snapshot.Standing;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
 
 /** Which replicas have all of their volume's data, by what their agents say and the record. */
 public record CurrentReplicas(ApiView situation) {
 
   public ReplicatedVolumes all() {
+    return of(new ReplicaReports(situation).all());
+  }
+
+  /** Also trusts old reports of members, so that a volume without a monitor can still move. */
+  public ReplicatedVolumes lastReported() {
+    return of(Replica.all(new NodeAttributes(situation.record().attributes())));
+  }
+
+  private ReplicatedVolumes of(SortedMap<String, List<Replica>> replicas) {
     return new ReplicatedVolumes(
-        Replica.all(new NodeAttributes(situation.record().attributes())).entrySet().stream()
+        replicas.entrySet().stream()
             .map(volume -> volume(volume.getKey(), volume.getValue()))
             .toList());
   }
@@ -29,9 +41,16 @@ public record CurrentReplicas(ApiView situation) {
         sides.stream().map(Replica::node).toList(),
         heard.stream()
             .filter(side -> side.isUpToDate() && Replica.splitBrain(sides).isEmpty())
-            .filter(side -> !isBehind(resource, side) && getsAllWrites(side, heard))
+            .filter(side ->
+                !isBehind(resource, side)
+                    && getsAllWrites(
+                        side,
+                        sides.stream()
+                            .filter(other -> heard.contains(other) || other.stale().isPresent())
+                            .toList()))
             .map(Replica::node)
-            .toList());
+            .toList(),
+        Optional.of(sides.stream().allMatch(Replica::isHealthy)));
   }
 
   private boolean isBehind(String resource, Replica side) {
@@ -41,6 +60,11 @@ public record CurrentReplicas(ApiView situation) {
 
   /** A disk that is cut off from who writes goes on calling itself up to date. */
   private static boolean getsAllWrites(Replica side, List<Replica> sides) {
+    if (!side.isPrimary()
+        && !side.isInSync()
+        && sides.stream().anyMatch(other -> other.stale().isPresent())) {
+      return false; // The replica whose state is unknown may be writing.
+    }
     long writers = sides.stream().filter(other -> !other.equals(side) && other.isPrimary()).count();
     return side.peers().stream().filter(p -> p.isConnected() && p.role().equals("Primary")).count()
         >= writers;

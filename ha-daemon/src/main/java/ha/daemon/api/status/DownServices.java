@@ -1,12 +1,14 @@
 package ha.daemon.api.status;
 
 import ha.api.ClusterStatus.DownService;
+import ha.api.ReplicaProblems;
 import ha.api.StatusProblem;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.CurrentState;
 import ha.daemon.api.view.QuorumProblems;
 import ha.model.outage.Outage;
 import ha.model.plan.Problem.Severity;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +17,8 @@ import java.util.stream.Collectors;
 
 /** Lists the services that are down, and decides whether each will recover automatically. */
 record DownServices(ApiView situation, List<StatusProblem> problems) {
+  private static final Duration LONG_FREEZE = Duration.ofMinutes(1);
+
   List<DownService> all() {
     List<StatusProblem> blockers =
         problems.stream()
@@ -36,7 +40,9 @@ record DownServices(ApiView situation, List<StatusProblem> problems) {
     List<DownService> down = new ArrayList<>();
     for (Outage outage : CurrentState.openOutages(situation)) {
       boolean needsAction =
-          (stuck && !waitingForPower.contains(outage.service().base()))
+          (outage.frozen()
+                  ? staysFrozen(outage)
+                  : stuck && !waitingForPower.contains(outage.service().base()))
               || blocked.contains(outage.service().base())
               || general.stream().anyMatch(problem -> blocks(problem, outage));
       if (needsAction || !outage.cause().isPlanned()) {
@@ -45,10 +51,20 @@ record DownServices(ApiView situation, List<StatusProblem> problems) {
                 outage.service(),
                 Optional.of(outage.began()),
                 Optional.of(outage.node()),
-                needsAction));
+                needsAction,
+                Optional.of(outage.frozen())));
       }
     }
     return down;
+  }
+
+  /** Fencing ends a freeze within seconds, although the leader may have nothing left to plan. */
+  private boolean staysFrozen(Outage outage) {
+    return outage.duration(situation.at()).compareTo(LONG_FREEZE) > 0
+        || problems.stream()
+            .anyMatch(p ->
+                p.is(ReplicaProblems.DiskNotResponding.class)
+                    && p.node().equals(Optional.of(outage.node())));
   }
 
   /** A failed fence can also block services that depend on those of its node. */

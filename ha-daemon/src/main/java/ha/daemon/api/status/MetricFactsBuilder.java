@@ -6,6 +6,7 @@ import ha.api.MetricFacts.NodePreference;
 import ha.api.MetricFacts.RunTime;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.CurrentState;
+import ha.daemon.api.view.ReplicaReports;
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -91,6 +92,7 @@ public final class MetricFactsBuilder {
     situation.record().attributes().forEach((node, said) -> add(said, node, all));
     // What is said here is on record only while somebody leads.
     add(situation.own().attributes(), situation.self(), all);
+    all.forEach(new ReplicaReports(situation)::correct);
     return all;
   }
 

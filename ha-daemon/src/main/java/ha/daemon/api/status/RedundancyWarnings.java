@@ -128,7 +128,12 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
   private StatusProblem degraded(NodeName node, OperationRecord look) {
     ResourceId base = new ResourceId(look.resource().base());
     String resync =
-        Replica.of(situation.record().attributes(), base, node)
+        Replica.of(
+                node.equals(situation.self()) && situation.leader().isEmpty()
+                    ? Map.of(node, situation.own().attributes())
+                    : situation.record().attributes(),
+                base,
+                node)
             .flatMap(Replica::resync)
             .map(r -> "; " + r.text())
             .orElse("");

@@ -6,7 +6,9 @@ import ha.api.ResourceStatus.Instance;
 import ha.api.ResourceStatus.Kind;
 import ha.api.ResourceStatus.State;
 import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.CurrentState;
 import ha.daemon.api.view.InstanceStates;
+import ha.daemon.controller.plan.PausedMonitors;
 import ha.daemon.controller.state.DaemonAbsence;
 import ha.daemon.controller.state.InFlight;
 import ha.daemon.controller.state.NodeReport;
@@ -25,6 +27,8 @@ import ha.model.definition.ResourceDefinition.Group;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.ledger.ClusterRecord.FailureFact;
 import ha.model.ledger.ClusterRecord.TimeoutFact;
+import ha.model.outage.Outage;
+import ha.model.outage.OutageLog;
 import ha.model.plan.Problem;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.Standing;
@@ -52,9 +56,14 @@ final class ResourceTree {
   /** A node that does not report is not known to be off; where nobody leads that is any other. */
   private final boolean mayRunUnseen;
 
+  private final OutageLog outages;
+  private final PausedMonitors paused;
+
   ResourceTree(ApiView situation, Definitions definitions) {
     this.situation = situation;
     this.definitions = definitions;
+    outages = CurrentState.of(situation).outages();
+    paused = new PausedMonitors(definitions);
     situation.reports().forEach((node, report) -> nodes.add(instances(node, report)));
 
     mayRunUnseen =
@@ -134,6 +143,7 @@ final class ResourceTree {
     for (Map<String, List<Instance>> onNode : nodes) {
       onNode.getOrDefault(primitive.id().value(), List.of()).stream()
           .map(one -> mine.promotable() ? asPromotable(one) : one)
+          .map(one -> withCaveat(one, primitive.id()))
           .forEach(instances::add);
     }
     instances.addAll(kept(primitive));
@@ -197,6 +207,17 @@ final class ResourceTree {
       }
     });
     return found;
+  }
+
+  private Instance withCaveat(Instance one, ResourceId service) {
+    NodeName node = one.node().orElseThrow();
+    Outage outage = outages.ongoing().get(service);
+    boolean frozen = outage != null && outage.frozen() && outages.nodes(service).contains(node);
+    if (!one.state().runs() || !(frozen || paused.include(service, node, situation.record()))) {
+      return one;
+    }
+    var caveat = frozen ? ResourceStatus.Caveat.FROZEN : ResourceStatus.Caveat.NOT_MONITORED;
+    return new Instance(one.id(), one.node(), one.state(), one.running(), Optional.of(caveat));
   }
 
   private static Instance asPromotable(Instance one) {

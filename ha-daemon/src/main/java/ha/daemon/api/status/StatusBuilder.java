@@ -19,6 +19,8 @@ import ha.daemon.api.view.CurrentState;
 import ha.daemon.api.view.QuorumProblems.ElectionInProgress;
 import ha.daemon.api.view.QuorumProblems.FencingFailed;
 import ha.daemon.api.view.QuorumProblems.FencingPeer;
+import ha.daemon.api.view.ReplicaReports;
+import ha.daemon.api.view.WrongVolumes;
 import ha.daemon.controller.plan.EffectiveConfig;
 import ha.daemon.controller.state.DaemonAbsence;
 import ha.daemon.controller.state.DeferredAction;
@@ -168,6 +170,7 @@ public record StatusBuilder(ApiView situation) {
       // Without a leader, changes are not recorded.
       all.putAll(situation.own().attributes());
     }
+    new ReplicaReports(situation).correct(name, all);
     SortedMap<String, String> plain = LastingAttributes.plain(all);
     plain.keySet().removeIf(attribute -> attribute.startsWith(INTERNAL_ATTRIBUTE));
     return plain;
@@ -234,6 +237,10 @@ public record StatusBuilder(ApiView situation) {
     situation
         .leading()
         .ifPresent(l -> all.addAll(JobProblems.of(situation.record(), l.members().keySet())));
+    situation
+        .definitions()
+        .ifPresent(d -> all.addAll(WrongVolumes.problems(d, situation.record())));
+    VolumeProblems.addTo(all, situation);
     all.addAll(AlertFailures.problems(situation));
     all.addAll(HostWarnings.problems(situation));
     all.addAll(new HardwareReadings(situation).problems());

@@ -1,5 +1,6 @@
 package ha.daemon.api.view;
 
+import ha.daemon.controller.plan.FrozenServices;
 import ha.daemon.controller.state.FailureRules;
 import ha.model.ResourceId;
 import ha.model.Role;
@@ -22,8 +23,8 @@ import java.util.stream.Collectors;
 
 /**
  * The cluster state for reports. A node without a leader cannot write to the log, so this adds what
- * it has observed since: lost nodes, failed fence attempts and stopped services. No decision may
- * use it.
+ * it has observed since: lost nodes, failed fence attempts, and stopped or frozen services. No
+ * decision may use it.
  */
 public final class CurrentState {
   /** A daemon that has just started needs up to this time to hear the other nodes. */
@@ -53,10 +54,24 @@ public final class CurrentState {
     for (LedgerEntry entry : neverHeard(view, record)) {
       record = record.apply(position, entry);
     }
-    List<ServiceChange> stopped = stoppedHere(view, record);
-    return stopped.isEmpty()
+    record = with(record, frozenHere(view, record), view);
+    return with(record, stoppedHere(view, record), view);
+  }
+
+  private static ClusterRecord with(
+      ClusterRecord record, List<ServiceChange> changes, ApiView view) {
+    return changes.isEmpty()
         ? record
-        : record.apply(position, new LedgerEntry.ServicesChanged(view.at(), stopped));
+        : record.apply(record.position(), new LedgerEntry.ServicesChanged(view.at(), changes));
+  }
+
+  private static List<ServiceChange> frozenHere(ApiView view, ClusterRecord record) {
+    var attributes = new TreeMap<>(record.attributes());
+    attributes.put(view.self(), view.own().attributes());
+    return view.definitions()
+        .filter(_ -> FrozenServices.mayExist(view.format(), record, attributes))
+        .map(definitions -> new FrozenServices(definitions).changes(record, attributes, view.at()))
+        .orElse(List.of());
   }
 
   /** Members that this daemon has waited for since it started. */

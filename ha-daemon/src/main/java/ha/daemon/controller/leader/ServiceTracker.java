@@ -2,6 +2,7 @@ package ha.daemon.controller.leader;
 
 import ha.daemon.blackbox.FormerEnd;
 import ha.daemon.controller.event.Step;
+import ha.daemon.controller.plan.FrozenServices;
 import ha.daemon.controller.state.ControllerView;
 import ha.daemon.controller.state.FailureRules;
 import ha.daemon.controller.state.InFlight;
@@ -49,6 +50,7 @@ final class ServiceTracker {
   private static final int CHANGES_PER_ENTRY = 200;
 
   private final boolean enabled;
+  private final int format;
   private final SortedMap<NodeName, MemberState> members;
   private final PendingEntries entries;
   private final Supplier<Plan> plan;
@@ -69,6 +71,12 @@ final class ServiceTracker {
   /** The failed service for which an earlier plan began to stop a service. */
   private final Map<ResourceId, ResourceId> stoppingFor = new HashMap<>();
 
+  /** Freezes are checked once for each position of the log. */
+  private long freezesCheckedAt = -1;
+
+  /** By revision; only the current one is kept. */
+  private final Map<Long, FrozenServices> frozenServices = new HashMap<>();
+
   /** An operation that has just ended: when it took effect, and why it was planned. */
   private record Trigger(Instant at, String reason) {}
 
@@ -78,6 +86,7 @@ final class ServiceTracker {
       PendingEntries entries,
       Supplier<Plan> plan) {
     this.enabled = format >= OutageLog.FORMAT;
+    this.format = format;
     this.members = members;
     this.entries = entries;
     this.plan = plan;
@@ -136,7 +145,24 @@ final class ServiceTracker {
     for (int i = 0; i < CHECKS_PER_TICK && unchecked.hasNext(); i++) {
       observe(unchecked.next(), Optional.empty(), view, step);
     }
+    observeFreezes(view, step);
     write(step);
+  }
+
+  private void observeFreezes(ControllerView view, Step step) {
+    ClusterRecord record = view.record();
+    if (freezesCheckedAt == record.position().index()) {
+      return;
+    }
+    freezesCheckedAt = record.position().index();
+    if (FrozenServices.mayExist(format, record, record.attributes())) {
+      long revision = record.revision().orElseThrow().number();
+      frozenServices.keySet().retainAll(Set.of(revision));
+      unwritten.addAll(
+          frozenServices
+              .computeIfAbsent(revision, _ -> new FrozenServices(view.definitions()))
+              .changes(record, record.attributes(), step.wall()));
+    }
   }
 
   /** Changes are collected, because each entry costs every member a write to its disk. */

@@ -1,6 +1,7 @@
 package ha.daemon.controller.member;
 
 import ha.agents.executor.OperationRequest;
+import ha.api.Replica;
 import ha.daemon.controller.event.ControllerMessage;
 import ha.daemon.controller.event.ControllerMessage.Change;
 import ha.daemon.controller.event.CoreEffect;
@@ -18,6 +19,7 @@ import ha.daemon.controller.state.OperationNote;
 import ha.daemon.controller.state.OrphanTracker;
 import ha.daemon.controller.state.OrphanedResource;
 import ha.daemon.controller.state.ResultText;
+import ha.daemon.controller.state.WriteFreeze;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -309,6 +311,11 @@ public final class LocalNode {
     if (attributes.isNews(set.attribute(), set.value())) {
       attributes.say(set.attribute(), set.value(), ++version);
       changed(new Change.AttributeSet(version, set.attribute(), set.value()), step);
+      if (set.attribute().startsWith(Replica.PREFIX)) {
+        WriteFreeze.update(self, set.attribute(), attributes.all(), step.wall())
+            .map(e -> new CoreEvent.AttributeSet(e.getKey(), Optional.of(e.getValue())))
+            .ifPresent(freeze -> attribute(freeze, step));
+      }
     }
   }
 

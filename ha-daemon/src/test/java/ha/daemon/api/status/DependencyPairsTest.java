@@ -6,6 +6,7 @@ import ha.api.Dependencies;
 import ha.api.Dependencies.Dependency;
 import ha.api.Endpoints;
 import ha.daemon.api.HandlerScene;
+import ha.daemon.controller.state.DependencyPairs;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package ha.daemon.api.status;
+package ha.daemon.controller.state;
 
 import ha.api.Dependencies;
 import ha.api.Dependencies.Dependency;

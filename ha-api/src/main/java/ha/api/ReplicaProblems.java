@@ -1,0 +1,114 @@
+package ha.api;
+
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.message.Fix;
+import ha.model.message.ProblemKind;
+import java.util.List;
+import java.util.Optional;
+
+/** Problems of replicated volumes. */
+public interface ReplicaProblems {
+  /** A promoted volume completes no writes. */
+  record WritesFrozen(ResourceId resource, NodeName node, String cause) implements ProblemKind {
+    @Override
+    public String text() {
+      return "writes to %s are frozen on %s: %s".formatted(resource, node, cause);
+    }
+
+    @Override
+    public String next() {
+      return "the services that use the volume hang until this cause is resolved";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          Fix.hactl("drbd", "status")
+              .after("fix any fencing or disk problem first; for details, run"));
+    }
+  }
+
+  /** The backing disk of a replica neither completes nor fails its requests. */
+  record DiskNotResponding(ResourceId resource, NodeName node) implements ProblemKind {
+    @Override
+    public String text() {
+      return "the disk of %s on %s does not respond".formatted(resource, node);
+    }
+
+    @Override
+    public String next() {
+      return "its requests wait until the disk responds or the kernel reports an error";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          Fix.run("journalctl", "-k")
+              .after("check the disk and its controller; on " + node + ", run"),
+          Fix.hactl("fence", "now", node)
+              .after(
+                  "if services stay frozen and another node has up-to-date replicas of all volumes,"
+                      + " restart them there with"));
+    }
+
+    @Override
+    public boolean needsAction() {
+      return true;
+    }
+  }
+
+  /** A volume cannot be promoted, because every available replica may lack writes. */
+  record AllReplicasMarked(ResourceId resource) implements ProblemKind {
+    /** The problem, if it applies. A replica without a disk is not available. */
+    public static Optional<AllReplicasMarked> of(ResourceId resource, List<Replica> sides) {
+      List<Replica> available =
+          sides.stream()
+              .filter(side -> !side.disk().equals("Diskless") && !side.disk().equals("Client"))
+              .toList();
+      boolean mayBeInUse =
+          sides.stream()
+              .anyMatch(side ->
+                  side.stale().isPresent()
+                      || side.isPrimary()
+                      || side.peers().stream().anyMatch(peer -> peer.role().equals("Primary")));
+      // Replicas that have connected lose their marks automatically.
+      boolean recovering =
+          available.stream()
+              .anyMatch(side ->
+                  side.resync().isPresent()
+                      || side.peers().stream()
+                          .anyMatch(peer -> peer.isConnected() && peer.disk().equals("UpToDate")));
+      return available.isEmpty()
+              || mayBeInUse
+              || recovering
+              || !available.stream().allMatch(Replica::marked)
+          ? Optional.empty()
+          : Optional.of(new AllReplicasMarked(resource));
+    }
+
+    @Override
+    public String text() {
+      return resource
+          + " cannot be promoted: every available replica is marked as possibly outdated";
+    }
+
+    @Override
+    public String next() {
+      return "it is promoted when the replicas have connected and synchronized";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          Fix.advice("bring the other node back, with its disk and its replication link"),
+          Fix.hactl("drbd", "resolve", resource, "--keep", "NODE")
+              .after("to continue with the data of NODE, which may lose writes, run"));
+    }
+
+    @Override
+    public boolean needsAction() {
+      return true;
+    }
+  }
+}
