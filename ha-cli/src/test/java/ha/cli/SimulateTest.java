@@ -239,6 +239,34 @@ class SimulateTest {
   }
 
   @Test
+  void removedResourcesStopInOrderAndTheirSecretsAreMasked() throws IOException {
+    String empty = "cluster: {name: test, fencing: false}\nnodes: {alice: {links: [127.0.0.1]}}\n";
+    String resources =
+"""
+resources:
+  store: {agent: 'ocf:test:store', with: {password: CANARY}}
+  guest: {agent: dummy, depends-on: store}
+""";
+    Definitions before = YamlReader.definitionsIn("a.yaml", empty + resources).orElseThrow();
+    Snapshot running =
+        new LookAhead(before, Instant.EPOCH, _ -> new TreeMap<>()).settled(WhatIf.allUp(before));
+    Path state =
+        Files.writeString(
+            directory.resolve("before.json"),
+            Json.text(new ClusterSituation(Instant.EPOCH, 1, before, running)));
+    Path file = Files.writeString(directory.resolve("empty.yaml"), empty);
+    Path saved = directory.resolve("after.json");
+
+    Run run =
+        simulate("-f", file.toString(), "--snapshot", state.toString(), "--save", saved.toString());
+
+    assertThat(run.out()).containsPattern("1 +alice +stop guest.*\n.*stop store +after 1");
+    assertThat(saved).content().contains("<masked>").doesNotContain("CANARY");
+    assertThat(simulate("--snapshot", saved.toString()).out())
+        .endsWith(run.out().substring(run.out().indexOf("Changes")));
+  }
+
+  @Test
   void aSavedSituationHasNoSecretsAndProducesTheSamePlan() throws IOException {
     String text =
         """

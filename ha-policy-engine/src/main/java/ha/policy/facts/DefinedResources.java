@@ -73,12 +73,12 @@ public final class DefinedResources {
     orphan.makeOrphan();
     orphan.children.forEach(Resource::makeOrphan);
     facts.resources.add(orphan);
-    facts.haveFenceDevice |= orphan.isFenceDevice();
     orphan.primitives().forEach(primitive -> retire(facts, primitive));
     return orphan;
   }
 
   private static void retire(DecisionFacts facts, Resource orphan) {
+    facts.haveFenceDevice |= orphan.isFenceDevice();
     ConnectionReader.link(facts, orphan);
     if (facts.options.stopOrphanResources()) {
       Reason gone =

@@ -144,16 +144,19 @@ public final class FormerOrderings {
         graph.facts.primitives.stream()
             .filter(r -> r.removedFrom.filter(former.facts.definitions::equals).isPresent())
             .toList();
-    for (Resource used : removed) {
-      for (ResourceId user : implicit.users(used.base())) {
-        // Otherwise the user would be restarted again and again.
-        graph.order(
-            graph.actions(used, "stop"),
-            graph.actions(instances.getOrDefault(user, List.of()), "start"),
-            Flag.GIVES_WAY);
+    removed.stream().filter(r -> r.managed).forEach(this::holdUsers);
+    awaitProbes(removed);
+  }
+
+  /** A user that started before the removed resource has stopped would be restarted endlessly. */
+  private void holdUsers(Resource used) {
+    for (ResourceId user : implicit.users(used.base())) {
+      for (Action start : graph.actions(instances.getOrDefault(user, List.of()), "start")) {
+        graph.actions(used, "stop").stream()
+            .filter(stop -> stop.node == start.node)
+            .forEach(stop -> graph.order(stop, start, Flag.GIVES_WAY, Flag.NEEDS_FIRST_DONE));
       }
     }
-    awaitProbes(removed);
   }
 
   private void order(Action first, Action then, boolean mandatory) {
