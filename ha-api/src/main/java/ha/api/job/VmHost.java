@@ -31,12 +31,23 @@ public record VmHost(
    * The parts of a request that a node must check.
    *
    * @param hypervisor absent: Xen in a dom0, otherwise KVM
+   * @param cpuModel the model that the user requested
    */
   public record VmQuery(
       Optional<HypervisorType> hypervisor,
       Optional<DiskImage> image,
       Optional<String> iso,
-      boolean cloudInit) {}
+      boolean cloudInit,
+      Optional<String> cpuModel) {
+    /** A query that leaves the CPU model to the cluster. */
+    public VmQuery(
+        Optional<HypervisorType> hypervisor,
+        Optional<DiskImage> image,
+        Optional<String> iso,
+        boolean cloudInit) {
+      this(hypervisor, image, iso, cloudInit, Optional.empty());
+    }
+  }
 
   /**
    * The hypervisor's own report.

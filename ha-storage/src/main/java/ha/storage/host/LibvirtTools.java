@@ -3,6 +3,7 @@ package ha.storage.host;
 import ha.api.job.VmHost.HypervisorFacts;
 import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
+import ha.storage.vm.CpuModels;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,20 +21,48 @@ record LibvirtTools(StorageTools tools) {
   private static final Pattern TOTAL_KIB = Pattern.compile("MemTotal: *(\\d{1,15})");
   private static final Pattern AVAILABLE_KIB = Pattern.compile("MemAvailable: *(\\d{1,15})");
 
-  HypervisorFacts facts(HypervisorType type) throws IOException, InterruptedException {
+  /** Only the {@code candidates} among the CPU models are verified, because each costs a call. */
+  HypervisorFacts facts(HypervisorType type, List<String> candidates)
+      throws IOException, InterruptedException {
     String capabilities =
         virsh("domcapabilities", "--virttype=" + type.text(), "--arch=x86_64", "--machine=q35");
     String memory = tools.host().read("/proc/meminfo").orElse("");
+    List<String> models = new ArrayList<>();
+    for (String model : StorageTools.found(USABLE_CPU, capabilities).toList()) {
+      if (!candidates.contains(model) || acceptsCpu(type, model)) {
+        models.add(model);
+      }
+    }
     return new HypervisorFacts(
         words(virsh("list", "--all", "--name")),
         StorageTools.found(MACHINE, capabilities)
             .findFirst()
             .orElseThrow(() -> new IOException("virsh domcapabilities reports no machine type")),
-        StorageTools.found(USABLE_CPU, capabilities).toList(),
+        models,
         StorageTools.sum(TOTAL_KIB, memory) << 10,
         StorageTools.sum(AVAILABLE_KIB, memory) << 10,
         StorageTools.sum(GUEST_KIB, virsh("domstats", "--balloon", "--list-active", "--nowait"))
             << 10);
+  }
+
+  /**
+   * QEMU decides which models are listed as usable. A start or migration is checked against
+   * libvirt's own definition of the model, which can require more features.
+   */
+  private boolean acceptsCpu(HypervisorType type, String model) throws InterruptedException {
+    return tools.succeeds(
+        "sh",
+        "-c",
+        "printf %s \"$0\" | \"$@\"",
+        CpuModels.element(model),
+        "virsh",
+        "--connect=qemu:///system",
+        "hypervisor-cpu-compare",
+        "--error",
+        "--file=/dev/stdin",
+        "--virttype=" + type.text(),
+        "--arch=x86_64",
+        "--machine=q35");
   }
 
   /** QEMU does not notice that a block device has grown. Xen does. */

@@ -6,6 +6,7 @@ import ha.api.job.VmHost.VmQuery;
 import ha.model.NodeName;
 import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
+import ha.storage.vm.CpuModels;
 import ha.storage.vm.NewDomain;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -36,7 +37,11 @@ record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
     } else if (!missing.contains(LIBVIRT)) {
       try {
         facts =
-            Optional.of(type == HypervisorType.XEN ? xen() : new LibvirtTools(tools).facts(type));
+            Optional.of(
+                type == HypervisorType.XEN
+                    ? xen()
+                    : new LibvirtTools(tools)
+                        .facts(type, query.cpuModel().map(List::of).orElse(CpuModels.PREFERRED)));
       } catch (IOException e) {
         problem = Optional.of(String.valueOf(e.getMessage()));
       }

@@ -16,6 +16,7 @@ import ha.model.message.Fix;
 import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.NetworkBridges;
+import ha.storage.vm.CpuModels;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,14 +29,6 @@ import java.util.regex.Pattern;
 
 /** Checks the two nodes of a new VM, and chooses virtual hardware that both of them support. */
 final class VmHosts {
-  /** The most capable first. The models without TSX also run after a microcode update. */
-  private static final List<String> CPU_MODELS =
-      List.of(
-          ("Icelake-Server-noTSX Cascadelake-Server-noTSX Skylake-Server-noTSX-IBRS EPYC-Milan"
-                  + " EPYC-Rome EPYC-IBPB EPYC Skylake-Client-noTSX-IBRS Broadwell-noTSX-IBRS"
-                  + " Haswell-noTSX-IBRS IvyBridge-IBRS SandyBridge-IBRS Westmere-IBRS Westmere"
-                  + " Nehalem Opteron_G3 qemu64 kvm64")
-              .split(" ", -1));
 
   private static final Pattern NUMBER = Pattern.compile("\\d{1,6}");
 
@@ -137,7 +130,7 @@ final class VmHosts {
       return "";
     }
     List<String> common = common(facts.values().stream().map(HypervisorFacts::cpuModels).toList());
-    return vm.cpuModel().map(List::of).orElse(CPU_MODELS).stream()
+    return vm.cpuModel().map(List::of).orElse(CpuModels.PREFERRED).stream()
         .filter(common::contains)
         .findFirst()
         .orElseThrow(() ->

@@ -74,7 +74,7 @@ public record NewDomain(
       <vcpu>%d</vcpu>
       <os><type arch='x86_64' machine='%s'>hvm</type><boot dev='hd'/><boot dev='cdrom'/></os>
       <features><acpi/><apic/></features>
-      <cpu mode='custom' match='exact'><model fallback='forbid'>%s</model></cpu>
+      %s
       <clock offset='utc'/>
       <devices>
         <disk type='block' device='disk'>
@@ -101,7 +101,7 @@ public record NewDomain(
             memoryMib,
             cpus,
             machineType,
-            cpuModel,
+            CpuModels.element(cpuModel),
             disk,
             readOnlyDisks(),
             bridge,
