@@ -13,4 +13,7 @@ import java.util.Optional;
  * @param reason why, in the operator's words
  */
 public record ApplyRequest(
-    String file, String yaml, boolean dryRun, Optional<Long> base, String reason) {}
+    String file, String yaml, boolean dryRun, Optional<Long> base, String reason) {
+  /** The {@code file} of a change to a resource that the user named, as in {@code vm remove}. */
+  public static final String EDITED = "<edited>";
+}

@@ -49,6 +49,12 @@ public record PlanSummary(
     this(steps, downtime, risks, List.of());
   }
 
+  /** The same with further predicted failures. */
+  public PlanSummary withFailures(List<String> more) {
+    return new PlanSummary(
+        steps, downtime, risks, Stream.concat(failures.stream(), more.stream()).toList(), warnings);
+  }
+
   /** The same with further risks, before the others. */
   public PlanSummary with(List<String> more) {
     return new PlanSummary(

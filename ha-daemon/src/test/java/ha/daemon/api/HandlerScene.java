@@ -17,6 +17,7 @@ import ha.daemon.call.ApiEffect;
 import ha.daemon.call.ApiReply;
 import ha.daemon.call.Considered;
 import ha.daemon.call.Lane;
+import ha.daemon.controller.state.FormerConfigurations;
 import ha.daemon.controller.state.InFlight;
 import ha.daemon.controller.state.LeaderView;
 import ha.daemon.controller.state.NodeReport;
@@ -74,6 +75,7 @@ public abstract class HandlerScene {
   protected Optional<Definitions> inForce = definitions();
   protected Set<NodeName> members = Set.of(ALICE, BOB);
   protected List<OperationRecord> onAlice = List.of(started());
+  protected List<OperationRecord> onBob = List.of();
   private long numbers;
 
   @BeforeEach
@@ -109,6 +111,7 @@ public abstract class HandlerScene {
   protected ApiView leadingIn(int format) {
     TreeMap<NodeName, NodeReport> reports = new TreeMap<>();
     members.forEach(m -> reports.put(m, NodeReport.EMPTY));
+    reports.replace(BOB, new NodeReport(0, onBob, List.of(), new TreeMap<>(), false, List.of()));
     reports.put(
         ALICE, new NodeReport(1, onAlice, runningOnAlice, new TreeMap<>(), false, List.of()));
     return new ApiView(
@@ -118,7 +121,15 @@ public abstract class HandlerScene {
         inForce,
         new Term(1),
         Optional.of(ALICE),
-        Optional.of(new LeaderView(new Term(1), plan, reports, true, Set.of(), List.of())),
+        Optional.of(
+            new LeaderView(
+                new Term(1),
+                plan,
+                reports,
+                true,
+                Set.of(),
+                List.of(),
+                new FormerConfigurations(HandlerScene::read))),
         NodeReport.EMPTY,
         new QuorumStatus(true, 2, 2, 3, "2 nodes agree", Optional.empty()),
         new TreeMap<>(),

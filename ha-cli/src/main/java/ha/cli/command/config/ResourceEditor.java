@@ -1,6 +1,7 @@
 package ha.cli.command.config;
 
 import ha.api.ApiError.Kind;
+import ha.api.ApplyRequest;
 import ha.api.RequestError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -17,8 +18,6 @@ import java.util.Optional;
 
 /** Changes one resource in the current configuration, and applies the result. */
 public record ResourceEditor(Context context, RequestOptions options, PreviewOptions preview) {
-  /** The file name of the edited configuration in diffs and errors. */
-  private static final String LABEL = "<edited>";
 
   /** A change of the text. */
   @FunctionalInterface
@@ -43,7 +42,7 @@ public record ResourceEditor(Context context, RequestOptions options, PreviewOpt
   /** Applies an edited text of the current revision, and returns the exit code. */
   public int applyText(
       Revision current, String text, String summary, boolean alwaysAsk, Runnable committed) {
-    DefinitionsFile file = new DefinitionsFile(LABEL, text);
+    DefinitionsFile file = new DefinitionsFile(ApplyRequest.EDITED, text);
     ApplyRunner runner = new ApplyRunner(context, options, preview, Optional.of(current.number()));
     String reason = summary + (options.reason().isEmpty() ? "" : ": " + options.reason());
     try {

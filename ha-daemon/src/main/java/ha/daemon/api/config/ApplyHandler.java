@@ -18,6 +18,7 @@ import ha.daemon.controller.leader.RedefinedFailures;
 import ha.daemon.controller.plan.Decider;
 import ha.membership.agreement.Build;
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.definition.AlertDefinition;
 import ha.model.definition.Definitions;
 import ha.model.definition.FenceDeviceDefinition;
@@ -26,6 +27,7 @@ import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Removal;
 import ha.model.ledger.Revision;
 import ha.model.message.Fix;
+import ha.model.volume.ResyncRates;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
 import ha.model.yaml.syntax.Finding;
@@ -90,6 +92,16 @@ public final class ApplyHandler {
             .map(d -> planned(d, s, decider))
             .orElse(PlanSummary.EMPTY)
             .with(undone.stream().map(Finding::message).toList());
+    List<Finding> omitted = new ArrayList<>();
+    if (s.definitions().isPresent() && read.definitions().isPresent()) {
+      RemovalWarnings removals =
+          new RemovalWarnings(s.definitions().get(), read.definitions().get());
+      if (!request.file().equals(ApplyRequest.EDITED)) {
+        omitted.addAll(removals.omitted(s.record().volumes()));
+      }
+      findings.addAll(omitted);
+      findings.addAll(removals.lostDependencies(id -> keepsRunning(id, plan, s)));
+    }
     ApplyAnswer answer =
         new ApplyAnswer(base, findings, diff, plan, Optional.empty(), Optional.empty());
     if (request.dryRun() && answer.valid()) {
@@ -98,7 +110,7 @@ public final class ApplyHandler {
           diff.isEmpty()
               ? List.of()
               : FailoverCheck.warnings(NodeChanges.newcomers(s, next), next, s, decider);
-      return asking(answer, next, warnings, s, decider);
+      return asking(answer, next, warnings, omitted, s, decider);
     }
     if (!answer.valid() || diff.isEmpty()) {
       return Considered.answered(answer);
@@ -107,6 +119,11 @@ public final class ApplyHandler {
         entries(request.yaml(), read.definitions().orElseThrow(), author, request.reason(), s);
     return new Considered.ToRecord(
         entries, true, (cursor, record) -> recorded(answer, request.yaml(), cursor, record));
+  }
+
+  private static boolean keepsRunning(ResourceId id, PlanSummary plan, ApiView s) {
+    return s.reports().values().stream().anyMatch(report -> ResourceChanges.mayRun(id, report))
+        && plan.downtime().stream().noneMatch(down -> down.resource().base().equals(id.value()));
   }
 
   /** The log entries for a configuration that a job has edited. */
@@ -175,7 +192,12 @@ public final class ApplyHandler {
 
   /** What nodes lack is a risk while it is new, and else only said again. */
   private static Considered asking(
-      ApplyAnswer answer, Definitions next, List<String> warnings, ApiView s, Decider decider) {
+      ApplyAnswer answer,
+      Definitions next,
+      List<String> warnings,
+      List<Finding> omitted,
+      ApiView s,
+      Decider decider) {
     SortedMap<NodeName, NodeNeeds> needs = ResourcePrerequisites.of(next, s, decider);
     SortedMap<NodeName, NodeNeeds> already =
         s.definitions()
@@ -186,7 +208,10 @@ public final class ApplyHandler {
         answers -> {
           MissingPrerequisites unmet = new MissingPrerequisites(next, needs, answers);
           PlanSummary plan = unmet.replanned(answer.plan(), s, decider, d -> planned(next, s, d));
-          return answer.with(unmet.findings(), unmet.in(plan, already).withWarnings(warnings));
+          List<String> failures = omitted.stream().map(Finding::message).toList();
+          return answer.with(
+              unmet.findings(),
+              unmet.in(plan, already).withWarnings(warnings).withFailures(failures));
         });
   }
 
@@ -214,6 +239,11 @@ public final class ApplyHandler {
         Build.REDFISH,
         next.fenceDevices().values().stream().anyMatch(FenceDeviceDefinition::isRedfish),
         "the fence agent 'redfish'",
+        s);
+    requireFormat(
+        Build.REPLICA_SAFETY,
+        ResyncRates.areSetIn(next),
+        "'resync-min-rate' or 'resync-max-rate'",
         s);
     requireFormat(Build.ALERTS, !next.alerts().isEmpty(), "'alerts'", s);
     requireFormat(

@@ -219,7 +219,7 @@ final class ResourceChanges {
     return warnings;
   }
 
-  private static boolean mayRun(ResourceId id, NodeReport report) {
+  static boolean mayRun(ResourceId id, NodeReport report) {
     return InstanceState.of(
             report.history().stream()
                 .filter(op -> op.resource().base().equals(id.value()))
