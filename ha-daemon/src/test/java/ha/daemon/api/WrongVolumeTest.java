@@ -2,14 +2,22 @@ package ha.daemon.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.ApplyRequest;
+import ha.api.Endpoints;
+import ha.daemon.call.ApiReply;
+import ha.daemon.controller.plan.PlanInputs;
 import ha.model.ResourceId;
+import ha.model.json.Json;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ownership.VolumeOwnership;
+import ha.model.snapshot.OcfExitCode;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
+import ha.policy.Scheduler;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -52,6 +60,45 @@ class WrongVolumeTest extends HandlerScene {
           .extracting(conflict -> conflict.resource().value())
           .isEqualTo(wrong ? List.of("test") : List.of());
     }
+  }
+
+  @Test
+  void onlyANewConflictIsRefused() {
+    String wrong = BASE + vm("test", "spare", "/dev/drbd100");
+    configure(BASE);
+    assertThat(preview(wrong).body())
+        .contains("wrong-volume", "belongs to the volume shop-disk, but its own volume is spare");
+    configure(wrong);
+    assertThat(preview(wrong + "  db: {agent: dummy}\n").succeeded()).isTrue();
+    assertThat(reply(call(Endpoints.STATUS, "", "", leading())).body())
+        .contains("resource-on-wrong-volume");
+  }
+
+  @Test
+  void aVmOnTheWrongVolumeIsNeitherStartedNorStopped() {
+    configure(BASE + vm("test", "web", "/dev/drbd101"));
+    assertThat(isPlaced()).isTrue();
+    configure(BASE + vm("test", "web", "/dev/drbd100"));
+    assertThat(isPlaced()).isFalse();
+    onAlice = List.of(started(), Ended.well("test", "xen", "start", 2, OcfExitCode.OK));
+    assertThat(isPlaced()).isTrue();
+  }
+
+  private boolean isPlaced() {
+    return PlanInputs.of(inForce.orElseThrow(), record, leading().leading().orElseThrow(), AT)
+        .decide(Scheduler::decide)
+        .placement()
+        .stream()
+        .anyMatch(place -> place.resource().value().equals("test") && place.role().isActive());
+  }
+
+  private ApiReply preview(String yaml) {
+    return reply(
+        call(
+            Endpoints.APPLY,
+            "",
+            Json.text(new ApplyRequest("new.yaml", yaml, true, Optional.empty(), "")),
+            leading()));
   }
 
   private void configure(String yaml) {
