@@ -1,10 +1,10 @@
 package ha.daemon.runtime;
 
-import ha.model.Incarnation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.membership.ledger.Durable;
+import ha.model.Incarnation;
 import ha.model.ResourceId;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord.OverrideFact;
@@ -24,7 +24,7 @@ class RestoredBootstrapTest {
   @Test
   void neverStartsWithoutTheRestoredMarks(@TempDir Path directory) throws Exception {
     Durable empty = Durable.fresh(new Incarnation(1));
-Files.writeString(
+    Files.writeString(
         directory.resolve("cluster.yaml"),
         "cluster: {name: test, fencing: false}\nnodes: {alice: {links: [127.0.0.1]}}\n");
     NodeConfig config =

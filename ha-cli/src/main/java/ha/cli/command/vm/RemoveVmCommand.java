@@ -137,7 +137,7 @@ final class RemoveVmCommand implements Callable<Integer> {
     }
   }
 
-  /** A removed resource has no constraints, so its volume could be demoted while it stops. */
+  /** An older leader stops a removed VM without its constraints, and could demote its volume. */
   private int stop(RequestRunner runner, List<ResourceId> volumes) {
     Order stop = new Order.TargetRoleOrder(name, Role.STOPPED, Optional.empty(), options.reason());
     if (!deleteDisks) {
