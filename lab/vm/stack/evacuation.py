@@ -5,7 +5,7 @@ import time
 from nslab.sensors import Part, Sensors
 from stack import layout, records, vm_faults
 from stack.machine import LabError
-from stack.scenarios import scenario, writes
+from stack.scenarios import ANY_HOSTS, scenario, writes
 from stack.volume_faults import PATIENCE
 from stack.xen_tutorial import VM, Run
 
@@ -41,4 +41,4 @@ def evacuation(run: Run) -> None:
     apply(original)
 
 
-scenario("kvm-evacuation", "apart")(evacuation)
+scenario("kvm-evacuation", "apart", ANY_HOSTS)(evacuation)

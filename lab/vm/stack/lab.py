@@ -67,22 +67,28 @@ def definitions(variant=MISSION):
 
 
 class Lab:
+    machine_type = Machine
+
     def __init__(self, say):
         layout.RUN.mkdir(parents=True, exist_ok=True)
         self.say = say
         self.variant = None  # what the nodes run, once they do
-        self.nodes = {name: Machine(name) for name in layout.NODES}
+        self.nodes = {name: self.machine_type(name) for name in layout.NODES}
         self.alice, self.bob = self.nodes.values()
 
     # --- what is between the nodes --------------------------------------------------------------------
 
     def start_wire(self):
+        self.launch_wire("stack.wire")
+        self.wait("the wire", lambda: self.tell_wire("restore all"), 10)
+
+    @staticmethod
+    def launch_wire(module):
         with open(layout.RUN / "wire.log", "ab") as log:
             subprocess.Popen(
-                [sys.executable, "-B", "-m", "stack.wire"], cwd=layout.HERE, stdin=subprocess.DEVNULL,
-                stdout=log, stderr=log, start_new_session=True,
+                [sys.executable, "-B", "-m", module], cwd=layout.HERE, stdin=subprocess.DEVNULL,
+                stdout=log, stderr=log, start_new_session=True, env={**os.environ, "LAB": str(layout.LAB), "PYTHONPATH": str(layout.HERE.parent)},
             )
-        self.wait("the wire", lambda: self.tell_wire("restore all"), 10)
 
     @staticmethod
     def tell_wire(command):
@@ -319,14 +325,14 @@ class Lab:
         """
         here = node.directory / "api.sock"
         relay = subprocess.Popen(
-            ["socat", f"UNIX-LISTEN:{here},fork,unlink-early,mode=600", f"TCP:127.0.0.1:{layout.port('api', node.name)}"],
+            ["socat", f"UNIX-LISTEN:{here},fork,unlink-early,mode=600", "TCP:%s:%d" % node.address("api")],
             stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
         )
         try:
             while not here.exists() and relay.poll() is None:
                 time.sleep(0.05)
             done = subprocess.run(
-                [layout.PROJECT / "bin/hactl", *shlex.split(words)], timeout=timeout, text=True, stdin=subprocess.DEVNULL,
+                [node.hactl, *shlex.split(words)], timeout=timeout, text=True, stdin=subprocess.DEVNULL,
                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                 env={**os.environ, "HACTL_SOCKET": str(here), "HACTL_ANSWER": "90s"},
             )

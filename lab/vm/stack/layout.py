@@ -5,9 +5,10 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent.parent
 PROJECT = HERE.parent.parent
-LAB = Path(os.environ.get("LAB", "/var/tmp/ha-lab"))
+LAB = Path(os.environ.get("LAB", "/var/tmp/ha-lab")).resolve()
 IMAGE = LAB / "image"
 RUN = LAB / "run"
+NODE_KEY = LAB / "node-key"
 
 # All on loopback; another base for a second lab beside the first.
 BASE = int(os.environ.get("LAB_PORTS", "23000"))

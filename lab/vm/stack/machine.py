@@ -43,6 +43,11 @@ class Machine:
         self.directory.mkdir(parents=True, exist_ok=True)
         self.more_disks = []  # files that the host sees as /dev/vdc, /dev/vdd, ...
         self.xen = True  # otherwise it boots Linux alone, for KVM
+        self.hactl = layout.PROJECT / "bin/hactl"  # runs outside the host
+
+    def address(self, use):
+        """The address and port at which the lab reaches the host's "exec" or "api" service."""
+        return "127.0.0.1", layout.port(use, self.name)
 
     # --- disks --------------------------------------------------------------------------------------
 
@@ -186,11 +191,11 @@ class Machine:
             "mc_setbmc 0x20\nmc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02\n"
             "sel_enable 0x20 1000 0x0a\nmc_enable 0x20\n" + healthy_sensors(self.directory)
         )
+        self.launch_bmc(["ipmi_sim", "-n", "-c", self.directory / "lan.conf", "-f", self.directory / "emulator", "-s", state])
+
+    def launch_bmc(self, command):
         with open(self.directory / "bmc.log", "ab") as log:
-            process = subprocess.Popen(
-                ["ipmi_sim", "-n", "-c", self.directory / "lan.conf", "-f", self.directory / "emulator", "-s", state],
-                stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True,
-            )
+            process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True)
         (self.directory / "bmc.pid").write_text(str(process.pid))
 
     def ipmi(self, *words, timeout=20):
@@ -216,7 +221,7 @@ class Machine:
     def run(self, script, timeout=120):
         """Runs a script in it; what it said and its exit code, None if it did not answer."""
         try:
-            with socket.create_connection(("127.0.0.1", layout.port("exec", self.name)), timeout=5) as port:
+            with socket.create_connection(self.address("exec"), timeout=5) as port:
                 port.settimeout(timeout)
                 port.sendall(f"{script}\n#END\n".encode())
                 said = b""
@@ -236,7 +241,7 @@ class Machine:
 
     def follow(self, since="all"):
         """Writes down what it logs, from its start on or from now, until it is off: it keeps no log of its own."""
-        with socket.create_connection(("127.0.0.1", layout.port("exec", self.name)), timeout=5) as port:
+        with socket.create_connection(self.address("exec"), timeout=5) as port:
             port.settimeout(None)
             port.sendall(f"exec journalctl -f -n {since} -o short-precise\n#END\n".encode())
             with open(self.directory / "journal", "ab") as log:

@@ -78,4 +78,4 @@ def kvm_power_failure(run: Run) -> None:
 
 
 scenarios.scenario("xen-power-failure")(xen_power_failure)
-scenarios.scenario("kvm-power-failure", "apart")(kvm_power_failure)
+scenarios.scenario("kvm-power-failure", "apart", scenarios.ANY_HOSTS)(kvm_power_failure)

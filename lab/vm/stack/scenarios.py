@@ -11,19 +11,21 @@ HOME = {"mail": "alice", "web": "bob"}  # what the definitions prefer; build may
 
 
 class Scenario:
-    def __init__(self, name, action, part):
-        self.name, self.action, self.part = name, action, part
+    def __init__(self, name, action, part, hosts):
+        self.name, self.action, self.part, self.hosts = name, action, part, hosts
         self.what = action.__doc__.strip().splitlines()[0]
 
 
 ALL = []
+EMULATED, STOCK = ("emulated",), ("stock",)  # the kinds of host on which a scenario can run
+ANY_HOSTS = EMULATED + STOCK
 
 
-def scenario(name, part=""):
+def scenario(name, part="", hosts=EMULATED):
     """Part "core" is the shorter run; "apart" is run by its name only."""
 
     def add(action):
-        ALL.append(Scenario(name, action, part))
+        ALL.append(Scenario(name, action, part, hosts))
         return action
 
     return add

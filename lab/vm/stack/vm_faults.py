@@ -5,7 +5,7 @@ from collections.abc import Callable
 
 from stack import layout, records
 from stack.machine import LabError, Machine
-from stack.scenarios import is_up_again, scenario, writes
+from stack.scenarios import ANY_HOSTS, EMULATED, is_up_again, scenario, writes
 from stack.vm_tutorial import RECORDS_OFFSET, follow_page
 from stack.volume_faults import PATIENCE, await_health
 from stack.xen_tutorial import VM, Run, check_records
@@ -136,4 +136,4 @@ FAULTS: list[Callable[[Run], None]] = [
     xen_cancel,
 ]
 for fault in FAULTS:
-    scenario(fault.__name__.replace("_", "-"), "apart")(fault)
+    scenario(fault.__name__.replace("_", "-"), "apart", EMULATED if fault is xen_cancel else ANY_HOSTS)(fault)

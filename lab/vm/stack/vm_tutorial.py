@@ -8,7 +8,8 @@ import tutorial
 from stack import layout, records
 from stack.lab import DOMAIN, EMULATION, Lab
 from stack.machine import LabError, Machine
-from stack.scenarios import scenario
+from stack.scenarios import ANY_HOSTS, scenario
+from stack.stock import GUESTS, StockLab
 from stack.xen_tutorial import TIMEOUT, VM, Run, boot_fresh_hosts, check_records, execute, perform, read_steps
 
 PAGE = layout.PROJECT / "docs/TUTORIAL-VM.md"
@@ -17,7 +18,7 @@ RECORDS_OFFSET = 16 << 20  # the second partition of the image from lab/vm/build
 SUBSTITUTIONS = {
     "/dev/sdb": "/dev/vdc",
     "--memory 4G --cpus 2 --disk 40G": "--memory 192M --cpus 1 --disk 32M",
-    "~/.ssh/id_ed25519.pub": str(layout.IMAGE.parent / "node-key.pub"),
+    "~/.ssh/id_ed25519.pub": f"{layout.NODE_KEY}.pub",
     "+10G": "+8M",
 }
 
@@ -33,13 +34,25 @@ fence-devices:
 """
 
 
+def stock_substitutions(guest: str) -> dict[str, str]:
+    return SUBSTITUTIONS | {
+        "/dev/sdb": "/dev/vda",
+        "/var/tmp/debian.qcow2": f"/mnt/{guest}.qcow2",
+        "--memory 4G --cpus 2 --disk 40G": f"{GUESTS[guest]} --hypervisor qemu",
+    }
+
+
 def create_cluster(lab: Lab, xen: bool, prepared: bool) -> None:
+    if isinstance(lab, StockLab):
+        init_and_join(lab)
+        return
     libvirt = "" if xen else "systemctl enable --now virtlogd.socket libvirtd; virsh domcapabilities >/dev/null"
     lab.together(lambda node: node.must(f"rm -r ~root/.ssh /etc/ssh/ssh_known_hosts\n{libvirt}", TIMEOUT))
     if prepared:
         lab.together(lambda node: node.must(f"cat >/etc/had/cluster.yaml <<'END'\n{CLUSTER}END"))
         lab.start_daemons()
     else:
+        lab.together(lambda node: node.must("rm -r /etc/had/*"))  # the image's cluster key
         init_and_join(lab)
 
 
@@ -59,10 +72,10 @@ def init_and_join(lab: Lab) -> None:
 
 
 def write_answers(node: Machine) -> None:
-    """Removes the image's cluster key, and writes the answers that a user would type."""
+    """Writes the answers that a user would type."""
     node.must(
         f"""set -e
-        mv /etc/had/secrets/{node.name}-bmc bmc-password; rm -r /etc/had/*
+        (umask 077; echo {layout.BMC_PASSWORD} >bmc-password)
         printf 'bmc-address: 10.0.9.{layout.number(node.name)}\\nbmc-password-file: %s\\n' ~/bmc-password >answers.yaml
         """,
         TIMEOUT,
@@ -86,8 +99,12 @@ def create_on_emulated_xen(lab: Lab, command: tutorial.Command) -> None:
 
 
 def follow_page(run: Run, xen: bool) -> None:
-    steps = read_steps(PAGE, SUBSTITUTIONS)
-    boot_fresh_hosts(run.lab, xen)
+    if isinstance(run.lab, StockLab):
+        steps = read_steps(PAGE, stock_substitutions(run.lab.guest))
+        run.lab.boot_fresh_hosts()
+    else:
+        steps = read_steps(PAGE, SUBSTITUTIONS)
+        boot_fresh_hosts(run.lab, xen)
     for step in steps:
         if isinstance(step, tutorial.Command):
             run.say(f"{step.host}# {step.text}")
@@ -115,5 +132,5 @@ def xen_vm_tutorial(run: Run) -> None:
     follow_page(run, xen=True)
 
 
-scenario("vm-kvm")(kvm_tutorial)
+scenario("vm-kvm", hosts=ANY_HOSTS)(kvm_tutorial)
 scenario("vm-xen")(xen_vm_tutorial)

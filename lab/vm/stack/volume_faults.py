@@ -32,17 +32,17 @@ def remove(lab: Lab, volume: str) -> None:
         raise LabError(f"a node was fenced while {volume} was removed")
 
 
+def is_healthy(lab: Lab) -> bool:
+    """True if the VM writes to a volume that is in sync and has one Primary."""
+    if not writes(VM):
+        return False
+    state = lab.nodes[records.latest(VM).node].run(f"drbdsetup events2 --now {VOLUME}", timeout=30)[1]
+    return bool(state.count("role:Primary") == 1 and state.count("disk:UpToDate") == 2)
+
+
 def await_health(run: Run) -> str:
-    """Waits until the VM writes to a volume that is in sync and has one Primary, and returns the VM's node."""
-    lab = run.lab
-
-    def is_healthy() -> bool:
-        if not writes(VM):
-            return False
-        state = lab.nodes[records.latest(VM).node].run(f"drbdsetup events2 --now {VOLUME}", timeout=30)[1]
-        return bool(state.count("role:Primary") == 1 and state.count("disk:UpToDate") == 2)
-
-    lab.wait(f"{VM} writes and {VOLUME} is in sync", is_healthy, PATIENCE, pause=3)
+    """Returns the VM's node."""
+    run.lab.wait(f"{VM} writes and {VOLUME} is in sync", lambda: is_healthy(run.lab), PATIENCE, pause=3)
     return str(records.latest(VM).node)
 
 

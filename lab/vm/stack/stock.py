@@ -1,0 +1,176 @@
+"""Stock hosts: Debian 13 with its default configuration and the ha packages, on User-Mode Linux."""
+
+import hashlib
+import os
+import shlex
+import shutil
+import subprocess
+import uuid
+from collections.abc import Callable
+from pathlib import Path
+
+from nslab import ipmi
+from nslab.system import run
+from stack import layout, wire_bridges
+from stack.faulty_disk import DiskState, get_state, set_state
+from stack.lab import Lab
+from stack.machine import LabError, Machine, copy
+
+SCRIPTS = layout.HERE / "stock"
+IMAGES = Path(os.environ.get("LAB_IMAGES", "/var/tmp/ha-stock-image")).resolve()
+INSTALLED = layout.LAB / "installed"
+SHARE = layout.LAB / "share"  # /mnt on both hosts
+DISKS = ("vda", "vdb")
+DISK_BYTES = 8 << 30
+GUESTS = {"tiny": "--memory 192M --cpus 1 --disk 128M", "debian": "--memory 512M --cpus 1 --disk 2G"}
+
+INTERFACES = """\
+auto lo br0 vec1
+iface lo inet loopback
+iface br0 inet static
+  address 10.0.0.{number}/16
+  bridge_ports vec0
+  bridge_fd 0
+iface vec1 inet static
+  address 192.168.9.{number}/24
+"""
+
+
+def find_package(build: Path, name: str) -> Path:
+    found = [*build.glob(f"{name}_*.deb"), *build.glob(f"packaging/target/{name}_*.deb")]
+    if not found:
+        raise LabError(f"{build} has no {name}_*.deb. Run 'mvn -DskipTests verify' there, or choose another --build.")
+    return max(found, key=lambda file: file.stat().st_mtime).resolve()
+
+
+def build_images(guest: str) -> None:
+    subprocess.run([SCRIPTS / "build-images", IMAGES, "host", guest], check=True)
+
+
+def install(build: Path) -> bool:
+    """Builds the root disk for new hosts. Returns whether it has changed."""
+    packages = [find_package(build, name) for name in ("ha", "ha-runtime")]
+    script, stamp = SCRIPTS / "install-packages", INSTALLED / "complete"
+    inputs = [*packages, script, SCRIPTS / "fastclock.c"]
+    digest = hashlib.sha256(b"".join(file.read_bytes() for file in inputs)).hexdigest()
+    version = f"{digest} {(IMAGES / 'host.raw').stat().st_mtime_ns}"
+    if stamp.exists() and stamp.read_text() == version:
+        return False
+    print(f"Installing {packages[0]}", flush=True)
+    shutil.rmtree(INSTALLED, ignore_errors=True)
+    INSTALLED.mkdir(parents=True)
+    isolated = ["unshare", "--net", "--pid", "--mount-proc", "--kill-child"]
+    subprocess.run([*isolated, script, IMAGES, INSTALLED, *packages], check=True)
+    stamp.write_text(version)
+    return True
+
+
+class StockMachine(Machine):  # type: ignore[misc]
+    def __init__(self, name: str) -> None:
+        super().__init__(name, memory=2560)
+        self.number = layout.number(name)
+        self.hactl = INSTALLED / "ha/bin/hactl"
+
+    def address(self, use: str) -> tuple[str, int]:
+        return f"10.0.0.{self.number}", {"exec": 23, "api": 24}[use]
+
+    def fresh_disks(self) -> None:
+        for disk in DISKS:
+            with open(self.directory / f"{disk}.raw", "wb") as file:
+                file.truncate(DISK_BYTES)
+            self.set_disk(DiskState.WORKING, disk)
+        root, files = self.directory / "root.raw", self.directory / "files"
+        root.unlink(missing_ok=True)
+        copy(INSTALLED / "root.raw", root)
+        for directory in ("etc/ssh", "etc/network", "mnt"):
+            (files / directory).mkdir(parents=True, exist_ok=True)
+        (files / "etc/hostname").write_text(f"{self.name}\n")
+        (files / "etc/hosts").write_text(f"127.0.0.1 localhost\n10.0.0.{self.number} {self.name}\n")
+        (files / "etc/machine-id").write_text(f"{uuid.uuid4().hex}\n")
+        (files / "etc/network/interfaces").write_text(INTERFACES.format(number=self.number))
+        script = 'cd "$0"; ssh-keygen -A -f .; mount -o loop,nobarrier "$1" mnt; cp -r etc mnt; umount mnt'
+        run("unshare", "--mount", "sh", "-ec", script, files, root, timeout=300)
+
+    def set_disk(self, state: DiskState, disk: str = DISKS[0]) -> None:
+        set_state(self.directory / f"{disk}.raw", state)
+
+    def has_disk_fault(self) -> bool:
+        return get_state(self.directory / f"{DISKS[0]}.raw") != DiskState.WORKING
+
+    def follow(self, since: str = "all") -> None:
+        """Does nothing, because the host sends its journal to a console."""
+
+    def command(self) -> list[str]:
+        # Every system call switches between two processes, which is much faster on one CPU.
+        cpus = sorted(os.sched_getaffinity(0))
+        return [
+            *("taskset", "--cpu-list", str(cpus[self.number % len(cpus)])),
+            *("unshare", "--pid", "--mount-proc", "--kill-child", str(SCRIPTS / "server"), str(IMAGES)),
+            *(f"umid=lab-{self.name}", f"mem={self.memory}M", "ubd0=root.raw", "root=/dev/ubda", f"hostfs={SHARE}"),
+            *("security=apparmor", "con9=null,fd:3"),
+            *(
+                f"vec{index}:transport=tap,gro=1,ifname={self.name}-{link},mac=02:00:00:00:0{index}:0{self.number}"
+                for index, link in enumerate(wire_bridges.LINKS)
+            ),
+        ]
+
+    def start_bmc(self) -> None:
+        (self.directory / "power-on").write_text(f"exec {shlex.join(self.command())}\n")
+        address, chassis = wire_bridges.bmc_address(self.name), f"{SCRIPTS / 'chassis'} {self.directory}"
+        self.launch_bmc(ipmi.configure(self.directory, address, layout.BMC_PASSWORD, chassis))
+
+    def power(self, state: str) -> None:
+        run(SCRIPTS / "chassis", self.directory, "set", "power", "1" if state == "on" else "0", timeout=60)
+
+    def lose_power(self) -> None:
+        self.power("off")
+
+    def stop(self) -> None:
+        super().stop()
+        self.power("off")  # Waits until all of its processes have exited.
+
+
+class StockLab(Lab):  # type: ignore[misc]
+    """Creating it moves the process to the lab's network namespace, so nothing outside the lab is reachable."""
+
+    machine_type = StockMachine
+
+    def __init__(self, say: Callable[[str], None], guest: str = "tiny") -> None:
+        wire_bridges.enter()
+        super().__init__(say)
+        self.guest = guest
+
+    def boot_fresh_hosts(self) -> None:
+        self.end()
+        SHARE.mkdir(exist_ok=True)
+        if not layout.NODE_KEY.exists():
+            run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "lab", "-f", layout.NODE_KEY)
+        copy(IMAGES / f"{self.guest}.qcow2", SHARE)
+        layout.RECORDS.write_text("")
+        wire_bridges.create()
+        self.launch_wire("stack.wire_bridges")
+        self.wait("the network is up", wire_bridges.pid, 60, pause=0.1)
+        self.together(StockMachine.fresh_disks)
+        for node in self.each():
+            for log in ("journal", "console"):
+                (node.directory / log).unlink(missing_ok=True)
+            node.start_bmc()
+        self.boot()
+
+    def cut_cluster(self) -> None:
+        for link in wire_bridges.LINKS:
+            wire_bridges.set_link(link, up=False)
+
+    def cut_direct(self) -> None:
+        wire_bridges.set_link("direct", up=False)
+
+    def mend(self) -> None:
+        for link in wire_bridges.LINKS:
+            wire_bridges.set_link(link, up=True)
+        for node in layout.NODES:
+            wire_bridges.set_bmc(node, reachable=True)
+
+
+def current_lab() -> Lab:
+    """The lab that "lab/run --keep" has left running."""
+    return StockLab(print) if wire_bridges.pid() else Lab(print)

@@ -1,0 +1,210 @@
+"""Disk, link and power faults on stock hosts. Most scenarios continue the VM tutorial."""
+
+import random
+import time
+from collections.abc import Callable, Sequence
+from typing import Protocol
+
+from stack import layout, power_failure, records, vm_faults, wire_bridges
+from stack.faulty_disk import DiskState
+from stack.lab import DETECTION
+from stack.machine import LabError
+from stack.scenarios import STOCK, scenario, writes
+from stack.stock import DISKS, StockMachine
+from stack.vm_tutorial import RECORDS_OFFSET
+from stack.volume_faults import PATIENCE, VOLUME, is_healthy
+from stack.xen_tutorial import VM, Run
+
+CORE = ("vm-kvm", "disk-hangs", "cable-cut", "both-crash", "disk-returns")
+BACKING_DEVICE = f"$(ls /dev/*/{VOLUME})"
+DETACHED_SECONDS = 10  # A replica is also Diskless for a moment while it starts.
+
+
+class RandomRun(Run, Protocol):
+    seed: int
+    minutes: float
+
+
+def is_detached(node: StockMachine) -> bool:
+    return bool(node.run(f'grep -q ds:Diskless/ /proc/drbd || test ! -b "{BACKING_DEVICE}"', timeout=20)[0] == 0)
+
+
+def check_no_rollback() -> None:
+    """Needs no disk: a guest that has started from old data repeats record numbers."""
+    boots: dict[int, str] = {}
+    for record in records.told(VM):
+        if boots.setdefault(record.number, record.boot) != record.boot:
+            raise LabError(f"{VM} wrote record {record.number} on {record.node} after {max(boots)} was acknowledged")
+
+
+def recover(run: Run, faulty_disks: Sequence[StockMachine] = ()) -> None:
+    """Repairs the hardware, waits for redundancy and checks both replicas. It runs neither hactl nor drbdadm."""
+    lab = run.lab
+    lab.mend()
+    faulty_disks = faulty_disks or [node for node in lab.each() if node.has_disk_fault()]
+    for node in faulty_disks:
+        node.set_disk(DiskState.WORKING)
+    repaired = time.monotonic()
+    last_attached = dict.fromkeys(faulty_disks, repaired)
+    last_on = dict.fromkeys(lab.each(), 0.0)
+
+    def has_recovered() -> bool:
+        check_no_rollback()
+        for node in lab.each():
+            if node.pid():
+                last_on[node] = time.monotonic()
+            elif time.monotonic() - last_on[node] > 15:  # A fence agent must have time to see that the power is off.
+                node.power("on")
+        for node, since in list(last_attached.items()):
+            if not is_detached(node):
+                last_attached[node] = time.monotonic()
+            elif time.monotonic() - since > DETACHED_SECONDS:
+                run.say(f"{node.name} reboots to get its disk back")
+                node.run("systemctl reboot", timeout=20)
+                del last_attached[node]
+        return bool(writes(VM, None, repaired) and is_healthy(lab) and all(map(is_settled, lab.each())))
+
+    def is_settled(node: StockMachine) -> bool:
+        return bool(lab.status(node).get("settled"))
+
+    lab.wait(f"{VM} writes and {VOLUME} is in sync", has_recovered, PATIENCE, pause=3)
+    for node in lab.each():
+        count = records.check_disks(node, {VM: BACKING_DEVICE}, RECORDS_OFFSET)[VM]
+    run.say(f"{VM} writes on {records.latest(VM).node}, and both replicas have all {count} records")
+
+
+def await_records(run: Run) -> None:
+    target = records.latest(VM).number + 25
+    run.lab.wait(f"{VM} continues to write", lambda: records.latest(VM).number >= target, PATIENCE)
+
+
+def boot(run: Run) -> None:
+    """Boots two hosts with blank disks and no cluster. Use it with --keep."""
+    run.lab.boot_fresh_hosts()
+
+
+def repair(run: Run) -> None:
+    """Ends the faults from lab/fault, waits for redundancy, and checks the records on both replicas."""
+    if not (wire_bridges.pid() and records.latest(VM)):
+        raise LabError("the tutorial's cluster is not up; run: lab/run --hosts stock --keep vm-kvm")
+    recover(run, run.lab.each())
+
+
+def disk_model(run: Run) -> None:
+    """Tests the lab itself: a disk fails, hangs, returns, and loses only its unflushed writes at a power cut."""
+    boot(run)
+    node, disk = run.lab.alice, DISKS[1]
+    write = f"dd of=/dev/{disk} bs=4k oflag=direct status=none conv=sync"
+    read = f"set -o pipefail; dd if=/dev/{disk} bs=4k count=2 iflag=direct status=none | tr -d '\\0'"
+
+    def expect(situation: str, status: int | None, words: str = "") -> None:
+        actual, output = node.run(read, timeout=60 if status is not None else 10)
+        run.say(f"{situation}: exit status {actual}, output {output.split()}")
+        if actual != status or (status == 0 and output.split() != words.split()):
+            raise LabError(f"expected exit status {status} and the output '{words}'")
+
+    node.set_disk(DiskState.FAILING, disk)
+    expect("failing", 1)
+    node.set_disk(DiskState.HANGING, disk)
+    expect("hanging", None)
+    node.must("dd if=/dev/zero of=root-disk-works count=1 conv=fsync")
+    node.set_disk(DiskState.WORKING, disk)
+    node.must(f"echo flushed | {write},fsync && echo unflushed | {write} seek=1")
+    expect("before the power cut", 0, "flushed unflushed")
+    node.lose_power()
+    run.lab.boot([node])
+    expect("after the power cut", 0, "flushed")
+
+
+def disk_hangs(run: Run) -> None:
+    """The Secondary's disk hangs for 15 s. The guest is not restarted."""
+    _, secondary = vm_faults.prepare(run)
+    guest_boot = records.latest(VM).boot
+    run.act(f"the disk of {secondary.name} hangs")
+    secondary.set_disk(DiskState.HANGING)
+    time.sleep(15)
+    recover(run)
+    vm_faults.finish(run, guest_boot, restarted=False)
+
+
+def cable_cut(run: Run) -> None:
+    """The replication link is cut. The guest continues, and the Secondary catches up afterward."""
+    vm_faults.prepare(run)
+    guest_boot = records.latest(VM).boot
+    run.act("the direct cable is cut")
+    run.lab.cut_direct()
+    await_records(run)
+    recover(run)
+    vm_faults.finish(run, guest_boot, restarted=False)
+
+
+def both_crash(run: Run) -> None:
+    """Both hosts lose their power and their unflushed writes at the same time."""
+    vm_faults.prepare(run)
+    run.act("both hosts lose their power")
+    run.lab.together(StockMachine.lose_power)
+    recover(run)
+
+
+def disk_returns(run: Run) -> None:
+    """A failed disk returns after a cluster shutdown, and its host boots first. Its old data must not be used."""
+    lab = run.lab
+    good, stale = vm_faults.prepare(run)
+    if lab.status()["leader"] == good.name:  # The leader leaves last, and may therefore start alone.
+        lab.hactl(good, f"migrate {VM} --to {stale.name} --yes --timeout 10min", PATIENCE)
+        good, stale = stale, good
+    run.act(f"the disk of {stale.name} fails")
+    stale.set_disk(DiskState.FAILING)
+    lab.wait("DRBD detaches the disk", lambda: is_detached(stale), PATIENCE, pause=2)
+    await_records(run)
+    power_failure.shut_down(run, stale)
+    run.act(f"the disk returns, and only {stale.name} boots")
+    stale.set_disk(DiskState.WORKING)
+    lab.boot([stale])
+    lab.wait(f"{stale.name} leads", lambda: lab.status(stale).get("leader") == stale.name, PATIENCE, pause=2)
+    lab.wait("its replica is up", lambda: stale.run("grep -q cs:WFConnection /proc/drbd")[0] == 0, PATIENCE, pause=2)
+    time.sleep(max(20, 2 * DETECTION))
+    if "-> Primary" in stale.must("dmesg"):
+        raise LabError(f"the stale replica on {stale.name} was promoted")
+    run.say(f"the stale replica was not promoted; {good.name} boots")
+    recover(run)
+
+
+def lose_all_power(run: Run, first: StockMachine) -> None:
+    """One host returns before the other one."""
+    run.lab.together(StockMachine.lose_power)
+    run.lab.boot([first])
+
+
+RANDOM_FAULTS: dict[str, Callable[[Run, StockMachine], object]] = {
+    "the disk of {} fails": lambda _, node: node.set_disk(DiskState.FAILING),
+    "the disk of {} hangs": lambda _, node: node.set_disk(DiskState.HANGING),
+    "the direct cable is cut": lambda run, _: run.lab.cut_direct(),
+    "the office link is cut": lambda _, __: wire_bridges.set_link("office", up=False),
+    "both links are cut": lambda run, _: run.lab.cut_cluster(),
+    "{} loses its power": lambda _, node: node.lose_power(),
+    "both hosts lose their power, and {} boots": lose_all_power,
+}
+
+
+def random_faults(run: RandomRun) -> None:
+    """Rounds of one or two random disk, link and power faults. See --seed and --minutes."""
+    vm_faults.prepare(run)
+    generator = random.Random(run.seed)
+    run.act(f"seed {run.seed}, {run.minutes:g} minutes")
+    deadline = time.monotonic() + 60 * run.minutes
+    pending: list[str] = []
+    while time.monotonic() < deadline:
+        # Each fault opens one round before any fault opens a second one, so that short runs cover many faults.
+        pending = pending or generator.sample(list(RANDOM_FAULTS), len(RANDOM_FAULTS))
+        for fault in dict.fromkeys([pending.pop(), generator.choice(list(RANDOM_FAULTS))]):
+            node = run.lab.nodes[generator.choice(layout.NODES)]
+            run.say(fault.format(node.name))
+            RANDOM_FAULTS[fault](run, node)
+            time.sleep(generator.uniform(0, 20 + 2 * DETECTION))
+        run.say("the faults end")
+        recover(run)
+
+
+for action in (boot, repair, disk_model, disk_hangs, cable_cut, both_crash, disk_returns, random_faults):
+    scenario(action.__name__.replace("_", "-"), hosts=STOCK)(action)

@@ -1,0 +1,93 @@
+"""The network of the stock hosts: two Linux bridges in a network namespace that has no route out.
+
+As a process (python3 -m stack.wire_bridges), it logs the records that the guests report, and runs a DHCP server.
+"""
+
+import ctypes
+import os
+import select
+import socket
+import subprocess
+import time
+
+from nslab.system import run
+from stack import layout
+from stack.machine import running
+from stack.wire import RECORDS
+
+LINKS = ("office", "direct")
+CLONE_NEWNET = 0x40000000
+ETH_P_ALL = 3
+LIBC = ctypes.CDLL(None, use_errno=True)
+
+
+def pid() -> int | None:
+    found: int | None = running(layout.RUN / "wire.pid", "stack.wire_bridges")
+    return found
+
+
+def enter() -> None:
+    """Moves this thread to the lab's namespace. If the lab is down, the thread gets an empty one."""
+    if process := pid():
+        with open(f"/proc/{process}/ns/net") as namespace:
+            result = LIBC.setns(namespace.fileno(), CLONE_NEWNET)
+    else:
+        result = LIBC.unshare(CLONE_NEWNET)
+    if result != 0:
+        raise OSError(ctypes.get_errno(), "cannot enter the network namespace of the lab; run this command as root")
+
+
+def create() -> None:
+    enter()
+    run("ip", "link", "set", "lo", "up")
+    for index, link in enumerate(LINKS):
+        run("ip", "link", "add", link, "address", f"02:00:00:00:0{index}:fe", "up", "type", "bridge")
+        for node in layout.NODES:
+            run("ip", "tuntap", "add", f"{node}-{link}", "mode", "tap")
+            run("ip", "link", "set", f"{node}-{link}", "master", link, "up")
+    run("ip", "address", "add", "10.0.0.254/16", "dev", "office")
+    for node in layout.NODES:
+        set_bmc(node, reachable=True)
+
+
+def set_link(link: str, up: bool) -> None:
+    """Isolated ports cannot reach each other, but they still reach the BMCs and the lab."""
+    for node in layout.NODES:
+        run("bridge", "link", "set", "dev", f"{node}-{link}", "isolated", "off" if up else "on")
+
+
+def bmc_address(node: str) -> str:
+    return f"10.0.9.{layout.number(node)}"
+
+
+def set_bmc(node: str, reachable: bool) -> None:
+    run("ip", "address", "replace" if reachable else "del", f"{bmc_address(node)}/32", "dev", "office", check=reachable)
+
+
+def start_dhcp() -> None:
+    leases, settings = layout.RUN / "dhcp.leases", layout.RUN / "dhcp.conf"
+    leases.write_text("")
+    settings.write_text(
+        "interface office\nstart 10.0.0.100\nend 10.0.0.199\nmax_leases 100\noption subnet 255.255.0.0\n"
+        f"lease_file {leases}\npidfile {layout.RUN}/dhcp.pid\n"
+    )
+    subprocess.Popen(["setpriv", "--pdeathsig", "KILL", "busybox", "udhcpd", "-f", settings])
+
+
+def main() -> None:
+    start_dhcp()
+    ports = {socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM): node for node in layout.NODES}
+    for port, node in ports.items():
+        port.bind((f"{node}-office", ETH_P_ALL))
+    (layout.RUN / "wire.pid").write_text(str(os.getpid()))
+    with open(layout.RECORDS, "a", buffering=1) as log:
+        while True:
+            for port in select.select(list(ports), [], [])[0]:
+                payload, (_, protocol, direction, *_) = port.recvfrom(256)
+                if protocol == RECORDS and direction != socket.PACKET_OUTGOING:
+                    text = payload.split(b"\n")[0].decode(errors="replace")
+                    log.write(f"{time.monotonic():.3f} {ports[port]} {text}\n")
+
+
+if __name__ == "__main__":
+    main()
