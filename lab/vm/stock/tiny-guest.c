@@ -53,20 +53,22 @@ static struct {
 
 static void out16(uint16_t port, uint16_t value) { __asm__ volatile("out %0, %1" ::"a"(value), "d"(port)); }
 
-static uint32_t in32(uint16_t port) {
-  uint32_t value;
+static uint16_t in16(uint16_t port) {
+  uint16_t value;
   __asm__ volatile("in %1, %0" : "=a"(value) : "d"(port));
   return value;
 }
 
 static uint32_t pci_read(int bus, int offset) {
   __asm__ volatile("out %0, %w1" ::"a"(1u << 31 | bus << 16 | offset), "d"(PCI_ADDRESS));
-  return in32(PCI_DATA);
+  uint32_t value;
+  __asm__ volatile("in %w1, %0" : "=a"(value) : "d"(PCI_DATA));
+  return value;
 }
 
 static void await_tick(void) {
   __asm__ volatile("hlt" ::: "memory");
-  if (in32(PM_STATUS) & POWER_BUTTON) out16(PM_CONTROL, POWER_OFF);
+  if (in16(PM_STATUS) & POWER_BUTTON) out16(PM_CONTROL, POWER_OFF);
 }
 
 /* Uses the first device of this type. libvirt gives each device its own PCI Express bus. */
