@@ -12,6 +12,7 @@ import ha.model.snapshot.OperationRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -50,10 +51,11 @@ final class RunDirectory {
         world.has(Weakness.APPLY_IGNORES_RENAME) ? List.of() : List.copyOf(started.values()));
   }
 
-  /** The operations of a removed resource have no parameters, and get the last known ones. */
+  /** A stop or demote gets the parameters of the start, even if the resource was removed. */
   SortedMap<String, String> parameters(PlannedAction.Operation action) {
-    return parameters.merge(
-        action.base(), action.parameters(), (old, now) -> now.isEmpty() ? old : now);
+    return Set.of("stop", "demote").contains(action.operation())
+        ? parameters.getOrDefault(action.base(), action.parameters())
+        : action.parameters();
   }
 
   void beginning(PlannedAction.Operation action) {
@@ -86,6 +88,7 @@ final class RunDirectory {
   }
 
   private void remember(PlannedAction.Operation action) {
+    parameters.put(action.base(), action.parameters());
     started.put(action.base(), new OrphanedResource(action.base(), action.agent()));
   }
 }

@@ -55,7 +55,9 @@ public enum Weakness {
   /** Only a lost connection marks a replica as outdated; a failed disk does not. */
   FAILED_DISK_IS_NOT_MARKED,
   /** A mark is lifted on the marked node's report alone, and the Primary does not restore it. */
-  ONE_SIDE_LIFTS_MARK;
+  ONE_SIDE_LIFTS_MARK,
+  /** The planner does not know the dependencies of removed resources. */
+  REMOVAL_FORGETS_ORDER;
 
   /** Whether only a run with a volume can reveal it. */
   public boolean needsVolume() {

@@ -173,6 +173,9 @@ public final class World {
   Decider decider() {
     return (definitions, facts, at) -> {
       Snapshot snapshot = has(Weakness.FORGET_CAUSED_FENCES) ? withoutCausedFences(facts) : facts;
+      if (has(Weakness.REMOVAL_FORGETS_ORDER)) {
+        snapshot = snapshot.withFormerConfigurations(List.of());
+      }
       Plan plan = Scheduler.decide(definitions, snapshot, at);
       counters.count("decisions");
       observer.decided(definitions, snapshot, at, plan);
@@ -190,6 +193,6 @@ public final class World {
             node.history(),
             node.failures().stream().filter(failure -> !failure.causedFence()).toList(),
             node.fenceWanted()));
-    return new Snapshot(snapshot.quorate(), nodes, snapshot.tickets());
+    return snapshot.withNodes(nodes);
   }
 }
