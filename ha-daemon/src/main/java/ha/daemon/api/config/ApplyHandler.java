@@ -76,14 +76,7 @@ public final class ApplyHandler {
       requireHarmless(s, next);
       s.definitions().ifPresent(now -> findings.addAll(LinkChanges.needingRestart(now, next)));
     }
-    List<Revision> revisions = s.record().revisions();
-    boolean rollback =
-        revisions.stream().anyMatch(r -> Revision.label(r.number()).equals(request.file()));
-    // A caller that names its base has edited the current revision, so every change is intended.
-    List<Finding> undone =
-        rollback || request.base().isPresent()
-            ? List.of()
-            : RevertedRevisions.by(request.yaml(), revisions);
+    List<Finding> undone = reverted(request, s);
     findings.addAll(undone);
     String before = s.record().revision().map(Revision::yaml).orElse("");
     String diff = ConfigDiff.of(before, request.yaml(), Revision.label(base), request.file());
@@ -119,6 +112,16 @@ public final class ApplyHandler {
         entries(request.yaml(), read.definitions().orElseThrow(), author, request.reason(), s);
     return new Considered.ToRecord(
         entries, true, (cursor, record) -> recorded(answer, request.yaml(), cursor, record));
+  }
+
+  private static List<Finding> reverted(ApplyRequest request, ApiView s) {
+    List<Revision> revisions = s.record().revisions();
+    boolean rollback =
+        revisions.stream().anyMatch(r -> Revision.label(r.number()).equals(request.file()));
+    // A caller that names its base has edited the current revision, so every change is intended.
+    return rollback || request.base().isPresent()
+        ? List.of()
+        : RevertedRevisions.by(request.yaml(), revisions);
   }
 
   private static boolean keepsRunning(ResourceId id, PlanSummary plan, ApiView s) {
