@@ -68,6 +68,7 @@ def definitions(variant=MISSION):
 
 class Lab:
     machine_type = Machine
+    guest_boot_timeout = 420  # seconds
 
     def __init__(self, say):
         layout.RUN.mkdir(parents=True, exist_ok=True)

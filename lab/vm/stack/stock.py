@@ -139,6 +139,8 @@ class StockLab(Lab):  # type: ignore[misc]
         wire_bridges.enter()
         super().__init__(say)
         self.guest = guest
+        if guest == "debian":
+            self.guest_boot_timeout = 1800
 
     def boot_fresh_hosts(self) -> None:
         self.end()

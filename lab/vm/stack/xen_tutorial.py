@@ -98,7 +98,7 @@ def perform(run: Run, action: tutorial.Action) -> None:
     lab = run.lab
     match action.words:
         case ["wait-for-vm", host]:
-            lab.wait(f"{VM} writes on {host}", lambda: writes(VM, host), 420)
+            lab.wait(f"{VM} writes on {host}", lambda: writes(VM, host), lab.guest_boot_timeout)
         case ["power-off", host]:
             run.act(f"{host} loses its power")
             lab.nodes[host].lose_power()
