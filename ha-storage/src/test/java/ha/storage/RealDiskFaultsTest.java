@@ -206,6 +206,7 @@ final class RealDiskFaultsTest {
     assertThat(requestSucceeded()).isTrue();
     awaitState("PausedSyncS");
     assertThat(monitor(1)).contains("bad sectors");
+    assertThat(attribute()).contains(" fault=RESYNC_PAUSED");
   }
 
   @Test

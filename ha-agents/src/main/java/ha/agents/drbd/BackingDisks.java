@@ -6,6 +6,7 @@ import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.Promoted;
 import ha.agents.ClusterView;
 import ha.agents.Operation;
+import ha.agents.drbd.LastCopy.LastCopyFault;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,6 +16,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The part of the monitor that handles hanging and failing disks. A disk fault only degrades the
@@ -22,6 +25,8 @@ import java.util.regex.Pattern;
  * Calls for different resources may run concurrently.
  */
 final class BackingDisks {
+  private static final Logger LOG = LoggerFactory.getLogger(BackingDisks.class);
+
   private final ClusterView cluster;
   private final Path system;
   private final Map<String, WatchedDisk> disks = new ConcurrentHashMap<>();
@@ -29,6 +34,8 @@ final class BackingDisks {
   private static final class WatchedDisk {
     final StallDetector stalls = new StallDetector();
     final LastCopy lastCopy = new LastCopy();
+    Optional<LastCopyFault> fault = Optional.empty();
+    String logged = "";
     int minor;
   }
 
@@ -58,21 +65,30 @@ final class BackingDisks {
     disk.minor = state.volumes().isEmpty() ? -1 : state.volumes().getFirst().minor();
     // Other operations are on the path of a failover, and probes also run in maintenance mode.
     Optional<DrbdStatistics> statistics = isRecurring(call) ? drbd.statistics() : Optional.empty();
-    String problem = "";
+
     if (statistics.isPresent()) {
       disk.stalls.sample(statistics.get(), call.clock().now());
       if (ManagedDrbdFile.isManaged(read(ManagedDrbdFile.path(state.resource())))) {
         boolean outdated = cluster.outdatedReplicas(call.resource()).containsKey(call.node());
-        problem =
+        disk.fault =
             disk.lastCopy.recover(
                 new DiskCommands(call, state.resource(), disk.minor), statistics.get(), outdated);
       }
     }
     boolean busy = statistics.filter(now -> now.io().diskPending() > 0).isPresent();
-    return disk.stalls
-        .stall()
-        .map(stall -> new DiskReport(stall.word, stall.problem, busy))
-        .orElse(new DiskReport("", problem, busy));
+    DiskReport report =
+        disk.stalls
+            .stall()
+            .map(stall -> new DiskReport(stall.word, stall.problem, busy))
+            .or(() ->
+                disk.fault.map(fault -> new DiskReport(" fault=" + fault, fault.problem, busy)))
+            .orElse(new DiskReport("", "", busy));
+    // The cluster records only the first reason of a degraded result.
+    if (!report.problem().isEmpty() && !report.problem().equals(disk.logged)) {
+      LOG.warn("{}: {}", state.resource(), report.problem());
+    }
+    disk.logged = report.problem();
+    return report;
   }
 
   /**

@@ -21,15 +21,32 @@ final class LastCopy {
   private static final Duration SAME_ERROR = Duration.ofMinutes(4);
 
   private static final Duration RESYNC_RETRY = Duration.ofMinutes(10);
-  private static final String NO_DISK = "no up-to-date disk is accessible";
+
+  /** A problem to report. Its name is the value of {@code fault} in the replica's attribute. */
+  enum LastCopyFault {
+    NO_DISK("no up-to-date disk is accessible"),
+    MISSED_WRITES(
+        "the disk failed during a resynchronization, and may lack the last writes; to accept that,"
+            + " restart the volume with 'hactl restart'"),
+    RESYNC_PAUSED(
+        "the resynchronization is paused and will be retried; check this node's kernel log for bad"
+            + " sectors"),
+    REATTACHED("the disk was attached again after an I/O error");
+
+    final String problem;
+
+    LastCopyFault(String problem) {
+      this.problem = problem;
+    }
+  }
 
   private Optional<MonoTime> suspendedSince = Optional.empty();
   private Optional<MonoTime> pausedSince = Optional.empty();
   private Optional<MonoTime> attachedAt = Optional.empty();
   private boolean wasMissing;
 
-  /** Takes the next step, if any. Returns the problem to report, or an empty text. */
-  String recover(DiskCommands commands, DrbdStatistics state, boolean outdated)
+  /** Takes the next step, if any. */
+  Optional<LastCopyFault> recover(DiskCommands commands, DrbdStatistics state, boolean outdated)
       throws InterruptedException {
     MonoTime now = commands.call().clock().now();
     suspendedSince = Optional.of(suspendedSince.orElse(now)).filter(_ -> state.waitsOnlyForData());
@@ -39,7 +56,7 @@ final class LastCopy {
       failWaitingRequests(commands);
     }
     if (state.isPrimary() && state.isDiskless() && !state.isPeerUpToDate()) {
-      return outdated ? NO_DISK : attach(commands, state, now);
+      return Optional.of(outdated ? LastCopyFault.NO_DISK : attach(commands, state, now));
     }
     wasMissing = false;
     if (pausedSince.filter(since -> since.plus(RESYNC_RETRY).before(now)).isPresent()
@@ -47,31 +64,28 @@ final class LastCopy {
       pausedSince = Optional.empty();
     }
     if (pausedSince.isPresent() && state.isResyncing()) {
-      return "the resynchronization is paused and will be retried; check this node's kernel log for"
-          + " bad sectors";
+      return Optional.of(LastCopyFault.RESYNC_PAUSED);
     }
-    return attachedAt.isPresent() ? "the disk was attached again after an I/O error" : "";
+    return attachedAt.map(_ -> LastCopyFault.REATTACHED);
   }
 
   /** The kernel also refuses a disk of another data generation than the Primary has last used. */
-  private String attach(DiskCommands commands, DrbdStatistics state, MonoTime now)
+  private LastCopyFault attach(DiskCommands commands, DrbdStatistics state, MonoTime now)
       throws InterruptedException {
     if (!commands.isAheadOfPeer()) {
       // This is no bad sector: the whole disk is missing or stale.
       wasMissing = true;
       attachedAt = Optional.empty();
       if (!commands.refreshLogicalVolume() || !commands.isAheadOfPeer()) {
-        return NO_DISK;
+        return LastCopyFault.NO_DISK;
       }
     }
     // Even while suspended, DRBD acknowledges a write that has reached only an Inconsistent peer.
     // The log is rate-limited, so it proves nothing after a failure of the whole disk.
     boolean resyncing = state.peerDisk().equals("Inconsistent");
     if (resyncing && (wasMissing || !commands.loggedNoWriteError())) {
-      return "the disk failed during a resynchronization, and may lack the last writes; to accept"
-          + " that, run 'hactl restart "
-          + commands.call().resource().base()
-          + "'";
+      failWaitingRequests(commands);
+      return LastCopyFault.MISSED_WRITES;
     }
     if (attachedAt.isPresent()) {
       if (resyncing && state.isConnected() && pausedSince.isEmpty()) {
@@ -85,7 +99,7 @@ final class LastCopy {
       suspendedSince = Optional.empty();
       wasMissing = false;
     }
-    return NO_DISK;
+    return LastCopyFault.NO_DISK;
   }
 
   private void failWaitingRequests(DiskCommands commands) throws InterruptedException {
