@@ -32,21 +32,32 @@ final class EmulatedHost implements StorageHost, AutoCloseable {
   private final int linkPort;
   private final int peerLinkPort;
   private int shellPort;
+  private String address;
   private @Nullable Process qemu;
 
   EmulatedHost(String name, int number, Path directory, int linkPort, int peerLinkPort) {
     this.name = new NodeName(name);
     this.number = number;
+    this.address = "192.168.9." + number;
     this.directory = directory;
     this.linkPort = linkPort;
     this.peerLinkPort = peerLinkPort;
   }
 
   String address() {
-    return "192.168.9." + number;
+    return address;
   }
 
-  /** The disks vdb and vdc are for the tests. All sockets are on the loopback interface. */
+  /** The old address keeps working. */
+  void changeAddress(String next) {
+    must("ip address add " + next + "/24 dev eth1");
+    address = next;
+  }
+
+  /**
+   * The disks vdb and vdc are for the tests, and vdd has 4096-byte sectors. All sockets are on the
+   * loopback interface.
+   */
   void powerOn() throws IOException {
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       shellPort = free.getLocalPort();
@@ -77,6 +88,12 @@ final class EmulatedHost implements StorageHost, AutoCloseable {
       }
       command.addAll(List.of("-drive", "file=" + file + ",format=raw,if=virtio,cache=unsafe"));
     }
+    command.addAll(
+        List.of(
+            "-blockdev",
+            "null-co,node-name=vdd,read-zeroes=on",
+            "-device",
+            "virtio-blk-pci,drive=vdd,addr=10,logical_block_size=4096,physical_block_size=4096"));
     qemu =
         new ProcessBuilder(command)
             .redirectErrorStream(true)
@@ -160,7 +177,14 @@ final class EmulatedHost implements StorageHost, AutoCloseable {
 
   @Override
   public void write(String path, String text) {
-    must("printf %s " + quoted(text) + " >" + quoted(path) + "; sync");
+    must(
+        "mkdir -p "
+            + quoted(path.substring(0, path.lastIndexOf('/')))
+            + "; printf %s "
+            + quoted(text)
+            + " >"
+            + quoted(path)
+            + "; sync");
   }
 
   @Override

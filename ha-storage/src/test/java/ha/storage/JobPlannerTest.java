@@ -42,6 +42,7 @@ final class JobPlannerTest {
           List.of(), Optional.empty(), new TreeMap<>(Map.of("*", "/dev/sdb")), Optional.empty());
 
   private final TestLeader leader = new TestLeader();
+  private int sectorBytesOnBob = 512;
   private List<String> missingPrograms = List.of();
   private Optional<String> obstacle = Optional.empty();
   private final SortedMap<String, String> openDevices = new TreeMap<>();
@@ -131,6 +132,67 @@ final class JobPlannerTest {
   void refusesToReplaceTheOnlyKnownCopy() throws Refusal {
     createWeb();
     assertRefused(new VolumeRequest.ReplaceDisk(WEB, BOB, DISK), "may have the only current data");
+  }
+
+  @Test
+  void refusesDifferentSectorSizes() throws Refusal {
+    sectorBytesOnBob = 4096;
+    assertRefused(create("web", GIB), "/dev/sdb on bob has 4096 bytes");
+    sectorBytesOnBob = 512;
+    createWebInSync();
+    sectorBytesOnBob = 4096;
+    for (VolumeRequest request :
+        List.of(
+            create("mail", GIB),
+            new VolumeRequest.GrowVolume(WEB, 2 * GIB),
+            new VolumeRequest.ReplaceDisk(WEB, BOB, DISK))) {
+      assertRefused(request, "same logical sector size");
+    }
+  }
+
+  @Test
+  void verifiesANewVolumeMonthly() throws Refusal {
+    createWeb();
+    assertThat(leader.record.volume(WEB).orElseThrow().verify().schedule().orElseThrow().every())
+        .hasDays(30);
+  }
+
+  @Test
+  void rebuildsOnTheNamedDisk() throws Refusal {
+    createWebInSync();
+    report(BOB, "Diskless", "Connected");
+    assertRefused(create("mail", 30 * GIB), "/dev/sdb on alice has 25");
+    submit(new VolumeRequest.ReplaceDisk(WEB, BOB, DISK));
+    assertThat(leader.job().plan().volumes().getFirst().on(BOB).orElseThrow().physicalVolume())
+        .contains("sdb");
+  }
+
+  @Test
+  void keepsADisconnectedReplicaThatMayBeNewer() throws Refusal {
+    createWebInSync();
+    report(BOB, "UpToDate", "Connecting");
+    assertRefused(new VolumeRequest.ReplaceDisk(WEB, BOB, DISK), "may have data that alice lacks");
+  }
+
+  @Test
+  void repairsOnlyFromThePrimary() throws Refusal {
+    createWebInSync();
+    assertRefused(new VolumeRequest.RepairVolume(WEB, Optional.of(BOB)), "which is on alice");
+    leader.states.put(List.of(WEB, BOB), ResourceStatus.State.PROMOTED);
+    assertRefused(new VolumeRequest.RepairVolume(WEB, Optional.empty()), "exactly one Primary");
+  }
+
+  @Test
+  void plansNoNewStepsForOlderDaemons() throws Refusal {
+    createWebInSync();
+    leader.upgraded = false;
+    assertRefused(new VolumeRequest.RepairVolume(WEB, Optional.empty()), "newer version");
+    assertRefused(new VolumeRequest.ReplaceDisk(WEB, BOB, DISK), "still uses its disk");
+    submit(new VolumeRequest.GrowVolume(WEB, 2 * GIB));
+    assertThat(leader.job().plan().steps())
+        .extracting(JobStep::action)
+        .containsExactly(
+            JobAction.EXTEND, JobAction.RESIZE, JobAction.RECORD, JobAction.WAIT_UNTIL_SYNCED);
   }
 
   @ParameterizedTest
@@ -243,6 +305,24 @@ final class JobPlannerTest {
     assertThat(leader.job().state()).isEqualTo(JobState.DONE);
   }
 
+  private void createWebInSync() throws Refusal {
+    createWeb();
+    report(ALICE, "UpToDate", "Connected");
+    report(BOB, "UpToDate", "Connected");
+  }
+
+  private void report(NodeName node, String disk, String connection) {
+    leader.setAttribute(
+        node,
+        "drbd-web",
+        Optional.of(
+            "resource=web role=Secondary disk="
+                + disk
+                + " peer=peer,"
+                + connection
+                + ",Secondary,UpToDate"));
+  }
+
   private void finish() {
     for (int i = 0; i < 100 && leader.job().state().isActive(); i++) {
       NodeName node = leader.job().waitingFor().stream().findFirst().orElse(ALICE);
@@ -260,32 +340,47 @@ final class JobPlannerTest {
   }
 
   private List<HostInventory> hosts() {
+    return List.of(host(ALICE, 512), host(BOB, sectorBytesOnBob));
+  }
+
+  private HostInventory host(NodeName node, int sectorBytes) {
+    List<HostInventory.PhysicalVolume> disks =
+        Stream.of("sda", "sdb")
+            .map(name ->
+                new HostInventory.PhysicalVolume(
+                    "/dev/" + name,
+                    name,
+                    25 * GIB,
+                    Optional.of(sectorBytes),
+                    new TreeMap<>(name.equals("sda") ? Map.of("web", GIB) : Map.of())))
+            .toList();
     List<HostInventory.VolumeGroup> groups =
         leader.record.volumes().isEmpty()
             ? List.of()
             : List.of(
                 new HostInventory.VolumeGroup(
-                    "ha", 50 * GIB, 4 << 20, true, false, new TreeMap<>()));
+                    "ha", 50 * GIB, 4 << 20, true, false, new TreeMap<>(), disks));
     var disk =
         new HostInventory.InspectedDisk(
-            100 * GIB, groups.stream().findFirst().map(HostInventory.VolumeGroup::name), obstacle);
-    return Stream.of(ALICE, BOB)
-        .map(node ->
-            new HostInventory(
-                node,
-                node.value(),
-                List.of(node.equals(ALICE) ? "192.168.9.1" : "192.168.9.2"),
-                missingPrograms,
-                groups,
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(22, 7900),
-                Optional.of(disk),
-                false,
-                Optional.empty(),
-                openDevices,
-                Optional.empty()))
-        .toList();
+            100 * GIB,
+            groups.stream().findFirst().map(HostInventory.VolumeGroup::name),
+            obstacle,
+            Optional.of("sdb"),
+            Optional.of(sectorBytes));
+    return new HostInventory(
+        node,
+        node.value(),
+        List.of(node.equals(ALICE) ? "192.168.9.1" : "192.168.9.2"),
+        missingPrograms,
+        groups,
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(22, 7900),
+        Optional.of(disk),
+        false,
+        Optional.empty(),
+        openDevices,
+        Optional.empty());
   }
 }

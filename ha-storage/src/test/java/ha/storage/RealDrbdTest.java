@@ -7,32 +7,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import ha.agents.AgentCall;
 import ha.agents.AgentResult;
-import ha.agents.AgentSettings;
-import ha.agents.ClusterView;
 import ha.agents.Operation;
-import ha.agents.command.Command;
-import ha.agents.command.MonoClock;
-import ha.agents.drbd.DrbdAgent;
 import ha.api.ResourceStatus.State;
 import ha.api.job.HostInventory;
 import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.StorageTarget;
-import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.Term;
-import ha.model.definition.AgentRef;
-import ha.model.definition.MigrationVolumes;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobResult;
 import ha.model.job.JobState;
 import ha.model.job.JobStep;
-import ha.model.snapshot.Standing;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeFileSystem;
 import ha.storage.host.DrbdConfigFile;
@@ -51,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -226,36 +214,85 @@ final class RealDrbdTest {
     host(BOB).must("dd if=/dev/zero of=/dev/drbd100 bs=4k seek=100 count=3 oflag=direct");
     submit(new VolumeRequest.VerifyVolume(WEB));
     assertThat(assertDone().result().differentBytes()).contains(0L);
+
+    // The kernel log is too small for this many separate differences.
+    host(ALICE)
+        .must(
+            "fio --name=damage --filename=/dev/ha/web --rw=write:4k --offset=4k --size=19M"
+                + " --io_size=9600k --end_fsync=1");
+    submit(new VolumeRequest.VerifyVolume(WEB));
+    assertThat(assertDone().result().differentBytes().orElseThrow())
+        .isBetween(2400 * 4096L, 2403 * 4096L);
+    submit(new VolumeRequest.RepairVolume(WEB, Optional.of(BOB)));
+    assertThat(assertDone().result().differentBytes()).contains(0L);
+    assertThat(host(ALICE).must("dmesg")).containsPattern("will sync 96[01][0-9] KB");
   }
 
   @Test
   @Order(7)
   void growsAcrossAPowerLossBeforeTheMetadataHasMoved() throws Exception {
+    hosts
+        .values()
+        .forEach(host ->
+            host.must(
+                "yes deleted | dd of=/dev/vdb bs=1M seek=22 count=2 iflag=fullblock oflag=direct"));
     submit(new VolumeRequest.GrowVolume(WEB, 28 * MIB));
-    runUntil(JobAction.RESIZE);
+    runUntil(JobAction.APPEND_NEW_SPACE);
+    Job append = leader.job();
+    host(ALICE)
+        .must(
+            "drbdadm check-resize web; sync; lvm lvremove -y ha/web_grow; lvm lvextend -L 32m"
+                + " ha/web");
     host(ALICE).close();
     host(ALICE).powerOn();
     host(ALICE).awaitBoot();
     assertThat(agent(ALICE, WEB, Operation.START, false)).isInstanceOf(AgentResult.Ok.class);
+    runUntil(JobAction.USE_NEW_SPACE);
+    // Without the size limit, DRBD would grow and copy the new space now.
+    host(ALICE)
+        .must("drbdadm disconnect web; drbdadm connect web; drbdsetup wait-sync 100; dmesg -C");
     assertDone();
     assertThat(Long.parseLong(host(BOB).must("blockdev --getsize64 /dev/drbd100")))
         .isGreaterThanOrEqualTo(28 * MIB);
     assertThat(host(ALICE).must("dd if=/dev/ha/web bs=4k count=1 iflag=direct status=none"))
         .startsWith(RECORD);
+    for (EmulatedHost host : hosts.values()) {
+      assertThat(
+              host.must("dd if=/dev/ha/web bs=1M count=31 iflag=direct status=none | tr -d '\\0'"))
+          .isEqualTo(RECORD);
+    }
+    assertThat(host(ALICE).must("dmesg")).contains("--assume-clean").doesNotContain("Inconsistent");
+    // This block held the old metadata.
+    host(BOB).must("echo new | dd of=/dev/drbd100 bs=4k seek=5119 conv=sync,fsync");
+    assertThat(new StepRunner(host(ALICE), ALICE, append, _ -> {}).run())
+        .isInstanceOf(StepOutcome.StepDone.class);
+    assertThat(
+            host(ALICE).must("dd if=/dev/ha/web bs=4k skip=5119 count=1 iflag=direct status=none"))
+        .startsWith("new");
   }
 
   @Test
   @Order(8)
   void replacesTheDiskOfThePrimary() throws Exception {
     VolumeRequest replace = new VolumeRequest.ReplaceDisk(WEB, BOB, disk("/dev/vdc"));
-    assertThatThrownBy(() -> submit(replace)).hasMessageContaining("still uses its disk");
-    host(BOB).must("drbdadm detach web");
+    assertThatThrownBy(() -> submit(new VolumeRequest.ReplaceDisk(WEB, BOB, disk("/dev/vdd"))))
+        .hasMessageContaining("/dev/vdd on bob has 4096 bytes");
+    host(BOB).must("dmesg -C");
     submit(replace);
+    assertThat(assertDone().result().differentBytes()).contains(0L);
+    assertThat(host(BOB).must("lvm pvs --noheadings -o pv_name")).isEqualTo("/dev/vdc");
+    assertThat(host(BOB).must("dmesg")).doesNotContain("disk(");
+
+    host(BOB).changeAddress("192.168.9.12");
+    host(BOB).must("drbdadm detach web");
+    submit(new VolumeRequest.ReplaceDisk(WEB, BOB, disk("/dev/vdb")));
     runUntil(JobAction.WRITE_CONFIGURATION);
     // As the cluster would after a reboot at this point.
     host(BOB).must("drbdadm attach web");
     assertDone();
     assertThat(host(BOB).must("lvm lvs --noheadings -o lv_path")).isEqualTo("/dev/ha2/web");
+    assertThat(host(ALICE).must("drbdsetup show web")).contains("192.168.9.12:");
+    assertThat(host(BOB).must("cat /etc/udev/rules.d/*")).contains("\"ha2\"", "drbd100");
     assertThat(host(BOB).must("dd if=/dev/ha2/web bs=4k count=1 iflag=direct status=none"))
         .startsWith(RECORD);
   }
@@ -436,48 +473,9 @@ final class RealDrbdTest {
     }
   }
 
-  /** Runs the real agent, and passes what it finds to the leader. */
   private AgentResult agent(
       NodeName node, ResourceId volume, Operation operation, boolean forMigration)
       throws InterruptedException {
-    SortedMap<NodeName, Standing> members =
-        new TreeMap<>(Map.of(ALICE, Standing.MEMBER, BOB, Standing.MEMBER));
-    ClusterView cluster =
-        () ->
-            new ClusterView.Facts(
-                members, new TreeMap<>(), new TreeMap<>(Map.of(volume, members.keySet())));
-    DrbdAgent agent = new DrbdAgent(AgentSettings.nowhere().with(cluster), directory);
-    SortedMap<String, String> environment =
-        new TreeMap<>(
-            Map.of(MigrationVolumes.ENABLED, "true", "OCF_RESKEY_CRM_meta_promoted_max", "1"));
-    if (forMigration) {
-      environment.put(MigrationVolumes.BESIDE_SOURCE, "alice");
-    }
-    Duration timeout = Duration.ofMinutes(2);
-    String patience = operation == Operation.PROMOTE && !forMigration ? "1s" : "1min";
-    AgentCall call =
-        new AgentCall(
-            volume,
-            AgentRef.builtIn("drbd"),
-            operation,
-            Duration.ofSeconds(operation == Operation.MONITOR ? 10 : 0),
-            new TreeMap<>(Map.of("resource", volume.value(), "connect-timeout", patience)),
-            environment,
-            timeout,
-            MonoClock.SYSTEM.now().plus(timeout),
-            new Term(1),
-            node,
-            Optional.empty(),
-            Optional.empty(),
-            leader.attributesOf(node),
-            (Command command, MonoTime _) -> host(node).run(command, timeout),
-            MonoClock.SYSTEM);
-    return switch (operation) {
-      case START -> agent.start(call);
-      case STOP -> agent.stop(call);
-      case PROMOTE -> agent.promote(call);
-      case DEMOTE -> agent.demote(call);
-      case Operation _ -> agent.monitor(call);
-    };
+    return new HostedDrbdAgent(leader, host(node), directory).run(volume, operation, forMigration);
   }
 }

@@ -66,6 +66,7 @@ final class TestLeader {
   final Set<NodeName> inMaintenance = new TreeSet<>();
   final Map<List<Object>, ResourceStatus.State> states = new HashMap<>();
   Instant now = Instant.parse("2026-01-01T00:00:00Z");
+  boolean upgraded = true;
   ClusterRecord record = ClusterRecord.EMPTY;
 
   TestLeader() {
@@ -113,7 +114,8 @@ final class TestLeader {
                       || f.code()
                           .equals(Optional.of(FindingCode.CONFIG_MISSING_DEPENDENCY.code())));
           return List.of(new LedgerEntry.DefinitionsApplied(now, yaml, author, reason));
-        });
+        },
+        upgraded);
   }
 
   JobAnswer submit(VolumeRequest request, boolean dryRun, List<HostInventory> hosts)

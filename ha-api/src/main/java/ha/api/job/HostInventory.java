@@ -60,6 +60,7 @@ public record HostInventory(
    * @param createdByCluster whether a job created it
    * @param incomplete whether one of its disks is missing
    * @param logicalVolumes their sizes in bytes, by name
+   * @param disks empty if the node runs an older version
    */
   public record VolumeGroup(
       String name,
@@ -67,9 +68,38 @@ public record HostInventory(
       long extentBytes,
       boolean createdByCluster,
       boolean incomplete,
-      SortedMap<String, Long> logicalVolumes) {
+      SortedMap<String, Long> logicalVolumes,
+      List<PhysicalVolume> disks) {
     public VolumeGroup {
       logicalVolumes = FixedMap.copyOf(logicalVolumes);
+      disks = List.copyOf(disks);
+    }
+
+    public VolumeGroup(
+        String name,
+        long freeBytes,
+        long extentBytes,
+        boolean createdByCluster,
+        boolean incomplete,
+        SortedMap<String, Long> logicalVolumes) {
+      this(name, freeBytes, extentBytes, createdByCluster, incomplete, logicalVolumes, List.of());
+    }
+  }
+
+  /**
+   * A disk of a volume group.
+   *
+   * @param sectorBytes the logical sector size, if it is known
+   * @param usedBytes the space that each logical volume has on this disk
+   */
+  public record PhysicalVolume(
+      String path,
+      String uuid,
+      long freeBytes,
+      Optional<Integer> sectorBytes,
+      SortedMap<String, Long> usedBytes) {
+    public PhysicalVolume {
+      usedBytes = FixedMap.copyOf(usedBytes);
     }
   }
 
@@ -78,9 +108,19 @@ public record HostInventory(
    *
    * @param volumeGroup the volume group that it belongs to
    * @param obstacle why it is not a blank disk, as the end of a sentence
+   * @param physicalVolume its LVM UUID, if it belongs to a volume group
+   * @param sectorBytes the logical sector size, if it is known
    */
   public record InspectedDisk(
-      long bytes, Optional<String> volumeGroup, Optional<String> obstacle) {}
+      long bytes,
+      Optional<String> volumeGroup,
+      Optional<String> obstacle,
+      Optional<String> physicalVolume,
+      Optional<Integer> sectorBytes) {
+    public InspectedDisk(long bytes, Optional<String> volumeGroup, Optional<String> obstacle) {
+      this(bytes, volumeGroup, obstacle, Optional.empty(), Optional.empty());
+    }
+  }
 
   public Optional<VolumeGroup> volumeGroup(String name) {
     return volumeGroups.stream().filter(group -> group.name().equals(name)).findFirst();

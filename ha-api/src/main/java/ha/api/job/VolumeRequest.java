@@ -114,6 +114,12 @@ public sealed interface VolumeRequest {
 
   record VerifyVolume(ResourceId name) implements VolumeRequest {}
 
+  /**
+   * Overwrites the differing blocks of the Secondary. {@code keep}, if present, must be the
+   * Primary.
+   */
+  record RepairVolume(ResourceId name, Optional<NodeName> keep) implements VolumeRequest {}
+
   /** Starts no job. An absent schedule ends the scheduled verifications. */
   record ScheduleVerify(ResourceId name, Optional<VerifyState.VerifySchedule> schedule)
       implements VolumeRequest {}

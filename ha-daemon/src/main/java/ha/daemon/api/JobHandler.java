@@ -14,6 +14,7 @@ import ha.daemon.api.view.InstanceStates;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.Considered;
 import ha.daemon.controller.state.NodeReport;
+import ha.membership.agreement.Build;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.job.Job;
@@ -81,6 +82,7 @@ record JobHandler(ApiView view, ApplyHandler apply) {
         (resource, node) ->
             InstanceStates.of(
                 view.reports().getOrDefault(node, NodeReport.EMPTY), resource.value()),
-        (yaml, author, reason) -> apply.entries(yaml, author, reason, view));
+        (yaml, author, reason) -> apply.entries(yaml, author, reason, view),
+        view.format() >= Build.REPLICA_SAFETY);
   }
 }

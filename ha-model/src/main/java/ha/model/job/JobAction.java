@@ -28,6 +28,10 @@ public enum JobAction {
   ADD_VM("add the VM on %s to the cluster configuration", Trait.PLAIN),
   WAIT_UNTIL_VM_STARTED("wait until the cluster has started the VM", Trait.INTERRUPTIBLE),
 
+  ZERO_NEW_SPACE("reserve the new space for %s, and fill it with zeros", Trait.INTERRUPTIBLE),
+  DISCARD_NEW_SPACE("release the space that was reserved for %s", Trait.PLAIN),
+  APPEND_NEW_SPACE("add the new space to the logical volume of %s", Trait.INTERRUPTIBLE),
+  USE_NEW_SPACE("let the DRBD device of %s use the new space", Trait.INTERRUPTIBLE),
   EXTEND("extend the logical volume of %s", Trait.PLAIN),
   RESIZE("grow the DRBD device of %s", Trait.ONE_NODE),
   GROW_FILE_SYSTEM("grow the file system on %s", Trait.ONE_NODE),
@@ -37,6 +41,10 @@ public enum JobAction {
   CLEAR_FAILURES("clear the failures of %s, so that the cluster starts the replica", Trait.PLAIN),
   WAIT_UNTIL_SYNCED("wait until both replicas of %s run and are in sync", Trait.INTERRUPTIBLE),
   DELETE_REPLACED("delete the old logical volume of %s, if it is still accessible", Trait.PLAIN),
+  ADD_DISK("add the new disk to the volume group of %s", Trait.PLAIN),
+  MOVE("move the logical volume of %s to the new disk", Trait.INTERRUPTIBLE),
+  CHANGE_ADDRESSES("connect %s through the current link addresses", Trait.PLAIN),
+  REPAIR("overwrite the differing blocks of %s with those of the Primary", Trait.INTERRUPTIBLE),
   VERIFY("compare the replicas of %s, and repeat that if they differ", Trait.INTERRUPTIBLE),
   RECORD_VERIFICATION("record the result for %s", Trait.PLAIN),
 

@@ -42,7 +42,8 @@ public record JobPlan(
     REMOVE,
     BENCH,
     CREATE_VM,
-    SETUP_SSH
+    SETUP_SSH,
+    REPAIR
   }
 
   /** Such as {@code volume create web}. */

@@ -40,14 +40,34 @@ public record ManagedVolume(
    * Where one replica is stored.
    *
    * @param address the node's IP address for the replication
-   * @param disk the disk on which the volume group was created for this replica, if it was
+   * @param disk the blank disk that was initialized for this replica, if one was
+   * @param physicalVolume the LVM UUID of the disk that the user chose within an existing group
    */
   public record Backing(
       NodeName node,
       String address,
       String volumeGroup,
       String logicalVolume,
-      Optional<String> disk) {
+      Optional<String> disk,
+      Optional<String> physicalVolume) {
+    public Backing(
+        NodeName node,
+        String address,
+        String volumeGroup,
+        String logicalVolume,
+        Optional<String> disk) {
+      this(node, address, volumeGroup, logicalVolume, disk, Optional.empty());
+    }
+
+    public Backing withAddress(String value) {
+      return new Backing(node, value, volumeGroup, logicalVolume, disk, physicalVolume);
+    }
+
+    /** The temporary logical volume in which {@code grow} zeroes the new space. */
+    public Backing newSpace() {
+      return new Backing(node, address, volumeGroup, logicalVolume + "_grow", Optional.empty());
+    }
+
     public String path() {
       return "/dev/" + volumeGroup + "/" + logicalVolume;
     }

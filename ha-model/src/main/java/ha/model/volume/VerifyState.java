@@ -8,6 +8,13 @@ import java.util.Optional;
 public record VerifyState(Optional<VerifySchedule> schedule, Optional<VerifyResult> last) {
   public static final VerifyState NONE = new VerifyState(Optional.empty(), Optional.empty());
 
+  /** The default for a new volume. */
+  public static VerifyState monthly(Instant created) {
+    Duration month = Duration.ofDays(30);
+    return new VerifyState(
+        Optional.of(new VerifySchedule(month, created.plus(month))), Optional.empty());
+  }
+
   /** A comparison is due at {@code next}, and then at intervals of {@code every}. */
   public record VerifySchedule(Duration every, Instant next) {
     /** The same schedule, with the first due time after {@code now}. */
@@ -20,6 +27,6 @@ public record VerifyState(Optional<VerifySchedule> schedule, Optional<VerifyResu
     }
   }
 
-  /** {@code differentBytes} counts the blocks that differed in two consecutive comparisons. */
+  /** {@code differentBytes} is the total size of the blocks that differ. */
   public record VerifyResult(Instant at, long differentBytes) {}
 }

@@ -25,19 +25,33 @@ record DiskInspector(StorageTools tools) {
         StorageTools.json(listing, Listing.class).blockdevices().stream()
             .findFirst()
             .orElseThrow(() -> new IOException("lsblk does not list " + path));
-    Optional<String> group =
+    Optional<Lvm.LvmRow> member =
         new Lvm(tools)
             .physicalVolumes().stream()
-                .filter(row -> row.text("pv_name").equals(device.name()))
-                .map(row -> row.text("vg_name"))
-                .filter(name -> !name.isEmpty())
+                .filter(row ->
+                    row.text("pv_name").equals(device.name()) && !row.text("vg_name").isEmpty())
                 .findFirst();
+    Optional<String> group = member.map(row -> row.text("vg_name"));
     return new InspectedDisk(
         device.size(),
         group,
         group.isPresent()
             ? Optional.of("belongs to the volume group " + group.get())
-            : obstacle(device));
+            : obstacle(device),
+        member.map(Lvm.LvmRow::uuid),
+        sectorBytes(path));
+  }
+
+  /** The logical sector size; empty if the disk is missing. */
+  Optional<Integer> sectorBytes(String path) throws InterruptedException {
+    try {
+      return Optional.of(
+              tools.query("lsblk", "--nodeps", "--noheadings", "--output=LOG-SEC", path).strip())
+          .filter(text -> text.matches("[0-9]{3,6}"))
+          .map(Integer::valueOf);
+    } catch (IOException e) {
+      return Optional.empty();
+    }
   }
 
   private Optional<String> obstacle(Device device) throws IOException, InterruptedException {

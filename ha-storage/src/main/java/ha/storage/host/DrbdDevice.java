@@ -67,6 +67,8 @@ record DrbdDevice(StorageTools tools, ManagedVolume volume) {
     if (old.isPresent() && !old.get().startsWith(DrbdConfigFile.mark(volume))) {
       throw new IOException(path + " exists, and does not belong to this volume");
     }
+    UdevRules rules = new UdevRules(volume);
+    host.write(rules.path(), rules.text(host.read("/proc/sys/kernel/hostname").orElse("").strip()));
     host.write(path, text);
     try {
       admin("dump");
@@ -96,6 +98,17 @@ record DrbdDevice(StorageTools tools, ManagedVolume volume) {
       down();
       tools.host().delete(path);
     }
+    tools.host().delete(new UdevRules(volume).path());
+  }
+
+  /**
+   * The metadata lies at the end of the logical volume. If the node reboots before DRBD has moved
+   * it, DRBD finds it only through the size that {@code check-resize} has saved.
+   */
+  void saveBackingSize() throws IOException, InterruptedException {
+    isDrbd9();
+    admin("check-resize");
+    tools.run("sync", "-f", "/var/lib/drbd");
   }
 
   /** Starts the replica if necessary, and waits for the peer. */

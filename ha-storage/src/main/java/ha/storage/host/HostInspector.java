@@ -130,26 +130,43 @@ public final class HostInspector {
     return missing;
   }
 
+  private HostInventory.PhysicalVolume physicalVolume(Lvm.LvmRow row, List<Lvm.ExtentRange> ranges)
+      throws InterruptedException {
+    String path = row.text("pv_name");
+    SortedMap<String, Long> used = new TreeMap<>();
+    ranges.stream()
+        .filter(range -> range.disk().equals(path))
+        .forEach(range ->
+            used.merge(
+                range.logicalVolume(), range.count() * row.number("vg_extent_size"), Long::sum));
+    return new HostInventory.PhysicalVolume(
+        path, row.uuid(), row.number("pv_free"), new DiskInspector(tools).sectorBytes(path), used);
+  }
+
   private List<VolumeGroup> volumeGroups() throws IOException, InterruptedException {
     Lvm lvm = new Lvm(tools);
     List<Lvm.LvmRow> logicalVolumes = lvm.logicalVolumes();
     Map<String, VolumeGroup> groups = new TreeMap<>();
+    List<Lvm.ExtentRange> ranges = lvm.extents();
     for (Lvm.LvmRow row : lvm.physicalVolumes()) {
       String name = row.text("vg_name");
       SortedMap<String, Long> sizes = new TreeMap<>();
       logicalVolumes.stream()
           .filter(lv -> lv.text("vg_name").equals(name))
           .forEach(lv -> sizes.put(lv.text("lv_name"), lv.number("lv_size")));
-      boolean own = row.tags("vg_tags").stream().anyMatch(tag -> tag.startsWith(Lvm.VOLUME_TAG));
+      List<HostInventory.PhysicalVolume> disks =
+          new ArrayList<>(groups.containsKey(name) ? groups.get(name).disks() : List.of());
+      disks.add(physicalVolume(row, ranges));
       groups.put(
           name,
           new VolumeGroup(
               name,
               row.number("vg_free"),
               row.number("vg_extent_size"),
-              own,
+              row.isInOwnGroup(),
               row.number("vg_missing_pv_count") > 0,
-              sizes));
+              sizes,
+              disks));
     }
     groups.remove("");
     return List.copyOf(groups.values());

@@ -3,9 +3,12 @@ package ha.storage.host;
 import ha.model.Sha256;
 import ha.model.volume.ManagedVolume;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.IntConsumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -18,7 +21,19 @@ record Lvm(StorageTools tools) {
   private static final String UNUSED_TAG = "ha.unused";
 
   /** Opening a DRBD device would block while its I/O is suspended, and would show a guest's LVM. */
-  private static final String FILTER = "devices { filter = [\"r|^/dev/drbd|\"] }";
+  private static final String FILTER = "filter = [\"r|^/dev/drbd|\"]";
+
+  private static final Pattern RANGE = Pattern.compile("(\\S+):([0-9]{1,12})-([0-9]{1,12})");
+  private static final long ZERO_CHUNK_BYTES = 1L << 30;
+
+  /** Consecutive extents of a logical volume on one disk. */
+  record ExtentRange(
+      String volumeGroup, String logicalVolume, String disk, long first, long count) {
+    /** LVM's notation for at most {@code limit} of these extents. */
+    String argument(long limit) {
+      return disk + ":" + first + "-" + (first + Math.min(count, limit) - 1);
+    }
+  }
 
   private record Report(List<SortedMap<String, List<SortedMap<String, String>>>> report) {}
 
@@ -44,6 +59,14 @@ record Lvm(StorageTools tools) {
       return tags("lv_tags").contains(UNUSED_TAG);
     }
 
+    boolean isInOwnGroup() {
+      return tags("vg_tags").stream().anyMatch(tag -> tag.startsWith(VOLUME_TAG));
+    }
+
+    String uuid() {
+      return text("pv_uuid").replace("-", "");
+    }
+
     boolean isOpen() {
       return !text("lv_device_open").isEmpty();
     }
@@ -60,7 +83,42 @@ record Lvm(StorageTools tools) {
   List<LvmRow> physicalVolumes() throws IOException, InterruptedException {
     return report(
         "pvs",
-        "pv_name,pv_uuid,vg_name,vg_free,vg_extent_size,vg_tags,lv_count,vg_missing_pv_count");
+        "pv_name,pv_uuid,pv_free,pv_used,pv_tags,"
+            + "vg_name,vg_free,vg_extent_size,vg_tags,lv_count,vg_missing_pv_count");
+  }
+
+  List<ExtentRange> extents() throws IOException, InterruptedException {
+    return report("lvs", "vg_name,lv_name,seg_pe_ranges").stream()
+        .flatMap(row ->
+            RANGE
+                .matcher(row.text("seg_pe_ranges"))
+                .results()
+                .map(match -> {
+                  long first = Long.parseLong(match.group(2));
+                  return new ExtentRange(
+                      row.text("vg_name"),
+                      row.text("lv_name"),
+                      match.group(1),
+                      first,
+                      Long.parseLong(match.group(3)) - first + 1);
+                }))
+        .toList();
+  }
+
+  List<ExtentRange> extents(ManagedVolume.Backing replica)
+      throws IOException, InterruptedException {
+    return extents().stream()
+        .filter(range ->
+            range.volumeGroup().equals(replica.volumeGroup())
+                && range.logicalVolume().equals(replica.logicalVolume()))
+        .toList();
+  }
+
+  /** The current path of a physical volume. A reboot may have renamed the disks. */
+  String diskPath(String uuid) throws IOException, InterruptedException {
+    return physicalVolume(uuid)
+        .orElseThrow(() -> new IOException("the disk with the LVM UUID " + uuid + " is missing"))
+        .text("pv_name");
   }
 
   Optional<LvmRow> find(ManagedVolume.Backing replica) throws IOException, InterruptedException {
@@ -85,42 +143,74 @@ record Lvm(StorageTools tools) {
   }
 
   /** The physical volume gets a known UUID, so that a repeated step recognizes it. */
-  void createVolumeGroup(ManagedVolume volume, ManagedVolume.Backing replica)
-      throws IOException, InterruptedException {
-    String disk = replica.disk().orElseThrow();
-    Optional<LvmRow> own = physicalVolume(volume, replica);
-    if (own.isEmpty()) {
+  LvmRow createPhysicalVolume(String disk, String uuid) throws IOException, InterruptedException {
+    if (physicalVolume(uuid).isEmpty()) {
       Optional<String> obstacle = new DiskInspector(tools).inspect(disk).obstacle();
       if (obstacle.isPresent()) {
         throw new IOException(disk + " " + obstacle.get());
       }
-      run("pvcreate", "--uuid", uuid(volume, replica), "--norestorefile", disk);
+      run("pvcreate", "--uuid", uuid, "--norestorefile", disk);
     }
-    if (own.filter(row -> row.text("vg_name").equals(replica.volumeGroup())).isEmpty()) {
-      // A reboot may have renamed the disks.
-      String device = own.map(row -> row.text("pv_name")).orElse(disk);
-      String extent = "--physicalextentsize=4m";
-      run("vgcreate", extent, "--addtag", tag(volume), replica.volumeGroup(), device);
+    return physicalVolume(uuid).orElseThrow(() -> new IOException("LVM does not list " + disk));
+  }
+
+  void createVolumeGroup(ManagedVolume volume, ManagedVolume.Backing replica)
+      throws IOException, InterruptedException {
+    LvmRow disk = createPhysicalVolume(replica.disk().orElseThrow(), uuid(volume, replica));
+    if (!disk.text("vg_name").equals(replica.volumeGroup())) {
+      run(
+          "vgcreate",
+          "--physicalextentsize=4m",
+          "--addtag",
+          tag(volume),
+          replica.volumeGroup(),
+          disk.text("pv_name"));
     }
   }
 
   void createLogicalVolume(ManagedVolume volume, ManagedVolume.Backing replica)
       throws IOException, InterruptedException {
+    Optional<String> chosen = replica.physicalVolume();
+    createLogicalVolume(
+        volume,
+        replica,
+        volume.backingBytes(),
+        chosen.isPresent() ? List.of(diskPath(chosen.get())) : List.of());
+  }
+
+  /** LVM chooses the disks if {@code disks} is empty. */
+  void createLogicalVolume(
+      ManagedVolume volume, ManagedVolume.Backing replica, long bytes, List<String> disks)
+      throws IOException, InterruptedException {
     if (find(replica).isEmpty()) {
-      String size = "--size=" + volume.backingBytes() + "b";
-      run(
-          "lvcreate",
-          "--yes",
-          size,
-          "--name",
-          replica.logicalVolume(),
-          "--addtag",
-          tag(volume),
-          "--addtag",
-          UNUSED_TAG,
-          replica.volumeGroup());
+      Stream<String> options =
+          Stream.of(
+              "--yes",
+              "--size=" + bytes + "b",
+              "--name",
+              replica.logicalVolume(),
+              "--addtag",
+              tag(volume),
+              "--addtag",
+              UNUSED_TAG,
+              replica.volumeGroup());
+      run("lvcreate", Stream.concat(options, disks.stream()).toArray(String[]::new));
     }
     requireUnused(volume, replica);
+  }
+
+  /** Each node zeroes its own disk, which is much faster than copying one disk to the other. */
+  void zero(ManagedVolume volume, ManagedVolume.Backing replica, IntConsumer progress)
+      throws IOException, InterruptedException {
+    requireUnused(volume, replica);
+    long size = requireOwn(volume, replica).number("lv_size");
+    for (long offset = 0; offset < size; offset += ZERO_CHUNK_BYTES) {
+      if (offset > 0) {
+        progress.accept((int) (100 * offset / size));
+      }
+      tools.zero(replica.path(), offset, Math.min(ZERO_CHUNK_BYTES, size - offset));
+    }
+    tools.run("sync", replica.path());
   }
 
   void protect(ManagedVolume volume, ManagedVolume.Backing replica)
@@ -130,11 +220,41 @@ record Lvm(StorageTools tools) {
     }
   }
 
-  void extend(ManagedVolume volume, ManagedVolume.Backing replica)
+  /**
+   * Moves the extents of the unused logical volume {@code space}, with their content, to the
+   * replica.
+   */
+  void append(ManagedVolume volume, ManagedVolume.Backing replica, ManagedVolume.Backing space)
       throws IOException, InterruptedException {
-    if (requireOwn(volume, replica).number("lv_size") < volume.backingBytes()) {
-      run("lvextend", "--size=" + volume.backingBytes() + "b", name(replica));
-    }
+    requireUnused(volume, space);
+    List<String> ranges =
+        extents(space).stream().map(range -> range.argument(range.count())).toList();
+    // Discarded blocks need not read as zeros.
+    tools.run(
+        "lvm",
+        "lvremove",
+        "--config",
+        "devices { " + FILTER + " issue_discards = 0 }",
+        "--yes",
+        name(space));
+    extend(volume, replica, ranges);
+  }
+
+  /** LVM chooses the extents if {@code ranges} is empty. */
+  void extend(ManagedVolume volume, ManagedVolume.Backing replica, List<String> ranges)
+      throws IOException, InterruptedException {
+    remap(
+        "lvextend",
+        Stream.concat(
+                Stream.of("--size=" + volume.backingBytes() + "b", name(replica)), ranges.stream())
+            .toArray(String[]::new));
+  }
+
+  /**
+   * For a command that briefly suspends a logical volume. Killing it could leave the I/O blocked.
+   */
+  void remap(String command, String... arguments) throws IOException, InterruptedException {
+    tools.runToCompletion(Duration.ofHours(1), List.of(command(command, arguments)));
   }
 
   /**
@@ -166,12 +286,11 @@ record Lvm(StorageTools tools) {
 
   private Optional<LvmRow> physicalVolume(ManagedVolume volume, ManagedVolume.Backing replica)
       throws IOException, InterruptedException {
-    String uuid = uuid(volume, replica);
-    return replica.disk().isEmpty()
-        ? Optional.empty()
-        : physicalVolumes().stream()
-            .filter(row -> row.text("pv_uuid").replace("-", "").equals(uuid))
-            .findFirst();
+    return replica.disk().isEmpty() ? Optional.empty() : physicalVolume(uuid(volume, replica));
+  }
+
+  private Optional<LvmRow> physicalVolume(String uuid) throws IOException, InterruptedException {
+    return physicalVolumes().stream().filter(row -> row.uuid().equals(uuid)).findFirst();
   }
 
   private static String uuid(ManagedVolume volume, ManagedVolume.Backing replica) {
@@ -183,7 +302,7 @@ record Lvm(StorageTools tools) {
     return VOLUME_TAG + volume.id();
   }
 
-  private static String name(ManagedVolume.Backing replica) {
+  static String name(ManagedVolume.Backing replica) {
     return replica.volumeGroup() + "/" + replica.logicalVolume();
   }
 
@@ -200,12 +319,14 @@ record Lvm(StorageTools tools) {
         .toList();
   }
 
-  private void run(String command, String... arguments) throws IOException, InterruptedException {
+  void run(String command, String... arguments) throws IOException, InterruptedException {
     tools.run(command(command, arguments));
   }
 
   private static String[] command(String command, String... arguments) {
-    return Stream.concat(Stream.of("lvm", command, "--config", FILTER), Stream.of(arguments))
+    return Stream.concat(
+            Stream.of("lvm", command, "--config", "devices { " + FILTER + " }"),
+            Stream.of(arguments))
         .toArray(String[]::new);
   }
 }

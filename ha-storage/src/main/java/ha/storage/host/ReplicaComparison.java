@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 /**
  * Compares the replicas with DRBD's online verification. A block that is being written can differ
  * for a moment, so only blocks that differ in two runs count. DRBD's own counter cannot show that,
- * because it keeps the marks of earlier runs. The kernel log lists the blocks of each run.
+ * because it keeps the marks of earlier runs. The kernel log lists the blocks of each run. If the
+ * log is too small for them, the counter is the result.
  */
 record ReplicaComparison(StorageTools tools, DrbdDevice drbd, IntConsumer progress) {
   private static final int SECTOR_BYTES = 512;
@@ -24,17 +25,33 @@ record ReplicaComparison(StorageTools tools, DrbdDevice drbd, IntConsumer progre
   record SectorRange(long start, long end) {}
 
   long differentBytes() throws IOException, InterruptedException {
-    List<SectorRange> first = compare();
-    return first.isEmpty() ? 0 : SECTOR_BYTES * overlap(first, compare());
+    Optional<List<SectorRange>> first = compare();
+    Optional<List<SectorRange>> second = first.orElse(List.of()).isEmpty() ? first : compare();
+    if (first.isPresent() && second.isPresent()) {
+      return SECTOR_BYTES * overlap(first.get(), second.get());
+    }
+    long markedKib = requireInSync().outOfSyncKib();
+    if (markedKib == 0) {
+      throw new IOException(
+          "the kernel log has no complete comparison; the replicas were disconnected, or other"
+              + " messages have filled the log");
+    }
+    return markedKib * 1024;
   }
 
-  private List<SectorRange> compare() throws IOException, InterruptedException {
+  private DrbdStatistics requireInSync() throws IOException, InterruptedException {
+    return drbd.statistics()
+        .filter(DrbdStatistics::isInSync)
+        .orElseThrow(() ->
+            new IOException(
+                "the replicas are not connected and in sync; the link or a disk may have failed"));
+  }
+
+  /** Empty if the kernel log does not contain the whole run. */
+  private Optional<List<SectorRange>> compare() throws IOException, InterruptedException {
     // A run that an earlier daemon has started may have begun anywhere.
     StorageTools.await(() -> !drbd.is(DrbdStatistics::isVerifying));
-    DrbdStatistics before =
-        drbd.statistics()
-            .filter(DrbdStatistics::isInSync)
-            .orElseThrow(() -> new IOException("the replicas are not connected and in sync"));
+    DrbdStatistics before = requireInSync();
     verify("--start=0");
     try {
       StorageTools.await(() -> {
@@ -52,13 +69,7 @@ record ReplicaComparison(StorageTools tools, DrbdDevice drbd, IntConsumer progre
     }
     // The kernel writes its summary before it leaves the verifying state.
     return lastRun(
-            tools.query("dmesg"),
-            drbd.volume().minor(),
-            drbd.is(state -> state.outOfSyncKib() == 0))
-        .orElseThrow(() ->
-            new IOException(
-                "the kernel log has no complete comparison; the replicas were disconnected, or"
-                    + " other messages have filled the log"));
+        tools.query("dmesg"), drbd.volume().minor(), requireInSync().outOfSyncKib() == 0);
   }
 
   private void verify(String option) throws IOException, InterruptedException {

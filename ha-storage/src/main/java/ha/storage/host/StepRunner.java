@@ -1,5 +1,6 @@
 package ha.storage.host;
 
+import ha.agents.command.MonoClock;
 import ha.agents.drbd.DrbdStatistics;
 import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.VmHost.InspectedImage;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /** Runs this node's part of a job's current step. Every step can be repeated after a crash. */
 public final class StepRunner {
   private static final Logger LOG = LoggerFactory.getLogger(StepRunner.class);
-  private static final long ZERO_CHUNK_BYTES = 1L << 30;
+
   private static final String INCONSISTENT = "Inconsistent";
 
   private final JobPlan plan;
@@ -69,7 +70,7 @@ public final class StepRunner {
     return switch (action) {
       case CREATE_VOLUME_GROUP -> perform(() -> lvm.createVolumeGroup(volume, replica));
       case CREATE_LOGICAL_VOLUME -> perform(() -> lvm.createLogicalVolume(volume, replica));
-      case ZERO -> perform(this::zero);
+      case ZERO -> perform(() -> lvm.zero(volume, replica, this::progress));
       case CREATE_METADATA -> performIfUnused(() -> drbd.createMetadata(replica));
       case CONNECT -> perform(this::connect);
       case INITIALIZE -> perform(this::initialize);
@@ -81,25 +82,27 @@ public final class StepRunner {
       case WRITE_SEED -> perform(new SeedFile(tools, volume.seed().orElseThrow())::write);
       case RESIZE_GUEST_DISK -> perform(this::resizeGuestDisk);
       case DISCONNECT -> performIfUnused(drbd::down);
-      case WRITE_CONFIGURATION ->
-          perform(
-              () -> drbd.writeConfiguration(file -> file.withFencing(tools.host().fenceHandler())));
+      case WRITE_CONFIGURATION -> perform(this::writeConfiguration);
       case CONFIGURE_OCFS2 -> perform(() -> Ocfs2Files.install(tools, volume));
       case PROTECT -> perform(() -> lvm.protect(volume, replica));
+      case ZERO_NEW_SPACE -> perform(growth()::zeroNewSpace);
+      case DISCARD_NEW_SPACE -> perform(() -> lvm.discard(volume, replica.newSpace()));
+      case APPEND_NEW_SPACE -> perform(growth()::appendNewSpace);
+      case USE_NEW_SPACE -> perform(growth()::useNewSpace);
+      case ADD_DISK -> perform(new DiskMove(lvm, volume, replica)::addDisk);
+      case MOVE -> perform(() -> new DiskMove(lvm, volume, replica).move(this::progress));
+      case CHANGE_ADDRESSES -> perform(this::changeAddresses);
+      case REPAIR -> perform(this::repair);
       case EXTEND -> perform(this::extend);
       case RESIZE -> perform(this::resize);
       case GROW_FILE_SYSTEM -> perform(this::growFileSystem);
       case ATTACH -> perform(this::attach);
-      case WAIT_UNTIL_SYNCED -> perform(() -> StorageTools.await(this::isSynced));
+      case WAIT_UNTIL_SYNCED -> perform(this::awaitSync);
       case DELETE_REPLACED -> perform(this::deleteReplaced);
       case DELETE -> perform(this::delete);
       case DISCARD_CONFIGURATION -> perform(this::discardConfiguration);
       case DISCARD_LOGICAL_VOLUME -> perform(() -> lvm.discard(volume, replica));
-      case VERIFY ->
-          new JobResult(
-              Optional.of(new ReplicaComparison(tools, drbd, this::progress).differentBytes()),
-              List.of(),
-              List.of());
+      case VERIFY -> verify();
       case MEASURE_DISK,
           MEASURE_ONE_WRITER,
           MEASURE_TWO_WRITERS,
@@ -136,25 +139,6 @@ public final class StepRunner {
       percent = value;
       listener.accept(value);
     }
-  }
-
-  /** Each node zeroes its own disk, which is much faster than copying one disk to the other. */
-  private void zero() throws IOException, InterruptedException {
-    lvm.requireUnused(volume, replica);
-    long size = lvm.requireOwn(volume, replica).number("lv_size");
-    for (long offset = 0; offset < size; offset += ZERO_CHUNK_BYTES) {
-      if (offset > 0) {
-        progress((int) (100 * offset / size));
-      }
-      tools.run(
-          "blkdiscard",
-          "--force",
-          "--zeroout",
-          "--offset=" + offset,
-          "--length=" + Math.min(ZERO_CHUNK_BYTES, size - offset),
-          replica.path());
-    }
-    tools.run("sync", replica.path());
   }
 
   private void connect() throws IOException, InterruptedException {
@@ -210,16 +194,11 @@ public final class StepRunner {
     }
   }
 
-  /**
-   * The metadata lies at the end of the logical volume. If the node reboots before DRBD has moved
-   * it, DRBD finds it only through the size that {@code check-resize} has saved.
-   */
+  /** This step and {@link #resize} are used only while a node runs an older version. */
   private void extend() throws IOException, InterruptedException {
     if (lvm.requireOwn(volume, replica).number("lv_size") < volume.backingBytes()) {
-      drbd.isDrbd9();
-      drbd.admin("check-resize");
-      tools.run("sync", "-f", "/var/lib/drbd");
-      lvm.extend(volume, replica);
+      drbd.saveBackingSize();
+      lvm.extend(volume, replica, List.of());
     }
   }
 
@@ -251,10 +230,63 @@ public final class StepRunner {
     }
   }
 
-  private boolean isSynced() throws IOException, InterruptedException {
-    Optional<DrbdStatistics> state = drbd.statistics();
-    state.filter(DrbdStatistics::isResyncing).ifPresent(resync -> progress(resync.percentInSync()));
-    return state.filter(DrbdStatistics::isInSync).isPresent();
+  private VolumeGrowth growth() {
+    return new VolumeGrowth(lvm, drbd, replica, this::progress);
+  }
+
+  private void writeConfiguration() throws IOException, InterruptedException {
+    drbd.writeConfiguration(file -> file.withFencing(tools.host().fenceHandler()));
+  }
+
+  private JobResult verify() throws IOException, InterruptedException {
+    long bytes = new ReplicaComparison(tools, drbd, this::progress).differentBytes();
+    return new JobResult(Optional.of(bytes), List.of(), List.of());
+  }
+
+  private void awaitSync() throws IOException, InterruptedException {
+    ResyncStall stall = new ResyncStall(MonoClock.SYSTEM.now());
+    StorageTools.await(() -> {
+      Optional<DrbdStatistics> state = drbd.statistics();
+      state
+          .filter(DrbdStatistics::isResyncing)
+          .ifPresent(resync -> progress(resync.percentInSync()));
+      if (stall.isStalled(state, MonoClock.SYSTEM.now())) {
+        throw new IOException(
+            "the resynchronization has not advanced for "
+                + ResyncStall.LIMIT.toMinutes()
+                + " minutes; a disk may have failed or have unreadable blocks, so check the kernel"
+                + " logs of both nodes and see docs/DISK-FAILURES.md"
+                + plan.replaced()
+                    .map(old -> "; the old replica " + old.path() + " was not deleted")
+                    .orElse(""));
+      }
+      return state.filter(DrbdStatistics::isInSync).isPresent();
+    });
+  }
+
+  /** At a reconnection, DRBD copies the blocks that a verification has marked from the Primary. */
+  private void repair() throws IOException, InterruptedException {
+    awaitSync();
+    if (drbd.is(state -> state.outOfSyncKib() > 0)) {
+      if (!drbd.is(state -> !state.isPrimary() && state.peerRole().equals("Primary"))) {
+        throw new IOException(
+            volume.peerOf(replica).node()
+                + " is no longer the only Primary, so nothing was copied");
+      }
+      drbd.admin("disconnect");
+      // This fails if the agent has already reconnected the replica.
+      tools.succeeds("drbdadm", "connect", drbd.name());
+      awaitSync();
+    }
+  }
+
+  /** Two primaries keep their connection, because a disconnection would get a node fenced. */
+  private void changeAddresses() throws IOException, InterruptedException {
+    if (drbd.is(state -> !(state.isPrimary() && state.peerRole().equals("Primary")))
+        && !tools.succeeds("drbdadm", "adjust", drbd.name())) {
+      // The agent may have connected the replica at that moment.
+      drbd.admin("adjust");
+    }
   }
 
   /** A stopped replica attaches the new disk when the cluster starts it. */

@@ -10,6 +10,8 @@ import ha.model.json.Json;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -38,6 +40,33 @@ record StorageTools(StorageHost host) {
 
   void run(Duration timeout, List<String> arguments) throws IOException, InterruptedException {
     output(Command.of(arguments, Tools.environment()), timeout);
+  }
+
+  /** An interruption takes effect only after the tool has exited. */
+  void runToCompletion(Duration timeout, List<String> arguments)
+      throws IOException, InterruptedException {
+    Optional<Exception> failure =
+        CompletableFuture.<Optional<Exception>>supplyAsync(
+                () -> {
+                  try {
+                    run(timeout, arguments);
+                    return Optional.empty();
+                  } catch (IOException | InterruptedException e) {
+                    return Optional.of(e);
+                  }
+                },
+                Thread.ofPlatform().daemon().name("storage-tool")::start)
+            .join();
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    if (failure.isPresent()) {
+      throw new IOException(failure.get().getMessage(), failure.get());
+    }
+  }
+
+  void zero(String device, long offset, long bytes) throws IOException, InterruptedException {
+    run("blkdiscard", "--force", "--zeroout", "--offset=" + offset, "--length=" + bytes, device);
   }
 
   boolean succeeds(String... arguments) throws InterruptedException {

@@ -23,6 +23,7 @@ import java.util.function.BiFunction;
  * @param inMaintenance the nodes on which nothing may be done
  * @param off the nodes that are known to run no daemon
  * @param settled whether the cluster has nothing left to do
+ * @param upgraded whether all nodes know the jobs and steps of format 6
  * @param state of a resource on a member
  */
 public record JobContext(
@@ -34,7 +35,8 @@ public record JobContext(
     Set<NodeName> off,
     boolean settled,
     BiFunction<ResourceId, NodeName, ResourceStatus.State> state,
-    ConfigurationCheck configuration) {
+    ConfigurationCheck configuration,
+    boolean upgraded) {
 
   /** Checks a new configuration as {@code hactl apply} does. */
   @FunctionalInterface

@@ -91,15 +91,17 @@ public interface JobProblems {
           + volume
           + " differed by "
           + Sizes.rounded(bytes)
-          + " in two consecutive comparisons";
+          + " at the last verification; this can be harmless, as in swap space, or can be damaged"
+          + " data";
     }
 
     @Override
     public List<Fix> fixes() {
       return List.of(
           Fix.advice(
-              "check both disks with smartctl, and see \"Repair differing replicas\" in"
-                  + " docs/VOLUMES.md"));
+              "to choose the replica to keep, see \"Repair differing replicas\" in"
+                  + " docs/VOLUMES.md"),
+          Fix.hactl("volume", "repair", volume));
     }
   }
 }

@@ -3,8 +3,8 @@ package ha.storage.plan;
 import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.Replica;
+import ha.api.RequestError;
 import ha.api.ResourceStatus;
-import ha.api.job.HostInventory;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.JobMessages.JobSubmission;
@@ -25,7 +25,6 @@ import ha.model.Sizes;
 import ha.model.job.Job;
 import ha.model.job.JobPlan;
 import ha.model.ledger.LedgerEntry;
-import ha.model.ledger.OperatorOverride;
 import ha.model.message.Fix;
 import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
@@ -78,7 +77,11 @@ public final class JobPlanner {
           case VolumeRequest.SetUpSsh ssh -> Optional.of(JobPlans.setUpSsh(idle(ssh.name())));
           case GrowVolume grow -> Optional.of(grow(grow));
           case VerifyVolume verify -> Optional.of(verify(verify));
-          case ReplaceDisk replace -> Optional.of(replaceDisk(replace));
+          case ReplaceDisk replace ->
+              Optional.of(
+                  new DiskReplacement(context, preflight, replace, warnings)
+                      .plan(idle(replace.name())));
+          case VolumeRequest.RepairVolume repair -> Optional.of(repair(repair));
           case RemoveVolume remove -> Optional.of(remove(remove));
           case BenchVolumes bench -> Optional.of(bench(bench));
           case VolumeRequest.CheckVmMemory check -> {
@@ -104,8 +107,9 @@ public final class JobPlanner {
 
   private JobPlan create(CreateVolume create) throws Refusal {
     ManagedVolume volume =
-        new NewVolumes(context, preflight, create.target())
-            .allocate(create.name(), create.bytes(), create.fileSystem(), create.port());
+        prepared(
+            new NewVolumes(context, preflight, create.target())
+                .allocate(create.name(), create.bytes(), create.fileSystem(), create.port()));
     boolean configureOcfs2 = preflight.configuresOcfs2(volume, volume.nodes());
     check(new VolumeResources(context, volume).added());
     record(volume);
@@ -118,7 +122,7 @@ public final class JobPlanner {
     Optional<ManagedVolume> existing =
         create.volume().isPresent() ? Optional.of(vmDisk(create.volume().get())) : Optional.empty();
     NewVm planned = NewVm.of(context, preflight, create, existing);
-    ManagedVolume volume = planned.volume();
+    ManagedVolume volume = existing.isPresent() ? planned.volume() : prepared(planned.volume());
     String yaml =
         existing.isPresent() ? context.yaml() : new VolumeResources(context, volume).added();
     check(new VmResource(context, planned.vm(), volume).addedTo(yaml));
@@ -166,7 +170,9 @@ public final class JobPlanner {
           Fix.hactl("explain", volume.name()));
     }
     Map<ManagedVolume.Backing, SpaceAllocator> spaces = new LinkedHashMap<>();
+    SectorSizes sizes = new SectorSizes(preflight);
     for (ManagedVolume.Backing replica : volume.replicas()) {
+      sizes.addGrowing(replica);
       spaces.put(
           replica, SpaceAllocator.existing(preflight.host(replica.node()), replica.volumeGroup()));
     }
@@ -177,14 +183,17 @@ public final class JobPlanner {
     for (Map.Entry<ManagedVolume.Backing, SpaceAllocator> space : spaces.entrySet()) {
       long current =
           space.getValue().sizeOf(space.getKey().logicalVolume()).orElse(volume.backingBytes());
-      space.getValue().take(Math.max(0, backingBytes - current));
+      long reserved = space.getValue().sizeOf(space.getKey().newSpace().logicalVolume()).orElse(0L);
+      space.getValue().take(Math.max(0, backingBytes - current - reserved));
     }
-    warnings.add("The volume cannot fail over until the new space has been synchronized.");
+    if (!context.upgraded()) {
+      warnings.add("The volume cannot fail over until the new space has been synchronized.");
+    }
     boolean libvirt =
         volume.fileSystem().isEmpty()
             && context.definitions().primitives().stream()
                 .anyMatch(vm -> vm.agent().toString().equals(HypervisorType.LIBVIRT_AGENT));
-    return JobPlans.grow(volume.withSize(grow.bytes(), backingBytes), libvirt);
+    return JobPlans.grow(volume.withSize(grow.bytes(), backingBytes), libvirt, context.upgraded());
   }
 
   private JobPlan verify(VerifyVolume verify) throws Refusal {
@@ -210,69 +219,58 @@ public final class JobPlanner {
     record(volume.with(new VerifyState(schedule.schedule(), volume.verify().last())));
   }
 
-  private JobPlan replaceDisk(ReplaceDisk replace) throws Refusal {
-    ManagedVolume volume = idle(replace.name());
-    NodeName node = replace.node();
-    ManagedVolume.Backing old =
-        volume
-            .on(node)
-            .orElseThrow(() ->
-                Preflight.invalid(
-                    "the volume '" + volume.name() + "' has no replica on " + node,
-                    "use --node " + Phrases.any(volume.nodes())));
-    ManagedVolume.Backing peer = volume.peerOf(old);
-    HostInventory host = preflight.storageHost(node, volume.fileSystem());
-    if (volume.seed().isPresent()) {
-      Preflight.requirePrograms(host, List.of("xorrisofs"));
+  private JobPlan repair(VolumeRequest.RepairVolume repair) throws Refusal {
+    if (!context.upgraded()) {
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.UPGRADE_REQUIRED,
+          "a volume cannot be repaired until every node runs a newer version of the daemon",
+          Fix.hactl("upgrade"));
     }
-    // An interrupted growth may have left the healthy replica larger than the cluster state says.
-    long backingBytes =
-        preflight
-            .host(peer.node())
-            .volumeGroup(peer.volumeGroup())
-            .map(group -> group.logicalVolumes().get(peer.logicalVolume()))
-            .orElse(volume.backingBytes());
-    requireReplaceable(volume, node, peer.node());
-    Preflight.requireDisksOn(replace.target(), List.of(node));
-    if (context.isOnStandby(node)) {
-      warnings.add("The data is copied only after you run: hactl unstandby " + node);
+    ManagedVolume volume = idle(repair.name());
+    ResourceId name = volume.name();
+    if (repair.keep().filter(node -> volume.on(node).isEmpty()).isPresent()) {
+      throw Preflight.invalid(
+          "the volume '" + name + "' has no replica on " + repair.keep().get(),
+          "use --keep " + Phrases.any(volume.nodes()));
     }
-    ManagedVolume.Backing fresh =
-        SpaceAllocator.of(host, replace.target(), context.record().volumes())
-            .allocate(volume.name(), backingBytes, old.address());
-    ManagedVolume next = volume.with(fresh).withSize(volume.bytes(), backingBytes);
-    return JobPlans.replaceDisk(next, old, preflight.configuresOcfs2(next, List.of(node)));
+    requireInSync(volume);
+    List<ManagedVolume.Backing> primaries =
+        volume.replicas().stream()
+            .filter(replica ->
+                context.state().apply(name, replica.node()) == ResourceStatus.State.PROMOTED)
+            .toList();
+    if (primaries.size() != 1) {
+      throw notReady(
+          "the volume '" + name + "' can be repaired only while it has exactly one Primary",
+          Fix.advice("see \"Repair differing replicas\" in docs/VOLUMES.md"));
+    }
+    NodeName source = primaries.getFirst().node();
+    NodeName target = volume.peerOf(primaries.getFirst()).node();
+    if (repair.keep().equals(Optional.of(target))) {
+      throw notReady(
+          "a repair keeps the data of the Primary, which is on " + source,
+          Fix.advice(
+              "move the VM or service that uses the volume to "
+                  + target
+                  + ", and repeat the command"));
+    }
+    warnings.add(
+        "The differing blocks on "
+            + target
+            + " are overwritten with those from "
+            + source
+            + ". The volume cannot fail over during the copy.");
+    return JobPlans.repair(volume, target);
   }
 
-  private void requireReplaceable(ManagedVolume volume, NodeName node, NodeName peer)
-      throws Refusal {
-    ResourceId name = volume.name();
-    boolean outdated =
-        context.record().override(OperatorOverride.ReplicaBehind.key(name, peer)).isPresent();
-    if (outdated || context.replica(name, peer).filter(Replica::isUpToDate).isEmpty()) {
-      throw notReady(
-          "the replica of '"
-              + name
-              + "' on "
-              + peer
-              + " is not running and up to date, so the one on "
-              + node
-              + " may have the only current data",
-          Fix.hactl("drbd", "status"));
+  /** Checks the disks of a new volume, and schedules its verification. */
+  private ManagedVolume prepared(ManagedVolume volume) throws Refusal {
+    SectorSizes sizes = new SectorSizes(preflight);
+    for (ManagedVolume.Backing replica : volume.replicas()) {
+      sizes.addNew(replica);
     }
-    Optional<Replica> own = context.replica(name, node);
-    if (own.filter(replica -> !replica.disk().equals("Diskless")).isPresent()) {
-      throw notReady(
-          "the replica of '"
-              + name
-              + "' on "
-              + node
-              + " still uses its disk ("
-              + own.get().disk()
-              + ")",
-          Fix.run("drbdadm", "detach", name)
-              .after("to replace a disk that still works, first run this on " + node));
-    }
+    return volume.with(VerifyState.monthly(context.at()));
   }
 
   private JobPlan remove(RemoveVolume remove) throws Refusal {
@@ -384,7 +382,7 @@ public final class JobPlanner {
     entries.add(new LedgerEntry.VolumeChanged(context.at(), volume.name(), Optional.of(volume)));
   }
 
-  private static Refusal notReady(String message, Fix fix) {
+  static Refusal notReady(String message, Fix fix) {
     return new Refusal(Kind.REFUSED, VolumeError.VOLUME_NOT_READY, message, fix);
   }
 }

@@ -111,11 +111,19 @@ final class JobPlans {
     add(WAIT_UNTIL_STARTED, volume, LEADER);
   }
 
-  static JobPlan grow(ManagedVolume volume, boolean libvirt) {
+  static JobPlan grow(ManagedVolume volume, boolean libvirt, boolean upgraded) {
     JobPlans plan = new JobPlans();
     List<NodeName> primary = volume.hasClusterFileSystem() ? first(volume) : volume.nodes();
-    plan.add(EXTEND, volume, volume.nodes());
-    plan.add(RESIZE, volume, primary);
+    if (upgraded) {
+      plan.add(JobAction.ZERO_NEW_SPACE, volume, volume.nodes());
+      plan.rollback.add(new JobStep(JobAction.DISCARD_NEW_SPACE, volume.name(), volume.nodes()));
+      plan.pointOfNoReturn = plan.steps.size();
+      volume.nodes().forEach(node -> plan.add(JobAction.APPEND_NEW_SPACE, volume, List.of(node)));
+      volume.nodes().forEach(node -> plan.add(JobAction.USE_NEW_SPACE, volume, List.of(node)));
+    } else {
+      plan.add(EXTEND, volume, volume.nodes());
+      plan.add(RESIZE, volume, primary);
+    }
     plan.add(RECORD, volume, LEADER);
     plan.add(WAIT_UNTIL_SYNCED, volume, first(volume));
     plan.addIf(volume.fileSystem().isPresent(), GROW_FILE_SYSTEM, volume, primary);
@@ -125,16 +133,49 @@ final class JobPlans {
 
   static JobPlan verify(ManagedVolume volume) {
     JobPlans plan = new JobPlans();
-    plan.add(VERIFY, volume, first(volume));
-    plan.add(RECORD_VERIFICATION, volume, LEADER);
+    plan.addVerification(volume);
     return plan.of(JobKind.VERIFY, volume);
+  }
+
+  private void addVerification(ManagedVolume volume) {
+    add(VERIFY, volume, first(volume));
+    add(RECORD_VERIFICATION, volume, LEADER);
+  }
+
+  static JobPlan repair(ManagedVolume volume, NodeName secondary) {
+    JobPlans plan = new JobPlans();
+    plan.add(JobAction.REPAIR, volume, List.of(secondary));
+    plan.addVerification(volume);
+    return plan.of(JobKind.REPAIR, volume);
+  }
+
+  /**
+   * {@code pvmove} can skip unreadable blocks without an error, so DRBD verifies before and after
+   * it.
+   */
+  static JobPlan moveDisk(ManagedVolume volume, ManagedVolume.Backing moved) {
+    JobPlans plan = new JobPlans();
+    List<NodeName> node = List.of(moved.node());
+    plan.add(VERIFY, volume, first(volume));
+    plan.addIf(moved.disk().isPresent(), JobAction.ADD_DISK, volume, node);
+    plan.add(JobAction.MOVE, volume, node);
+    plan.add(RECORD, volume, LEADER);
+    plan.add(WAIT_UNTIL_SYNCED, volume, node);
+    plan.addVerification(volume);
+    return plan.of(JobKind.REPLACE_DISK, volume);
   }
 
   /** The old logical volume is deleted last, because it may be the only other copy of the data. */
   static JobPlan replaceDisk(
-      ManagedVolume volume, ManagedVolume.Backing old, boolean configureOcfs2) {
+      ManagedVolume volume,
+      ManagedVolume.Backing old,
+      boolean configureOcfs2,
+      boolean inSync,
+      boolean newAddresses) {
     JobPlans plan = new JobPlans();
     List<NodeName> node = List.of(old.node());
+    // A good replica is given up only if the other one is readable.
+    plan.addIf(inSync, VERIFY, volume, first(volume));
     plan.allocate(volume, node);
     plan.add(CREATE_METADATA, volume, node);
     plan.rollback.add(new JobStep(DISCARD_LOGICAL_VOLUME, volume.name(), node));
@@ -145,8 +186,12 @@ final class JobPlans {
     plan.add(WRITE_CONFIGURATION, volume, volume.nodes());
     plan.add(RECORD, volume, LEADER);
     plan.add(ATTACH, volume, node);
+    plan.addIf(newAddresses, JobAction.CHANGE_ADDRESSES, volume, volume.nodes());
     plan.add(CLEAR_FAILURES, volume, LEADER);
     plan.add(WAIT_UNTIL_SYNCED, volume, node);
+    if (inSync) {
+      plan.addVerification(volume);
+    }
     plan.add(DELETE_REPLACED, volume, node);
     return new JobPlan(
         JobKind.REPLACE_DISK,

@@ -36,6 +36,7 @@ final class SpaceAllocator {
   private final VolumeGroup group;
   private Optional<String> disk;
   private long freeBytes;
+  private Optional<HostInventory.PhysicalVolume> chosen = Optional.empty();
 
   private SpaceAllocator(HostInventory host, VolumeGroup group, Optional<String> disk) {
     this.host = host;
@@ -73,7 +74,7 @@ final class SpaceAllocator {
     Optional<VolumeGroup> own =
         disk.volumeGroup().flatMap(host::volumeGroup).filter(VolumeGroup::createdByCluster);
     if (own.isPresent()) {
-      return existing(host, own.get().name());
+      return onNamedDisk(host, own.get().name());
     }
     if (disk.obstacle().isPresent()) {
       throw new Refusal(
@@ -97,6 +98,24 @@ final class SpaceAllocator {
     String name = unused(GROUP_NAME, "", taken);
     return new SpaceAllocator(
         host, new VolumeGroup(name, free, DEFAULT_EXTENT, true, false, new TreeMap<>()), path);
+  }
+
+  /** Uses only the disk that the request names, which belongs to this volume group. */
+  static SpaceAllocator onNamedDisk(HostInventory host, String group) throws Refusal {
+    SpaceAllocator space = existing(host, group);
+    Optional<String> uuid = host.disk().flatMap(InspectedDisk::physicalVolume);
+    if (space.group.disks().size() > 1) {
+      space.chosen =
+          space.group.disks().stream()
+              .filter(disk -> uuid.equals(Optional.of(disk.uuid())))
+              .findFirst();
+    }
+    space.freeBytes = space.initiallyFreeBytes();
+    return space;
+  }
+
+  private long initiallyFreeBytes() {
+    return chosen.map(HostInventory.PhysicalVolume::freeBytes).orElse(group.freeBytes());
   }
 
   static SpaceAllocator existing(HostInventory host, String name) throws Refusal {
@@ -157,7 +176,13 @@ final class SpaceAllocator {
     take(bytes);
     String name = unused(volume.value(), "_", group.logicalVolumes().keySet());
     ManagedVolume.Backing backing =
-        new ManagedVolume.Backing(host.node(), address, group.name(), name, disk);
+        new ManagedVolume.Backing(
+            host.node(),
+            address,
+            group.name(),
+            name,
+            disk,
+            chosen.map(HostInventory.PhysicalVolume::uuid));
     disk = Optional.empty();
     return backing;
   }
@@ -165,15 +190,17 @@ final class SpaceAllocator {
   void take(long bytes) throws Refusal {
     long needed = Math.ceilDiv(bytes, group.extentBytes()) * group.extentBytes();
     if (needed > freeBytes) {
-      long total = group.freeBytes() - freeBytes + needed;
+      long total = initiallyFreeBytes() - freeBytes + needed;
       throw new Refusal(
           Kind.REFUSED,
           VolumeError.VOLUME_GROUP_FULL,
-          "the volume group '%s' on %s has %s free, but the job needs %s, including the DRBD metadata"
+          "%s on %s has %s free, but the job needs %s, including the DRBD metadata"
               .formatted(
-                  group.name(),
+                  chosen
+                      .map(HostInventory.PhysicalVolume::path)
+                      .orElse("the volume group '" + group.name() + "'"),
                   host.node(),
-                  Sizes.rounded(group.freeBytes()),
+                  Sizes.rounded(initiallyFreeBytes()),
                   Sizes.rounded(total)),
           Fix.advice("choose a smaller size"),
           Fix.run("vgextend", group.name(), "/dev/DISK").after("add a disk on " + host.node()));

@@ -192,15 +192,17 @@ final class JobView {
       case SETUP_SSH ->
           "root can log in between " + Phrases.all(volume.nodes()) + " for live migration";
       case GROW -> name + " has grown to " + Sizes.rounded(volume.bytes());
-      case VERIFY ->
+      case VERIFY, REPAIR, REPLACE_DISK ->
           different == 0
-              ? "the replicas of " + name + " are equal"
+              ? (job.plan().kind() == JobPlan.JobKind.REPLACE_DISK
+                  ? "both replicas of " + name + " are in sync again"
+                  : "the replicas of " + name + " are equal")
               : "the replicas of "
                   + name
                   + " differed by "
                   + Sizes.rounded(different)
-                  + " in both comparisons; see docs/VOLUMES.md";
-      case REPLACE_DISK -> "both replicas of " + name + " are in sync again";
+                  + "; see \"Repair differing replicas\" in docs/VOLUMES.md";
+
       case REMOVE -> name + " and its data were deleted";
       case BENCH -> "the benchmark is complete, and its scratch volumes were deleted";
     };

@@ -45,13 +45,15 @@ public final class VolumeCommands {
     return CommandGroup.of(
         "volume",
         "Create and maintain replicated volumes (DRBD on LVM).",
-        "use the subcommand 'create', 'list', 'show', 'grow', 'verify', 'replace-disk', 'remove' or"
+        "use the subcommand 'create', 'list', 'show', 'grow', 'verify', 'repair',"
+            + " 'replace-disk', 'remove' or"
             + " 'bench'",
         new CreateVolumeCommand(),
         new ListVolumesCommand(),
         new ShowVolumeCommand(),
         new GrowVolumeCommand(),
         new VerifyVolumeCommand(),
+        new RepairVolumeCommand(),
         new ReplaceDiskCommand(),
         new RemoveVolumeCommand(),
         new BenchCommand());
@@ -215,8 +217,7 @@ public final class VolumeCommands {
       name = "verify",
       description = {
         "Compare the two replicas of a volume while it is in use, or schedule such comparisons.",
-        "Only blocks that differ in two consecutive comparisons are reported. Exits with code 1 if"
-            + " there are any."
+        "New volumes are verified every 30 days. Exits with code 1 if the replicas differ."
       })
   final class VerifyVolumeCommand implements Callable<Integer> {
     @Mixin private final JobOptions options = new JobOptions();
@@ -276,10 +277,38 @@ public final class VolumeCommands {
   }
 
   @Command(
+      name = "repair",
+      description = {
+        "Copy the blocks that a verification found to differ from the Primary to the other"
+            + " replica.",
+        "The volume stays in use, and is verified again afterward."
+      })
+  final class RepairVolumeCommand implements Callable<Integer> {
+    @Mixin private final JobOptions options = new JobOptions();
+
+    @Parameters(paramLabel = "NAME", description = "Volume to repair.")
+    private ResourceId name = NONE;
+
+    @Option(
+        names = "--keep",
+        paramLabel = "NODE",
+        description = "Node whose data is kept. The command is refused unless this is the Primary.")
+    private @Nullable NodeName keep;
+
+    @Override
+    public Integer call() {
+      return new JobStarter(context, options)
+          .runConfirmed(
+              new VolumeRequest.RepairVolume(name, Optional.ofNullable(keep)),
+              "Repair the volume?");
+    }
+  }
+
+  @Command(
       name = "replace-disk",
       description = {
-        "Rebuild one replica of a volume on another disk, from the healthy replica.",
-        "Use it after a disk failure, and on a server that replaces a node."
+        "Move one replica of a volume to another disk, or rebuild it from the healthy replica.",
+        "Use it before or after a disk failure, and on a server that replaces a node."
       })
   final class ReplaceDiskCommand implements Callable<Integer> {
     @Mixin private final JobOptions options = new JobOptions();
@@ -292,7 +321,7 @@ public final class VolumeCommands {
         names = "--node",
         required = true,
         paramLabel = "NODE",
-        description = "Node whose replica is discarded and rebuilt.")
+        description = "Node whose replica is moved or rebuilt.")
     private NodeName node = new NodeName("none");
 
     @Option(
@@ -308,11 +337,11 @@ public final class VolumeCommands {
               new VolumeRequest.ReplaceDisk(name, node, storage.target(new NodePairOptions())),
               name,
               confirm,
-              "this discards the replica of "
+              "this copies "
                   + name
-                  + " on "
+                  + " to the new location on "
                   + node
-                  + ", and copies the data from the other node");
+                  + ", and discards the old replica there");
     }
   }
 

@@ -1,0 +1,175 @@
+package ha.storage.host;
+
+import ha.agents.drbd.DrbdStatistics;
+import ha.model.volume.ManagedVolume;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+
+/**
+ * Grows a replica without a resynchronization, which would make the Secondary Inconsistent.
+ *
+ * <p>DRBD grows at any reconnection once both logical volumes are larger. The new space is
+ * therefore zeroed before it joins the logical volume. The old metadata is zeroed while DRBD is
+ * limited to its current size. Nothing is written below that size, so a repeated step cannot erase
+ * a guest's data.
+ */
+record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, IntConsumer progress) {
+  private static final String ZEROED_TAG = "ha.zeroed";
+  private static final long CHUNK_BYTES = 64L << 20;
+
+  /**
+   * DRBD 8.4 uses the end of a disk for 36 KiB of metadata, and a 4 KiB bitmap block per 128 MiB.
+   */
+  private static long usableBytes(long backingBytes) {
+    return backingBytes - 36 * 1024 - Math.ceilDiv(backingBytes, 128L << 20) * 4096;
+  }
+
+  void zeroNewSpace() throws IOException, InterruptedException {
+    ManagedVolume volume = drbd.volume();
+    ManagedVolume.Backing space = replica.newSpace();
+    long missing = volume.backingBytes() - backingBytes();
+    if (lvm.find(space)
+        .filter(row ->
+            row.isOf(volume)
+                && row.number("lv_size") == missing
+                && row.tags("lv_tags").contains(ZEROED_TAG))
+        .isPresent()) {
+      return;
+    }
+    lvm.discard(volume, space);
+    if (missing > 0) {
+      lvm.createLogicalVolume(volume, space, missing, preferredDisks(missing));
+      lvm.zero(volume, space, progress);
+      lvm.run("lvchange", "--addtag", ZEROED_TAG, Lvm.name(space));
+    }
+  }
+
+  /** The replica stays on its disks if they have enough space. */
+  private List<String> preferredDisks(long bytes) throws IOException, InterruptedException {
+    List<String> disks =
+        lvm.extents(replica).stream().map(Lvm.ExtentRange::disk).distinct().toList();
+    long free =
+        lvm.physicalVolumes().stream()
+            .filter(row -> disks.contains(row.text("pv_name")))
+            .mapToLong(row -> row.number("pv_free"))
+            .sum();
+    return free >= bytes ? disks : List.of();
+  }
+
+  /** Must not run on both nodes at the same time. */
+  void appendNewSpace() throws IOException, InterruptedException {
+    long before = backingBytes();
+    long after = Math.max(before, drbd.volume().backingBytes());
+    // The size limit and the layout of the metadata are verified only for DRBD 8.4.
+    boolean limited = !drbd.isDrbd9();
+    if (before < after) {
+      zeroNewSpace(); // A crash may have released the space again.
+      if (limited) {
+        limitSize();
+      }
+      drbd.saveBackingSize();
+      lvm.append(drbd.volume(), replica, replica.newSpace());
+    }
+    if (limited) {
+      limitSize();
+      drbd.saveBackingSize();
+      zeroBeyondDevice(Math.min(before, usableBytes(after)));
+    }
+  }
+
+  /**
+   * Also moves the metadata to the end of the logical volume. The peer adopts the limit, so it
+   * survives a reboot of either node.
+   */
+  private void limitSize() throws IOException, InterruptedException {
+    resize(
+        state -> state.isInSync() && hasPrimary(state),
+        state -> List.of("--size=" + state.sizeKib() + "K"));
+  }
+
+  private void zeroBeyondDevice(long end) throws IOException, InterruptedException {
+    // The size is read for each chunk, because 'drbdadm adjust' would remove the limit.
+    for (long offset = deviceBytes();
+        offset < end;
+        offset = Math.max(offset + CHUNK_BYTES, deviceBytes())) {
+      drbd.tools().zero(replica.path(), offset, Math.min(CHUNK_BYTES, end - offset));
+    }
+    drbd.tools().run("sync", replica.path());
+  }
+
+  /**
+   * Removes the limit. Each node does this, even while disconnected, because a replica that has
+   * grown refuses a peer that still has the limit.
+   */
+  void useNewSpace() throws IOException, InterruptedException {
+    boolean zeroed = !drbd.isDrbd9();
+    StorageTools.await(() -> {
+      resize(
+          state -> state.isConnected() ? state.isInSync() && hasPrimary(state) : zeroed,
+          _ -> zeroed ? List.of("--assume-clean") : List.of());
+      // The command succeeds even if the peer's disk is too small, so the size is read back.
+      drbd.awaitPeer(
+          "DRBD did not grow the device; compare the sizes of the logical volumes on both nodes",
+          state -> hasGrown(state) || !state.isInSync());
+      return drbd.is(this::hasGrown);
+    });
+  }
+
+  /** Retries once, because the state can change between the query and the command. */
+  private void resize(
+      Predicate<DrbdStatistics> ready, Function<DrbdStatistics, List<String>> options)
+      throws IOException, InterruptedException {
+    StorageTools.Check attempt =
+        () -> {
+          Optional<DrbdStatistics> state = drbd.statistics();
+          if (state
+              .filter(now ->
+                  now.isConnected() && (now.isDiskless() || now.peerDisk().equals("Diskless")))
+              .isPresent()) {
+            throw new IOException(
+                "a disk of the volume has failed; run: hactl volume show " + drbd.name());
+          }
+          if (state.filter(now -> !now.isDiskless() && ready.test(now)).isEmpty()) {
+            return false;
+          }
+          // drbdadm accepts the options of this command only after "--".
+          List<String> command = new ArrayList<>(List.of("drbdadm", "--", "resize", drbd.name()));
+          command.addAll(2, options.apply(state.get()));
+          drbd.tools().run(command.toArray(String[]::new));
+          return true;
+        };
+    try {
+      StorageTools.await(attempt);
+    } catch (IOException e) {
+      Thread.sleep(Duration.ofSeconds(2));
+      StorageTools.await(attempt);
+    }
+  }
+
+  private boolean hasGrown(DrbdStatistics state) {
+    return state.sizeKib() * 1024 >= drbd.volume().bytes();
+  }
+
+  private static boolean hasPrimary(DrbdStatistics state) {
+    return state.isPrimary() || state.peerRole().equals("Primary");
+  }
+
+  private long deviceBytes() throws IOException, InterruptedException {
+    return 1024
+        * drbd.statistics()
+            .filter(state -> state.disk().equals("UpToDate") && state.sizeKib() > 0)
+            .orElseThrow(
+                () -> new IOException("the replica has stopped, or is no longer up to date"))
+            .sizeKib();
+  }
+
+  private long backingBytes() throws IOException, InterruptedException {
+    return lvm.requireOwn(drbd.volume(), replica).number("lv_size");
+  }
+}

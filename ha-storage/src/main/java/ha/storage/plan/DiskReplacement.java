@@ -1,0 +1,189 @@
+package ha.storage.plan;
+
+import static ha.storage.plan.JobPlanner.notReady;
+
+import ha.api.Refusal;
+import ha.api.Replica;
+import ha.api.job.HostInventory;
+import ha.api.job.VolumeRequest;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.ResourceId;
+import ha.model.Sha256;
+import ha.model.job.JobPlan;
+import ha.model.ledger.OperatorOverride;
+import ha.model.message.Fix;
+import ha.model.volume.ManagedVolume;
+import ha.storage.job.JobContext;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Plans {@code replace-disk}. A replica that is in sync is moved if possible; any other is rebuilt.
+ */
+record DiskReplacement(
+    JobContext context,
+    Preflight preflight,
+    VolumeRequest.ReplaceDisk replace,
+    List<String> warnings) {
+  JobPlan plan(ManagedVolume volume) throws Refusal {
+    NodeName node = replace.node();
+    ManagedVolume.Backing old =
+        volume
+            .on(node)
+            .orElseThrow(() ->
+                Preflight.invalid(
+                    "the volume '" + volume.name() + "' has no replica on " + node,
+                    "use --node " + Phrases.any(volume.nodes())));
+    ManagedVolume.Backing peer = volume.peerOf(old);
+    HostInventory host = preflight.storageHost(node, volume.fileSystem());
+    if (volume.seed().isPresent()) {
+      Preflight.requirePrograms(host, List.of("xorrisofs"));
+    }
+    // An interrupted growth may have left the healthy replica larger than the cluster state says.
+    long backingBytes =
+        preflight
+            .host(peer.node())
+            .volumeGroup(peer.volumeGroup())
+            .map(group -> group.logicalVolumes().get(peer.logicalVolume()))
+            .orElse(volume.backingBytes());
+    requireReplaceable(volume, node, peer.node());
+    Preflight.requireDisksOn(replace.target(), List.of(node));
+    boolean inSync = context.replica(volume.name(), node).filter(Replica::isInSync).isPresent();
+    if (inSync) {
+      Optional<ManagedVolume.Backing> moved = moved(volume, old, host);
+      if (moved.isPresent()) {
+        requireSameSectors(moved.get(), peer);
+        return JobPlans.moveDisk(volume.with(moved.get()), moved.get());
+      }
+      warnings.add(
+          "The volume cannot fail over while the replica is rebuilt. To avoid that, name a blank"
+              + " disk with --disk.");
+    }
+    if (context.isOnStandby(node)) {
+      warnings.add("The data is copied only after you run: hactl unstandby " + node);
+    }
+    ManagedVolume.Backing fresh =
+        SpaceAllocator.of(host, replace.target(), context.record().volumes())
+            .allocate(volume.name(), backingBytes, old.address());
+    ManagedVolume next = volume.with(fresh).withSize(volume.bytes(), backingBytes);
+    requireSameSectors(fresh, peer);
+    ManagedVolume current = withCurrentAddresses(next);
+    return JobPlans.replaceDisk(
+        current,
+        old,
+        preflight.configuresOcfs2(current, List.of(node)),
+        inSync,
+        context.upgraded() && !current.equals(next));
+  }
+
+  private void requireReplaceable(ManagedVolume volume, NodeName node, NodeName peer)
+      throws Refusal {
+    ResourceId name = volume.name();
+    boolean outdated =
+        context.record().override(OperatorOverride.ReplicaBehind.key(name, peer)).isPresent();
+    if (outdated || context.replica(name, peer).filter(Replica::isUpToDate).isEmpty()) {
+      throw notReady(
+          "the replica of '"
+              + name
+              + "' on "
+              + peer
+              + " is not running and up to date, so the one on "
+              + node
+              + " may have the only current data",
+          Fix.hactl("drbd", "status"));
+    }
+    Replica own = context.replica(name, node).orElse(null);
+    if (own == null || own.disk().equals("Diskless")) {
+      return;
+    }
+    String inUse = "the replica of '" + name + "' on " + node + " still uses its disk";
+    if (!context.upgraded()) {
+      throw notReady(
+          inUse + ", and a node runs a version that cannot move it", Fix.hactl("upgrade"));
+    }
+    if (own.isUpToDate() && !own.isInSync()) {
+      throw notReady(
+          inUse + ", and may have data that " + peer + " lacks", Fix.hactl("drbd", "status"));
+    }
+  }
+
+  /** Empty unless the request names a blank disk, or another disk of the replica's volume group. */
+  private Optional<ManagedVolume.Backing> moved(
+      ManagedVolume volume, ManagedVolume.Backing old, HostInventory host) throws Refusal {
+    Optional<String> path = replace.target().disk(old.node());
+    HostInventory.InspectedDisk disk = host.disk().orElse(null);
+    HostInventory.VolumeGroup group = host.volumeGroup(old.volumeGroup()).orElse(null);
+    if (path.isEmpty()
+        || disk == null
+        || group == null
+        || group.incomplete()
+        // LVM does not mix sector sizes in a volume group.
+        || group.disks().stream().anyMatch(other -> !other.sectorBytes().equals(disk.sectorBytes()))
+        || !disk.volumeGroup().orElse(group.name()).equals(group.name())) {
+      return Optional.empty();
+    }
+    boolean blank = disk.volumeGroup().isEmpty();
+    long present =
+        group.disks().stream()
+            .filter(other -> disk.physicalVolume().equals(Optional.of(other.uuid())))
+            .mapToLong(other -> other.usedBytes().getOrDefault(old.logicalVolume(), 0L))
+            .sum();
+    long bytes =
+        group.logicalVolumes().getOrDefault(old.logicalVolume(), volume.backingBytes()) - present;
+    if (bytes == 0) {
+      warnings.add("The replica is already on " + path.get() + ", so no data is moved.");
+    }
+    SpaceAllocator space =
+        blank
+            ? SpaceAllocator.of(host, replace.target(), context.record().volumes())
+            : SpaceAllocator.onNamedDisk(host, group.name());
+    space.take(bytes);
+    String uuid =
+        disk.physicalVolume().orElse(Sha256.hex(volume.id() + " " + context.at()).substring(0, 32));
+    return Optional.of(
+        new ManagedVolume.Backing(
+            old.node(),
+            old.address(),
+            group.name(),
+            old.logicalVolume(),
+            path.filter(_ -> blank),
+            Optional.of(uuid)));
+  }
+
+  private void requireSameSectors(ManagedVolume.Backing fresh, ManagedVolume.Backing peer)
+      throws Refusal {
+    SectorSizes sizes = new SectorSizes(preflight);
+    sizes.addExisting(peer);
+    sizes.addNew(fresh);
+  }
+
+  /**
+   * An address that is still valid identifies the link. If both have changed, the last link is
+   * used.
+   */
+  private ManagedVolume withCurrentAddresses(ManagedVolume volume) throws Refusal {
+    int link = -1;
+    for (ManagedVolume.Backing replica : volume.replicas()) {
+      link = Math.max(link, preflight.host(replica.node()).addresses().indexOf(replica.address()));
+    }
+    ManagedVolume next = volume;
+    for (ManagedVolume.Backing replica : volume.replicas()) {
+      List<String> addresses = preflight.host(replica.node()).addresses();
+      if (!addresses.isEmpty() && !addresses.contains(replica.address())) {
+        String address =
+            link >= 0 && link < addresses.size() ? addresses.get(link) : addresses.getLast();
+        warnings.add(
+            "The replication address of "
+                + replica.node()
+                + " changes from "
+                + replica.address()
+                + " to "
+                + address
+                + ".");
+        next = next.with(replica.withAddress(address));
+      }
+    }
+    return next;
+  }
+}

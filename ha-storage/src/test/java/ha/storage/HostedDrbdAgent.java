@@ -1,0 +1,73 @@
+package ha.storage;
+
+import static ha.storage.TestLeader.ALICE;
+import static ha.storage.TestLeader.BOB;
+
+import ha.agents.AgentCall;
+import ha.agents.AgentResult;
+import ha.agents.AgentSettings;
+import ha.agents.ClusterView;
+import ha.agents.Operation;
+import ha.agents.command.Command;
+import ha.agents.command.MonoClock;
+import ha.agents.drbd.DrbdAgent;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Term;
+import ha.model.definition.AgentRef;
+import ha.model.definition.MigrationVolumes;
+import ha.model.snapshot.Standing;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Runs the real agent on an emulated host, and passes what it finds to the leader. */
+record HostedDrbdAgent(TestLeader leader, EmulatedHost host, Path directory) {
+  AgentResult run(ResourceId volume, Operation operation, boolean forMigration)
+      throws InterruptedException {
+    NodeName node = host.name;
+    SortedMap<NodeName, Standing> members =
+        new TreeMap<>(Map.of(ALICE, Standing.MEMBER, BOB, Standing.MEMBER));
+    ClusterView cluster =
+        () ->
+            new ClusterView.Facts(
+                members, new TreeMap<>(), new TreeMap<>(Map.of(volume, members.keySet())));
+    DrbdAgent agent = new DrbdAgent(AgentSettings.nowhere().with(cluster), directory);
+    SortedMap<String, String> environment =
+        new TreeMap<>(
+            Map.of(MigrationVolumes.ENABLED, "true", "OCF_RESKEY_CRM_meta_promoted_max", "1"));
+    if (forMigration) {
+      environment.put(MigrationVolumes.BESIDE_SOURCE, "alice");
+    }
+    Duration timeout = Duration.ofMinutes(2);
+    String patience = operation == Operation.PROMOTE && !forMigration ? "1s" : "1min";
+    AgentCall call =
+        new AgentCall(
+            volume,
+            AgentRef.builtIn("drbd"),
+            operation,
+            Duration.ofSeconds(operation == Operation.MONITOR ? 10 : 0),
+            new TreeMap<>(Map.of("resource", volume.value(), "connect-timeout", patience)),
+            environment,
+            timeout,
+            MonoClock.SYSTEM.now().plus(timeout),
+            new Term(1),
+            node,
+            Optional.empty(),
+            Optional.empty(),
+            leader.attributesOf(node),
+            (Command command, MonoTime _) -> host.run(command, timeout),
+            MonoClock.SYSTEM);
+    return switch (operation) {
+      case START -> agent.start(call);
+      case STOP -> agent.stop(call);
+      case PROMOTE -> agent.promote(call);
+      case DEMOTE -> agent.demote(call);
+      case Operation _ -> agent.monitor(call);
+    };
+  }
+}
