@@ -89,7 +89,8 @@ public sealed interface VolumeRequest {
       implements VolumeRequest {
     @Override
     public Optional<VmHost.VmQuery> vmQuery() {
-      return Optional.of(new VmHost.VmQuery(hypervisor, image, iso, cloudInit.isPresent()));
+      return Optional.of(
+          new VmHost.VmQuery(hypervisor, image, iso, cloudInit.isPresent(), cpuModel));
     }
   }
 
