@@ -17,6 +17,7 @@ import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.definition.AgentRef;
 import ha.model.definition.MigrationVolumes;
+import ha.model.ledger.OutdatedCause;
 import ha.model.snapshot.Standing;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,9 +34,20 @@ record HostedDrbdAgent(TestLeader leader, EmulatedHost host, Path directory) {
     SortedMap<NodeName, Standing> members =
         new TreeMap<>(Map.of(ALICE, Standing.MEMBER, BOB, Standing.MEMBER));
     ClusterView cluster =
-        () ->
-            new ClusterView.Facts(
+        new ClusterView() {
+          @Override
+          public Facts facts() {
+            return new Facts(
                 members, new TreeMap<>(), new TreeMap<>(Map.of(volume, members.keySet())));
+          }
+
+          /** After a power loss, the agent attaches the disk only if the cluster accepts a mark. */
+          @Override
+          public Optional<String> markOutdated(
+              String device, NodeName replica, OutdatedCause cause) {
+            return Optional.empty();
+          }
+        };
     DrbdAgent agent = new DrbdAgent(AgentSettings.nowhere().with(cluster), directory);
     SortedMap<String, String> environment =
         new TreeMap<>(
