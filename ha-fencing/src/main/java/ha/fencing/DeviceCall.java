@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * One operation of a device, on a virtual thread of its own. Nobody waits for a device that breaks
- * its contract: what it answers later than a moment after its deadline is dropped.
+ * Runs one device operation on its own virtual thread. If the device exceeds its deadline by more
+ * than a short grace period, the call times out and the late result is discarded.
  */
 final class DeviceCall {
   private static final Duration GRACE = Duration.ofSeconds(1);
@@ -55,12 +55,12 @@ final class DeviceCall {
     }
   }
 
-  /** Comes a moment after the deadline at the latest. */
+  /** Completes no later than the deadline plus the grace period. */
   CompletableFuture<FenceAttempt> attempt() {
     return attempt;
   }
 
-  /** Nobody waits any more. */
+  /** Fails the call and interrupts its thread. */
   void giveUp(String why) {
     result.complete(FenceResult.failed(Cause.FAILED, why));
   }

@@ -17,11 +17,11 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * One fence of one node, for all {@link MergedRequests} that were merged in it; its way is that of
- * {@link FenceStage}.
+ * One fence operation on one node, which serves all of its {@link MergedRequests}. {@link
+ * FenceStage} lists the state transitions.
  */
 final class Fence {
-  /** A device ends by its own time-out. */
+  /** Effectively unlimited, so that the device's own timeout applies. */
   private static final Duration ITS_OWN = Duration.ofDays(1);
 
   private static final Duration LOGIN = Duration.ofSeconds(8);
@@ -41,21 +41,21 @@ final class Fence {
   private FenceStage stage = FenceStage.BEHIND;
   private Optional<FenceOutcome> confirmed = Optional.empty();
 
-  /** The life that is ended, or a later one that certainly ends with it. */
+  /** The incarnation being fenced, or a later one that is also confirmed off. */
   private Incarnation life;
 
-  /** A life heard later may have begun after the present reading. */
+  /** The latest incarnation seen before the current reading. Later ones may have started since. */
   private Incarnation heardBefore = Incarnation.UNKNOWN;
 
-  /** The moment of the present step. */
+  /** The time of the current step. */
   private MonoTime now;
 
   private MonoTime notBefore;
 
-  /** After a failed pass over the levels, the power is only read until then. */
+  /** After all levels have failed, the next pass waits until this time. */
   private MonoTime resumeAt;
 
-  /** Until then a power-off does not wait for a turn. */
+  /** Until this time, a power-off does not wait for this node's turn. */
   private MonoTime graceEnd;
 
   private Optional<PowerOnPhase> powerOn = Optional.empty();
@@ -88,7 +88,7 @@ final class Fence {
 
   // ---- requests --------------------------------------------------------------------------------
 
-  /** Takes another request in, if it asks for the same and it is not too late. */
+  /** Merges a compatible request into this fence, unless it is too late. */
   boolean joins(FenceEvent.Requested other, MonoTime at) {
     FenceMode mode = other.request().mode();
     boolean same =
@@ -108,7 +108,7 @@ final class Fence {
     return true;
   }
 
-  /** Another request takes its place. */
+  /** Stops this fence because another request replaces it. */
   void supersede() {
     if (!requests.areOverruled()) {
       Ending ending = isUntouched() ? Ending.CANCELLED : Ending.SUPERSEDED;
@@ -117,12 +117,12 @@ final class Fence {
     }
   }
 
-  /** Whether all have withdrawn before any device was told anything. */
+  /** Whether all requests were withdrawn before any power command was sent. */
   private boolean isUntouched() {
     return requests.stop().equals(Optional.of(Ending.CANCELLED)) && orders.areNone();
   }
 
-  /** Whether a request can still be withdrawn as if it had never been. */
+  /** Whether the request can still be withdrawn without side effects. */
   boolean isInTime(long number) {
     return requests.want(number)
         && !requests.areOverruled()
@@ -143,7 +143,7 @@ final class Fence {
     }
   }
 
-  /** Devices that have got no order have nothing to do any more. */
+  /** Cancels the running device calls if no power command has been sent. */
   private void endIdleCalls() {
     if (orders.areNone()) {
       calls.giveUp("canceled before any power command was sent");
@@ -195,7 +195,7 @@ final class Fence {
     }
     answerThoseAboutToOrder();
     while (calls.areOver() && advance()) {
-      // Until a device has to answer, or time to pass.
+      // Advance until the fence must wait for a device or a timer.
     }
   }
 
@@ -203,7 +203,7 @@ final class Fence {
     return calls.areWaitingFor(call);
   }
 
-  /** Moments at which there may be something to do. */
+  /** The times at which this fence may need a wakeup. */
   Stream<MonoTime> moments() {
     return Stream.of(
         powerOn.map(PowerOnPhase::notBefore).orElse(notBefore),
@@ -225,7 +225,7 @@ final class Fence {
     }
   }
 
-  /** Does what is due; false if there is nothing. */
+  /** Performs the next due action. Returns false if there is none. */
   private boolean advance() {
     return switch (stage) {
       case BEHIND -> begin();
@@ -238,7 +238,7 @@ final class Fence {
     };
   }
 
-  /** All devices that were called have answered. */
+  /** Handles the results after all called devices have answered. */
   private void conclude(List<FenceDevice> devices) {
     switch (stage) {
       case DELAYED -> watched(devices);
@@ -338,7 +338,7 @@ final class Fence {
     }
   }
 
-  /** Several supplies: the node is off only when all of them are off at one time. */
+  /** With several power supplies, the node is off only if all are off at the same time. */
   private void verify(List<FenceDevice> devices) {
     orders.owePower(devices);
     stage = FenceStage.VERIFYING;
@@ -389,8 +389,8 @@ final class Fence {
   }
 
   /**
-   * What a device was told last it may still do: who is let in before that loses its power a moment
-   * later.
+   * Waits for pending power-off commands. A device may execute one late, and a node that rejoined
+   * in the meantime would then lose power.
    */
   private void awaitOrders() {
     stage = FenceStage.LATE;
@@ -423,7 +423,7 @@ final class Fence {
     return true;
   }
 
-  /** These were read as off. For a life that was heard since then that says nothing yet. */
+  /** Handles a reading of off. If a newer incarnation has appeared, reads the power again. */
   private void off(List<FenceDevice> devices) {
     if (requests.heard().newerThan(life)) {
       verify(devices);
@@ -448,7 +448,7 @@ final class Fence {
     }
   }
 
-  /** Nobody waits any more. Who may be off although nobody wants it is switched on. */
+  /** Ends an unconfirmed fence. If it was canceled, restores any power that it may have cut. */
   private void notOff() {
     orders.owePower(orders.open());
     requests.settleMode();

@@ -6,22 +6,22 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * One thing that a fence did with one device.
+ * One device operation during a fence.
  *
- * @param level from 1
- * @param at when it began (UTC), for people
+ * @param level the fence level, starting at 1
+ * @param at the start time, for display
  */
 public record FenceAttempt(
     int level, DeviceId device, Step step, Instant at, Duration took, FenceResult result) {
-  /** What was tried. */
+  /** The kind of operation. */
   public enum Step {
     /** Reading the power state while waiting. */
     WATCH,
-    /** Switching off and reading back. */
+    /** Powering off and confirming the result. */
     OFF,
-    /** Reading once more that all devices of the level are off at one time. */
+    /** Verifying that all devices of the level report off at the same time. */
     VERIFY,
-    /** Switching on again. */
+    /** Powering on again. */
     ON
   }
 

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** The devices that a fence has called last, all at the same time, and what they answered. */
+/** A fence's current group of parallel device calls, and their results. */
 final class FenceCalls {
   private final Target target;
   private final LongSupplier numbers;
@@ -33,7 +33,7 @@ final class FenceCalls {
     this.effects = effects;
   }
 
-  /** Calls devices, each for as long as it may last and {@code longest} at most. */
+  /** Starts the calls. Each is limited by both its device's timeout and {@code longest}. */
   void begin(int level, Step step, List<FenceDevice> called, Duration longest) {
     devices = called;
     answers.clear();
@@ -45,12 +45,12 @@ final class FenceCalls {
     }
   }
 
-  /** Each is answered at once with why. */
+  /** Fails all outstanding calls with the given reason. */
   void giveUp(String why) {
     waiting.keySet().forEach(call -> effects.accept(new FenceEffect.GiveUp(call, why)));
   }
 
-  /** Whether nobody has to answer any more. */
+  /** Whether all calls have finished. */
   boolean areOver() {
     return waiting.isEmpty();
   }
@@ -69,7 +69,7 @@ final class FenceCalls {
     aboutToOrder.add(call);
   }
 
-  /** Answers those that are about to order something; returns them. */
+  /** Grants or denies the pending requests for permission to power off. Returns their devices. */
   List<FenceDevice> mayOrder(boolean wanted) {
     aboutToOrder.forEach(call -> effects.accept(new FenceEffect.MayOrder(call, wanted)));
     List<FenceDevice> asked = aboutToOrder.stream().map(waiting::get).toList();

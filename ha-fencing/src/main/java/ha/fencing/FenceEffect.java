@@ -7,28 +7,28 @@ import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.List;
 
-/** What a {@link FenceMachine} wants done, in this order. */
+/** An output of the {@link FenceMachine}. The caller executes the effects in order. */
 public sealed interface FenceEffect {
   /**
-   * Call a device. {@link FenceEvent.Answered} has to follow, soon after {@code within} at the
-   * latest; and before each order to switch off {@link FenceEvent.AboutToOrder}.
+   * Call a device, and reply with {@link FenceEvent.Answered} no later than shortly after {@code
+   * within}. Send {@link FenceEvent.AboutToOrder} before each power-off command.
    *
-   * @param number by which the call is known
-   * @param level from 1
+   * @param number the call ID
+   * @param level the fence level, starting at 1
    */
   record Call(long number, int level, Step step, FenceDevice device, Target target, Duration within)
       implements FenceEffect {}
 
-  /** Nobody waits for this call any more: it is answered with that, at once. */
+  /** Abort the call, and immediately report it as failed with this reason. */
   record GiveUp(long call, String why) implements FenceEffect {}
 
   /** The answer to {@link FenceEvent.AboutToOrder}; it may come much later. */
   record MayOrder(long call, boolean wanted) implements FenceEffect {}
 
-  /** Tell those who asked: {@link FenceProgress#offConfirmed}. */
+  /** Call {@link FenceProgress#offConfirmed} for these requests. */
   record OffConfirmed(List<Long> requests, FenceOutcome soFar) implements FenceEffect {}
 
-  /** Tell those who asked: {@link FenceProgress#finished}. */
+  /** Call {@link FenceProgress#finished} for these requests. */
   record Finished(List<Long> requests, FenceOutcome outcome) implements FenceEffect {}
 
   /** Send {@link FenceEvent.Woken} at that moment. */

@@ -2,34 +2,34 @@ package ha.fencing;
 
 import ha.model.Incarnation;
 
-/** What happens to a {@link FenceMachine}. */
+/** An input of the {@link FenceMachine}. */
 public sealed interface FenceEvent {
   /**
-   * A node's power is to be switched.
+   * A new fence request.
    *
-   * @param number by which the request is known from now on; each has its own
+   * @param number a unique request ID
    */
   record Requested(long number, FenceRequest request) implements FenceEvent {}
 
   /**
    * A request is withdrawn.
    *
-   * @param back the life of the node that is heard now
+   * @param back the incarnation with which the node has returned
    */
   record Withdrawn(long number, Incarnation back) implements FenceEvent {}
 
-  /** The node is known to be off by other means; ends the fence for all who wait for it. */
+  /** The node was confirmed off by other means. This ends the fence for all merged requests. */
   record BrokenOff(long number, String why) implements FenceEvent {}
 
-  /** A device is about to order the node off, and asks whether that is still wanted. */
+  /** A device asks for permission immediately before it sends a power-off command. */
   record AboutToOrder(long call) implements FenceEvent {}
 
-  /** A device has answered, or will not. */
+  /** A device call has finished, timed out or been aborted. */
   record Answered(long call, FenceAttempt attempt) implements FenceEvent {}
 
-  /** A moment that was asked for has come. */
+  /** The time of a {@link FenceEffect.WakeAt} has arrived. */
   record Woken() implements FenceEvent {}
 
-  /** Nobody wants anything any more that no device was told yet. */
+  /** The fencer is closing. Fences that are still waiting to power off are withdrawn. */
   record Closed() implements FenceEvent {}
 }

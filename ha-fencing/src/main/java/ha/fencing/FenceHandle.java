@@ -5,21 +5,23 @@ import ha.model.Incarnation;
 /** A request that was handed to the fencer. Thread-safe. */
 public interface FenceHandle {
   /**
-   * Withdraws the request. Succeeds only before a device was told to switch off; {@code finished}
-   * then comes at once with {@link FenceOutcome.Ending#CANCELLED}. Requests merged with this one go
-   * on. After that the order takes its course, is not repeated, and the node is switched on again.
+   * Withdraws the request, without affecting requests merged with it. If no power-off has been
+   * sent, returns true, and {@code finished} promptly reports {@link
+   * FenceOutcome.Ending#CANCELLED}. Otherwise the command completes without being repeated, and the
+   * node is powered on again.
    *
-   * @param back the life of the node that is heard now; what is read off later counts for it too
+   * @param back the incarnation with which the node has returned; later readings of off apply to it
+   *     too
    */
   boolean cancel(Incarnation back);
 
   /**
-   * Ends the fence at once, for all whose requests were merged with this one, because the node is
-   * known to be off by other means: {@code finished} comes with {@link
-   * FenceOutcome.Ending#BROKEN_OFF}. Devices that are being called are given up; what they say
-   * later does not count, and what they did is not known. Does nothing once the fence is over.
+   * Aborts the fence for all merged requests, because the node was confirmed off by other means.
+   * {@code finished} reports {@link FenceOutcome.Ending#BROKEN_OFF}. Running device calls are
+   * abandoned: their results are ignored, and their effect is unknown. Does nothing if the fence
+   * has finished.
    *
-   * @param why for people
+   * @param why the reason, for messages
    */
   void breakOff(String why);
 }

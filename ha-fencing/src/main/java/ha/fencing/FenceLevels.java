@@ -20,7 +20,7 @@ final class FenceLevels {
     this.backOff = settings.firstBackOff();
   }
 
-  /** From 1. */
+  /** The current level, starting at 1. */
   int number() {
     return number;
   }

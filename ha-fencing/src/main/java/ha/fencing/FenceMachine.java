@@ -26,14 +26,14 @@ public final class FenceMachine {
   private final FencerSettings settings;
   private final Map<NodeName, Node> nodes = new HashMap<>();
 
-  /** Those that are not over, by age. */
+  /** The unfinished fences, oldest first. */
   private final List<Fence> fences = new ArrayList<>();
 
   private final List<FenceEffect> effects = new ArrayList<>();
   private Optional<MonoTime> alarm = Optional.empty();
   private long calls;
 
-  /** What is remembered of a node. */
+  /** The state of a node that is kept between fences. */
   private static final class Node {
     final PowerOffLimit budget;
     Incarnation confirmedOff = Incarnation.UNKNOWN;
@@ -44,17 +44,16 @@ public final class FenceMachine {
     }
   }
 
-  /** A machine with these limits. */
   public FenceMachine(FencerSettings settings) {
     this.settings = settings;
   }
 
-  /** Whether a request can still be withdrawn as if it had never been. */
+  /** Whether the request can still be withdrawn without side effects. */
   public boolean isInTime(long request) {
     return fences.stream().anyMatch(fence -> fence.isInTime(request));
   }
 
-  /** Takes note of what has happened, and returns what is to be done. */
+  /** Processes an event and returns the effects to execute. */
   public List<FenceEffect> step(FenceEvent event, MonoTime now) {
     effects.clear();
     if (event instanceof FenceEvent.Requested requested) {
@@ -111,7 +110,7 @@ public final class FenceMachine {
     effects.add(new FenceEffect.Finished(List.of(requested.number()), outcome));
   }
 
-  /** Asks to be woken when something is due next, unless that was asked for already. */
+  /** Schedules a wakeup for the next due action, unless it is already scheduled. */
   private void wake(MonoTime now) {
     Optional<MonoTime> next =
         fences.stream().flatMap(Fence::moments).filter(now::before).min(MonoTime::compareTo);

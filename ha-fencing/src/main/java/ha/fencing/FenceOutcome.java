@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What became of a fence request.
+ * The result of a fence request.
  *
- * @param mode what was done in the end: of merged requests OFF wins over REBOOT
- * @param confirmedBy devices that read the node as off (or, of mode ON, as on); empty unless {@link
+ * @param mode the effective mode; among merged requests, OFF overrides REBOOT
+ * @param confirmedBy the devices that reported the node off, or on for mode ON; empty unless {@link
  *     Ending#CONFIRMED}
- * @param on how switching on again went
- * @param attempts in the order in which they ended; the oldest readings of a long wait are left out
+ * @param on the state of the subsequent power-on
+ * @param attempts in order of completion; the oldest are dropped from a long list
  * @param summary one sentence for the log
- * @param poweredOff of a node that is confirmed off: whether this fence may have cut the power
+ * @param poweredOff whether this fence may have cut the power; present if off was confirmed
  */
 public record FenceOutcome(
     NodeName node,
@@ -61,23 +61,23 @@ public record FenceOutcome(
 
   /** How a request ended. */
   public enum Ending {
-    /** The node's power was read as asked for. */
+    /** The requested power state was confirmed. */
     CONFIRMED,
     /** The deadline came first. The node's power is unknown. */
     FAILED,
-    /** Withdrawn, and the node was not read as off; if a device had its order, it is on again. */
+    /** Withdrawn before off was confirmed. A reboot that may have cut the power restores it. */
     CANCELLED,
     /** Ended because the node is known to be off by other means; a device may have switched it. */
     BROKEN_OFF,
-    /** A later incarnation of the node is known: this one must not be shot for it. */
+    /** Refused, because it would power off a later incarnation than the requested one. */
     STALE,
-    /** A request for a later incarnation, or the opposite one, took over. */
+    /** Replaced by a request for a later incarnation or for the opposite power state. */
     SUPERSEDED,
-    /** The node was ordered off too often within the hour, or in vain too short a time ago. */
+    /** Refused by the rate limit: too many power-offs, or too soon after an unconfirmed one. */
     LIMITED
   }
 
-  /** How far switching on again came. */
+  /** The state of the power-on that follows a fence. */
   public enum OnPhase {
     NOT_ASKED,
     PENDING,
@@ -85,7 +85,7 @@ public record FenceOutcome(
     FAILED
   }
 
-  /** Whether what was asked for was read back. */
+  /** Whether the requested power state was confirmed. */
   public boolean confirmed() {
     return ending == Ending.CONFIRMED;
   }

@@ -1,16 +1,16 @@
 package ha.fencing;
 
 /**
- * Told how a fence goes, on a thread of the fencer. Must return soon and throw nothing: it is meant
- * to put an event into the controller's queue.
+ * Receives the progress of a fence on the fencer's thread. Implementations must not block or throw,
+ * and should only queue an event for the controller.
  */
 public interface FenceProgress {
   /**
-   * The node's power was read as off: recovery may start. At most once and only for modes OFF and
-   * REBOOT; switching on again may still be under way.
+   * The node is confirmed off, so recovery may start. Called at most once, and only for modes OFF
+   * and REBOOT. The power-on may still be in progress.
    */
   void offConfirmed(FenceOutcome soFar);
 
-  /** Nothing more will be done. Exactly once, last. */
+  /** The fence has finished. Called exactly once, as the last callback. */
   void finished(FenceOutcome outcome);
 }

@@ -18,9 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What a fence has tried, kept to a bounded length, and what is to be said of it. */
+/** Keeps a bounded history of a fence's attempts and builds its {@link FenceOutcome}. */
 final class FenceReport {
-  /** Stands in a text for the names of devices. */
+  /** The placeholder for device names in a summary. */
   private static final String BY = "{by}";
 
   private static final int LONGEST = 200;
@@ -48,13 +48,13 @@ final class FenceReport {
     }
   }
 
-  /** Notes why nothing may be switched off now, if that is so; whether it is. */
+  /** Stores the result of the rate limit check. Returns true if a power-off is not allowed. */
   boolean limited(Optional<String> objection) {
     limit = objection;
     return limit.isPresent();
   }
 
-  /** How it ends if it ends now, and what was asked for was not read back. */
+  /** The outcome to report if the fence ends now without confirmation. */
   Ending endingInVain() {
     return requests.stop().orElse(limit.isPresent() ? Ending.LIMITED : Ending.FAILED);
   }

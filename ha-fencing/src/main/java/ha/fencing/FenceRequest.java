@@ -10,17 +10,15 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * An order to switch a node's power.
+ * A request to change a node's power state.
  *
- * @param incarnation which life of the node is to end; the answer counts for no later one
- * @param levels the node's devices: every device of a level must succeed, else the next level is
- *     tried
- * @param delay before the power-off; the power is read meanwhile, and sustained readings of off end
- *     the delay
+ * @param incarnation the incarnation to fence; the result does not cover one that starts afterward
+ * @param levels the node's devices; if any device of a level fails, the next level is tried
+ * @param delay the wait before the power-off; it ends early after sustained readings of off
  * @param turns when a power-off may be sent
- * @param timeout from now, delay included, until off must be confirmed; switching on again follows
- *     and has the devices' own timeouts
- * @param reason for people
+ * @param timeout the time limit for confirming off, including the delay; power-on calls use the
+ *     devices' own timeouts
+ * @param reason the reason, for messages
  */
 public record FenceRequest(
     NodeName node,
@@ -38,7 +36,6 @@ public record FenceRequest(
     }
   }
 
-  /** Whom it is for. */
   public Target target() {
     return new Target(node, incarnation);
   }

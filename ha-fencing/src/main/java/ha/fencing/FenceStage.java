@@ -1,33 +1,35 @@
 package ha.fencing;
 
 /**
- * How far a fence is, and where it goes on.
+ * The stages of a fence and their transitions.
  *
  * <pre>
- * stage          meanwhile                         until                          then
- * BEHIND         an earlier fence of the node      that is over                   DELAYED; mode ON: SWITCHING_ON;
- *                                                                                 without a device: OVER
- * DELAYED        power is read                     sustained off                  SWITCHING_OFF
- *                                                  the delay or pause is over     SWITCHING_OFF
- *                                                  stopped, deadline              LATE
- * SWITCHING_OFF  level after level is ordered off  off, by the one device         SWITCHING_ON, OVER
- *                                                  off, by each of several        VERIFYING
- *                                                  the last level has failed      DELAYED
- *                                                  stopped, deadline, too often   LATE
- * VERIFYING      power is read again               all off at one time            SWITCHING_ON, OVER
- *                                                  not all                        SWITCHING_OFF
- * LATE           power is read: an order may yet   sustained off                  SWITCHING_ON, OVER
- *                be carried out                    wanted, and not too often      DELAYED
- *                                                  no order is open               OVER; withdrawn: SWITCHING_ON
- * SWITCHING_ON   the node is ordered on            on, the deadline, overruled    OVER
+ * stage          activity                  ends when                      next stage
+ * BEHIND         waits for an earlier      that fence ends                DELAYED
+ *                fence of the node           in mode ON                   SWITCHING_ON
+ *                                            without a device             OVER
+ * DELAYED        polls the power           sustained readings of off      SWITCHING_OFF
+ *                                          the delay or pause ends        SWITCHING_OFF
+ *                                          stopped, or deadline           LATE
+ * SWITCHING_OFF  tries each level          a single device reports off    SWITCHING_ON or OVER
+ *                                          several devices report off     VERIFYING
+ *                                          the last level fails           DELAYED
+ *                                          stopped, deadline, rate limit  LATE
+ * VERIFYING      reads the power again     all are off at the same time   SWITCHING_ON or OVER
+ *                                          not all are off                SWITCHING_OFF
+ * LATE           polls the power while a   sustained readings of off      SWITCHING_ON or OVER
+ *                power-off may be pending  a retry is wanted and allowed  DELAYED
+ *                                          no power-off is pending        OVER
+ *                                            after a withdrawal           SWITCHING_ON
+ * SWITCHING_ON   powers the node on        on, deadline, or overruled     OVER
  * </pre>
  *
- * <p>Where a later life of the node was heard meanwhile, off leads to VERIFYING first: if it is off
- * still, that life has ended, too; if not, only the earlier one has.
+ * <p>If a later incarnation has appeared during the fence, a reading of off leads to VERIFYING
+ * first. The later incarnation is confirmed off only if the power is still off then.
  *
- * <p>Stopped is a fence that all have withdrawn from, or that is overruled: another request took
- * its place, or it was broken off. Off leads to SWITCHING_ON for mode REBOOT, and where nobody
- * wants the node off any more.
+ * <p>A fence is overruled if it was replaced or aborted. It is stopped if it is overruled or all of
+ * its requests were withdrawn. A confirmed power-off leads to SWITCHING_ON in mode REBOOT, or if
+ * all requests were withdrawn because the node returned.
  */
 enum FenceStage {
   BEHIND,

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Which devices fence a node, in which order. Pure. */
+/** Looks up a node's fence devices and their order in the configuration. */
 public final class FenceTopology {
   private FenceTopology() {}
 
@@ -36,7 +36,7 @@ public final class FenceTopology {
     return ordered;
   }
 
-  /** The devices at which a node switches itself on when it joins: {@code unfence: true}. */
+  /** The devices with {@code unfence: true}, at which a joining node restores its own access. */
   public static List<DeviceId> unfencing(Definitions definitions, NodeName node) {
     return levels(definitions, node).stream()
         .flatMap(List::stream)

@@ -35,8 +35,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Executes fence requests: a {@link FenceMachine} with a clock, and devices that block threads of
- * their own. Thread-safe; nothing but {@link #check} and {@link #read} blocks.
+ * Executes fence requests. It drives a {@link FenceMachine} with the real clock, and runs each
+ * device call on its own thread. Thread-safe. Only {@link #check}, {@link #read} and {@link
+ * #readSustained} block.
  */
 public final class Fencer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Fencer.class);
@@ -47,7 +48,7 @@ public final class Fencer implements AutoCloseable {
   private final Map<Long, DeviceCall> calls = new ConcurrentHashMap<>();
   private final Map<Long, CompletableFuture<Boolean>> aboutToOrder = new ConcurrentHashMap<>();
 
-  /** Carries out all effects, in their order. */
+  /** Executes all effects in order. */
   private final Executor thread =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("fencer").factory());
 
@@ -55,9 +56,10 @@ public final class Fencer implements AutoCloseable {
   private boolean closed;
 
   /**
-   * A fencer that says before the end of a fence what came of each order to switch off.
+   * Creates a fencer.
    *
-   * @param attempts like {@link FenceProgress}: must return soon and throw nothing
+   * @param attempts receives the result of each power-off attempt while the fence is still running;
+   *     must not block or throw
    */
   public Fencer(FencerSettings settings, BiConsumer<NodeName, FenceAttempt> attempts) {
     this.machine = new FenceMachine(settings);
@@ -65,7 +67,7 @@ public final class Fencer implements AutoCloseable {
   }
 
   /**
-   * Begins to fence.
+   * Starts a fence.
    *
    * @throws IllegalStateException after {@link #close}
    */
@@ -79,7 +81,6 @@ public final class Fencer implements AutoCloseable {
     return new Handle(number);
   }
 
-  /** What one of those who asked can do. */
   private final class Handle implements FenceHandle {
     private final long number;
 
@@ -193,8 +194,8 @@ public final class Fencer implements AutoCloseable {
   }
 
   /**
-   * Tells whether a node could be fenced now: every device is asked at the same time, and nothing
-   * is switched. Blocks until the deadline at most.
+   * Checks whether a node could be fenced now. Queries all devices in parallel without changing the
+   * power state. Blocks until they answer or time out.
    */
   public NodeCheck check(NodeName node, List<List<FenceDevice>> levels, Deadline deadline) {
     Target target = new Target(node, Incarnation.UNKNOWN);
@@ -223,8 +224,9 @@ public final class Fencer implements AutoCloseable {
   }
 
   /**
-   * Reads a node's power by one level of devices. The result is on if any device says so, and off
-   * only if all say so in several readings over the given time and their settle time. Blocks.
+   * Reads a node's power state from one level of devices, and blocks meanwhile. The result is on if
+   * any device reports on. It is off only if all devices repeatedly report off for both {@code
+   * time} and their settle time.
    */
   public static FenceResult readSustained(
       Target target, List<FenceDevice> devices, Duration time, Deadline deadline) {
@@ -251,7 +253,7 @@ public final class Fencer implements AutoCloseable {
     }
   }
 
-  /** What each of these devices reads of a node's power; all are asked at the same time. */
+  /** Reads the node's power state from all of the devices in parallel. */
   public static List<FenceResult> read(
       Target target, List<FenceDevice> devices, Deadline deadline) {
     List<DeviceCall> begun =
@@ -267,7 +269,7 @@ public final class Fencer implements AutoCloseable {
     return begun.stream().map(call -> call.attempt().join().result()).toList();
   }
 
-  /** Takes no more requests and withdraws those that have switched nothing yet. */
+  /** Rejects new requests, and withdraws those that are still waiting to power off. */
   @Override
   public synchronized void close() {
     closed = true;

@@ -4,16 +4,16 @@ import ha.model.Turns;
 import java.time.Duration;
 
 /**
- * Limits of the fencer.
+ * The limits and intervals of the fencer.
  *
- * @param offsPerWindow how often a node may be switched off within {@code window}
- * @param firstBackOff wait between two passes over the levels; doubles up to {@code lastBackOff}
- * @param lastingBackOff the same where every device refused for a reason that only a person can
- *     mend, so that no account is locked by repeated logins
- * @param watchInterval between two readings during a delay
- * @param readTimeout of one reading during a delay or for verification
- * @param sustained how long readings must say off before a fence acts on them
- * @param lateness how long after an order a device may still carry it out
+ * @param offsPerWindow the maximum number of power-offs per node within {@code window}
+ * @param firstBackOff the wait between passes over the levels; doubles up to {@code lastBackOff}
+ * @param lastingBackOff the wait if every failure needs an administrator, so that repeated logins
+ *     do not lock an account
+ * @param watchInterval the interval between power readings during a delay
+ * @param readTimeout the timeout of one power reading
+ * @param sustained how long readings must report off before a fence acts on them
+ * @param lateness how long after receiving a command a device may still execute it
  */
 public record FencerSettings(
     int offsPerWindow,

@@ -12,13 +12,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The requests that one fence serves, whether anybody still wants it, and what they agreed on: the
- * latest deadline, the shortest delay, and OFF rather than REBOOT.
+ * The requests that one fence serves. The fence uses their latest deadline and shortest delay, and
+ * mode OFF overrides REBOOT.
  */
 final class MergedRequests {
   private final Set<Long> all = new TreeSet<>();
 
-  /** Who withdrew too late, or last of all: they wait for what comes of it. */
+  /** Requests that were withdrawn too late, or as the last one. They still receive the outcome. */
   private final Set<Long> withdrawn = new TreeSet<>();
 
   private final MonoTime began;
@@ -49,14 +49,12 @@ final class MergedRequests {
     turns = request.turns().equals(Turns.ANY_TIME) ? Turns.ANY_TIME : turns;
   }
 
-  /** Takes one out as if it had never been. */
+  /** Removes a request, so that it does not receive this fence's outcome. */
   void remove(long number) {
     all.remove(number);
   }
 
-  /**
-   * @param back the life of the node that is heard now
-   */
+  /** Marks a request as withdrawn. The node has returned as incarnation {@code back}. */
   void withdraw(long number, Incarnation back) {
     withdrawn.add(number);
     heard = back.newerThan(heard) ? back : heard;
@@ -66,13 +64,13 @@ final class MergedRequests {
     withdrawn.addAll(all);
   }
 
-  /** Ends the fence, whoever wants it. */
+  /** Overrules the fence, even if some requests are still active. */
   void stop(Ending ending, String why) {
     stop = Optional.of(ending);
     whyStopped = why;
   }
 
-  /** Why nobody wants the fence to go on; empty if somebody does. */
+  /** Why the fence must stop; empty if it may continue. */
   Optional<Ending> stop() {
     boolean nobody = withdrawn.containsAll(all);
     return stop.or(() -> nobody ? Optional.of(Ending.CANCELLED) : Optional.empty());
@@ -82,7 +80,7 @@ final class MergedRequests {
     return stop().isPresent();
   }
 
-  /** Whether it ends even where something is left to be switched on. */
+  /** Whether the fence was replaced or aborted. It then skips any remaining power-on. */
   boolean areOverruled() {
     return stop.isPresent();
   }
@@ -125,12 +123,12 @@ final class MergedRequests {
     return delayEnd;
   }
 
-  /** The first moment from {@code earliest} on at which a device may be told that was silent. */
+  /** The first time at or after {@code earliest} at which this node may send a power-off. */
   MonoTime inTurn(MonoTime earliest) {
     return earliest.plus(turns.until(earliest.since(began)));
   }
 
-  /** The newest life of the node that was heard while a device was at work on an earlier one. */
+  /** The latest incarnation with which the node has returned during this fence. */
   Incarnation heard() {
     return heard;
   }

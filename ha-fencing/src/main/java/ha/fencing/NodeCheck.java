@@ -6,16 +6,16 @@ import ha.model.NodeName;
 import java.time.Duration;
 import java.util.List;
 
-/** Whether a node could be fenced now, found out without switching anything. */
+/** The result of checking a node's fence devices without changing the power state. */
 public record NodeCheck(NodeName node, List<DeviceCheck> devices) {
   public NodeCheck {
     devices = List.copyOf(devices);
   }
 
   /**
-   * One device.
+   * The result for one device.
    *
-   * @param level from 1
+   * @param level the fence level, starting at 1
    */
   public record DeviceCheck(int level, DeviceId device, FenceResult result, Duration took) {}
 

@@ -14,7 +14,7 @@ final class OffReadings {
   private MonoTime last = first;
   private int count;
 
-  /** Any reading other than off, also a failed one, restarts the count. */
+  /** Any reading other than off, including a failed one, restarts the count. */
   void add(boolean off, MonoTime now) {
     count = off ? count + 1 : 0;
     first = count == 1 ? now : first;

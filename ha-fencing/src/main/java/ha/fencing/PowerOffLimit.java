@@ -8,10 +8,10 @@ import java.util.Deque;
 import java.util.Optional;
 
 /**
- * How often a node was ordered off lately; the end of every endless fencing. An order that fails
- * counts, too, for it may have cut the power. So that a device that fails for a while does not use
- * up all, the pause after such an order grows with each one in a row: by the same factor each time,
- * from the first back-off to the whole window.
+ * Limits the rate of power-off commands for a node, to prevent endless fencing. Failed commands are
+ * included, because they may have cut the power. The pause after consecutive failures grows
+ * exponentially, from the first backoff to the whole window, so that a temporary device failure
+ * does not exhaust the limit.
  */
 final class PowerOffLimit {
   private final FencerSettings settings;
@@ -25,9 +25,9 @@ final class PowerOffLimit {
   }
 
   /**
-   * Why that life may not be ordered off now; empty if it may.
+   * Why the incarnation may not be powered off now; empty if it may.
    *
-   * @param anew whether the levels are begun anew; the next level follows a failed one at once
+   * @param anew true for the first level of a pass; later levels follow a failure without a pause
    */
   Optional<String> objection(Incarnation life, boolean anew, MonoTime now) {
     Duration window = settings.window();
@@ -57,14 +57,14 @@ final class PowerOffLimit {
         + " min)";
   }
 
-  /** A command to switch off may have been sent. */
+  /** Records a power-off command that may have been sent. */
   void spend(Incarnation life, String result, MonoTime now) {
     spent.addLast(now);
     int before = unconfirmed.map(Order::inARow).orElse(0);
     unconfirmed = Optional.of(new Order(now, life, result, before + 1));
   }
 
-  /** The node was read as off. */
+  /** Resets the backoff after the node was confirmed off. */
   void confirmed() {
     unconfirmed = Optional.empty();
   }

@@ -8,9 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Orders to switch off that devices have got, and may carry out late; and what follows from them.
- */
+/** Tracks power-off commands that may still take effect, and the devices to power on afterward. */
 final class PowerOffOrders {
   private final Set<DeviceId> told = new HashSet<>();
   private final Set<FenceDevice> open = new LinkedHashSet<>();
@@ -24,18 +22,18 @@ final class PowerOffOrders {
     end = now;
   }
 
-  /** A device may order the node off now, and that may happen until {@code latest}. */
+  /** Records permission to send a power-off, which may take effect until {@code latest}. */
   void give(DeviceId device, MonoTime latest) {
     mayRepeat |= !told.add(device);
     end = latest;
   }
 
-  /** The devices may have done what they were told, or may yet do it. */
+  /** Records that the devices may have executed the command, or may still do so. */
   void leaveOpen(List<FenceDevice> devices) {
     open.addAll(devices);
   }
 
-  /** A device read off before the power-off, so nothing shows when it has executed that. */
+  /** Records that no change from on to off was seen, so the command may still be pending. */
   void effectWasNotSeen() {
     effectUnseen = true;
   }
@@ -45,16 +43,16 @@ final class PowerOffOrders {
     return effectUnseen ? end.max(now) : now;
   }
 
-  /** The node is to have its power back from these. */
+  /** Records that these devices are needed to restore the power. */
   void owePower(List<FenceDevice> devices) {
     toSwitchOn.addAll(devices);
   }
 
   /**
-   * Whoever takes a fence's place takes over what it owes.
+   * Inherits the pending commands and power-on duties of a replaced fence.
    *
-   * @param isDone whether the node was read as off since
-   * @param returns whether it was to be switched on again
+   * @param isDone whether the earlier fence confirmed the node off
+   * @param returns whether the earlier fence would have powered the node on again
    */
   void takeOver(PowerOffOrders earlier, boolean isDone, boolean returns) {
     takenOver = true;
@@ -83,12 +81,12 @@ final class PowerOffOrders {
     return List.copyOf(toSwitchOn);
   }
 
-  /** From then on no device does anything that it was told. */
+  /** The time after which no pending command can take effect. */
   MonoTime end() {
     return end;
   }
 
-  /** Whether the node may lose its power once more after it was off. */
+  /** Whether a second power-off command may still take effect. */
   boolean mayRepeat(MonoTime now) {
     return mayRepeat && now.before(end);
   }

@@ -19,7 +19,7 @@ final class PowerOnPhase {
   private int level = 1;
   private MonoTime notBefore;
 
-  /** Devices that cut the node off from its disks are left to the node, once it has joined. */
+  /** Skips devices that isolate the node. The node unfences itself after it has joined. */
   PowerOnPhase(List<List<FenceDevice>> devices, PowerOffOrders orders, MonoTime notBefore) {
     this.levels =
         devices.stream()
@@ -55,7 +55,7 @@ final class PowerOnPhase {
     return levels.isEmpty();
   }
 
-  /** From 1. */
+  /** The current level, starting at 1. */
   int level() {
     return level;
   }

@@ -6,7 +6,7 @@ import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.List;
 
-/** What the readings of a fence say between its power-offs, and when the next reading is due. */
+/** Evaluates and schedules the power readings between the power-off attempts of a fence. */
 final class PowerWatch {
   private final FencerSettings settings;
   private final OffReadings readings = new OffReadings();
@@ -17,7 +17,7 @@ final class PowerWatch {
     this.settings = settings;
   }
 
-  /** Takes the answers of these devices in; returns the time until the next reading. */
+  /** Records the devices' results, and returns the time until the next reading. */
   Duration add(FenceCalls calls, List<FenceDevice> devices, MonoTime now) {
     hasRead = true;
     readings.add(calls.areOff(devices), now);
@@ -26,7 +26,7 @@ final class PowerWatch {
     return calls.any(Cause::lasting) ? settings.lastingBackOff() : settings.watchInterval();
   }
 
-  /** Sustained readings say off. A power-off is then harmless, so no delay or limit applies. */
+  /** Whether the power has stayed off. A power-off is then harmless and skips delays and limits. */
   boolean saysOff() {
     return off;
   }
