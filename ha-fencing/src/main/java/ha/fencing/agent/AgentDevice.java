@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * A device behind a fence agent. The agent's word is not enough: off and on are confirmed by asking
- * it for the power state afterwards. Thread-safe; one operation at a time.
+ * A device that runs an external fence agent. Power commands are verified with the agent's status
+ * action, if it has one. Thread-safe; operations are serialized.
  */
 final class AgentDevice implements FenceDevice {
   private static final int ON = 0;
@@ -54,7 +54,7 @@ final class AgentDevice implements FenceDevice {
     return settings.timeout();
   }
 
-  /** An operation that has the device for itself. */
+  /** An operation with exclusive access to the device. */
   private interface Operation {
     FenceResult run() throws InterruptedException, SecretFile.Unusable;
   }
@@ -126,7 +126,7 @@ final class AgentDevice implements FenceDevice {
     }
     long sentNanos = System.nanoTime();
     AgentRun run = run("off", target, deadline);
-    // Whatever the agent said, only the power state counts.
+    // The power state determines the result, regardless of the agent's exit code.
     FenceResult read =
         run.exited(0) ? awaitPower(PowerState.OFF, target, deadline) : read(target, deadline);
     Duration latency = Duration.ofNanos(System.nanoTime() - sentNanos);
@@ -153,8 +153,8 @@ final class AgentDevice implements FenceDevice {
   }
 
   /**
-   * Nothing is switched off whose state cannot be read: it could not be confirmed, and meanwhile
-   * the node may be back. Agents end with the same code whatever went wrong.
+   * The failure for an unreadable power state. No power-off is sent, because it could not be
+   * confirmed and the node may have returned. Agents use the same exit code for all errors.
    */
   private static FenceResult unread(FenceResult before) {
     return before.cause().lasting()

@@ -20,11 +20,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Builds devices of agents {@code fence_…}.
+ * Builds devices for {@code fence_*} agents.
  *
- * <p>Parameters are the agent's own, spelled with {@code _} or {@code -}. Any of them may be given
- * as {@code NAME-file}, naming a file of mode 0600 that holds the value; passwords can be given in
- * no other way. {@code devices.keys} has those that are for us.
+ * <p>The agent's parameters may be spelled with {@code _} or {@code -}. Each can also be given as
+ * {@code NAME-file}, the path of a file with mode 0600 that contains the value. Passwords must use
+ * that form. {@code devices.keys} declares the parameters that the cluster itself interprets.
  */
 public final class AgentDeviceFactory implements DeviceFactory {
   private static final Set<String> SECRETS =
@@ -32,26 +32,25 @@ public final class AgentDeviceFactory implements DeviceFactory {
   private static final Set<String> OURS = Set.of("action", "option", "nodename");
 
   /**
-   * These read whatever they do not know as off, so no name is made up for them; with what may be
-   * written in the place of a plug.
+   * Agents that report unknown plugs as off, so the plug must not default to the node name. Each
+   * value is the parameter that can be set instead of a host map.
    */
   private static final Map<String, String> NEVER_GUESSED =
       Map.of("fence_mpath", "key", "fence_zvmip", "plug");
 
-  /** Would let a device read a node as off that it does not know. */
+  /** This option is ignored, because it makes a device report an unknown node as off. */
   private static final String MISSING_AS_OFF = "missing_as_off";
 
-  /** Cuts a node off from its network, without saying so in its metadata. */
+  /** This agent isolates a node from the network, but its metadata does not declare that. */
   private static final String SECURITY_GROUPS = "fence_aws_vpc_net";
 
   private final AgentPrograms programs;
 
-  /** For {@code ServiceLoader}: the agents of this machine. */
+  /** For {@code ServiceLoader}. Uses the agents installed on this host. */
   public AgentDeviceFactory() {
     this(new AgentPrograms(AgentPrograms.DIRECTORIES));
   }
 
-  /** A factory of these agents. */
   public AgentDeviceFactory(AgentPrograms programs) {
     this.programs = programs;
   }
@@ -135,7 +134,7 @@ public final class AgentDeviceFactory implements DeviceFactory {
     return new DeviceBuild.Built(new AgentDevice(definition.id(), settings), warnings);
   }
 
-  /** Whether what the agent can do is enough, for what the definition says of it. */
+  /** Reports problems if the agent's capabilities do not match the configuration. */
   private static void suits(
       DeviceParameters in,
       String agent,
@@ -153,7 +152,7 @@ public final class AgentDeviceFactory implements DeviceFactory {
     }
     boolean cutsOff = metadata.onAtJoin() || agent.equals(SECURITY_GROUPS);
     if (cutsOff && !unfences) {
-      // A node that was never let in would be read as off, and one that was fenced be let in again.
+      // Otherwise a node that never had access would appear off, and a fenced one regain access.
       in.problem(
           agent
               + " isolates a node instead of powering it off, so the agent must restore access when"

@@ -17,9 +17,8 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs a program in a session of its own with nothing but the program's name in its arguments, next
- * to nothing in its environment and its input on standard input. At the deadline the whole process
- * group is killed, and whatever is left of it when the program ends before.
+ * Runs an agent in its own session, with no arguments and a minimal environment. Parameters go to
+ * standard input. The whole process group is killed when the agent exits or the deadline passes.
  */
 final class AgentProcess {
   private static final int OUTPUT_LIMIT = 512 * 1024;
@@ -34,7 +33,7 @@ final class AgentProcess {
   private AgentProcess() {}
 
   static AgentRun run(Path program, byte[] input, Deadline deadline) {
-    // setsid replaces itself by the program, so that the process we know leads the new group.
+    // setsid execs the program, so the child's process ID is also the process group ID.
     ProcessBuilder builder = new ProcessBuilder("setsid", program.toString());
     builder.environment().clear();
     builder.environment().putAll(ENVIRONMENT);
@@ -61,14 +60,14 @@ final class AgentProcess {
             ended ? OptionalInt.of(process.exitValue()) : OptionalInt.empty(),
             output.text(),
             errors.text());
-    process.destroyForcibly(); // Closes the streams, should a stray child still hold them.
+    process.destroyForcibly(); // Closes the streams in case a stray child keeps them open.
     return run;
   }
 
   private static void kill(Process process) {
     List<ProcessHandle> strays = process.isAlive() ? process.descendants().toList() : List.of();
     KILL.call(-Math.toIntExact(process.pid()), SIGKILL);
-    // It may not have come to lead a group yet. Not by Process, which would drop unread output.
+    // The group may not exist yet. Use the handle, because Process would discard unread output.
     process.toHandle().destroyForcibly();
     strays.forEach(ProcessHandle::destroyForcibly);
   }
@@ -77,7 +76,7 @@ final class AgentProcess {
     try (OutputStream out = process.getOutputStream()) {
       out.write(input);
     } catch (IOException e) {
-      // It ended without reading all of it; its exit code tells the rest.
+      // The agent exited without reading all input. Its exit code reports any failure.
     }
   }
 

@@ -18,8 +18,8 @@ import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 
 /**
- * The fence agents of this machine and what they say of themselves, asked once per version of the
- * program's file. Thread-safe.
+ * Finds the installed fence agents, and caches their metadata until the program file changes.
+ * Thread-safe.
  */
 public final class AgentPrograms {
   /** Where distributions put fence agents. */
@@ -35,19 +35,19 @@ public final class AgentPrograms {
 
   private record Known(FileTime version, Optional<FenceAgentMetadata> metadata) {}
 
-  /** Agents in these directories, the first one first. */
+  /** Searches these directories in order. */
   public AgentPrograms(List<Path> directories) {
     this.directories = List.copyOf(directories);
   }
 
-  /** Whether a name may be one of a fence agent. */
+  /** Whether the name is valid for a fence agent. */
   public static boolean isAgent(String name) {
     return NAME.matcher(name).matches();
   }
 
   /**
-   * The agent's program: a file of root's (or ours) in one of the directories, also where it leads
-   * to as a link, that nobody else may change.
+   * Finds the agent's executable. After resolving symbolic links, it must be in one of the
+   * directories, belong to root or the current user, and not be world-writable.
    */
   public Optional<Path> find(String name) {
     if (!isAgent(name)) {
@@ -80,7 +80,7 @@ public final class AgentPrograms {
     }
   }
 
-  /** What the agent says of itself; empty if it says nothing that can be read. */
+  /** The agent's metadata; empty if the agent is missing or returns no valid metadata. */
   public Optional<FenceAgentMetadata> metadata(String name) {
     Optional<Path> program = find(name);
     if (program.isEmpty()) {

@@ -27,7 +27,7 @@ record AgentRun(OptionalInt exitCode, String output, String errors, boolean star
     return exitCode.isPresent() && exitCode.getAsInt() == code;
   }
 
-  /** The last lines that it said, for people, without the secrets. */
+  /** The last lines of output for an error message, with secrets masked. */
   String lastWords(List<Secret> secrets, Map<String, String> parameters) {
     SecretMasking masking = new SecretMasking();
     parameters.forEach(masking::learn);

@@ -11,12 +11,12 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * What a fence agent says of itself, as far as it is needed here.
+ * The relevant parts of a fence agent's metadata.
  *
- * @param parameters all that it understands
- * @param deprecated those of them that are older names of others
- * @param actions {@code off}, {@code on}, {@code status}, …
- * @param onAtJoin whether {@code on} is to be run when a node joins ({@code automatic="1"})
+ * @param parameters all supported parameters
+ * @param deprecated the parameters that are deprecated aliases
+ * @param actions the supported actions, such as {@code off}, {@code on} and {@code status}
+ * @param onAtJoin whether {@code on} must run when a node joins ({@code automatic="1"})
  */
 public record FenceAgentMetadata(
     NavigableSet<String> parameters,
@@ -29,9 +29,7 @@ public record FenceAgentMetadata(
     actions = Collections.unmodifiableNavigableSet(new TreeSet<>(actions));
   }
 
-  /**
-   * The metadata in a text; empty if it is none. Document types and external entities are not read.
-   */
+  /** Parses the XML with DTDs and external entities disabled. Empty if it is not agent metadata. */
   static Optional<FenceAgentMetadata> read(String xml) {
     int start = xml.indexOf('<'); // Some agents print warnings first.
     if (start < 0) {
@@ -54,7 +52,7 @@ public record FenceAgentMetadata(
     boolean ofAgent = false;
     boolean onAtJoin = false;
     while (in.hasNext()) {
-      // All elements that count here have a name.
+      // All relevant elements have a name attribute.
       String name = in.next() == XMLStreamConstants.START_ELEMENT ? attribute(in, "name") : "";
       switch (name.isEmpty() ? "" : in.getLocalName()) {
         case "resource-agent" -> ofAgent = true;

@@ -9,16 +9,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * How to run one agent for one device.
+ * The settings for running the agent of one device.
  *
- * @param parameters for the agent, none of them secret
- * @param secrets parameter names with the files that hold their values
- * @param plugParameter what the agent calls the thing it switches; empty if it need not be told
- * @param plugs by node name; a node that is not in it is not served, unless it is empty: then the
- *     device knows nodes by their names
- * @param unfences whether {@code on} is for the node itself, when it joins
- * @param verifiable whether the agent can be asked for the power state
- * @param switchesOn whether it can do that, too; a node that crashed comes back by itself
+ * @param parameters the agent's parameters, without secrets
+ * @param secrets maps parameter names to the files that contain their values
+ * @param plugParameter the name of the parameter that selects the plug; empty if none is needed
+ * @param plugs maps the supported nodes to plugs; if empty, the node name is used as the plug
+ * @param unfences whether the node itself runs {@code on} when it joins
+ * @param verifiable whether the agent can report the power state
+ * @param switchesOn whether the agent can power on; otherwise the node restarts automatically
  */
 record FenceAgentSettings(
     Path program,
