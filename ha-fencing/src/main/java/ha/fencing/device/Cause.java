@@ -2,39 +2,39 @@ package ha.fencing.device;
 
 /** How an operation of a fence device ended. */
 public enum Cause {
-  /** Power was on, was switched off, and off was read back. */
+  /** The device powered off or reset the node, and confirmed it. */
   OFF_CONFIRMED(Kind.OFF),
   /** Power was read as off; in a fence, both before and after the power-off. */
   ALREADY_OFF(Kind.OFF),
   /** Power was read as on. */
   ON_CONFIRMED(Kind.DONE),
-  /** The device answered and let us in; it tells no power state for this question. */
+  /** The check succeeded, but returned no power state. */
   CHECKED(Kind.DONE),
-  /** Switching off was accepted, yet power was still read as on at the deadline. */
+  /** The power-off was accepted, but the power was still on at the deadline. */
   STILL_ON(Kind.ACTED),
-  /** Switching on was accepted, yet power was still read as off at the deadline. */
+  /** The power-on was accepted, but the power was still off at the deadline. */
   STILL_OFF(Kind.ACTED),
-  /** Not one valid answer came from the device, or none in time for anything to be switched. */
+  /** The device gave no valid response in time, so no power command was sent. */
   UNREACHABLE(Kind.TRANSIENT),
-  /** The device does not share our password (or Kg). */
+  /** The password or the BMC key (Kg) is wrong. */
   BAD_PASSWORD(Kind.LASTING),
   /** The device does not know the user. */
   BAD_USER(Kind.LASTING),
-  /** The user may not do this. */
+  /** The account lacks the required privilege. */
   PRIVILEGE(Kind.LASTING),
   /** Device and client have no allowed cipher suite in common. */
   CIPHER(Kind.LASTING),
   /** The device presents a certificate other than the configured one. */
   CERTIFICATE(Kind.LASTING),
-  /** The device answers, but has no time or no session for us. */
+  /** The device responds, but is busy or has no free session. */
   BUSY(Kind.TRANSIENT),
   /** The deadline passed before the operation was finished; the power state is unknown. */
   TIMEOUT(Kind.ACTED),
-  /** The definition or a file that it names cannot be used. */
+  /** The configuration or a file that it names cannot be used. */
   BAD_CONFIGURATION(Kind.LASTING),
-  /** Given up on request, before anything was switched. */
+  /** The operation was canceled before a power command was sent, or was interrupted. */
   CANCELLED(Kind.TRANSIENT),
-  /** Anything else; the detail says what. */
+  /** Any other failure. The result's detail describes it. */
   FAILED(Kind.ACTED);
 
   private enum Kind {
@@ -56,17 +56,16 @@ public enum Cause {
     return kind == Kind.OFF;
   }
 
-  /** Whether the operation did what was asked or read what was asked. */
   public boolean success() {
     return kind == Kind.OFF || kind == Kind.DONE;
   }
 
-  /** Whether a power command may have reached the device, asked to switch off. */
+  /** For the result of a power-off: whether the command may have reached the device. */
   public boolean mayHaveActed() {
     return kind == Kind.ACTED || this == OFF_CONFIRMED;
   }
 
-  /** Whether only a person can help: repeating soon is pointless and may lock an account. */
+  /** Whether an administrator must fix the cause. Quick retries could lock an account. */
   public boolean lasting() {
     return kind == Kind.LASTING;
   }

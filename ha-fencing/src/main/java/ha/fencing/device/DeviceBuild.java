@@ -2,16 +2,16 @@ package ha.fencing.device;
 
 import java.util.List;
 
-/** What came of building a device from its definition. */
+/** The result of building a device from its configuration. */
 public sealed interface DeviceBuild {
-  /** A device that can be used; warnings say what is legal but unwise. */
+  /** A usable device, with warnings about valid but risky settings. */
   record Built(FenceDevice device, List<String> warnings) implements DeviceBuild {
     public Built {
       warnings = List.copyOf(warnings);
     }
   }
 
-  /** The definition cannot be used; each problem says where, what was expected and what to do. */
+  /** The configuration is invalid. Each problem gives the location, the expectation and the fix. */
   record Rejected(List<String> problems) implements DeviceBuild {
     public Rejected {
       problems = List.copyOf(problems);

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 
-/** Every factory that this process knows. */
+/** The registry of fence device factories. */
 public final class DeviceFactories {
   private final List<DeviceFactory> factories;
 
-  /** Factories in the order in which they are asked. */
+  /** The first factory that handles an agent is used. */
   public DeviceFactories(List<DeviceFactory> factories) {
     this.factories = List.copyOf(factories);
   }
 
-  /** The factories on the class path, after those that need more than a definition. */
+  /** Combines {@code special} factories, which need arguments, with those on the class path. */
   public static DeviceFactories load(DeviceFactory... special) {
     List<DeviceFactory> found = new ArrayList<>(List.of(special));
     ServiceLoader.load(DeviceFactory.class, DeviceFactories.class.getClassLoader())
@@ -51,7 +51,7 @@ public final class DeviceFactories {
                 + String.join(", ", known)));
   }
 
-  /** Start of every message about a definition. */
+  /** The message prefix that identifies the device and its position in the configuration. */
   static String where(FenceDeviceDefinition definition) {
     String position = definition.position().toString();
     return (position.isEmpty() ? "" : position + ": ") + "fence device '" + definition.id() + "': ";

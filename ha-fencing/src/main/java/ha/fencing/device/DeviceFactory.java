@@ -4,10 +4,10 @@ import ha.model.definition.FenceDeviceDefinition;
 import java.nio.file.Path;
 
 /**
- * Builds devices of one or more agents; found by {@code ServiceLoader}.
+ * Builds the devices for one or more agents. Implementations are found by {@code ServiceLoader}.
  *
- * <p>Building checks the definition and does not talk to the device. It may run a local program to
- * learn what parameters exist.
+ * <p>Building validates the configuration without contacting the device. It may run a local program
+ * to discover the supported parameters.
  */
 public interface DeviceFactory {
   /** Whether this factory builds devices of {@code agent}. */
@@ -15,13 +15,13 @@ public interface DeviceFactory {
     return agent.equals(agents());
   }
 
-  /** What agents this factory builds, for messages: {@code ipmi}, {@code fence_*}. */
+  /** The supported agent names for messages, such as {@code ipmi} or {@code fence_*}. */
   String agents();
 
   /**
-   * Builds a device, or says everything that is wrong with its definition.
+   * Builds a device, or reports all problems with its configuration.
    *
-   * @param directory that relative file names in the definition start from
+   * @param directory the base directory for relative file names
    */
   DeviceBuild build(FenceDeviceDefinition definition, Path directory);
 }

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Reads a definition's parameters as {@code devices.keys} declares them, and collects everything
- * that is wrong, so that a person sees all problems at once. A reader is used by one thread.
+ * Reads a device's parameters as declared in {@code devices.keys}. It collects all problems, so
+ * that they can be reported together. Not thread-safe.
  */
 public final class DeviceParameters {
 
@@ -37,12 +37,12 @@ public final class DeviceParameters {
     this.left = new TreeMap<>(keys.withCurrentNames(definition.parameters()));
   }
 
-  /** What devices may be told, by agent. */
+  /** The declared parameters, by agent. */
   public static Map<String, Keys> tables() {
     return ParameterKeys.DEVICES;
   }
 
-  /** The value, or what usually holds; empty where there is neither, or after a problem. */
+  /** The configured value if it is valid, otherwise the default, if any. Records any problem. */
   public Optional<String> text(String name) {
     Key key = keys.get(name);
     Optional<String> written = Optional.ofNullable(left.remove(name)).map(String::strip);
@@ -57,30 +57,30 @@ public final class DeviceParameters {
     return read.or(key::usual);
   }
 
-  /** The whole number of a parameter that has a default. */
+  /** Reads an integer parameter, which must have a default. */
   public int number(String name) {
     return Integer.parseInt(text(name).orElseThrow());
   }
 
-  /** The length of time of a parameter that has a default. */
+  /** Reads a duration parameter, which must have a default. */
   public Duration duration(String name) {
     return Durations.parse(text(name).orElseThrow());
   }
 
-  /** Whether a parameter with a default says yes. */
+  /** Reads a boolean parameter, which must have a default. */
   public boolean flag(String name) {
     return Boolean.parseBoolean(text(name).orElseThrow());
   }
 
-  /** One of an enum's constants, of a parameter that has a default. */
+  /** Reads an enum parameter, which must have a default. */
   public <E extends Enum<E>> E word(String name, Class<E> type) {
     return Spelling.constant(type, text(name).orElseThrow());
   }
 
   /**
-   * The parameter {@code margin}: what is added to the time after which a node is certainly reset.
+   * Reads {@code margin}, the extra wait before a node is considered reset by its watchdog.
    *
-   * @param lease how long a node may act without being heard of; no margin may be shorter
+   * @param lease the membership lease; the margin must cover it plus clock drift
    */
   public Duration margin(Duration lease) {
     Duration least = lease.plus(TimesInForce.CLOCKS);
@@ -97,29 +97,29 @@ public final class DeviceParameters {
     return margin;
   }
 
-  /** A file, relative to the definitions' directory unless absolute. */
+  /** Reads a path parameter, relative to the configuration directory unless absolute. */
   public Optional<Path> file(String name) {
     return text(name).map(this::resolve);
   }
 
-  /** Where a file name in the definition points to. */
+  /** Resolves a file name against the configuration directory. */
   public Path resolve(String name) {
     return directory.resolve(name).normalize();
   }
 
-  /** What is not declared; taking it away from the unknown ones. */
+  /** Returns all unread parameters, which are then no longer reported as unknown. */
   public NavigableMap<String, String> takeRest() {
     NavigableMap<String, String> rest = new TreeMap<>(left);
     left.clear();
     return rest;
   }
 
-  /** Adds a problem, preceded by where the definition stands. */
+  /** Records a problem, prefixed with the device's position in the configuration. */
   public void problem(String text) {
     problems.add(DeviceFactories.where(definition) + text);
   }
 
-  /** Everything wrong, unknown parameters included. */
+  /** All problems, including unknown parameters. */
   public List<String> problems() {
     List<String> all = new ArrayList<>(problems);
     for (String name : left.keySet()) {
@@ -128,7 +128,7 @@ public final class DeviceParameters {
     return all;
   }
 
-  /** Says that a parameter does not exist, with the nearest one that does. */
+  /** Builds the message for an unknown parameter, and suggests a similar name. */
   public static String unknown(String name, Collection<String> known) {
     return "unknown parameter '"
         + name

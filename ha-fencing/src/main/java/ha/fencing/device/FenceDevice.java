@@ -6,26 +6,26 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * Something that can power off nodes.
+ * A device that can power off nodes.
  *
- * <p>Every operation returns by its deadline, tells its outcome as a value and throws nothing. An
- * operation is blocking and belongs on a virtual thread of its own; devices may be used by several
- * threads at once and themselves let only one operation at a time through where the hardware needs
- * it. No operation but {@link #off}, {@link #on} and {@link #changePassword} changes anything.
+ * <p>Every operation returns by its deadline, and reports failure as a result instead of throwing.
+ * Operations block, so run each on its own virtual thread. Implementations must be thread-safe, and
+ * must serialize operations if the hardware requires it. Only {@link #off}, {@link #on} and {@link
+ * #changePassword} have side effects.
  */
 public interface FenceDevice {
-  /** Name in the definitions. */
+  /** The device's name in the configuration. */
   DeviceId id();
 
   /**
-   * Whether a node switches itself on at this device when it joins: it cuts a node off from disks
-   * or networks and must not let it back before the node is known to be sane.
+   * Whether the node itself calls {@link #on} when it joins. Such a device isolates a node from
+   * storage or the network, and must not restore access until the node is known to be healthy.
    */
   default boolean unfences() {
     return false;
   }
 
-  /** How long an {@link #off} of this device may take by its definition. */
+  /** The configured time limit for {@link #off}. */
   Duration timeout();
 
   /**
@@ -36,44 +36,42 @@ public interface FenceDevice {
     return true;
   }
 
-  /** How long the device must report off before that is believed. */
+  /** How long the device must report off before the node is confirmed off. */
   default Duration settle() {
     return Duration.ZERO;
   }
 
   /**
-   * Sends the power-off, unless nobody wants it any more, and returns success only after several
-   * readings of off in a row. It is sent also if the device reports off already, because that
-   * reading may be false.
+   * Sends the power-off command, and succeeds only after several consecutive readings of off. The
+   * command is sent even if the device already reports off, because that reading may be false.
    *
-   * @param wanted asked last before each order to switch, which may be long after the call: a
-   *     device that does not answer is asked until the deadline, and the node may be back by then
+   * @param wanted checked immediately before each power command; an unresponsive device is retried
+   *     until the deadline, and the node may have returned by then
    */
   FenceResult off(Target target, Deadline deadline, BooleanSupplier wanted);
 
-  /** The same, whatever happens meanwhile. */
+  /** Powers off unconditionally. */
   default FenceResult off(Target target, Deadline deadline) {
     return off(target, deadline, () -> true);
   }
 
-  /** Switches on and returns success only after on was read back. */
+  /** Powers on, and succeeds only after the device reports on. */
   FenceResult on(Target target, Deadline deadline);
 
   /** Reads the power state. */
   FenceResult status(Target target, Deadline deadline);
 
   /**
-   * Has the device itself take another password for the account that this node logs in with; not
-   * every device can be told. A failure that {@link Cause#mayHaveActed} leaves it open which of the
-   * two it has.
+   * Changes the password of the login account on the device, if the device supports that. After a
+   * failure that {@link Cause#mayHaveActed}, either password may be valid.
    *
-   * @param fresh file with the other password
+   * @param fresh the file with the new password
    */
   default FenceResult changePassword(Path fresh, Deadline deadline) {
     return FenceResult.failed(
         Cause.BAD_CONFIGURATION, "this agent cannot change the password at the device");
   }
 
-  /** Proves without changing anything that {@link #off} would be let through: login, rights. */
+  /** Verifies the login and privileges that {@link #off} needs, without changing anything. */
   FenceResult monitor(Target target, Deadline deadline);
 }

@@ -6,8 +6,8 @@ import java.util.Optional;
 /**
  * How one operation of a device ended.
  *
- * @param power what was last read; UNKNOWN if nothing was, or if a command was sent since
- * @param detail for people: what happened and what to do; holds no secret
+ * @param power the last reading; UNKNOWN if there is none, or if a command was sent since
+ * @param detail a message with the result and any advice; never contains a secret
  * @param latency time from the power-off to the first reading of off, if the power was on before
  */
 public record FenceResult(
@@ -29,7 +29,7 @@ public record FenceResult(
     return new FenceResult(cause, PowerState.UNKNOWN, detail);
   }
 
-  /** Nobody wanted it any more when it was about to be done. */
+  /** The result of a power-off that was canceled just before the command would have been sent. */
   public static FenceResult unwanted() {
     return failed(Cause.CANCELLED, "canceled before any power command was sent");
   }

@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Resolves the host names of devices, also while DNS is down. Thread-safe. */
+/** Resolves the host names of devices, even while DNS is down. Thread-safe. */
 public final class HostResolver {
   private static final Map<String, InetAddress> LAST_KNOWN = new ConcurrentHashMap<>();
 

@@ -1,6 +1,6 @@
 package ha.fencing.device;
 
-/** What a device read of a node's power. Unknown is never off. */
+/** A node's power state as reported by a device. Never treat UNKNOWN as OFF. */
 public enum PowerState {
   ON,
   OFF,

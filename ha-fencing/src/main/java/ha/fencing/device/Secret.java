@@ -4,11 +4,7 @@ import ha.model.system.SecretFile;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/**
- * A secret held only while it is needed: {@link #close} wipes it. Its text form tells nothing.
- *
- * <p>Not for use by several threads at once.
- */
+/** A secret that {@link #close} wipes from memory and {@link #toString} hides. Not thread-safe. */
 public final class Secret implements AutoCloseable {
   private final byte[] bytes;
 
@@ -21,15 +17,15 @@ public final class Secret implements AutoCloseable {
     return new Secret(bytes.clone());
   }
 
-  /** No secret at all. */
+  /** An empty secret. */
   public static Secret none() {
     return new Secret(new byte[0]);
   }
 
   /**
-   * Reads the first line of a file that only its owner, this process's user or root, may open.
+   * Reads the first line of a private file that belongs to the current user or root.
    *
-   * @throws SecretFile.Unusable that says why and what to do
+   * @throws SecretFile.Unusable with the reason and the fix
    */
   public static Secret read(Path file) throws SecretFile.Unusable {
     return new Secret(SecretFile.read(file));
@@ -40,7 +36,7 @@ public final class Secret implements AutoCloseable {
     return bytes;
   }
 
-  /** How many bytes it has. */
+  /** The length in bytes. */
   public int length() {
     return bytes.length;
   }

@@ -4,8 +4,8 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 
 /**
- * Whom an operation is for. A device finds the plug by the node's name; the incarnation is there so
- * that no result is ever counted for a later life of the node.
+ * The target of a device operation. The node name selects the plug. The incarnation prevents a
+ * result from being applied to a later incarnation.
  */
 public record Target(NodeName node, Incarnation incarnation) {
   @Override
