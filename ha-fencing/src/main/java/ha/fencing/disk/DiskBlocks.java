@@ -13,8 +13,9 @@ import java.util.Set;
 import java.util.zip.CRC32C;
 
 /**
- * A disk as blocks of {@value #BYTES} bytes: magic, CRC-32C of the rest, length, JSON. Read and
- * written past all caches, for another machine looks at the same disk. For one thread.
+ * Accesses a disk in blocks of {@value #BYTES} bytes. Each block contains a magic number, a CRC-32C
+ * of the rest, a length and JSON. It uses direct I/O, because other hosts share the disk. Not
+ * thread-safe.
  */
 final class DiskBlocks implements AutoCloseable {
   static final int BYTES = 4096;
@@ -41,7 +42,9 @@ final class DiskBlocks implements AutoCloseable {
                 direct())));
   }
 
-  /** Looked up by name: javac warns of the class, which Java offers, in a way that stays. */
+  /**
+   * Uses reflection, because a direct reference causes a javac warning that cannot be suppressed.
+   */
   private static OpenOption direct() throws IOException {
     try {
       Class<?> options = Class.forName("com.sun.nio.file.ExtendedOpenOption");
@@ -51,7 +54,7 @@ final class DiskBlocks implements AutoCloseable {
     }
   }
 
-  /** Empty if nothing of ours, or nothing whole, stands there. */
+  /** Empty if the block is missing, damaged or in another format. */
   <T> Optional<T> read(int index, Class<T> type) throws IOException {
     block.clear().limit(BYTES);
     while (block.hasRemaining()) {

@@ -24,14 +24,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * Writes "be reset" into a node's slot of a shared disk and waits until its watchdog must have done
- * it.
+ * Writes a reset message to a node's slot on a shared disk, and waits until the node's watchdog
+ * must have reset it. For a node that has registered its {@link DiskPresence}, there are three
+ * cases:
  *
- * <p>A node that promised to watch its slot is in one of three states. It reads the disk: then it
- * has seen the message within one loss timeout, and is not fed any more. It cannot read the disk
- * and may not act: then it is not fed either. It cannot read the disk but may act: then it shares a
- * term with whoever fences it, and the record tells it within a lease, or it lost its lease. So
- * after the loss timeout, the lease, the countdown of its watchdog and a margin it is off.
+ * <ul>
+ *   <li>It can read the disk. It sees the message within the loss timeout, and stops feeding its
+ *       watchdog.
+ *   <li>It cannot read the disk and has no lease. It also stops feeding its watchdog.
+ *   <li>It cannot read the disk but has a lease, so it shares a term with the fencing node. Within
+ *       one lease time, it either learns of the fence from the log or loses its lease.
+ * </ul>
+ *
+ * <p>The node is therefore reset after the sum of the loss timeout, the lease, the watchdog timeout
+ * and a margin.
  */
 final class DiskDevice implements FenceDevice {
   private static final Duration IO = Duration.ofSeconds(10);
@@ -42,12 +48,12 @@ final class DiskDevice implements FenceDevice {
   private final Incarnation first;
   private final Duration margin;
 
-  /** When, for each message that was written, the wait is over. */
+  /** The end of the wait for each written message. */
   private final Map<DiskMessage, Deadline> waits = new ConcurrentHashMap<>();
 
   /**
-   * @param first the life with which this node's own daemon began
-   * @param margin lease and differences between clocks
+   * @param first the first incarnation of the local daemon process
+   * @param margin covers the lease and clock drift
    */
   DiskDevice(DeviceId id, Path path, NodeName self, Incarnation first, Duration margin) {
     this.id = id;
@@ -72,16 +78,16 @@ final class DiskDevice implements FenceDevice {
     return Duration.ofMinutes(7).plus(margin);
   }
 
-  /** A message that was written, and how long it takes to be obeyed. */
+  /** A written message, and the maximum time until the target acts on it. */
   private record Sent(DiskMessage message, Duration obeyedWithin) {}
 
-  /** What is to be done, or why it cannot be. */
+  /** An operation whose exceptions {@link #answer} converts to a result. */
   private interface Attempt {
     FenceResult result() throws IOException, InterruptedException;
   }
 
   /**
-   * @param written whether a message may stand there, which the node obeys whatever comes after
+   * @param written whether the message may be on disk, and so may reset the node despite a failure
    */
   private static FenceResult answer(Attempt attempt, BooleanSupplier written) {
     try {
@@ -107,8 +113,8 @@ final class DiskDevice implements FenceDevice {
       Target target, Deadline deadline, BooleanSupplier wanted, AtomicBoolean written)
       throws IOException, InterruptedException {
     Deadline limit = deadline.atMost(IO);
-    // A disk that hung goes on when nobody waits any more, and the node may be back by then. The
-    // question may take its time, too.
+    // Hanging I/O can resume after the timeout, when the node may have returned. Check the limit
+    // twice, because the permission check can block too.
     BooleanSupplier stillWanted = () -> !limit.passed() && wanted.getAsBoolean() && !limit.passed();
     Sent sent = onDisk(limit, disk -> send(disk, target, stillWanted, written));
     Deadline over =
@@ -230,14 +236,12 @@ final class DiskDevice implements FenceDevice {
             + " s after the fence message");
   }
 
-  /** What is done with the open disk. */
+  /** An operation on the open disk. */
   private interface Work<T> {
     T on(FenceDisk disk) throws IOException;
   }
 
-  /**
-   * On a thread of its own, for a disk may hang for ever; nobody waits longer than the deadline.
-   */
+  /** Runs the I/O on its own thread with a timeout, because a disk can hang indefinitely. */
   private <T> T onDisk(Deadline deadline, Work<T> work) throws IOException, InterruptedException {
     CompletableFuture<T> done = new CompletableFuture<>();
     Thread.ofPlatform()
@@ -272,7 +276,7 @@ final class DiskDevice implements FenceDevice {
     return String.valueOf(e.getMessage());
   }
 
-  /** The answer is no, and this is why. */
+  /** Aborts an operation with a specific failure result. */
   private static final class Refused extends IOException {
     private static final long serialVersionUID = 1;
     private final transient FenceResult result;

@@ -14,8 +14,8 @@ import java.util.Optional;
 /**
  * Builds devices of agent {@code disk}: message slots on a shared disk, for nodes with a watchdog.
  *
- * @param first the life with which this node's daemon began
- * @param lease how long a node may act without being heard of; no margin may be shorter
+ * @param first the first incarnation of the local daemon process
+ * @param lease the membership lease, which the device's margin must cover
  */
 public record DiskDeviceFactory(NodeName self, Incarnation first, Duration lease)
     implements DeviceFactory {
@@ -24,7 +24,7 @@ public record DiskDeviceFactory(NodeName self, Incarnation first, Duration lease
     return "disk";
   }
 
-  /** The disk that a definition names; empty if it names none. */
+  /** The configured disk path, if any. */
   public static Optional<Path> path(FenceDeviceDefinition definition) {
     return new DeviceParameters(definition, Path.of("/")).file("device");
   }

@@ -6,12 +6,12 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What a disk is for.
+ * The first block of a fence disk.
  *
- * @param blockBytes size of all that is read or written at once
- * @param poll how often a node reads its slot
- * @param lossTimeout after this time without a good read a node holds the disk for lost
- * @param nodes in the order of their slots
+ * @param blockBytes the size of each read and write
+ * @param poll the interval at which a node reads its slot
+ * @param lossTimeout the time without a successful read after which a node considers the disk lost
+ * @param nodes the nodes in slot order
  */
 public record DiskHeader(
     int version,

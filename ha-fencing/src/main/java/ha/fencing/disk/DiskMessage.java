@@ -5,11 +5,11 @@ import ha.model.NodeName;
 import java.time.Instant;
 
 /**
- * What is written in a node's slot.
+ * The message in a node's slot.
  *
- * @param sequence grows with each message in a slot
- * @param incarnation which life is meant
- * @param from who wrote it: a node, or {@code user@node}
+ * @param sequence increases with each message in the slot
+ * @param incarnation the target incarnation
+ * @param from the author: a node name or {@code user@node}
  */
 public record DiskMessage(
     long sequence,
@@ -19,15 +19,15 @@ public record DiskMessage(
     String from,
     Instant at,
     String reason) {
-  /** What is asked for. */
+  /** The requested action. */
   public enum Kind {
-    /** Nothing. */
+    /** No action. */
     CLEAR,
-    /** Be reset by your watchdog. */
+    /** The node must let its watchdog reset it. */
     RESET
   }
 
-  /** Whether that life, or one after it, is to be reset. */
+  /** Whether this is a reset message for incarnation {@code first} or a later one. */
   public boolean isFor(Incarnation first) {
     return kind == Kind.RESET && !first.newerThan(incarnation);
   }

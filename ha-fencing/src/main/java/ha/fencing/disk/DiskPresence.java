@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A daemon's promise to obey the messages in its slot.
+ * A daemon's promise to act on the messages in its slot.
  *
- * @param first its first life, with which it began
- * @param life its present one
- * @param watchdog within what time its watchdog resets it once it is not fed any more
+ * @param first the first incarnation of the daemon process
+ * @param life its current incarnation
+ * @param watchdog the maximum time from the last watchdog feed to the reset
  */
 public record DiskPresence(
     NodeName node, Incarnation first, Incarnation life, Duration watchdog, Instant at) {

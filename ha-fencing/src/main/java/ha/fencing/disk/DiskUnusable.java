@@ -2,7 +2,7 @@ package ha.fencing.disk;
 
 import java.io.IOException;
 
-/** The disk answers, but what stands there is not what is needed. The message is for people. */
+/** The disk is missing, or its content or settings are invalid. The message is shown to users. */
 public final class DiskUnusable extends IOException {
   private static final long serialVersionUID = 1;
 

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads this node's slot of one disk, again and again, on a thread of its own; a disk that hangs
- * hangs only that. Thread-safe.
+ * Polls this node's slot on one disk. It uses its own thread, so a hanging disk blocks nothing
+ * else. Thread-safe.
  */
 public final class DiskWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("had");
@@ -35,13 +35,13 @@ public final class DiskWatch implements AutoCloseable {
   private volatile boolean takeBack = true;
   private boolean told;
 
-  /** What is to be promised. */
+  /** The values to publish as this node's {@link DiskPresence}. */
   private record Promise(Incarnation life, Duration watchdog) {}
 
   /**
-   * Begins to watch.
+   * Starts polling.
    *
-   * @param first the life with which this daemon began: messages to earlier ones are void
+   * @param first the first incarnation of this process; messages for earlier ones are ignored
    */
   public DiskWatch(Path path, NodeName self, Incarnation first) {
     this.path = path;
@@ -51,19 +51,19 @@ public final class DiskWatch implements AutoCloseable {
     thread.start();
   }
 
-  /** Whether the slot was read lately, so that a message would have been seen. */
+  /** Whether the slot was read recently, so that a message would have been seen. */
   public boolean readable() {
     return System.nanoTime() - goodNanos < lossTimeout.toNanos();
   }
 
-  /** The order to be reset; once there, it stays. */
+  /** Describes the reset message, if one was seen. Clearing the slot does not revoke it. */
   public Optional<String> order() {
     return order.map(o -> o.from() + " wrote a fence message to " + path + ": " + o.reason());
   }
 
   /**
-   * From now on this node promises to obey; the others count on it as soon as it stands on the
-   * disk. To be called again when the life changes.
+   * Promises that this node will act on reset messages. Other nodes rely on the promise as soon as
+   * it is on disk. Call this again when the incarnation changes.
    */
   public void promise(Incarnation life, Duration watchdog) {
     wanted = Optional.of(new Promise(life, watchdog));
@@ -79,7 +79,7 @@ public final class DiskWatch implements AutoCloseable {
     }
   }
 
-  /** Until something fails; then the disk is opened anew. */
+  /** Polls until closed or until an I/O error, after which the caller reopens the disk. */
   private void watch() throws InterruptedException {
     try (FenceDisk disk = FenceDisk.open(path)) {
       lossTimeout = disk.header().lossTimeout();
@@ -114,7 +114,7 @@ public final class DiskWatch implements AutoCloseable {
     disk.promise(new DiskPresence(self, from, promise.life(), promise.watchdog(), Instant.now()));
   }
 
-  /** Ends; takes the promise back, as far as the disk lets it in a short time. */
+  /** Stops polling and withdraws the promise. Waits only briefly for the disk. */
   @Override
   public void close() {
     closing.countDown();
@@ -125,9 +125,9 @@ public final class DiskWatch implements AutoCloseable {
     }
   }
 
-  /** Ends without taking the promise back: the others may count on it. */
+  /** Stops polling but leaves the promise on disk, because other nodes may rely on it. */
   public void abandon() {
     takeBack = false;
-    closing.countDown(); // An interrupt would wait for a disk that hangs.
+    closing.countDown(); // An interrupt would block on a hanging disk.
   }
 }

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A shared disk with one slot for each node: the header, then for each node a block with the newest
- * message to it and a block with its promise to obey. Blocking; a disk that hangs hangs the caller.
- * For one thread.
+ * A shared disk with a header and one slot per node. A slot has two blocks: the latest {@link
+ * DiskMessage} and the node's {@link DiskPresence}. Calls block for as long as the disk hangs. Not
+ * thread-safe.
  */
 public final class FenceDisk implements AutoCloseable {
   private static final int SLOTS = 100;
@@ -33,9 +33,9 @@ public final class FenceDisk implements AutoCloseable {
   }
 
   /**
-   * Opens a disk that was prepared.
+   * Opens an initialized fence disk.
    *
-   * @throws DiskUnusable if it was not; the message says what to do
+   * @throws DiskUnusable if the disk is missing or not initialized
    */
   public static FenceDisk open(Path path) throws IOException {
     if (!Files.exists(path)) {
@@ -57,7 +57,7 @@ public final class FenceDisk implements AutoCloseable {
     }
   }
 
-  /** Whether a disk was prepared before. */
+  /** Whether the disk has a fence disk header. */
   public static boolean isPrepared(Path path) throws IOException {
     try (DiskBlocks blocks = DiskBlocks.open(path)) {
       return blocks.read(0, DiskHeader.class).isPresent();
@@ -65,8 +65,8 @@ public final class FenceDisk implements AutoCloseable {
   }
 
   /**
-   * Prepares a disk; what stood there is lost. The header is written last, so that a disk is
-   * prepared as a whole or not at all.
+   * Initializes a disk, overwriting existing data. The header is written last, so that a partly
+   * initialized new disk is not used.
    *
    * @param lossTimeout from 3 s to 2 min
    */
@@ -146,14 +146,14 @@ public final class FenceDisk implements AutoCloseable {
     return found;
   }
 
-  /** The promise of a node's daemon; empty if it gave none, or took it back. */
+  /** The node's presence record; empty if it was never written or has been withdrawn. */
   public Optional<DiskPresence> presence(NodeName node) throws IOException {
     return blocks
         .read(presenceBlock(slot(node)), DiskPresence.class)
         .filter(p -> p.node().equals(node) && !p.life().equals(Incarnation.UNKNOWN));
   }
 
-  /** Writes a message over the one before, and reads it back. */
+  /** Overwrites the node's message, and verifies it by reading it back. */
   public DiskMessage send(
       NodeName to,
       DiskMessage.Kind kind,
@@ -177,7 +177,7 @@ public final class FenceDisk implements AutoCloseable {
     return reason.length() <= 300 ? reason : reason.substring(0, 300) + "…";
   }
 
-  /** Writes the promise of a node; lives {@code UNKNOWN} take it back. */
+  /** Writes a node's presence record. An {@code UNKNOWN} incarnation withdraws it. */
   void promise(DiskPresence presence) throws IOException {
     blocks.write(presenceBlock(slot(presence.node())), presence);
   }
