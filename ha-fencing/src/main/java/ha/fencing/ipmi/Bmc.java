@@ -15,17 +15,17 @@ final class Bmc {
   private final Semaphore turn = new Semaphore(1, true);
   private volatile Optional<CipherSuite> suite = Optional.empty();
 
-  /** The one object for a BMC's address. */
+  /** Returns the shared instance for the BMC's address. */
   static Bmc at(IpmiSettings settings) {
     return KNOWN.computeIfAbsent(settings.address(), key -> new Bmc());
   }
 
-  /** Waits for this BMC's turn; false if the deadline came first. */
+  /** Acquires exclusive access to the BMC. Returns false if the deadline passes first. */
   boolean enter(Deadline deadline) throws InterruptedException {
     return turn.tryAcquire(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
   }
 
-  /** Ends the turn. */
+  /** Releases exclusive access. */
   void leave() {
     turn.release();
   }

@@ -5,7 +5,7 @@ import ha.fencing.device.Secret;
 import ha.fencing.ipmi.wire.Codes;
 import java.nio.charset.StandardCharsets;
 
-/** A BMC's accounts (IPMI 2.0, sections 22.26 to 22.30), for an administrator. */
+/** Manages BMC accounts (IPMI 2.0, sections 22.26 to 22.30). Requires administrator privilege. */
 final class BmcAccounts {
   private static final int NAME = 16;
   private static final int SHORT = 16;
@@ -17,7 +17,7 @@ final class BmcAccounts {
 
   private BmcAccounts() {}
 
-  /** The number of the account with that name; the first one has none. */
+  /** Returns the ID of the named account. Account 1 has an empty name. */
   static int find(IpmiSession session, String user) throws IpmiFailure {
     byte[] access = session.call(Codes.APPLICATION, Codes.GET_USER_ACCESS, THIS_CHANNEL, 1);
     int last = access.length == 0 ? 0 : access[0] & ID_BITS;
@@ -29,7 +29,7 @@ final class BmcAccounts {
     throw IpmiFailure.ended(Cause.BAD_USER, "the BMC lists no user '" + user + "'");
   }
 
-  /** Accounts that are not in use may be refused. */
+  /** Returns a name that never matches if the BMC rejects the query, as it may for unused IDs. */
   private static String name(IpmiSession session, int id) throws IpmiFailure {
     try {
       byte[] name = session.call(Codes.APPLICATION, Codes.GET_USER_NAME, id);
@@ -46,7 +46,7 @@ final class BmcAccounts {
     }
   }
 
-  /** Sets a password. It has 16 bytes on the wire, or 20 if it is longer than that. */
+  /** Sets a password. It is padded to 16 bytes, or to 20 if it is longer than 16. */
   static void setPassword(IpmiSession session, int id, Secret password) throws IpmiFailure {
     boolean isLong = password.length() > SHORT;
     int[] data = new int[2 + (isLong ? LONG : SHORT)];

@@ -19,26 +19,25 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A UDP socket to one BMC for one operation: sends, resends, and waits for the answer that fits,
- * never past the operation's deadline. Used by one thread.
+ * A UDP socket to one BMC for one operation. It retransmits a request until the matching response
+ * arrives or the deadline passes. Not thread-safe.
  *
- * <p>How long to wait before sending again is learned from the answers, so that a lost datagram
- * costs little on a quick BMC.
+ * <p>The retransmission timeout adapts to the response times, so that packet loss causes little
+ * delay on a fast BMC.
  *
- * <p>A slow BMC is told apart from a lost datagram by presence pings, which cost the BMC nothing:
- * before a message is repeated the BMC is pinged. If it answers that, and the message not, then the
- * message or its answer was lost. While it answers no ping it is at work on what it has, and some
- * would carry out a repetition, too, when they come to it.
+ * <p>Before a retransmission, cheap presence pings distinguish packet loss from a slow BMC. If the
+ * BMC answers the ping but not the request, a packet was lost. If it answers neither, it is still
+ * busy. The request is not repeated then, because some BMCs would execute both copies.
  */
 final class BmcLink implements AutoCloseable {
   private static final long FIRST_WAIT = TimeUnit.MILLISECONDS.toNanos(250);
   private static final long SHORTEST_WAIT = TimeUnit.MILLISECONDS.toNanos(150);
   private static final long LONGEST_WAIT = TimeUnit.SECONDS.toNanos(2);
 
-  /** Of a BMC whose pace is known, so many datagrams are rather lost than late. */
+  /** Attempts before backoff starts. With a known response time, loss is likelier than delay. */
   private static final int AT_ONE_PACE = 4;
 
-  /** So many pings at a time, since they may be lost as well. */
+  /** The number of pings per burst, because pings can be lost too. */
   private static final int PINGS = 4;
 
   private static final long CANCEL_POLL_MILLIS = 10;
@@ -54,7 +53,7 @@ final class BmcLink implements AutoCloseable {
   private long waitNanos = FIRST_WAIT;
   private long learnedNanos;
 
-  /** Whether {@link #learnedNanos} comes from an answer to a datagram that was sent once. */
+  /** Whether {@link #learnedNanos} was measured without a retransmission. */
   private boolean paceKnown;
 
   private Duration patience = FIRST_PATIENCE;
@@ -94,19 +93,19 @@ final class BmcLink implements AutoCloseable {
     }
   }
 
-  /** Whether anything but answers to pings came back. */
+  /** Whether the BMC has sent anything other than ping replies. */
   boolean heard() {
     return heard;
   }
 
   /**
-   * Sends until an answer is accepted, or for so long that the session may be gone: time in which
-   * the BMC answers no ping either does not count, if it ever answered one. If it never did, the
-   * next such silence may last longer: the BMC may just be slow.
+   * Retransmits until a response is accepted, or until the session may have expired. If the BMC
+   * supports pings, the timeout starts only when it answers one. Otherwise each failure extends the
+   * next timeout, because the BMC may just be slow.
    *
-   * @param message makes a datagram; it is asked for another one when one was lost
-   * @param accept the answer, if a frame is one
-   * @throws IpmiFailure for silence, an answer-less deadline or an unusable socket
+   * @param message builds a packet; called again after a loss
+   * @param accept extracts the response from a frame, if the frame matches
+   * @throws IpmiFailure on a timeout, at the deadline, or if the socket is unusable
    */
   <T> T exchange(Supplier<byte[]> message, Function<Frame, Optional<T>> accept) throws IpmiFailure {
     Duration limit = patience;
@@ -120,7 +119,7 @@ final class BmcLink implements AutoCloseable {
     }
   }
 
-  /** The same for {@code limit} at the longest. */
+  /** Performs an exchange that takes at most {@code limit}. */
   <T> T exchange(Supplier<byte[]> message, Function<Frame, Optional<T>> accept, Duration limit)
       throws IpmiFailure {
     return exchange(message, accept, deadline.atMost(limit), limit);
@@ -142,7 +141,7 @@ final class BmcLink implements AutoCloseable {
       pings.newMessage();
       send(datagram);
       if (sent == 1) {
-        send(pings.next()); // Tells early whether this BMC answers pings.
+        send(pings.next()); // Detects early whether this BMC answers pings.
       }
       Optional<T> answer = receive(end.atMost(Duration.ofNanos(wait)), accept, false);
       wait = answer.isPresent() ? wait : longer(wait, tries);
@@ -164,7 +163,7 @@ final class BmcLink implements AutoCloseable {
       giveUpIfSilent(first, end, longestSilence);
       byte[] next = message.get();
       if (pings.works() && !Arrays.equals(next, datagram)) {
-        send(next); // A message that is made anew each time: one of two comes through.
+        send(next); // Each copy is a new packet, so send two in case one is lost.
         datagram = message.get();
       } else if (2 * pings.silence(first).toNanos() >= longestSilence.toNanos()) {
         datagram = next;
@@ -177,7 +176,7 @@ final class BmcLink implements AutoCloseable {
     if (pings.works()) {
       next = tries < AT_ONE_PACE ? wait : Math.max(wait, Math.min(wait * 3 / 2, LONGEST_WAIT / 2));
     } else if (!heard) {
-      next = Math.min(wait * 3 / 2, LONGEST_WAIT / 2); // Nothing is there to be overloaded yet.
+      next = Math.min(wait * 3 / 2, LONGEST_WAIT / 2); // No reply yet, so overload is unlikely.
     } else if (learnedNanos == 0 || tries >= AT_ONE_PACE) {
       next = Math.min(2 * wait, LONGEST_WAIT);
     }
@@ -209,14 +208,14 @@ final class BmcLink implements AutoCloseable {
       sent++;
       socket.send(new DatagramPacket(datagram, datagram.length));
     } catch (PortUnreachableException e) {
-      refused = true; // It may be starting; the next try tells.
+      refused = true; // The BMC may be starting, so retry later.
     } catch (IOException e) {
       throwIfInterrupted();
-      refused = true; // No route or a full queue may pass, too.
+      refused = true; // A missing route or a full queue may also be temporary.
     }
   }
 
-  /** Waits; the deadline still holds. */
+  /** Sleeps for the duration, but not past the deadline. */
   void pause(Duration duration) throws IpmiFailure {
     Deadline until = deadline.atMost(duration);
     try {
@@ -258,16 +257,17 @@ final class BmcLink implements AutoCloseable {
       } catch (IOException e) {
         throwIfInterrupted();
         refused = true;
-        pause(until.remaining()); // Nobody listens now; the next try may find it started.
+        pause(until.remaining()); // The port is closed, but the BMC may be starting.
       }
     }
     return Optional.empty();
   }
 
   /**
-   * An answer to a repeated datagram may be one to any of them. It tells loss if the pace is known
-   * and it came at once, or if the BMC answers pings; else a BMC that is slower than was thought,
-   * at worst by all the time since the first.
+   * Updates the retransmission timeout. After a retransmission, the response may belong to any
+   * copy. Assume packet loss if it arrived quickly compared with the known response time, or if
+   * that time is unknown and the BMC answers pings. Otherwise assume a slower BMC, at worst
+   * measured from the first copy.
    */
   private void learn(int tries, long sinceFirstNanos, long sinceLatestNanos) {
     if (tries == 1 || (pings.works() && !paceKnown)) {

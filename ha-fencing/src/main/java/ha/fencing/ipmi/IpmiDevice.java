@@ -40,7 +40,7 @@ public final class IpmiDevice implements BmcDevice, BmcSensors {
     T run(BmcLink link, Login login) throws IpmiFailure;
   }
 
-  /** A device; nothing is sent or read yet. */
+  /** Does not connect or read any file yet. */
   public IpmiDevice(DeviceId id, IpmiSettings settings) {
     this.id = id;
     this.settings = settings;
@@ -70,7 +70,7 @@ public final class IpmiDevice implements BmcDevice, BmcSensors {
 
   @Override
   public FenceResult on(Target target, Deadline deadline) {
-    // There is no other device to turn to: it has all the time.
+    // A power-on has no fallback device, so try to connect until the deadline.
     IpmiSettings patient =
         settings.withTimes(deadline.remaining(), settings.timeout(), settings.settle());
     return run(patient, deadline, IpmiOperation::on);
@@ -113,7 +113,7 @@ public final class IpmiDevice implements BmcDevice, BmcSensors {
     }
   }
 
-  /** With a password that the BMC has just taken, which may last a moment. */
+  /** Logs in with the new password. Retries briefly, because the BMC may apply it with a delay. */
   private FenceResult login(Path fresh, Deadline deadline) {
     Deadline soon = Deadline.after(TAKING);
     try {
@@ -132,7 +132,7 @@ public final class IpmiDevice implements BmcDevice, BmcSensors {
     }
   }
 
-  /** Some BMCs take 20 bytes, keep 16, and say nothing. */
+  /** Reports a password rollback. Some BMCs accept 20 bytes but silently store only 16. */
   private static FenceResult undone(FenceResult back) {
     String what = "the BMC did not store this password unchanged (try 16 bytes or fewer)";
     return back.success()
@@ -172,9 +172,9 @@ public final class IpmiDevice implements BmcDevice, BmcSensors {
   }
 
   /**
-   * Runs an operation when it is its turn.
+   * Runs an operation with exclusive access to the BMC.
    *
-   * @param as how to log in, and how long a BMC is asked that does not answer at all
+   * @param as the credentials and connect timeout to use
    */
   private FenceResult run(
       IpmiSettings as, Deadline deadline, Function<IpmiOperation, FenceResult> operation) {

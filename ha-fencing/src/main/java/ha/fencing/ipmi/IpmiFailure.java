@@ -2,17 +2,17 @@ package ha.fencing.ipmi;
 
 import ha.fencing.device.Cause;
 
-/** Why an exchange with a BMC did not end as wished; becomes a result at the device. */
+/** A failed exchange with a BMC. {@link IpmiDevice} reports it as a result. */
 final class IpmiFailure extends Exception {
-  /** What the caller may do about it. */
+  /** How the caller can recover. */
   enum Remedy {
-    /** Nothing: report it. */
+    /** Do not retry; report the failure. */
     NONE,
-    /** Begin the handshake again at once; the two sides hold different numbers. */
+    /** Restart the handshake, because the two sides disagree on its state. */
     RESTART,
-    /** Begin the handshake again after a while; the BMC has no session to spare. */
+    /** Restart the handshake after a pause, because the BMC has no free session. */
     WAIT,
-    /** Nothing was heard for a while: the session may be gone. */
+    /** The BMC has stopped responding, so the session may have expired. */
     SILENCE
   }
 
@@ -43,12 +43,12 @@ final class IpmiFailure extends Exception {
     return new IpmiFailure(Cause.TIMEOUT, Remedy.SILENCE, false, detail);
   }
 
-  /** The same, said by the BMC in answer to a request to be let in. */
+  /** Returns a copy that is marked as an explicit login refusal. */
   IpmiFailure asRefusal() {
     return new IpmiFailure(cause, remedy, true, detail());
   }
 
-  /** Whether the BMC did not let us in, and said so. */
+  /** Whether the BMC explicitly refused the login. */
   boolean refused() {
     return refused;
   }

@@ -18,10 +18,10 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * One operation on one BMC, over as many sessions as it takes. Used by one thread.
+ * One operation on one BMC, which opens new sessions as needed. Not thread-safe.
  *
- * <p>Power-down is sent again in a new session if it was never answered, and otherwise once, after
- * {@link #SEND_AGAIN}: some BMCs start their own countdown anew with each command.
+ * <p>An unanswered power-off is resent in a new session. An accepted one is repeated only once,
+ * after {@link #SEND_AGAIN}, because some BMCs restart their countdown with each command.
  */
 final class IpmiOperation implements AutoCloseable {
   private static final Duration SEND_AGAIN = Turns.LATENESS;
@@ -47,7 +47,7 @@ final class IpmiOperation implements AutoCloseable {
     this.settle = settle;
   }
 
-  /** What is done within a session and may be done again in the next. */
+  /** An action that is safe to retry in a new session. */
   private interface Step<T> {
     T in(IpmiSession session) throws IpmiFailure;
   }
@@ -61,11 +61,11 @@ final class IpmiOperation implements AutoCloseable {
     }
   }
 
-  /** Of the user that is logged in; the session goes on. */
+  /** Changes the logged-in user's password. The session stays open. */
   FenceResult changePassword(String user, Secret fresh) {
     try {
       int id = inSession(session -> BmcAccounts.find(session, user));
-      // Not in another session: if the answer is lost, the former password may not open one.
+      // Do not retry in a new session: after a lost response, the old password may be invalid.
       BmcAccounts.setPassword(current(), id, fresh);
       return FenceResult.read(PowerState.UNKNOWN, "the BMC accepted the new password");
     } catch (IpmiFailure e) {
@@ -78,7 +78,9 @@ final class IpmiOperation implements AutoCloseable {
     }
   }
 
-  /** The login proves password, privilege and suite; reading proves the rest. */
+  /**
+   * Verifies the password, privilege and cipher suite by logging in, then reads the power state.
+   */
   FenceResult check(Privilege privilege) {
     try {
       PowerState power = power();
@@ -97,8 +99,8 @@ final class IpmiOperation implements AutoCloseable {
   }
 
   /**
-   * Whose BMC it is, as it says itself; empty if it does not. That needs no login, so it is known
-   * of a BMC whose password is not, too.
+   * The server's GUID; empty if the BMC does not report it. The request needs no login, so it works
+   * even with a wrong password.
    */
   Optional<byte[]> systemGuid() {
     Message request = Message.request(Codes.APPLICATION, Codes.GET_SYSTEM_GUID, 1, Bytes.of());
@@ -120,11 +122,11 @@ final class IpmiOperation implements AutoCloseable {
 
   FenceResult off(BooleanSupplier wanted) {
     try {
-      // Nothing is switched whose state cannot be read. One reading of off proves nothing.
+      // Require a readable power state, but send the command even after one reading of off.
       power();
       return switchOff(wanted);
     } catch (IpmiFailure e) {
-      // Anything that was tried would count as a power command that may have been carried out.
+      // If no command was sent, do not return a cause that implies a pending power-off.
       return e.why().mayHaveActed() && !downSent
           ? FenceResult.failed(Cause.UNREACHABLE, "no power command was sent: " + e.detail())
           : result(e);
@@ -132,8 +134,8 @@ final class IpmiOperation implements AutoCloseable {
   }
 
   /**
-   * Only the deadline ends the attempts: many a BMC refuses or forgets a power-up that comes soon
-   * after a power-down, or is away for as long as the host's network port is.
+   * Retries the power-on until the deadline. Many BMCs refuse or ignore it soon after a power-off,
+   * or are unreachable while the host's network port is down.
    */
   FenceResult on() {
     Duration poll = FIRST_POLL;
@@ -187,7 +189,7 @@ final class IpmiOperation implements AutoCloseable {
               && !isPoweredOff();
       boolean overdue = commands == 1 && System.nanoTime() - sentAt >= SEND_AGAIN.toNanos();
       boolean due = sent == IpmiSession.Sent.BUSY || lost || overdue;
-      // The answer may take its time: by then the first order may have been carried out.
+      // The permission check can block, and the first command may take effect meanwhile.
       boolean still = due && wanted.getAsBoolean() && (commands == 0 || !isPoweredOff());
       if (commands == 0 && !still) {
         return FenceResult.unwanted();
@@ -277,8 +279,8 @@ final class IpmiOperation implements AutoCloseable {
   }
 
   /**
-   * The power state, or unknown where the BMC says that it cannot tell it, as some do while power
-   * changes: who gave up then would command again too soon.
+   * Reads the power state, or returns UNKNOWN if the BMC reports an error. Some BMCs do that while
+   * the power changes, and failing here would cause the command to be repeated too soon.
    */
   private PowerState look() throws IpmiFailure {
     try {

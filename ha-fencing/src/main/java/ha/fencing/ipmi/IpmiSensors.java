@@ -11,7 +11,7 @@ import java.util.Optional;
 final class IpmiSensors {
   private final SdrCache cache = new SdrCache();
 
-  /** Closes the session. */
+  /** Reads the sensors and then closes the session. */
   BmcSensors.Result read(IpmiSession session) throws IpmiFailure {
     try {
       if (!session.isPoweredOn()) {

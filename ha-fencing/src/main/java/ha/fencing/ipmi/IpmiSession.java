@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * An open RMCP+ session: sends commands and believes only answers that are authentic, encrypted,
- * new and ours. Used by one thread.
+ * An open RMCP+ session. It accepts only authenticated, encrypted responses that belong to this
+ * session and are not replays. Not thread-safe.
  */
 final class IpmiSession {
   private static final Duration DOWN_PATIENCE = Duration.ofMillis(600);
@@ -46,9 +46,9 @@ final class IpmiSession {
   }
 
   /**
-   * Runs a command that may be repeated, for as long as the BMC says that it is busy.
+   * Runs an idempotent command, and retries while the BMC reports that it is busy.
    *
-   * @return the data of the answer
+   * @return the response data
    */
   byte[] call(int networkFunction, int command, int... data) throws IpmiFailure {
     boolean busy = false;
@@ -89,14 +89,14 @@ final class IpmiSession {
   /** Returns the first response of a logical unit, whatever its completion code. */
   Message askOnce(int lun, int networkFunction, int command, int... data) throws IpmiFailure {
     Message request = request(networkFunction, command, data);
-    // Each try is a new message of the session; whichever is answered first counts.
+    // Each attempt has a new session sequence number. The first response is used.
     return link.exchange(() -> seal(request.bytes(lun)), frame -> answer(frame, request));
   }
 
   /**
-   * Sends a power-up command, which may be repeated.
+   * Sends a power-on command, which is safe to repeat.
    *
-   * @return the completion code: whatever it is, only the power state tells what came of it
+   * @return the completion code; only a power reading shows whether the command took effect
    */
   int powerUp() throws IpmiFailure {
     int code = askOnce(0, Codes.CHASSIS, Codes.CHASSIS_CONTROL, Codes.POWER_UP).completion();
@@ -106,21 +106,20 @@ final class IpmiSession {
     return code;
   }
 
-  /** How one power-down command fared. */
+  /** The result of sending one power-off command. */
   enum Sent {
-    /** The BMC has it: it said that it will, or could not say in time what came of it. */
+    /** The BMC received the command, and either accepted it or reported no definite result. */
     ACCEPTED,
-    /** The BMC said that it did nothing now; ask again. */
+    /** The BMC was busy and did nothing, so the command must be resent. */
     BUSY,
-    /** No answer came: it may have been received or not. */
+    /** No response arrived. The BMC may or may not have received the command. */
     UNANSWERED
   }
 
   /**
-   * Sends one power-down command. Until it is answered the very same datagram is repeated: with the
-   * same number of the session it is executed at most once, however often it arrives. An answer is
-   * not waited for long, since a repetition gets none where only the answer was lost: the power
-   * state tells more.
+   * Sends one power-off command. Retransmissions use the same sequence number, so that the BMC
+   * executes it at most once. The timeout is short, because the BMC ignores duplicates if only its
+   * response was lost. The caller then checks the power state instead.
    */
   Sent powerDown() throws IpmiFailure {
     Message request = request(Codes.CHASSIS, Codes.CHASSIS_CONTROL, Codes.POWER_DOWN);
@@ -141,8 +140,8 @@ final class IpmiSession {
   }
 
   /**
-   * Sends the latest power-down datagram once more, should every copy of it have been lost; not if
-   * its answer has come in the meantime, since there are BMCs that carry out each copy.
+   * Resends the last power-off packet in case all copies were lost. Skips that if a late response
+   * has arrived, because some BMCs execute every copy.
    */
   Sent repeatPowerDown() throws IpmiFailure {
     if (lateAnswer.isPresent()) {
@@ -155,8 +154,8 @@ final class IpmiSession {
   private static Sent accepted(int code) throws IpmiFailure {
     return switch (code) {
       case Codes.NODE_BUSY -> Sent.BUSY;
-      // These leave it to the power state to tell. Some BMCs time out on what they carry out, and
-      // begin their own countdown anew with each command.
+      // Only the power state shows the result of these codes. Some BMCs report a timeout but still
+      // execute the command, and a retry would restart their countdown.
       case Codes.OK,
           Codes.NOT_IN_THIS_STATE,
           Codes.DUPLICATE_REQUEST,
@@ -168,7 +167,7 @@ final class IpmiSession {
     };
   }
 
-  /** Says goodbye without waiting for the answer, so that the BMC's table does not fill up. */
+  /** Closes the session to free its slot on the BMC. Does not wait for the response. */
   void close() {
     int[] id = new int[4];
     for (int i = 0; i < 4; i++) {
@@ -177,7 +176,7 @@ final class IpmiSession {
     try {
       link.send(seal(request(Codes.APPLICATION, Codes.CLOSE_SESSION, id).bytes()));
     } catch (IpmiFailure e) {
-      return; // It will expire there by itself.
+      return; // The session will expire on the BMC.
     }
   }
 

@@ -6,16 +6,16 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How to reach and enter one BMC.
+ * The connection and login settings of one BMC.
  *
- * @param host literal IPv4 or IPv6 address, or a name
+ * @param host an IPv4 address, IPv6 address or host name
  * @param user at most 16 bytes
- * @param passwordFile read at each operation
- * @param kgFile file with the BMC's key Kg, if one is set there; {@code 0x…} for hexadecimal
- * @param connectTimeout how long a BMC that has not answered at all is asked before the operation
- *     ends as unreachable
- * @param timeout of an off or on
- * @param settle how long off must last before it is believed
+ * @param passwordFile read for each operation
+ * @param kgFile the file with the BMC key (Kg), if one is set; a {@code 0x} prefix means
+ *     hexadecimal
+ * @param connectTimeout how long to wait for the first response before the BMC is unreachable
+ * @param timeout the time limit for a power-off or power-on
+ * @param settle how long the power must stay off before it is confirmed
  */
 public record IpmiSettings(
     String host,
@@ -28,7 +28,7 @@ public record IpmiSettings(
     Duration connectTimeout,
     Duration timeout,
     Duration settle) {
-  /** Settings with the defaults: suite by agreement, operator, 5 s, 20 s, no settle time. */
+  /** Settings with the default cipher suite, privilege and timeouts. */
   public static IpmiSettings of(String host, int port, String user, Path passwordFile) {
     return new IpmiSettings(
         host,
@@ -43,31 +43,28 @@ public record IpmiSettings(
         Duration.ZERO);
   }
 
-  /** The same with another choice of cipher suite. */
   public IpmiSettings with(SuiteChoice other) {
     return new IpmiSettings(
         host, port, user, passwordFile, kgFile, other, privilege, connectTimeout, timeout, settle);
   }
 
-  /** The same with another password. */
+  /** Returns a copy with another password file. */
   public IpmiSettings with(Path other) {
     return new IpmiSettings(
         host, port, user, other, kgFile, suite, privilege, connectTimeout, timeout, settle);
   }
 
-  /** The same with other rights. */
   public IpmiSettings with(Privilege other) {
     return new IpmiSettings(
         host, port, user, passwordFile, kgFile, suite, other, connectTimeout, timeout, settle);
   }
 
-  /** The same with other times. */
   public IpmiSettings withTimes(Duration connect, Duration all, Duration settleTime) {
     return new IpmiSettings(
         host, port, user, passwordFile, kgFile, suite, privilege, connect, all, settleTime);
   }
 
-  /** Address and port, for people. */
+  /** The address in the form {@code host:port}. */
   public String address() {
     return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
   }

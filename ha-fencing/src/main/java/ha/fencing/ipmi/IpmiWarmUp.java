@@ -14,18 +14,18 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 
-/** Things to do once per process. */
+/** Loads the IPMI and cryptography code before a failover needs it. */
 public final class IpmiWarmUp {
   private static final int PASSWORD = 16;
 
   private IpmiWarmUp() {}
 
   /**
-   * Switches off a simulated BMC on the loopback interface, once with each cipher suite, so that
-   * the first real operation finds everything loaded: a first handshake in a cold process was
-   * measured at up to 3.5 s. Returns within {@code limit}; its failure harms nothing.
+   * Powers off a simulated BMC on the loopback interface with each cipher suite. Without this, the
+   * first handshake of a process was measured at up to 3.5 s. Returns within {@code limit}. A
+   * failure is harmless.
    *
-   * @return how the rehearsal went, for the log
+   * @return the result, for the log
    */
   public static FenceResult warmUp(Duration limit) {
     Deadline deadline = Deadline.after(limit);

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Opens sessions on one BMC: handshake after handshake until one succeeds, a cause is certain, or
- * the deadline comes. Used by one thread.
+ * Opens sessions on one BMC. It retries the handshake until success, a permanent failure or the
+ * deadline. Not thread-safe.
  */
 final class Login {
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -37,11 +37,7 @@ final class Login {
   private final Secret kg;
   private int tag = RANDOM.nextInt(256);
 
-  /**
-   * A way in.
-   *
-   * @param kg the BMC's key; empty where the password stands for it
-   */
+  /** {@code kg} is the BMC key. If it is empty, the password is used instead. */
   Login(BmcLink link, Bmc bmc, IpmiSettings settings, Secret password, Secret kg) {
     this.link = link;
     this.bmc = bmc;
@@ -66,10 +62,11 @@ final class Login {
   }
 
   /**
-   * A session with the wanted privilege.
+   * Opens a session with the configured privilege.
    *
-   * <p>Not every BMC says by name that it does not know a suite. So after any refusal the other one
-   * is tried, once; if that does not help either, the first refusal meant what it said.
+   * <p>Some BMCs report an unsupported cipher suite as a different error. After any refusal, the
+   * other suite is therefore tried once. If that suite is unsupported or fails in the same way, the
+   * first refusal applies.
    */
   IpmiSession open() throws IpmiFailure {
     return open(true);
@@ -88,7 +85,7 @@ final class Login {
         return session;
       } catch (IpmiFailure e) {
         IpmiFailure failure = e;
-        // What a session may do can depend on its suite.
+        // The allowed privilege can depend on the cipher suite.
         if (first.isEmpty() && (e.refused() || e.why() == Cause.PRIVILEGE)) {
           first = Optional.of(e);
           if (suites.size() > 1) {
@@ -117,7 +114,7 @@ final class Login {
     }
   }
 
-  /** Waits before the next handshake, where there is to be one. */
+  /** Waits before the next handshake, or throws the failure if no retry is possible. */
   private void pauseAfter(IpmiFailure failure) throws IpmiFailure {
     switch (failure.remedy()) {
       case NONE -> throw failure;
@@ -182,7 +179,7 @@ final class Login {
               Handshake.rakp34(nextTag(), bmcSession, rakp.code3(password.bytes())),
               consoleSession);
     } catch (IpmiFailure e) {
-      // Message 2 proved the password already: the BMC drew a new number for a repeated message 1.
+      // Message 2 verified the password, so a duplicate message 1 must have changed the nonce.
       throw e.why() == Cause.BAD_PASSWORD ? IpmiFailure.restart("unexpected RAKP message") : e;
     }
     byte[] sessionKey = rakp.sessionKey(kg.length() > 0 ? kg.bytes() : password.bytes());
@@ -219,7 +216,7 @@ final class Login {
     return answer;
   }
 
-  /** A refusal may lack the session; everything else must name ours. */
+  /** Matches a response by tag and session ID. A refusal may omit the session ID. */
   private static boolean fits(byte[] answer, byte tag, int consoleSession) {
     return answer.length >= 2
         && answer[0] == tag

@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The number of a machine (its UUID), which its firmware and its BMC both tell, though not in the
- * same order of bytes: as written (RFC 9562), with the first three fields turned round (SMBIOS
- * 7.2.1), or beginning with the end (IPMI 20.8), where makers leave the last field as it is or not.
+ * A server's UUID. The firmware and the BMC may report it in different byte orders: as written (RFC
+ * 9562), with each of the first three fields reversed (SMBIOS 7.2.1), or fully reversed (IPMI
+ * 20.8). In the last form, some vendors do not reverse the bytes of the last field.
  */
 public record MachineUuid(String hex) {
   public static final int BYTES = 16;
   private static final int[] FIELDS = {4, 2, 2, 2, 6};
 
-  /** What makers write who have none to give. */
+  /** Placeholder values that vendors use instead of a unique UUID. */
   private static final Set<String> NONE =
       Set.of(
           "0".repeat(32),
@@ -23,7 +23,7 @@ public record MachineUuid(String hex) {
           "03000200040005000006000700080009",
           "12345678123456789012123456789012");
 
-  /** Reads it with or without hyphens; empty if it is none, or one that many machines have. */
+  /** Parses a UUID with or without hyphens; empty if it is invalid or a placeholder. */
   public static Optional<MachineUuid> of(String written) {
     String hex = written.strip().replace("-", "").toLowerCase(Locale.ROOT);
     return hex.matches("[0-9a-f]{32}") && !NONE.contains(hex)
@@ -31,7 +31,7 @@ public record MachineUuid(String hex) {
         : Optional.empty();
   }
 
-  /** Whether both are of one machine, whatever the order of their bytes. */
+  /** Whether the UUIDs are equal in any of the known byte orders. */
   public boolean sameAs(MachineUuid other) {
     byte[] mine = HexFormat.of().parseHex(hex);
     List<byte[]> ways =
@@ -45,7 +45,7 @@ public record MachineUuid(String hex) {
     return ways.stream().anyMatch(way -> HexFormat.of().formatHex(way).equals(other.hex));
   }
 
-  /** With each of the first fields turned round. */
+  /** Reverses the bytes within each of the first {@code fields} fields. */
   private static byte[] turned(byte[] number, int fields) {
     byte[] turned = number.clone();
     int at = 0;
@@ -65,7 +65,7 @@ public record MachineUuid(String hex) {
     return field;
   }
 
-  /** The last field as it is, then the others from their end. */
+  /** Concatenates the unchanged last field of {@code number} and {@code others}. */
   private static byte[] joined(byte[] others, byte[] number) {
     byte[] joined = new byte[BYTES];
     System.arraycopy(number, 10, joined, 0, 6);

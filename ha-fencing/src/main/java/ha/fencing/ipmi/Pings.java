@@ -5,12 +5,9 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.OptionalLong;
 
-/**
- * The presence pings of one operation, and what their answers tell of the exchange that is under
- * way. Used by one thread.
- */
+/** Tracks presence pings, which show whether the BMC is responsive. Not thread-safe. */
 final class Pings {
-  private static final int TAGS = 255; // 255 itself asks for no answer.
+  private static final int TAGS = 255; // Tag 255 means that no reply is expected.
 
   private final BitSet ofMessage = new BitSet(TAGS);
   private int latest;
@@ -18,12 +15,12 @@ final class Pings {
   private boolean answered;
   private OptionalLong listeningSince = OptionalLong.empty();
 
-  /** Nothing is known of the exchange that begins. */
+  /** Resets the timer for a new exchange. */
   void newExchange() {
     listeningSince = OptionalLong.empty();
   }
 
-  /** Answers to earlier pings tell nothing of the message that is sent now. */
+  /** Starts a new message, for which replies to earlier pings are ignored. */
   void newMessage() {
     ofMessage.clear();
     answered = false;
@@ -47,7 +44,7 @@ final class Pings {
     }
   }
 
-  /** Whether this BMC answers pings at all, as far as is known. */
+  /** Whether the BMC has answered any ping. */
   boolean works() {
     return works;
   }
@@ -57,7 +54,9 @@ final class Pings {
     return answered;
   }
 
-  /** How long the BMC has listened and not answered an exchange that began at {@code from}. */
+  /**
+   * How long the BMC has been responsive without answering the exchange started at {@code from}.
+   */
   Duration silence(long from) {
     long since = works ? listeningSince.orElseGet(System::nanoTime) : from;
     return Duration.ofNanos(System.nanoTime() - since);

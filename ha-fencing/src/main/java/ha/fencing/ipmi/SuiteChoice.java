@@ -4,19 +4,19 @@ import ha.fencing.ipmi.wire.CipherSuite;
 import java.util.List;
 import java.util.Optional;
 
-/** Which cipher suites a definition allows. */
+/** Which cipher suites the configuration allows. */
 public enum SuiteChoice {
-  /** 17, and 3 only after the BMC refused 17. */
+  /** Prefers suite 17, and falls back to suite 3 if the BMC refuses it. */
   AUTO,
   ONLY_17,
   ONLY_3;
 
-  /** The choice that a definition spells {@code auto}, {@code 17} or {@code 3}. */
+  /** Parses {@code auto}, {@code 17} or {@code 3}. */
   static SuiteChoice of(String text) {
     return text.equals("auto") ? AUTO : text.equals("17") ? ONLY_17 : ONLY_3;
   }
 
-  /** The allowed suites, the one that worked last on this BMC first. */
+  /** The allowed suites, starting with the one that last worked on this BMC. */
   List<CipherSuite> inOrder(Optional<CipherSuite> remembered) {
     return switch (this) {
       case ONLY_17 -> List.of(CipherSuite.SUITE_17);
