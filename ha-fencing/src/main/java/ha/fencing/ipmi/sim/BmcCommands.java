@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** What the BMC does when asked. Owned by the BMC's thread, but for {@link #busyFor}. */
+/** Executes IPMI commands on the BMC's thread. Any thread may inject faults. */
 final class BmcCommands {
   private static final int LAN_CHANNEL = 1;
 
@@ -29,12 +29,12 @@ final class BmcCommands {
     this.guid = guid.clone();
   }
 
-  /** Lets the next chassis commands be answered with "node busy". */
+  /** Answers the next chassis commands with "node busy". */
   void busyFor(int commands) {
     busy.set(commands);
   }
 
-  /** Lets the next power-ups be answered with that code and not be carried out. */
+  /** Answers the next power-on commands with this code, without executing them. */
   void refuseUps(int commands, int code) {
     upRefusal = code;
     refusedUps.set(commands);

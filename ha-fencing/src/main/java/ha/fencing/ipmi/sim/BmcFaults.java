@@ -7,38 +7,36 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * How a simulated BMC misbehaves. May be replaced at any moment, and is not changed once in use.
- */
+/** The faults of a simulated BMC. Do not modify an instance that is in use; replace it instead. */
 public final class BmcFaults {
   /** A BMC without fault. */
   public static final BmcFaults NONE = new BmcFaults();
 
   /** An answer that some BMCs give with an unusual code. */
   public enum Reply {
-    /** To an open session request with a suite that is not offered. */
+    /** The response to an Open Session request with an unsupported cipher suite. */
     SUITE_REFUSED,
-    /** To a session's demand for a privilege, which is refused then whatever the account has. */
+    /** The response to a privilege request, which is then refused for every account. */
     PRIVILEGE_REFUSED,
-    /** To the question for the power state, which is not told then. */
+    /** The response to a power query, which then contains no power state. */
     POWER_STATE,
-    /** To a power-down that is carried out nevertheless. */
+    /** The response to a power-off, which is still executed. */
     POWER_DOWN
   }
 
   /** Answers nothing. */
   public boolean dead;
 
-  /** Of the datagrams of each direction so many vanish, 0 to 100. */
+  /** The packet loss in each direction, from 0 to 100. */
   public int lossPercent;
 
   /** Answers everything twice. */
   public boolean duplicate;
 
-  /** Every answer comes so much later. */
+  /** The delay of every response. */
   public Duration replyDelay = Duration.ZERO;
 
-  /** Every chassis command blocks the whole BMC for so long. */
+  /** How long each chassis command blocks the whole BMC. */
   public Duration commandTime = Duration.ZERO;
 
   /** Ignores requests for sensors and their records. */
@@ -47,40 +45,37 @@ public final class BmcFaults {
   /** Accepts power commands and does nothing. */
   public boolean lying;
 
-  /** Power changes so long after the command was accepted. */
+  /** The delay between accepting a power-off and cutting the power. */
   public Duration powerDropDelay = Duration.ZERO;
 
-  /** Each further power-down starts {@link #powerDropDelay} anew. */
+  /** Each further power-off restarts {@link #powerDropDelay}. */
   public boolean restartDrop;
 
   /** Behaves as if every account had another password. */
   public boolean wrongPassword;
 
-  /** Most sessions at one time. */
+  /** The maximum number of concurrent sessions. */
   public int sessionLimit = 16;
 
-  /** Answer to chassis control instead of doing it; 0 to do it. */
+  /** If not 0, chassis control commands fail with this completion code. */
   public int chassisCompletion;
 
-  /** Those that are offered. */
+  /** The supported cipher suites. */
   public Set<CipherSuite> suites = EnumSet.allOf(CipherSuite.class);
 
-  /** Executes a repeated datagram again, instead of dropping it. */
+  /** Executes a repeated packet again, instead of dropping it. */
   public boolean sloppy;
 
   /** Does not answer presence pings. */
   public boolean pingless;
 
-  /** Ends its messages within sessions with a wrong checksum. */
+  /** Sends wrong message checksums within sessions. */
   public boolean badChecksums;
 
-  /**
-   * Answers nothing for so long after it took the power away, as one does that shares the network
-   * port of the host.
-   */
+  /** How long the BMC is unreachable after a power-off, as if it shared the host's network port. */
   public Duration silentAfterOff = Duration.ZERO;
 
-  /** With which codes it answers other than usual. */
+  /** Overrides the status codes of specific responses. */
   public Map<Reply, Integer> codes = Map.of();
 
   private BmcFaults() {}
@@ -107,7 +102,7 @@ public final class BmcFaults {
     return of(f -> f.codes = Map.of(reply, code));
   }
 
-  /** The code of an answer. */
+  /** The overridden code for the response, or {@code usual}. */
   int code(Reply reply, int usual) {
     return codes.getOrDefault(reply, usual);
   }

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Carries out chassis commands behind the BMC's back, one after the other, so that the BMC goes on
- * answering while power drops. Thread-safe.
+ * Executes power commands sequentially in the background, so that the BMC keeps responding while
+ * the power changes. Thread-safe.
  */
 final class BmcPower implements AutoCloseable {
   private final PowerSwitch power;
@@ -28,17 +28,17 @@ final class BmcPower implements AutoCloseable {
     return power.isOn();
   }
 
-  /** Whether the power was taken away less than {@code time} ago. */
+  /** Whether the power was cut less than {@code time} ago. */
   boolean justDropped(Duration time) {
     return droppedNanos.filter(at -> System.nanoTime() - at < time.toNanos()).isPresent();
   }
 
-  /** How many power commands were carried out or, by a lying BMC, accepted. */
+  /** The number of power commands received, including those that a lying BMC ignored. */
   int commands() {
     return commands.get();
   }
 
-  /** Accepts a chassis control command; the completion code. */
+  /** Accepts a chassis control command and returns the completion code. */
   int accept(int control, BmcFaults faults) {
     if (control < Codes.POWER_DOWN || control > Codes.SOFT_SHUTDOWN) {
       return Codes.BAD_FIELD;

@@ -7,7 +7,7 @@ import ha.fencing.ipmi.wire.SequenceWindow;
 import ha.fencing.ipmi.wire.SessionCipher;
 import java.util.Optional;
 
-/** A session as the BMC holds it, from open session request to close. Owned by the BMC's thread. */
+/** The BMC's state for one session. Owned by the BMC's thread. */
 final class BmcSession {
   final int id;
   final int console;

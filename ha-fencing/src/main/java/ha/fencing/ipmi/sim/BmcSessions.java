@@ -45,12 +45,12 @@ final class BmcSessions {
     table.remove(session.id);
   }
 
-  /** The session of that number whose keys are agreed. */
+  /** The session with this ID, if its key exchange is complete. */
   Optional<BmcSession> active(int id) {
     return Optional.ofNullable(table.get(id)).filter(s -> s.cipher.isPresent());
   }
 
-  /** Answers a message of session set-up. */
+  /** Answers a handshake message. */
   Optional<byte[]> answer(Frame.Plus frame, BmcFaults faults) {
     byte[] in = frame.payload();
     return switch (frame.type()) {
@@ -145,7 +145,7 @@ final class BmcSessions {
       return Optional.of(Handshake.refusal(tag, Codes.INVALID_SESSION, 0));
     }
     if (in[1] != 0) {
-      remove(session); // The console gave up; the specification wants no answer.
+      remove(session); // The client aborted; the specification requires no response.
       return Optional.empty();
     }
     BmcSession.Exchange exchange = session.exchange.get();

@@ -3,13 +3,13 @@ package ha.fencing.ipmi.sim;
 import ha.fencing.ipmi.wire.Privilege;
 import java.nio.charset.StandardCharsets;
 
-/** An account on a simulated BMC. Its text form does not tell the password. */
+/** An account on a simulated BMC. {@link #toString} omits the password. */
 public final class BmcUser {
   private final String name;
   private volatile byte[] password;
   private final Privilege privilege;
 
-  /** An account that may do at most what {@code privilege} may. */
+  /** Creates an account whose maximum privilege is {@code privilege}. */
   public BmcUser(String name, byte[] password, Privilege privilege) {
     this.name = name;
     this.password = password.clone();
@@ -29,7 +29,7 @@ public final class BmcUser {
     return password;
   }
 
-  /** Gives it another password. */
+  /** Changes the password. */
   public void change(byte[] to) {
     password = to.clone();
   }

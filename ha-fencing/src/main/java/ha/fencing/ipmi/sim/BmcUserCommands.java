@@ -7,7 +7,7 @@ import ha.fencing.ipmi.wire.Privilege;
 import java.util.Arrays;
 import java.util.List;
 
-/** Commands about accounts, for administrators. The first account has no name, as everywhere. */
+/** The account commands, which need administrator privilege. Account 1 is unnamed, as in IPMI. */
 final class BmcUserCommands {
   private static final int SET = 2;
   private static final int NAME = 16;

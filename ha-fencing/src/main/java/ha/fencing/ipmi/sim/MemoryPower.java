@@ -2,13 +2,13 @@ package ha.fencing.ipmi.sim;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A power switch that only remembers, and counts what was done to it. */
+/** An in-memory power switch that counts its operations. */
 public final class MemoryPower implements PowerSwitch {
   private final AtomicInteger offs = new AtomicInteger();
   private final AtomicInteger ons = new AtomicInteger();
   private volatile boolean on;
 
-  /** Power that is on or off at first. */
+  /** {@code on} is the initial state. */
   public MemoryPower(boolean on) {
     this.on = on;
   }

@@ -1,13 +1,13 @@
 package ha.fencing.ipmi.sim;
 
-/** What a simulated BMC switches. Called from several threads, one switching call at a time. */
+/** The power of a simulated server. Several threads call it, but power changes never overlap. */
 public interface PowerSwitch {
-  /** Takes the power away; returns when it is really off. */
+  /** Cuts the power, and blocks until it is off. */
   void powerOff();
 
-  /** Gives power; returns when it is on. */
+  /** Restores the power, and blocks until it is on. */
   void powerOn();
 
-  /** Whether there is power now; returns at once. */
+  /** Whether the power is on. Does not block. */
   boolean isOn();
 }

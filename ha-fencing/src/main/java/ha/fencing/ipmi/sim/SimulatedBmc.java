@@ -51,7 +51,7 @@ public final class SimulatedBmc implements AutoCloseable {
     this.thread = Thread.ofPlatform().daemon().name("bmc-" + port()).unstarted(this::serve);
   }
 
-  /** What a BMC is made of. Not for use by several threads at once. */
+  /** A builder for a simulated BMC. Not thread-safe. */
   public static final class Options {
     private final PowerSwitch power;
     private final List<BmcUser> users;
@@ -72,19 +72,19 @@ public final class SimulatedBmc implements AutoCloseable {
       return this;
     }
 
-    /** The BMC's key Kg; none by default, so that passwords stand for it. */
+    /** Sets the BMC key (Kg). By default, the user's password is used instead. */
     public Options kg(byte[] key) {
       kg = key.clone();
       return this;
     }
 
-    /** Number of its machine, 16 bytes. */
+    /** Sets the 16-byte system GUID. */
     public Options guid(byte[] number) {
       guid = number.clone();
       return this;
     }
 
-    /** Seed of the losses. */
+    /** Sets the random seed for packet loss. */
     public Options seed(long value) {
       seed = value;
       return this;
@@ -126,7 +126,7 @@ public final class SimulatedBmc implements AutoCloseable {
     commands.busyFor(count);
   }
 
-  /** Answers the next power-ups with that code and does nothing; 0 says that it will. */
+  /** Answers the next power-ons with this code and ignores them. Code 0 reports a false success. */
   public void refuseUps(int count, int code) {
     commands.refuseUps(count, code);
   }
@@ -136,7 +136,7 @@ public final class SimulatedBmc implements AutoCloseable {
     forget.set(true);
   }
 
-  /** How many power commands were executed or, where it lies, accepted. */
+  /** The number of power commands received, including those that a lying BMC ignored. */
   public int powerCommands() {
     return power.commands();
   }
@@ -162,7 +162,7 @@ public final class SimulatedBmc implements AutoCloseable {
         SocketAddress from = packet.getSocketAddress();
         answer(Arrays.copyOf(buffer, packet.getLength()), now).ifPresent(a -> send(a, from, now));
       } catch (IOException e) {
-        // A closed socket ends the loop; an unreachable console is its own trouble.
+        // A closed socket ends the loop. Errors from an unreachable client are ignored.
       }
     }
   }
@@ -256,7 +256,7 @@ public final class SimulatedBmc implements AutoCloseable {
         socket.send(new DatagramPacket(answer, answer.length, to));
       }
     } catch (IOException e) {
-      // The console is gone or the BMC is closed: nobody is left to tell.
+      // The client is gone or the BMC is closed, so drop the response.
     }
   }
 
