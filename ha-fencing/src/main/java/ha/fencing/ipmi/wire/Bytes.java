@@ -3,11 +3,11 @@ package ha.fencing.ipmi.wire;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** Little-endian bytes, as IPMI has them. */
+/** Byte array helpers for IPMI's little-endian encoding. */
 public final class Bytes {
   private Bytes() {}
 
-  /** The parts one after the other. */
+  /** Concatenates the parts. */
   public static byte[] join(byte[]... parts) {
     int length = 0;
     for (byte[] part : parts) {

@@ -8,7 +8,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The cipher suites that are allowed: both authenticate and encrypt (AES-CBC-128) every message.
- * Suite 0 (nothing), 1 and 2 (no encryption) and IPMI 1.5 sessions do not exist here.
+ * Suite 0 (no security), 1 and 2 (no encryption) and IPMI 1.5 sessions are not supported.
  */
 public enum CipherSuite {
   /** RAKP-HMAC-SHA1, HMAC-SHA1-96. */
@@ -16,7 +16,7 @@ public enum CipherSuite {
   /** RAKP-HMAC-SHA256, HMAC-SHA256-128. */
   SUITE_17(17, 3, 4, "HmacSHA256", 32, 16);
 
-  /** AES-CBC-128 in the specification's numbering, of both suites. */
+  /** The algorithm number of AES-CBC-128, which both suites use. */
   public static final int CONFIDENTIALITY = 1;
 
   private final int number;
@@ -64,21 +64,21 @@ public enum CipherSuite {
     return integrity;
   }
 
-  /** Bytes of a whole authentication code. */
+  /** The length of a full HMAC in bytes. */
   public int macLength() {
     return macLength;
   }
 
-  /** Bytes of the shortened code that ends RAKP message 4 and every message of a session. */
+  /** The length in bytes of the truncated HMAC in RAKP message 4 and in session messages. */
   public int checkLength() {
     return checkLength;
   }
 
-  /** The suite's keyed hash over the parts one after the other. */
+  /** Computes the HMAC of the concatenated parts. */
   public byte[] mac(byte[] key, byte[]... parts) {
     try {
       Mac mac = Mac.getInstance(algorithm);
-      // A key of zero bytes hashes like one zero byte, which Java accepts.
+      // Java rejects an empty key. A single zero byte gives the same HMAC.
       mac.init(new SecretKeySpec(key.length == 0 ? new byte[1] : key, algorithm));
       for (byte[] part : parts) {
         mac.update(part);

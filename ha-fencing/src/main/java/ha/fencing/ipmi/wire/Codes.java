@@ -1,6 +1,6 @@
 package ha.fencing.ipmi.wire;
 
-/** Numbers of the IPMI 2.0 specification. */
+/** Constants from the IPMI 2.0 specification. */
 public final class Codes {
   // Payload types (table 13-16).
   public static final int IPMI = 0x00;
@@ -11,7 +11,7 @@ public final class Codes {
   public static final int RAKP_3 = 0x14;
   public static final int RAKP_4 = 0x15;
 
-  // Network functions of requests; the answer's is one more.
+  // Network functions of requests. A response uses the value plus one.
   public static final int CHASSIS = 0x00;
   public static final int SENSOR = 0x04;
   public static final int APPLICATION = 0x06;

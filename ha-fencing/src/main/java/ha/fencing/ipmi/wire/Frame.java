@@ -3,12 +3,12 @@ package ha.fencing.ipmi.wire;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What an RMCP datagram says before any key is used. */
+/** A parsed RMCP packet, before authentication and decryption. */
 public sealed interface Frame {
   /** Longest payload that is read; IPMI over LAN needs far less. */
   int LONGEST = 1024;
 
-  /** A message of IPMI 1.5 outside any session: only used to ask what the BMC can do. */
+  /** An IPMI 1.5 message outside a session, used only to query capabilities and the GUID. */
   final class Sessionless implements Frame {
     private final byte[] message;
 
@@ -22,7 +22,7 @@ public sealed interface Frame {
     }
   }
 
-  /** A datagram in the format of IPMI 2.0. */
+  /** An IPMI 2.0 (RMCP+) packet. */
   final class Plus implements Frame {
     private final int type;
     private final boolean encrypted;
@@ -57,12 +57,12 @@ public sealed interface Frame {
       return !encrypted && !authenticated && session == 0;
     }
 
-    /** Session of the receiver; 0 outside sessions. */
+    /** The receiver's session ID; 0 outside a session. */
     public int session() {
       return session;
     }
 
-    /** Number within the session. */
+    /** The session sequence number. */
     public int sequence() {
       return sequence;
     }
@@ -77,13 +77,13 @@ public sealed interface Frame {
     }
   }
 
-  /** A presence ping (ASF), answered before anything else is known. */
+  /** An ASF presence ping, which needs no session. */
   record Ping(int tag) implements Frame {}
 
-  /** The answer to the presence ping with this tag. Neither is protected: it proves nothing. */
+  /** The reply to the presence ping with this tag. It is unauthenticated and cannot be trusted. */
   record Pong(int tag) implements Frame {}
 
-  /** Reads a datagram. */
+  /** Parses a packet; empty if it is malformed. */
   static Optional<Frame> parse(byte[] d) {
     if (d.length < 4 || d[0] != 6) {
       return Optional.empty();

@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /** Layout of the session set-up messages. */
 public final class Handshake {
-  /** Bytes of a random number and of a BMC's GUID. */
+  /** The length in bytes of a nonce, and of a BMC's GUID. */
   public static final int NONCE = 16;
 
   /** In the role byte: look the account up by name alone, whatever its privilege. */
@@ -53,7 +53,7 @@ public final class Handshake {
             message[from + 4] & 0x3f, message[from + 12] & 0x3f, message[from + 20] & 0x3f);
   }
 
-  /** An answer of any kind that refuses. */
+  /** An error response to any handshake message. */
   public static byte[] refusal(int tag, int status, int consoleSession) {
     return Bytes.join(Bytes.of(tag, status, 0, 0), Bytes.int32(consoleSession));
   }
@@ -73,7 +73,7 @@ public final class Handshake {
     return Bytes.join(Bytes.of(tag, 0, 0, 0), Bytes.int32(consoleSession), random, guid, code);
   }
 
-  /** RAKP messages 3 and 4 look alike: whose session, and a code. */
+  /** RAKP message 3 or 4. Both contain a session ID and an authentication code. */
   public static byte[] rakp34(int tag, int session, byte[] code) {
     return Bytes.join(Bytes.of(tag, 0, 0, 0), Bytes.int32(session), code);
   }

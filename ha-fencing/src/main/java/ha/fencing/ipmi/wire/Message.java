@@ -45,8 +45,9 @@ public final class Message {
   }
 
   /**
-   * Reads a message that a session's keyed hash has proved already. Its checksums say nothing more,
-   * and some BMCs get them wrong (Supermicro X9SCM-iiF, by FreeIPMI's list of workarounds).
+   * Parses a message whose HMAC has been verified. The checksums are ignored, because they are
+   * redundant and some BMCs get them wrong (Supermicro X9SCM-iiF, according to FreeIPMI's list of
+   * workarounds).
    */
   public static Optional<Message> authentic(byte[] bytes) {
     if (bytes.length < HEADER + 1) {

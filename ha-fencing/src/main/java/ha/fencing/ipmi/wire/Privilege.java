@@ -3,7 +3,7 @@ package ha.fencing.ipmi.wire;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What an account or session may do; switching power takes {@link #OPERATOR}. */
+/** The privilege level of an account or session. Power control requires {@link #OPERATOR}. */
 public enum Privilege {
   USER(2),
   OPERATOR(3),
@@ -15,7 +15,7 @@ public enum Privilege {
     this.number = number;
   }
 
-  /** The level of the specification's number. */
+  /** The level with this number in the IPMI specification. */
   public static Optional<Privilege> of(int number) {
     return Arrays.stream(values()).filter(p -> p.number == number).findFirst();
   }

@@ -13,7 +13,7 @@ public final class Rakp {
   private final byte[] identity;
 
   /**
-   * An exchange.
+   * Stores the parameters of one key exchange.
    *
    * @param role the role byte exactly as sent in message 1
    * @param user at most 16 bytes
@@ -42,7 +42,7 @@ public final class Rakp {
         password, consoleSession, bmcSession, consoleRandom, bmcRandom, guid, identity);
   }
 
-  /** Code of message 3: the console proves it. */
+  /** Code of message 3: the console proves that it knows the password. */
   public byte[] code3(byte[] password) {
     return suite.mac(password, bmcRandom, consoleSession, identity);
   }

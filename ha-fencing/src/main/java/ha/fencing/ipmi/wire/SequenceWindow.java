@@ -1,17 +1,13 @@
 package ha.fencing.ipmi.wire;
 
-/**
- * Which of the newest 32 sequence numbers of a session were seen, so that nothing counts twice.
- *
- * <p>Not for use by several threads at once.
- */
+/** Detects replays among the latest 32 sequence numbers of a session. Not thread-safe. */
 public final class SequenceWindow {
   private static final int WIDTH = 32;
 
   private int newest;
   private int seen;
 
-  /** Takes a number of an authenticated message; false if it was taken before or is too old. */
+  /** Records an authenticated message's number. Returns false if it is a duplicate or too old. */
   public boolean accept(int sequence) {
     int ahead = sequence - newest;
     if (sequence == 0 || ahead <= -WIDTH) {

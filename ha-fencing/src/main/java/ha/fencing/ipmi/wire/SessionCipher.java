@@ -9,7 +9,7 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Seals and opens the messages of one session: AES-CBC-128, then a keyed hash over all of it. */
+/** Encrypts and decrypts the messages of one session, with AES-CBC-128 followed by an HMAC. */
 public final class SessionCipher {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final int BLOCK = 16;
@@ -33,7 +33,7 @@ public final class SessionCipher {
     return bytes;
   }
 
-  /** The datagram that carries a payload to the session that the receiver calls {@code session}. */
+  /** Builds an encrypted packet. {@code session} is the receiver's session ID. */
   public byte[] seal(int type, int session, int sequence, byte[] payload) {
     int fill = (BLOCK - (payload.length + 1) % BLOCK) % BLOCK;
     byte[] plain = Arrays.copyOf(payload, payload.length + fill + 1);
@@ -61,7 +61,7 @@ public final class SessionCipher {
     return Bytes.join(Bytes.of(6, 0, 0xff, 7), covered, check);
   }
 
-  /** The payload of an authentic and encrypted datagram; empty for any other. */
+  /** Verifies and decrypts a packet; empty if it is invalid or unprotected. */
   public Optional<byte[]> open(Frame.Plus frame) {
     byte[] datagram = frame.datagram();
     byte[] payload = frame.payload();
