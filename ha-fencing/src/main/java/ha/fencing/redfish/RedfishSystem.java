@@ -45,7 +45,7 @@ record RedfishSystem(
     }
   }
 
-  /** True if the request only ran into the deadline, so that an earlier result explains more. */
+  /** True if the deadline interrupted the request, so an earlier failure is more informative. */
   boolean isCutShort(RedfishFailure failure) {
     return !failure.isFinal() && deadline.remaining().toMillis() < 2;
   }
