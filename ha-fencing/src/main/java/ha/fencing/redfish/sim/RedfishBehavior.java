@@ -6,7 +6,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** The switches of a simulated controller. They can be changed while it runs. */
+/** The settings of a simulated controller. They can be changed while it runs. */
 public final class RedfishBehavior {
   public final Set<RedfishQuirk> quirks = ConcurrentHashMap.newKeySet();
   public volatile String systemId = "1";
