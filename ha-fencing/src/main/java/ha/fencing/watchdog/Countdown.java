@@ -6,34 +6,32 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * A countdown that resets this machine when it is not fed in time. For one thread.
+ * A watchdog timer that resets this host unless it is fed in time. Not thread-safe.
  *
- * <p>A path that is a device is a watchdog of the Linux kernel
- * (Documentation/watchdog/watchdog-api); one that is a pipe leads to a program that resets the
- * machine when nothing came through the pipe for the agreed time.
+ * <p>The path is either a Linux watchdog device (Documentation/watchdog/watchdog-api) or a named
+ * pipe. The program that reads the pipe resets the host if no data arrives within the timeout.
  */
 public interface Countdown {
   /**
-   * Begins the countdown anew.
+   * Restarts the countdown.
    *
-   * @throws IOException if it could not; it goes on towards the reset
+   * @throws IOException on failure, in which case the countdown continues
    */
   void feed() throws IOException;
 
   /**
-   * Ends the countdown without a reset.
+   * Stops the countdown without a reset.
    *
-   * @return false if the hardware or the kernel does not allow it: it goes on and has to be fed
-   * @throws IOException if it may not have ended
+   * @return false if the hardware or kernel does not allow that, so feeding must continue
+   * @throws IOException if the countdown may still be running
    */
   boolean disarm() throws IOException;
 
   /**
-   * Begins one.
+   * Opens and arms a watchdog.
    *
    * @param timeout whole seconds, at least one
-   * @throws IOException if there is none, somebody else has it, or it cannot be set to that time;
-   *     the message says what to do
+   * @throws IOException if the watchdog is missing, is in use, or does not support the timeout
    */
   static Countdown begin(Path path, Duration timeout) throws IOException {
     if (!Files.exists(path)) {
@@ -45,16 +43,15 @@ public interface Countdown {
     return isPipe(path) ? PipeCountdown.begin(path) : KernelCountdown.begin(path, timeout);
   }
 
-  /** By the file's type, as in inode(7). */
+  /** Tests for the file type S_IFIFO; see inode(7). */
   private static boolean isPipe(Path path) throws IOException {
     return ((Integer) Files.getAttribute(path, "unix:mode") & 0170000) == 0010000;
   }
 
   /**
-   * Proves that one can be begun: begins one and ends it. One that the kernel would not let end is
-   * left alone.
+   * Tests a watchdog by arming and disarming it. Skips a watchdog that has "nowayout" set.
    *
-   * @throws IOException as {@link #begin}, or if it cannot be ended
+   * @throws IOException as for {@link #begin}, or if the watchdog cannot be disarmed
    */
   static void probe(Path path, Duration timeout) throws IOException {
     if (!Files.exists(path) || isPipe(path) || !KernelCountdown.isKeptAlive(path)) {

@@ -7,7 +7,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.file.Path;
 
-/** An open file on which ioctl(2) can be called, which Java itself cannot. For one thread. */
+/** A native file descriptor with ioctl(2), which Java's file API lacks. Not thread-safe. */
 final class DeviceFile implements WatchdogFile {
   private static final int O_WRONLY = 1;
   private static final int O_NONBLOCK = 0x800;
@@ -33,12 +33,12 @@ final class DeviceFile implements WatchdogFile {
     }
   }
 
-  /** Opens it for writing. */
+  /** Opens the file for writing. */
   static DeviceFile open(Path path) throws IOException {
     return new DeviceFile(path, 0);
   }
 
-  /** Opens it for writing without ever waiting for a reader. */
+  /** Opens the file for nonblocking writes. */
   static DeviceFile openWithoutWaiting(Path path) throws IOException {
     return new DeviceFile(path, O_NONBLOCK);
   }
@@ -72,7 +72,7 @@ final class DeviceFile implements WatchdogFile {
   @Override
   public void close() throws IOException {
     if (closed) {
-      return; // The number may be somebody else's descriptor by now.
+      return; // The descriptor number may have been reused.
     }
     closed = true;
     call(CLOSE, descriptor);
@@ -86,7 +86,7 @@ final class DeviceFile implements WatchdogFile {
     return result.value();
   }
 
-  /** A call of the kernel's that failed, with errno(3). */
+  /** A failed system call, with its errno(3). */
   static final class CallFailed extends IOException {
     private static final long serialVersionUID = 1;
     private final int number;

@@ -11,13 +11,13 @@ import java.util.Set;
 
 /** A watchdog of the Linux kernel. It runs from the moment that its file is opened. */
 final class KernelCountdown implements Countdown {
-  /** Numbers of linux/watchdog.h: direction, size and 'W' as in ioctl(2). */
+  /** The ioctl(2) request codes from linux/watchdog.h. */
   private static final long GET_SUPPORT = 0x80285700L;
 
   private static final long SET_TIMEOUT = 0xC0045706L;
   private static final long SET_PRETIMEOUT = 0xC0045708L;
 
-  /** What GET_SUPPORT fills: flags, a version, and the driver's name from there on. */
+  /** The size of the GET_SUPPORT result, which contains flags, a version and the driver name. */
   private static final int SUPPORT_BYTES = 40;
 
   private static final int NAME_AT = 8;
@@ -26,13 +26,13 @@ final class KernelCountdown implements Countdown {
   private static final int PRETIMEOUT = 0x0200;
   private static final int ALARM_ONLY = 0x0400;
 
-  /** Any byte feeds every watchdog; the ioctl for it is refused by some. */
+  /** Writing a byte feeds every watchdog, whereas some drivers reject the keepalive ioctl. */
   private static final byte FEED = '.';
 
-  /** Written last, it says that the countdown is to end when the file is closed. */
+  /** The magic close character. Writing it just before closing the file disarms the watchdog. */
   private static final byte END = 'V';
 
-  /** The driver of the BMC's watchdog stands beside the kernel's class of watchdogs. */
+  /** The parameters of the IPMI watchdog driver, which does not appear in /sys/class/watchdog. */
   private static final Path OF_THE_BMC = Path.of("/sys/module/ipmi_watchdog/parameters");
 
   private static final String NAME_OF_THE_BMCS = "IPMI";
@@ -50,9 +50,9 @@ final class KernelCountdown implements Countdown {
   }
 
   /**
-   * Begins the countdown of an open watchdog.
+   * Configures and feeds an open watchdog.
    *
-   * @param keptAlive as {@link #isKeptAlive}
+   * @param keptAlive the result of {@link #isKeptAlive}
    */
   static KernelCountdown begin(WatchdogFile file, Path path, boolean keptAlive, Duration timeout)
       throws IOException {
@@ -71,7 +71,7 @@ final class KernelCountdown implements Countdown {
                 + " load its driver with nowayout=1, or use another watchdog or softdog");
       }
       if ((options & PRETIMEOUT) != 0) {
-        // Else the kernel panics before the time is over: hpwdt 9 s before, when we fed it last.
+        // A pretimeout would panic the kernel early. With hpwdt, that is 9 s before the timeout.
         file.control(SET_PRETIMEOUT, 0);
       }
       set(file, path, timeout);
@@ -84,7 +84,7 @@ final class KernelCountdown implements Countdown {
     }
   }
 
-  /** What the driver can do. That of BMCs says nothing, but knows the sign for the end. */
+  /** The driver's capability flags. The IPMI driver reports none, but supports magic close. */
   private static int options(WatchdogFile file) throws IOException {
     byte[] support = file.ask(GET_SUPPORT, SUPPORT_BYTES);
     String name = new String(support, NAME_AT, SUPPORT_BYTES - NAME_AT, StandardCharsets.US_ASCII);
@@ -93,7 +93,7 @@ final class KernelCountdown implements Countdown {
         : ByteBuffer.wrap(support).order(ByteOrder.nativeOrder()).getInt();
   }
 
-  /** Whether the kernel was told to let no countdown end ("nowayout"). */
+  /** Whether "nowayout" is set, which prevents disarming the watchdog. */
   static boolean isKeptAlive(Path path) throws IOException {
     String name = path.toRealPath().getFileName().toString();
     Path watchdog = Path.of("/sys/class/watchdog", name.equals("watchdog") ? "watchdog0" : name);
@@ -106,8 +106,8 @@ final class KernelCountdown implements Countdown {
   }
 
   /**
-   * The kernel rounds to what the hardware can do; anything else than asked for is refused. It is
-   * tried, for not every driver that can do it says so ({@code ipmi_watchdog} says nothing at all).
+   * Sets the timeout, and fails if the driver rounds it to another value. The capability flag is
+   * not checked, because drivers such as {@code ipmi_watchdog} do not report it.
    */
   private static void set(WatchdogFile file, Path path, Duration timeout) throws IOException {
     int wanted = Math.toIntExact(timeout.toSeconds());
@@ -134,13 +134,13 @@ final class KernelCountdown implements Countdown {
     }
   }
 
-  /** Whatever was begun ends here: who refuses a watchdog must not be reset by it. */
+  /** Disarms a rejected watchdog. Opening it has armed it, and it must not reset the host. */
   private static void giveUp(WatchdogFile file) {
     try {
       file.write(END);
       file.close();
     } catch (IOException e) {
-      // The first failure is told; there is nothing else that could be done.
+      // The caller reports the original failure, and no further recovery is possible.
       return;
     }
   }

@@ -3,7 +3,7 @@ package ha.fencing.watchdog;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A pipe to a program that resets the machine: any byte feeds it, {@code V} ends the countdown. */
+/** A pipe to a program that resets the host: any byte feeds it, {@code V} ends the countdown. */
 final class PipeCountdown implements Countdown {
   private static final int WOULD_WAIT = 11;
 
@@ -35,7 +35,7 @@ final class PipeCountdown implements Countdown {
     try {
       pipe.write((byte) sign);
     } catch (DeviceFile.CallFailed e) {
-      // A full pipe holds more signs than its reader has taken; one more says nothing new.
+      // A full pipe already contains unread feed bytes, so another one is unnecessary.
       if (e.number() != WOULD_WAIT || sign == 'V') {
         throw e;
       }

@@ -14,13 +14,12 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
 
 /**
- * Keeps this process from waiting for others: its memory is not swapped out, and the few threads
- * that others wait for come before every ordinary process. A node that swaps, or whose processors
- * are busy, must not be taken for a dead one.
+ * Locks the process's memory and gives a few time-critical threads real-time priority, so that a
+ * node is not declared lost because of swapping or CPU load.
  *
- * <p>Only those threads: a whole JVM of real-time priority, compilers included, keeps the programs
- * waiting that it has started itself (docs/PERFORMANCE.md has what was measured). What they start,
- * threads and programs, is ordinary again.
+ * <p>Real-time priority for the whole JVM, including its compiler threads, would starve the
+ * programs that the daemon starts (see docs/PERFORMANCE.md). Child threads and processes do not
+ * inherit the priority.
  */
 public final class RealTimePriority {
   private static final int MCL_CURRENT = 1;
@@ -33,10 +32,10 @@ public final class RealTimePriority {
   private static final int NICE = -10;
   private static final int HIGHEST = 99;
 
-  /** Of the environment: real-time priority 1 to 99, 0 for none. The lowest is enough. */
+  /** The environment variable for the real-time priority: 1 to 99, or 0 for none. 1 is enough. */
   private static final String VARIABLE = "HAD_PRIORITY";
 
-  /** Stops all others while it collects garbage, so they wait for it. HotSpot's name. */
+  /** The HotSpot thread that pauses all others for garbage collection, so it needs priority too. */
   private static final String VM_THREAD = "VM Thread";
 
   private static final Path ROOT_GROUP = Path.of("/sys/fs/cgroup/cpu");
@@ -49,9 +48,9 @@ public final class RealTimePriority {
   private RealTimePriority() {}
 
   /**
-   * Locks what memory is used, now and later.
+   * Locks all current and future memory.
    *
-   * @return why not, with what would help; nothing depends on it
+   * @return a warning with advice on failure, which is not fatal
    */
   public static Optional<String> lockMemory() {
     // Locked when first touched: a heap that is reserved but never used costs nothing.
@@ -63,17 +62,17 @@ public final class RealTimePriority {
   }
 
   /**
-   * Makes threads that come first.
+   * Returns a factory for threads with real-time priority.
    *
-   * @param name of the threads
+   * @param name the thread name
    */
   public static ThreadFactory threads(String name) {
     return threads(name, RealTimePriority::comeFirst);
   }
 
   /**
-   * Makes threads that come before ordinary ones, and after those that come first: somebody waits
-   * for them, but no node is lost if they are late.
+   * Returns a factory for threads with raised, but not real-time, priority. Use it for urgent work
+   * whose delay cannot cause a node to be declared lost.
    */
   public static ThreadFactory preferredThreads(String name) {
     return threads(name, RealTimePriority::prefer);
@@ -91,10 +90,10 @@ public final class RealTimePriority {
   }
 
   /**
-   * Lets the calling thread come first: by real-time priority, or else by a better share of the
-   * ordinary time. No thread that it starts, and no program.
+   * Gives the calling thread real-time priority, or a lower nice value as a fallback. Child threads
+   * and processes do not inherit it.
    *
-   * @return why there is no real-time priority, with what would help; nothing depends on it
+   * @return a warning with advice on failure, which is not fatal
    */
   public static Optional<String> comeFirst() {
     String wanted = Objects.requireNonNullElse(System.getenv(VARIABLE), "1");
@@ -152,7 +151,7 @@ public final class RealTimePriority {
                 + "): run as root, or set LimitNICE=-10 in the unit");
   }
 
-  /** The error; empty if it worked. Thread 0 is the calling one. */
+  /** Sets the scheduling policy and returns any errno. Thread 0 is the calling thread. */
   private static Optional<Integer> schedule(int thread, int policy, int priority) {
     try (Arena arena = Arena.ofConfined()) {
       return error(

@@ -4,13 +4,12 @@ import ha.fencing.device.Target;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What is on record of other nodes' watchdogs. Thread-safe. */
+/** The watchdogs of other nodes, as recorded in the cluster state. Thread-safe. */
 @FunctionalInterface
 public interface RecordedWatchdogs {
   /**
-   * How long after the end of its authority that life of that node is reset, at the latest, unless
-   * nothing runs there; empty if it is not on record that it has a watchdog. A target of
-   * incarnation unknown asks for the node's present life.
+   * The maximum time from the target's lease expiry to its reset; empty if no watchdog is recorded.
+   * A node without running resources is not reset. An unknown incarnation selects the current one.
    */
   Optional<Duration> resetWithin(Target target);
 }

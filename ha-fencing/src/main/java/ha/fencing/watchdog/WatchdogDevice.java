@@ -14,24 +14,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * Switches nothing: waits until a node must have reset itself.
+ * Fences a node by waiting until its own watchdog must have reset it.
  *
- * <p>A node that may not act any more feeds its watchdog no longer, unless nothing runs on it. It
- * lost its authority, at the latest, one lease after it was last heard of, which was before anybody
- * asked for the fence; from then its countdown runs. So a lease, the countdown and a margin after
- * the first question it holds nothing any more, in whatever state it was: hung, cut off, or without
- * power.
+ * <p>A node without a lease stops feeding its watchdog, unless it runs no resources. Its lease
+ * expires at most one lease time after the last contact, which preceded the fence request. After
+ * the lease time, the watchdog timeout and a margin, measured from the first request, the node
+ * therefore runs no resources. This is true whether it hung, was isolated or lost power.
  */
 final class WatchdogDevice implements FenceDevice {
   private final DeviceId id;
   private final Duration margin;
   private final RecordedWatchdogs book;
 
-  /** When, for each life of each node, the wait is over. */
+  /** The end of the wait for each incarnation. */
   private final Map<Target, Deadline> waits = new ConcurrentHashMap<>();
 
   /**
-   * @param margin lease and differences between clocks
+   * @param margin covers the lease and clock drift
    */
   WatchdogDevice(DeviceId id, Duration margin, RecordedWatchdogs book) {
     this.id = id;

@@ -12,7 +12,7 @@ import java.util.List;
  * Builds devices of agent {@code watchdog}: the node's own watchdog, which needs neither a BMC nor
  * a network.
  *
- * @param lease how long a node may act without being heard of; no margin may be shorter
+ * @param lease the membership lease, which the device's margin must cover
  */
 public record WatchdogDeviceFactory(RecordedWatchdogs book, Duration lease)
     implements DeviceFactory {

@@ -2,12 +2,12 @@ package ha.fencing.watchdog;
 
 import java.io.IOException;
 
-/** An open watchdog of the kernel's, as Documentation/watchdog/watchdog-api describes it. */
+/** An open Linux watchdog device; see Documentation/watchdog/watchdog-api. */
 interface WatchdogFile extends AutoCloseable {
-  /** Hands a number over and returns what the driver made of it. */
+  /** Calls an ioctl with an integer argument, and returns the value that the driver wrote back. */
   int control(long request, int number) throws IOException;
 
-  /** Lets the driver fill a structure of that size. */
+  /** Calls an ioctl that fills a structure of the given size. */
   byte[] ask(long request, int bytes) throws IOException;
 
   void write(byte value) throws IOException;
