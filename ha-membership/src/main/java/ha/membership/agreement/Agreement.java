@@ -33,21 +33,21 @@ public final class Agreement {
   private final EarlyReading earlyReading;
   private boolean replayed;
 
-  /** Whether nothing but beats have come since a tick after which it was calm. */
+  /** True if only heartbeats have arrived since a tick at which {@link #calmUntil} was present. */
   private boolean calm;
 
   /**
-   * As of the last step that was no routine. What a member has given holds even if it restarts
-   * meanwhile, for its new life waits that out.
+   * The lease expiry, as of the last step that was not routine. A lease stays valid even if the
+   * member that granted it restarts, because its new incarnation waits for the lease to expire.
    */
   private MonoTime leaseUntil;
 
   /**
-   * An agreement at the start of its process.
+   * Creates the state machine when the daemon starts.
    *
-   * @param incarnation of this process; durable before this call, greater than any before
-   * @param durable what the disk held
-   * @param report says what runs here, for a promise; asked in the midst of a step
+   * @param incarnation must already be on disk, and greater than all earlier incarnations
+   * @param durable the state loaded from disk
+   * @param report supplies the local resource state for a promise; called during a step
    */
   public Agreement(
       AgreementConfig config,
@@ -61,7 +61,7 @@ public final class Agreement {
     this.leaseUntil = now;
   }
 
-  /** This life's number; stands in the envelope of every message. */
+  /** The current incarnation, which is sent in the envelope of every message. */
   public Incarnation incarnation() {
     return state.incarnation;
   }
@@ -72,20 +72,20 @@ public final class Agreement {
   }
 
   /**
-   * Whether a term may begin to count here at any moment, or does: it is open, or promised to
-   * another. Its leader acts on what the members reported with their promises.
+   * Whether this node is in an open term, or has promised to join another node's term. Such a term
+   * may open at any moment, and its leader acts on the resource state reported in the promises.
    */
   public boolean isPledged() {
     TermRole role = state.role;
     return role.open() || !(role.free() || role.leads());
   }
 
-  /** Whether a node that is no member is about to be one: it is heard, and nobody need fence it. */
+  /** Whether a node is reachable and about to join, so that it does not need to be fenced. */
   public boolean isComing(NodeName node) {
     return state.election.isComing(node);
   }
 
-  /** Whether a node only votes, by the newest definitions that this one has. */
+  /** Whether a node is a witness in the latest configuration that this node has. */
   public boolean isWitness(NodeName node) {
     return state.electorate().isWitness(node);
   }
@@ -96,9 +96,9 @@ public final class Agreement {
   }
 
   /**
-   * When the next beat is due, if neither the lease nor any member's time can run out before, or if
-   * all that this node can do is to wait for a proposal. Until then no tick is needed, and the
-   * beats of others may wait, with all that they say.
+   * Returns the time of the next heartbeat if this node can be idle until then: either no lease or
+   * member can time out earlier, or the node is only waiting for a proposal. Until that time, the
+   * caller may skip ticks and delay incoming heartbeats.
    */
   public Optional<MonoTime> calmUntil() {
     MonoTime due = state.beats.dueAt();
@@ -120,7 +120,7 @@ public final class Agreement {
     state.annotation = annotation;
   }
 
-  /** The format in which the cluster works. */
+  /** The cluster's format (protocol version). */
   public int format() {
     return state.formats.own().needs();
   }
@@ -131,10 +131,10 @@ public final class Agreement {
   }
 
   /**
-   * Takes one event.
+   * Processes one event.
    *
-   * @param now monotonic, never earlier than at the step before
-   * @param wall for people's eyes and for new incarnations only
+   * @param now monotonic time, never earlier than in the previous step
+   * @param wall wall-clock time; not used for timeouts
    */
   public List<AgreementEffect> step(AgreementEvent event, MonoTime now, Instant wall) {
     state.out.clear();
@@ -159,7 +159,10 @@ public final class Agreement {
     return List.copyOf(state.out);
   }
 
-  /** What follows from a beat waits for a tick: in a calm, and among the hundreds of many nodes. */
+  /**
+   * Whether the event is a heartbeat whose consequences can wait for the next tick. This saves work
+   * on an idle node, and in a large cluster that sends hundreds of heartbeats.
+   */
   private boolean isRoutine(AgreementEvent event) {
     return event instanceof AgreementEvent.PeerSaid(var from, var life, PeerMessage.Beat _)
         && (!authority.isAnnounced() || mayAct(state.now))
@@ -242,7 +245,8 @@ public final class Agreement {
     }
     Incarnation newest = state.newestLife(from);
     if (newest.newerThan(life)) {
-      // A late word, or a node that has forgotten its newest life, whose disk was replaced.
+      // The message is delayed, or the sender lost its incarnation number when its disk was
+      // replaced.
       state.send(from, new PeerMessage.Outcast(life, Standing.LOST, newest));
       return;
     }
@@ -256,7 +260,7 @@ public final class Agreement {
     message(from, life, peer, said.message());
   }
 
-  /** Turns away a life that the record, or a confirmation of this node, calls over. */
+  /** Rejects an incarnation that has ended according to the log or a local fence result. */
   private boolean over(NodeName from, Incarnation life) {
     if (state.two.confirmedOff(from, life) && !state.unsafe(Unsafe.WELCOME_THE_DEAD)) {
       state.send(from, new PeerMessage.Outcast(life, Standing.FENCED, state.newestLife(from)));
@@ -265,7 +269,7 @@ public final class Agreement {
     return over(from, life, state.journal.committedMembership());
   }
 
-  /** Says so to a life that is over by this record; false if it is not. */
+  /** If the incarnation is recorded as lost or fenced, notifies the sender and returns true. */
   private boolean over(NodeName from, Incarnation life, MembershipRecord membership) {
     MembershipRecord.Life known = membership.lives().get(from);
     if (known == null
@@ -300,7 +304,7 @@ public final class Agreement {
     }
   }
 
-  /** An answer is for the term to which this node invites, or for the one that it leads. */
+  /** Passes a reply to both the pending invitation and the term that this node leads. */
   private void answered(NodeName from, Incarnation life, PeerMessage answer) {
     state.election.answered(from, life, answer);
     if (state.leaderTerm != null) {
@@ -326,9 +330,9 @@ public final class Agreement {
   }
 
   /**
-   * A life that is over by the end of this log is not asked to take part, and whether that end is
-   * committed may be known to nobody who is left. Where neither has a leader it is told so all the
-   * same, or both would wait for ever.
+   * Notifies an incarnation that the log records as ended, even if the entry is not committed. Such
+   * an incarnation is never invited, and the remaining nodes may not know whether the entry was
+   * committed. If neither node has a leader, both would otherwise wait forever.
    */
   private void tellOfLogsEnd(NodeName from, Incarnation life, PeerMessage.Beat beat) {
     if (state.role.free() && beat.leader().isEmpty()) {
@@ -337,8 +341,8 @@ public final class Agreement {
   }
 
   /**
-   * Of two leaders the one with the newer term goes on. There are never two, unless a person said
-   * that a node is off, and it was not, or came back where it could not hear the other.
+   * Steps down if another node leads a newer term. Two leaders exist only if an administrator
+   * confirmed a node as off that was still running, or that restarted while disconnected.
    */
   private void yieldTo(NodeName from, PeerMessage.Beat beat) {
     LeaderTerm leaderTerm = state.leaderTerm;
@@ -379,7 +383,7 @@ public final class Agreement {
         });
   }
 
-  /** What follows from the state, whatever the event was. */
+  /** Performs the state transitions that are due, regardless of the event. */
   private void settle() {
     authority.endLapsed();
     state.role.upkeep();
@@ -413,7 +417,7 @@ public final class Agreement {
     }
   }
 
-  /** What can be said of the present state. */
+  /** Returns a snapshot of the current state. */
   public AgreementView view() {
     TermRole role = state.role;
     List<AgreementView.PeerView> peers = new ArrayList<>();

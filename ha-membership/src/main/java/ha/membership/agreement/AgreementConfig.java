@@ -14,13 +14,13 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * What an {@link Agreement} is made with.
+ * The parameters of an {@link Agreement}.
  *
- * @param build this program
- * @param seed who takes part as long as the ledger holds no definitions
- * @param reader reads the electorate from definitions in the ledger
+ * @param build the version of this daemon
+ * @param seed the electorate to use until the log contains a configuration
+ * @param reader reads the electorate from a configuration in the log
  * @param leases reads the lease from a configuration in the log; empty if the text is unreadable
- * @param unsafe for tests of the tests only; empty in production
+ * @param unsafe safety rules that the simulator disables; empty in production
  */
 public record AgreementConfig(
     NodeName self,
@@ -41,7 +41,7 @@ public record AgreementConfig(
     }
   }
 
-  /** Without any unsafe switch. */
+  /** Creates a configuration with all safety rules enabled. */
   public static AgreementConfig of(
       NodeName self,
       Build build,

@@ -18,59 +18,60 @@ import java.util.SortedMap;
 
 /** An output of the {@link Agreement}. The caller carries out the effects of a step in order. */
 public sealed interface AgreementEffect {
-  /**
-   * For the links, the disk, devices and the log: whoever drives the agreement carries these out.
-   */
+  /** Network, disk, device or logging I/O that the caller performs. */
   sealed interface Outward extends AgreementEffect {}
 
-  /** What was agreed, for the controller of this node. */
+  /** A change of membership or cluster state, for the local controller. */
   sealed interface News extends AgreementEffect {}
 
   /**
-   * Now; late is worse than lost.
+   * Send a heartbeat immediately. Dropping it is better than delaying it.
    *
-   * @param to empty: every other configured node
-   * @param life the sender's
+   * @param to the recipient; empty for all other configured nodes
+   * @param life the sender's incarnation
    */
   record Beat(Optional<NodeName> to, Incarnation life, PeerMessage.Beat message)
       implements Outward {
-    /** Whether it is for that node, which is not the sender. */
+    /** Whether {@code node}, which must not be the sender, is a recipient. */
     public boolean isFor(NodeName node) {
       return to.map(node::equals).orElse(true);
     }
   }
 
-  /** To one node; may be lost, it is sent again. */
+  /** Send a message to one node. The protocol tolerates its loss. */
   record Send(NodeName to, Incarnation life, PeerMessage message) implements Outward {}
 
-  /** One write at a time; answered by {@code Persisted} or {@code PersistFailed}. */
+  /**
+   * Write to disk and reply with {@code Persisted} or {@code PersistFailed}. At most one write is
+   * outstanding.
+   */
   record Persist(long ticket, DiskWrite write) implements Outward {}
 
   /**
-   * Read the power of a node that misses heartbeats, for at most {@code within}. Answered by {@code
-   * PowerIsOff} if several readings over {@code sustained} say off, else not at all.
+   * Query the power state of a node that misses heartbeats, for at most {@code within}. Reply with
+   * {@code PowerIsOff} only if several readings over {@code sustained} report off.
    */
   record ReadPower(NodeName node, Incarnation incarnation, Duration sustained, Duration within)
       implements Outward {}
 
-  /** Read the peer's power, and switch nothing; always answered by {@code PeerPowerChecked}. */
+  /** Query the peer's power state, and always reply with {@code PeerPowerChecked}. */
   record CheckPeerPower(NodeName node) implements Outward {}
 
   /**
-   * Of two nodes: power the peer off after {@code delay}, in one of this node's {@code turns};
-   * answered by {@code FenceConfirmed} or {@code FenceFailed}. A later one for the same node
-   * replaces this one.
+   * In a two-node cluster, power off the peer after {@code delay}, in one of this node's {@code
+   * turns}. Reply with {@code FenceConfirmed} or {@code FenceFailed}. A later request for the same
+   * node replaces this one.
    */
   record FencePeer(
       NodeName node, Incarnation incarnation, Duration delay, Turns turns, String reason)
       implements AgreementEffect {}
 
   /**
-   * Switch a node on that a former life of this one may have left off; answered by {@code
+   * Power on a node that a previous incarnation of this node may have left off. Reply with {@code
    * PowerRestored}.
    *
-   * @param pending what this node knows of the record and cannot commit while the other is away:
-   *     the end of a maintenance may be among it
+   * @param pending log entries that cannot be committed while the peer is offline; one of them may
+   *     end maintenance mode
    */
   record RestorePeer(NodeName node, Incarnation incarnation, List<LogEntry> pending)
       implements AgreementEffect {
@@ -79,16 +80,16 @@ public sealed interface AgreementEffect {
     }
   }
 
-  /** The node is back, as that life; do not fence it, if that can still be. */
+  /** Cancel the fence if still possible. The node has returned as incarnation {@code back}. */
   record CancelFence(NodeName node, Incarnation back, String reason) implements AgreementEffect {}
 
-  /** A person knows that the peer is off: end even an attempt to fence it that is under way. */
+  /** Abort even a running fence attempt, because an administrator confirmed the peer off. */
   record BreakOffFence(NodeName node, String reason) implements AgreementEffect {}
 
   /**
    * This node leads the term and may act.
    *
-   * @param format in which the cluster works; all members know it
+   * @param format the cluster's format, which all members support
    */
   record Leading(Term term, SortedMap<NodeName, Member> members, int format) implements News {
     public Leading {
@@ -99,11 +100,11 @@ public sealed interface AgreementEffect {
   /**
    * A member of a term.
    *
-   * @param report what it said runs there, when it promised the term
+   * @param report the resource state that the member reported in its promise
    */
   record Member(Incarnation incarnation, JsonText report) {}
 
-  /** This node takes part in the term and may carry out what that leader orders. */
+  /** This node is a member of the term and may execute the leader's commands. */
   record Following(Term term, NodeName leader, SortedMap<NodeName, Incarnation> members)
       implements News {
     public Following {
@@ -111,13 +112,13 @@ public sealed interface AgreementEffect {
     }
   }
 
-  /** This node may not act any more; why, and what it waits for. */
+  /** This node may no longer act. */
   record Suspended(String reason) implements News {}
 
-  /** The next committed entry; each once, in order, in one life of the daemon. */
+  /** The next committed entry. Entries are delivered in order, once per run of the daemon. */
   record Committed(long index, Term term, LedgerEntry entry) implements News {}
 
-  /** The record is now this fold; entries after it follow as {@link Committed}. */
+  /** Replace the cluster state with a snapshot. Later entries follow as {@link Committed}. */
   record Restored(Position position, String state) implements News {}
 
   /** The entries of that token are committed. */
@@ -126,26 +127,26 @@ public sealed interface AgreementEffect {
   /**
    * The entries of that token are not known to be committed.
    *
-   * @param unknown whether they may still come to be committed; else they certainly do not
+   * @param unknown true if they may still be committed, false if they never will be
    */
   record AppendFailed(long token, boolean unknown, String why) implements AgreementEffect {}
 
-  /** A member is not heard any more; what it holds it may still hold. */
+  /** A member is lost. Its resources may still be running. */
   record PeerLost(NodeName node, Incarnation incarnation, String how) implements AgreementEffect {}
 
-  /** For the leader: what it or a member has measured; each comes several times. */
+  /** Heartbeat gaps measured by this leader or a member. Each gap is reported several times. */
   record SilencesEnded(List<Silence> silences) implements AgreementEffect {
     public SilencesEnded {
       silences = List.copyOf(silences);
     }
   }
 
-  /** This process goes on as a new life, because the cluster gave the former one up. */
+  /** The daemon continues as a new incarnation, because the cluster rejected the previous one. */
   record Reborn(Incarnation incarnation, String reason) implements News {}
 
   /**
-   * The cluster holds this life for switched off and may run elsewhere what runs here: everything
-   * here is to end at once.
+   * Stop all local resources immediately. The cluster considers this incarnation powered off and
+   * may start them elsewhere.
    */
   record Disowned(String reason) implements News {}
 
@@ -156,6 +157,6 @@ public sealed interface AgreementEffect {
    */
   record Left(boolean recorded, String detail) implements AgreementEffect {}
 
-  /** One sentence for the log. */
+  /** Write a message to the daemon's log. */
   record Say(String sentence) implements Outward {}
 }

@@ -12,22 +12,25 @@ import java.util.TreeSet;
 
 /** An input of the {@link Agreement}: a message, a timer tick, a result or a request. */
 public sealed interface AgreementEvent {
-  /** Time went by: half a heartbeat, or a calm. */
+  /** Sent every half heartbeat interval, except until {@link Agreement#calmUntil}. */
   record Tick() implements AgreementEvent {}
 
-  /** A message of that life of a node, authenticated by the links. */
+  /** A message from a peer, authenticated by the link layer. */
   record PeerSaid(NodeName from, Incarnation incarnation, PeerMessage message)
       implements AgreementEvent {}
 
-  /** For messages only: the node's port seems closed. A firewall that rejects looks the same. */
+  /**
+   * The node's port appears closed. This is only reported, because a firewall that rejects packets
+   * has the same effect.
+   */
   record ProcessGone(NodeName node) implements AgreementEvent {}
 
-  /** Hint: what {@link AgreementEffect.ReadPower} has found. */
+  /** A hint that {@link AgreementEffect.ReadPower} found the node powered off. */
   record PowerIsOff(NodeName node, Incarnation incarnation) implements AgreementEvent {}
 
   /** The answer to {@link AgreementEffect.CheckPeerPower}. */
   record PeerPowerChecked(NodeName node, Power power) implements AgreementEvent {
-    /** Off means several readings in a row; unknown also covers a node without a power device. */
+    /** OFF requires several consecutive readings. A node without a power device is UNKNOWN. */
     public enum Power {
       ON,
       OFF,
@@ -40,45 +43,46 @@ public sealed interface AgreementEvent {
   /** The last-man record on the disk was written since this boot, so it was not restored. */
   record LastManIsCurrent() implements AgreementEvent {}
 
-  /** This leader is to step down in favor of that member. */
+  /** Asks this leader to step down in favor of another member. */
   record HandOver(NodeName to, String reason) implements AgreementEvent {}
 
   /** That write is durable. */
   record Persisted(long ticket) implements AgreementEvent {}
 
-  /** That write failed and changed nothing; it will be asked for again. */
+  /** The write failed and changed nothing. It will be retried. */
   record PersistFailed(long ticket, String cause) implements AgreementEvent {}
 
-  /** The controller proposes entries; the answer names the token. */
+  /** The controller proposes log entries. The result carries the same token. */
   record Append(long token, List<LedgerEntry> entries) implements AgreementEvent {
     public Append {
       entries = List.copyOf(entries);
     }
   }
 
-  /** That life of the node is off: power read back by a device, or said by a person by name. */
+  /** A fence device or a named administrator has confirmed that the incarnation is off. */
   record FenceConfirmed(
       NodeName node, Incarnation incarnation, String device, String author, String how)
       implements AgreementEvent {}
 
   /**
-   * An attempt asked for with {@link AgreementEffect.FencePeer} failed.
+   * An attempt requested with {@link AgreementEffect.FencePeer} failed.
    *
-   * @param device empty: none was asked, because of {@code cause}
+   * @param device empty if {@code cause} prevented the use of any device
    */
   record FenceFailed(NodeName node, Incarnation incarnation, String device, String cause)
       implements AgreementEvent {}
 
   /**
-   * What was owed to the peer is settled: it has its power again, or a person has to see to that.
+   * The result of powering on a fenced peer.
    *
-   * @param later it could not be tried now, or nothing came of it
+   * @param later true if it must be retried; false if the peer is on, or is left to an
+   *     administrator
    */
   record PowerRestored(NodeName node, boolean later) implements AgreementEvent {}
 
   /**
-   * Which nodes this daemon is about to switch off; replaces what was said before. A device that
-   * has its order cannot be stopped, so who of them is heard meanwhile is let in only after that.
+   * The complete set of nodes that this daemon is fencing. A power-off command cannot be recalled,
+   * so these nodes may rejoin only after their fence has finished.
    */
   record FencesUnderWay(SortedSet<NodeName> nodes) implements AgreementEvent {
     public FencesUnderWay {
@@ -86,21 +90,24 @@ public sealed interface AgreementEvent {
     }
   }
 
-  /** Sum of the priorities of what runs here; of two nodes the greater fences first. */
+  /**
+   * The total priority of the local resources changed. In a two-node cluster, the node with the
+   * higher total fences first.
+   */
   record ClaimChanged(long claim) implements AgreementEvent {}
 
-  /** New timings, from the definitions or chosen by the cluster. */
+  /** The timeouts changed, through the configuration or by automatic tuning. */
   record SettingsChanged(ClusterSettings settings) implements AgreementEvent {}
 
-  /** The controller's fold of the ledger up to a committed entry; older entries may go. */
+  /** A snapshot of the cluster state at a committed index, which allows log compaction. */
   record RecordWritten(long index, Term term, String state) implements AgreementEvent {}
 
   /** Clean shutdown; the controller has stopped everything here. */
   record LeaveRequested() implements AgreementEvent {}
 
-  /** This node has to be fenced; it is for the others to do. */
+  /** The other nodes must fence this node. */
   record Condemned(String reason) implements AgreementEvent {}
 
-  /** An operator orders this one of two nodes to lead alone although it may not know the newest. */
+  /** An administrator forces quorum on one of two nodes, although its state may be outdated. */
   record LeadAloneOrdered(String author, String reason) implements AgreementEvent {}
 }

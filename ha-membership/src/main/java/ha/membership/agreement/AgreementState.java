@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** What the parts of one agreement share: the moment, the effects so far, and each other. */
+/** The state that the components of an {@link Agreement} share. */
 final class AgreementState {
   final AgreementConfig config;
   final NodeName self;
@@ -51,13 +51,13 @@ final class AgreementState {
   Instant wall = Instant.EPOCH;
   MonoTime lastStep;
 
-  /** Start of this life, or end of the last pause: no silence before it counts. */
+  /** When this incarnation started or last resumed. Earlier missed heartbeats are ignored. */
   MonoTime resumedAt;
 
-  /** Start of this process, or of this life of it. */
+  /** When this incarnation started. */
   MonoTime bornAt;
 
-  /** What the disk holds or will hold once the queued writes are done. */
+  /** The metadata, including changes that are not yet on disk. */
   Meta meta;
 
   @Nullable LeaderTerm leaderTerm;
@@ -115,34 +115,32 @@ final class AgreementState {
     out.add(new AgreementEffect.Send(to, incarnation, message));
   }
 
-  /** Writes {@link #meta}, as changed by the caller, and goes on when it is durable. */
+  /** Updates {@link #meta}, and runs {@code then} when the update is on disk. */
   void saveMeta(Meta next, Runnable then) {
     meta = next;
     disk.saveMeta(next, then);
   }
 
-  /** Whatever this node proposes is to be newer than that term. */
+  /** Ensures that future proposals use a term newer than {@code seen}. */
   void noteTerm(Term seen) {
     if (seen.newerThan(highestTerm)) {
       highestTerm = seen;
     }
   }
 
-  /** Everybody has to be heard anew, and no silence until now counts. */
+  /** Discards all heartbeat acknowledgments and restarts failure detection. */
   void listenAnew() {
     peers.forgetAll();
     resumedAt = now;
   }
 
-  /** Half a heartbeat, the resolution of everything here. */
+  /** The timer resolution: half a heartbeat interval. */
   Duration tick() {
-    // Duration multiplies and divides with BigDecimal; what each beat does avoids that.
+    // Duration.dividedBy uses BigDecimal, which is too slow to run for every heartbeat.
     return Duration.ofNanos(settings.heartbeat().toNanos() / 2);
   }
 
-  /**
-   * Whether two nodes fence each other by the timing of format 4, because one may know no other.
-   */
+  /** Whether two-node fencing uses the timing of format 4, for compatibility with older peers. */
   boolean fencesAsInFormat4() {
     return journal.committedMembership().format() < Build.SAFE_FENCE_DELAY
         || unsafe(Unsafe.SHORT_FENCE_DELAY);
@@ -152,7 +150,7 @@ final class AgreementState {
     return fencesAsInFormat4() ? settings.fenceDelayInFormat4() : settings.fenceDelay();
   }
 
-  /** After which a leader asks again. Each answer waits for those of the other members. */
+  /** The leader's retry interval. It grows with the cluster, because replies queue up. */
   Duration answerTime() {
     Duration all = settings.heartbeat().multipliedBy(Math.max(1, electorate().nodes().size() / 3));
     return Collections.min(List.of(all, settings.detection().dividedBy(2)));
@@ -162,9 +160,7 @@ final class AgreementState {
     return now.since(start).compareTo(duration) >= 0;
   }
 
-  /**
-   * The electorates that a quorum has to satisfy: the committed one and each that may follow it.
-   */
+  /** The committed electorate and all pending ones. A quorum must satisfy each of them. */
   List<Electorate> electorates() {
     return journal.electorates();
   }
@@ -175,8 +171,8 @@ final class AgreementState {
   }
 
   /**
-   * Every node that an electorate in force names or that was heard, without this one. A node that
-   * was away may not know of all that were added since, but has to hear them to be taken in.
+   * All other nodes that are in an electorate or have sent a message. A node that was offline may
+   * not know about recently added nodes, but must exchange heartbeats with them to rejoin.
    */
   SortedSet<NodeName> others() {
     if (others == null) {
@@ -188,7 +184,7 @@ final class AgreementState {
     return others;
   }
 
-  /** There is another electorate, or a node was heard for the first time. */
+  /** Invalidates the cache after the electorate changes or a new peer appears. */
   void othersChanged() {
     others = null;
   }
@@ -202,7 +198,7 @@ final class AgreementState {
     return false;
   }
 
-  /** Whether {@code present} has quorum by every electorate in force. */
+  /** Whether {@code present} has quorum in all {@link #electorates}. */
   boolean hasQuorum(Set<NodeName> present) {
     for (Electorate electorate : electorates()) {
       if (!electorate.hasQuorum(present, node -> node.equals(self) && two.mayBeAlone(electorate))) {
@@ -212,7 +208,7 @@ final class AgreementState {
     return true;
   }
 
-  /** Whether this node can take part at all, now. */
+  /** Whether this node can currently be a member. */
   boolean fit() {
     return disk.able()
         && !departure.leaving()
@@ -230,14 +226,14 @@ final class AgreementState {
     return unsafe(Unsafe.WELCOME_THE_DEAD) || membership.welcomes(node, life);
   }
 
-  /** The newest life of a node that this one knows of, from whatever source. */
+  /** The latest incarnation of a node, from either its messages or the log. */
   Incarnation newestLife(NodeName node) {
     Incarnation heard = peers.of(node).incarnation;
     Incarnation written = journal.tailMembership().newest(node);
     return heard.newerThan(written) ? heard : written;
   }
 
-  /** An entry came to be committed; {@code before} is the record without it. */
+  /** Handles a newly committed entry. {@code before} is the membership without that entry. */
   void committed(LogEntry entry, MembershipRecord before) {
     out.add(new AgreementEffect.Committed(entry.index(), entry.term(), entry.entry()));
     switch (entry.entry()) {

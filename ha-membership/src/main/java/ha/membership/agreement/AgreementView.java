@@ -14,13 +14,13 @@ import java.util.SortedMap;
 /**
  * The state of a node's {@link Agreement}, for the status and the controller.
  *
- * @param term the newest promised
- * @param members of the open term; empty if none
- * @param mayAct at the moment of the last step
- * @param build this program, in this cluster
- * @param waitsFor why it may not act, for the log; empty if it may
- * @param waitReason the same as data
- * @param last end of the log, {@code commit} the newest committed index
+ * @param term the latest promised term
+ * @param members the members of the open term; empty if no term is open
+ * @param mayAct whether the node could act at the last step
+ * @param build this daemon's version and the cluster's format
+ * @param waitsFor why the node may not act, for logging; empty if it may
+ * @param waitReason the typed form of {@code waitsFor}
+ * @param last the position of the last log entry, committed or not
  * @param entriesSinceSnapshot how many committed entries a snapshot would replace
  * @param diskTrouble why the disk cannot be written; empty if it can
  */
@@ -48,11 +48,11 @@ public record AgreementView(
   }
 
   /**
-   * How this node sees another.
+   * This node's view of a peer.
    *
-   * @param heard whether beats come from it at all
-   * @param bothWays whether it hears this node too
-   * @param incompatibility why the daemons there and here cannot work together; empty if they can
+   * @param heard whether the peer's heartbeats arrive
+   * @param bothWays whether the peer also receives this node's heartbeats
+   * @param incompatibility why the two daemons are incompatible; empty if they are compatible
    */
   public record PeerView(
       NodeName node,

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** This node's right to act, as the rest of the daemon is told of it. */
+/** Notifies the rest of the daemon when this node gains or loses permission to act. */
 final class Authority {
   private final AgreementState state;
   private Optional<Place> announced = Optional.empty();
@@ -15,15 +15,15 @@ final class Authority {
     this.state = state;
   }
 
-  /** Whether the last word was that it may act. */
+  /** Whether the last notification allowed this node to act. */
   boolean isAnnounced() {
     return announced.isPresent();
   }
 
   /**
-   * A leader's lease that ran out is never renewed: its term is over. What the members reported was
-   * said when they promised it, and nothing may be decided on that again once others had the time
-   * to act; the next term's promises bring it up to date.
+   * Ends the term if the leader's lease has expired. The lease is never renewed, because other
+   * nodes may have acted since the members reported their resources. The promises for the next term
+   * provide current reports.
    */
   void endLapsed() {
     boolean led = state.leaderTerm != null && state.leaderTerm.open() && announced.equals(place());
@@ -32,7 +32,7 @@ final class Authority {
     }
   }
 
-  /** Says when the right to act comes and goes. */
+  /** Emits an effect if the permission to act, the role or the term has changed. */
   void announce() {
     TermRole role = state.role;
     LeaderTerm leaderTerm = state.leaderTerm;
@@ -60,7 +60,6 @@ final class Authority {
     }
   }
 
-  /** What the rest of the daemon was told of this node's part. */
   private record Place(PeerMessage.Role role, Term term) {}
 
   private Optional<Place> place() {

@@ -11,13 +11,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader that has to be fenced itself falls silent. To the others it is as if it had died: they
- * fence it, switch it on again and take over, which it could not do to itself.
+ * Stops the heartbeats of a leader that must be fenced, because it cannot fence itself. The other
+ * nodes treat it as failed: they fence it, power it on again and take over.
  *
  * <pre>
  * from     to       when
- * heard    silent   a stop failed here, this node leads, and the others have quorum without it
- * silent   heard    nobody has fenced it within two minutes
+ * sending  silent   a stop failed on this leader, and the other members have quorum without it
+ * silent   sending  no node has fenced it within two minutes
  * </pre>
  */
 final class AwaitingFence {
@@ -31,7 +31,7 @@ final class AwaitingFence {
     this.state = state;
   }
 
-  /** Falls silent, if the other members can go on without this node. */
+  /** Stops sending heartbeats if the other members have quorum without this node. */
   void condemned(String reason) {
     LeaderTerm leaderTerm = state.leaderTerm;
     if (leaderTerm == null || !leaderTerm.open()) {
@@ -57,12 +57,12 @@ final class AwaitingFence {
     return state.settings.lastMan() && electorate.otherOfTwo(node).equals(Optional.of(state.self));
   }
 
-  /** Whether it says nothing and hears nothing. */
+  /** Whether this node has stopped its heartbeats and ignores incoming messages. */
   boolean isSilent() {
     return since != null;
   }
 
-  /** Not for ever, if nobody fences this node. That it heard nobody says nothing of them. */
+  /** Rejoins after the timeout. Failure detection restarts, because heartbeats were ignored. */
   void upkeep() {
     if (since != null && state.past(since, LONGEST)) {
       since = null;

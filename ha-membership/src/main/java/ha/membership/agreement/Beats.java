@@ -11,9 +11,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** This node's beats: when they go, to whom, and what they say. */
+/** Schedules and builds this node's heartbeats. */
 final class Beats {
-  /** So often in a detection time a node is asked that does not answer and is not watched. */
+  /** Heartbeats per detection timeout to an unreachable node that this node does not watch. */
   private static final int CALLS = 4;
 
   private final AgreementState state;
@@ -24,7 +24,7 @@ final class Beats {
   private MonoTime dueAt;
   private MonoTime calledAt;
 
-  /** When a beat was sent, in which term, and which lease it said. */
+  /** The send time, term and announced lease of a heartbeat. */
   record Sent(MonoTime at, Term term, Duration lease) {}
 
   Beats(AgreementState state) {
@@ -33,7 +33,7 @@ final class Beats {
     this.calledAt = state.now;
   }
 
-  /** The number of the newest. */
+  /** The sequence number of the latest heartbeat. */
   long seq() {
     return seq;
   }
@@ -42,22 +42,22 @@ final class Beats {
     return dueAt;
   }
 
-  /** The beat of that number, unless it is too old to count. */
+  /** The heartbeat with that sequence number; empty if it has expired. */
   Optional<Sent> sent(long number) {
     return Optional.ofNullable(sent.get(number));
   }
 
-  /** A new life of this node: no echo of the former counts. */
+  /** Discards the previous incarnation's heartbeats, so that their echoes are ignored. */
   void reborn() {
     sent.clear();
   }
 
-  /** That node is to get a beat at once. */
+  /** Schedules an immediate heartbeat to the node. */
   void owe(NodeName node) {
     owed.add(node);
   }
 
-  /** Sends what is due. */
+  /** Sends the heartbeats that are due. */
   void send() {
     dueAt = dueAt.min(state.now.plus(state.hubs.interval()));
     boolean due = !state.now.before(dueAt);

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Before a term is opened its leader takes over the newest ledger of all members. What it had
- * committed itself and that ledger does not have is replaced, as on any other member: that is there
- * only where an operator, or an old disk, let one node go on without the other.
+ * Fetches the latest log from the members before a term opens. Locally committed entries that this
+ * log lacks are replaced, as on any other member. Such entries exist only if forced quorum or a
+ * restored disk let one node continue without the other.
  */
 final class CatchUp {
   private final AgreementState state;
@@ -23,7 +23,7 @@ final class CatchUp {
   private MonoTime askedAt;
   private boolean taken;
 
-  /** Towards the newest ledger that somebody promised with; the own one if none is newer. */
+  /** Selects the member with the latest log as the source, or this node if no log is newer. */
   CatchUp(AgreementState state, Term term, Map<NodeName, PeerMessage.Promise> promises) {
     NodeName best = state.self;
     Position last = state.journal.last();
@@ -40,7 +40,7 @@ final class CatchUp {
     this.askedAt = state.now;
   }
 
-  /** A member's side: gives the proposer what it asks for. */
+  /** Answers the proposer's fetch request. Runs on a member. */
   static void answer(
       AgreementState state, NodeName from, Incarnation life, PeerMessage.Fetch fetch) {
     if (!state.role.isBoundTo(from, life, fetch.term())) {
@@ -74,7 +74,7 @@ final class CatchUp {
     state.send(source, new PeerMessage.Fetch(term, after));
   }
 
-  /** Asks again what was not answered. */
+  /** Retries an unanswered request. */
   void upkeep() {
     if (state.past(askedAt, state.settings.heartbeat().multipliedBy(2))) {
       ask();
@@ -82,8 +82,8 @@ final class CatchUp {
   }
 
   /**
-   * Of a witness counts only what a leader has vouched for, or this node has anyway; and nothing
-   * that is committed here is replaced on its word.
+   * Accepts entries from a witness only if a leader authenticated them or this node already has
+   * them. A witness can never replace locally committed entries.
    */
   private boolean believes(PeerMessage.Fetched answer) {
     Journal journal = state.journal;
@@ -94,7 +94,7 @@ final class CatchUp {
         && answer.doubted().stream().allMatch(journal::has);
   }
 
-  /** Takes over what the source sent, and asks for more; or says why it does not fit. */
+  /** Stores the fetched entries and requests more. Returns the reason if they are rejected. */
   Optional<String> take(PeerMessage.Fetched answer) {
     if (!believes(answer)) {
       state.election.shun(source);
@@ -119,11 +119,11 @@ final class CatchUp {
     return Optional.empty();
   }
 
-  /** A snapshot says that the source does not know what this node committed last. */
+  /** The source sends a snapshot if its log lacks this node's last committed entry. */
   private void take(LedgerSnapshot snapshot) {
     if (snapshot.position().index() > state.journal.commit()) {
       state.journal.takeSnapshot(snapshot, () -> {});
-    } else if (!taken) { // later it may be an old answer that was on its way
+    } else if (!taken) { // A later snapshot may be a delayed reply.
       state.say(
           "Discarding committed log entries (up to %s) that are missing from the newer log of %s. The logs differ because an administrator let one node continue without the other."
               .formatted(state.journal.commitPosition(), source));

@@ -9,16 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The clean leave. Who leaves never acts again in this life and says so in each beat; the leader
- * writes it down while the leaver still keeps the ledger with the others; who knows it committed
- * says farewell, of two nodes only after it has written that it is the last man.
+ * Handles a clean shutdown. The leaving node announces it in every heartbeat and never acts again
+ * in this incarnation. It keeps replicating the log while the leader records the shutdown. Each
+ * peer sends {@code Farewell} once the entry is committed. In a two-node cluster, the peer first
+ * writes its last-man record.
  *
  * <pre>
  * from     to       when
- * here     leaving  the controller has stopped everything and asks for it
- * leaving  left     somebody says farewell
- *                   the goodbye is recorded, and there is nobody who could say farewell
- *                   three detection times are over: whether it is recorded is told
+ * here     leaving  the controller has stopped all resources and requests the shutdown
+ * leaving  left     a peer sends Farewell
+ *                   the shutdown is recorded, and this is the last node
+ *                   three detection timeouts have passed, whether or not the shutdown is recorded
  * </pre>
  */
 final class Departure {
@@ -77,7 +78,7 @@ final class Departure {
     state.out.add(new AgreementEffect.Left(recorded, detail));
   }
 
-  /** Writes down who said goodbye; the leader itself comes last. */
+  /** Appends the announced shutdowns to the log, with the leader's own shutdown last. */
   private void record(LeaderTerm leaderTerm) {
     List<LedgerEntry> entries = new ArrayList<>();
     for (var member : leaderTerm.members().entrySet()) {
@@ -99,7 +100,7 @@ final class Departure {
     return state.journal.tailMembership().isOneOf(node, life, Standing.MEMBER);
   }
 
-  /** A beat of a node that said goodbye: farewell, if that is recorded for good. */
+  /** Acknowledges a peer's shutdown once it is durably recorded. */
   void goodbye(NodeName from, Incarnation life) {
     if (!state.journal.committedMembership().isOneOf(from, life, Standing.LEFT)) {
       return;

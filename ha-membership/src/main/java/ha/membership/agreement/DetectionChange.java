@@ -11,9 +11,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Each node goes by another detection when it hears that this is committed, so for a moment they
- * differ, and for good if they are cut just then. Leases do not mind, for each is as long as the
- * beat said that it stems from. Here is what else has to allow for it.
+ * Handles changes of the failure detection timeout. Each node applies a change when it learns of
+ * the commit, so the timeouts differ briefly, or for the duration of a split at that moment. Leases
+ * stay safe, because each heartbeat announces its own lease time. This class adjusts the other
+ * waits.
  */
 final class DetectionChange {
   /** Fence delays after which every rank has had its turn. */
@@ -21,10 +22,10 @@ final class DetectionChange {
 
   private final AgreementState state;
 
-  /** Who has committed the log up to here goes by the same times as this node. */
+  /** A node that has committed this log index uses the same timeouts as this node. */
   private long changedAt;
 
-  /** When one who has not has had its turn, at the latest. */
+  /** The value of {@link #turnsEnd} for a node that still uses the previous timeouts. */
   private Duration formerTurnsEnd = Duration.ZERO;
 
   /** The settings in the newest format. The lease in an older format may be shorter. */
@@ -59,7 +60,7 @@ final class DetectionChange {
     if (otherDetection || otherDelay) {
       changedAt = state.journal.commit();
       formerTurnsEnd = turnsEnd();
-      // Until the peer hears that this node has changed too, a split delays the fence.
+      // A split delays fencing until the peer learns that this node has applied the change.
       state.beatSoon = true;
     }
     if (otherDetection || !settings.lease().equals(state.settings.lease())) {
@@ -71,7 +72,7 @@ final class DetectionChange {
     state.settings = settings;
     state.hubs.upkeep();
     if (longestInterval().compareTo(interval) < 0) {
-      // Beats were seldom, and are for so long yet where this is not known: no silence counts.
+      // Peers use the longer interval until they learn of the change, so ignore those gaps.
       state.resumedAt = state.now.plus(interval.multipliedBy(2));
       state.beatSoon = true;
     }
@@ -86,7 +87,10 @@ final class DetectionChange {
     changedAt = Math.max(changedAt, index);
   }
 
-  /** What others may go by already: nothing is committed that is not in this log. */
+  /**
+   * Detection timeouts in pending entries, which other nodes may already use. Every committed entry
+   * is also in this node's log.
+   */
   private Stream<Duration> coming() {
     return state.journal.pending().stream()
         .flatMap(one ->
@@ -114,10 +118,10 @@ final class DetectionChange {
   }
 
   /**
-   * Of two nodes: how much later this one takes the loss of the other to have been. Ranks tell two
-   * apart only if they count from the same moment. So who cannot be sure that both have the same
-   * detection counts from after the longest that there can be, and after all turns of one that is
-   * sure. Where the two really differ, at least the one that has changed is not sure.
+   * The extra delay before the fencing turns start in a two-node cluster. Ranks separate the nodes
+   * only if both measure from the same moment. A node that is unsure whether both use the same
+   * timeouts therefore waits for the maximum detection timeout plus all of the peer's turns. If the
+   * timeouts do differ, the node that has applied the change is always unsure.
    */
   Duration doubt(NodeName other) {
     boolean behind = state.peers.says(other, beat -> beat.commit() < changedAt);
@@ -133,7 +137,7 @@ final class DetectionChange {
         .minus(settings.detection());
   }
 
-  /** So long after a cut every rank has had its turn, whatever detection is chosen. */
+  /** The time from a split until every rank has had its turn, at the maximum detection timeout. */
   private Duration turnsEnd() {
     return state.settings.range().most().plus(state.fenceDelay().multipliedBy(ALL_RANKS));
   }

@@ -15,8 +15,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes in their order, one at a time; neighbours that can be one are made one. A failed write is
- * tried again for ever, but after a while this node counts as unable to take part.
+ * Issues disk writes in order, one at a time, and merges adjacent writes where possible. A failed
+ * write is retried indefinitely, but after a timeout this node can no longer be a member.
  */
 final class DiskQueue {
   private static final Duration RETRY = Duration.ofSeconds(1);
@@ -83,7 +83,7 @@ final class DiskQueue {
     return Optional.empty();
   }
 
-  /** Asks for the next write, if none is under way. */
+  /** Starts the next write if none is in progress. */
   void pump() {
     if (current == null) {
       current = jobs.pollFirst();
@@ -123,13 +123,13 @@ final class DiskQueue {
     retryAt = state.now.plus(RETRY);
   }
 
-  /** Whether writes get done in a time that the others can be asked to wait. */
+  /** False if the current write has taken longer than the other nodes can wait. */
   boolean able() {
     return current == null
         || !state.past(currentSince, state.settings.detection().multipliedBy(PATIENCE));
   }
 
-  /** Why writes are not done, if so. */
+  /** Why writes fail or hang; empty if the disk works. */
   Optional<String> trouble() {
     if (trouble == null && !able()) {
       return Optional.of(

@@ -26,12 +26,11 @@ final class EarlyReading {
     this.state = state;
   }
 
-  /** What the passing of time calls for. */
   void upkeep() {
     suspect().map(state.peers::of).ifPresent(this::ask);
   }
 
-  /** The leader answers for its members, and the first of those by name for the leader. */
+  /** The leader checks its members. The first non-witness member by name checks the leader. */
   private Optional<NodeName> suspect() {
     if (state.role.leads()) {
       List<NodeName> silent = new ArrayList<>();
@@ -75,7 +74,7 @@ final class EarlyReading {
     }
   }
 
-  /** It counts unless the node was heard since the question. */
+  /** Accepts the result unless a heartbeat has arrived since the query. */
   void answered(AgreementEvent.PowerIsOff answer) {
     Peers.Peer peer = state.peers.of(answer.node());
     if (peer.incarnation.equals(answer.incarnation())

@@ -34,7 +34,7 @@ final class Election {
   private SortedMap<NodeName, Incarnation> desired = Collections.emptySortedMap();
   private MonoTime desiredSince;
 
-  /** Since then the nodes that this one hears have had a quorum, whichever they were. */
+  /** Since when the reachable nodes have had quorum, even if the set of nodes has changed. */
   private MonoTime quorateSince;
 
   private MonoTime notBefore;
@@ -50,17 +50,17 @@ final class Election {
     this.nominatedUntil = state.now;
   }
 
-  /** What keeps this node from proposing; empty if nothing does. */
+  /** Why this node is waiting to propose a term, if it is. */
   Optional<WaitReason> waits() {
     return waits;
   }
 
-  /** Leaves a node that does not answer out for a while. */
+  /** Temporarily excludes a node from proposals. */
   void shun(NodeName node) {
     shunned.put(node, state.now.plus(state.settings.detection().multipliedBy(2)));
   }
 
-  /** After a failed attempt: not at once again. */
+  /** Delays the next proposal after a failed attempt. */
   void retryLater() {
     notBefore = state.now.plus(state.settings.heartbeat());
   }
@@ -88,7 +88,7 @@ final class Election {
     return state.now.before(nominatedUntil);
   }
 
-  /** Proposes a term if one is called for and this node is the one to do it. */
+  /** Proposes a term if one is needed and it is this node's turn. */
   void consider() {
     waits = Optional.empty();
     LeaderTerm leaderTerm = state.leaderTerm;
@@ -133,7 +133,7 @@ final class Election {
     proposal.begin();
   }
 
-  /** Why this node is not one to propose now, whoever else is there; empty if it is. */
+  /** Why this node is not eligible to propose a term; empty if it is eligible. */
   private Optional<WaitReason> cannotPropose() {
     if (!state.configured(state.self)) {
       return because(state.self + " is not listed as a node in its own copy of the configuration");
@@ -163,8 +163,8 @@ final class Election {
   }
 
   /**
-   * Whether new definitions gave another member a vote while this node still may lead alone. A new
-   * term ends that right, as if the other had just come.
+   * Whether a configuration change gave another member a vote while this node has a last-man
+   * record. A new term then clears the record, as if that member had just joined.
    */
   private boolean outlivedLastMan(LeaderTerm leaderTerm) {
     boolean settled = state.electorates().size() == 1;
@@ -181,8 +181,8 @@ final class Election {
   }
 
   /**
-   * Newcomers promise first. Until they have, the term that is open goes on: however long a
-   * newcomer takes, the cluster does not wait for it.
+   * Collects the promises of joining nodes first, and returns true until all have promised. The
+   * open term continues meanwhile, so a slow node does not block the cluster.
    */
   private boolean isInviting(LeaderTerm open) {
     TreeSet<NodeName> newcomers = new TreeSet<>();
@@ -214,19 +214,19 @@ final class Election {
     return vain.isPresent() || !present.isAccepted();
   }
 
-  /** What an invited node says to that. */
+  /** Passes a reply to the pending invitation. */
   void answered(NodeName from, Incarnation life, PeerMessage answer) {
     if (invitation != null) {
       invitation.answered(from, life, answer);
     }
   }
 
-  /** Whether a node is being let in, or was heard again so lately that it may be soon. */
+  /** Whether a node is joining, or has just become reachable and may join soon. */
   boolean isComing(NodeName node) {
     return !isMember(node) && (desired.containsKey(node) || state.peers.isBackLately(node));
   }
 
-  /** Whether the present life of a node is in the term that this one leads. */
+  /** Whether the node's current incarnation is a member of the term that this node leads. */
   private boolean isMember(NodeName node) {
     LeaderTerm led = state.leaderTerm;
     return led != null && state.peers.of(node).incarnation.equals(led.members().get(node));
@@ -273,7 +273,7 @@ final class Election {
         return Optional.of(NOT_ITS_TURN);
       }
     }
-    // A node that keeps coming and going must not keep the others without a leader.
+    // A flapping node must not keep the others without a leader.
     boolean waitedEnough =
         leaderTerm == null
             && desired.size() > 1
@@ -309,17 +309,19 @@ final class Election {
         && !shunned.containsKey(node);
   }
 
-  /** Whether the sender has a place with somebody else, who may still lead. */
+  /** Whether the sender is in the term of another leader that may still be active. */
   private boolean busy(PeerMessage.Beat beat) {
     return beat.role() != PeerMessage.Role.FREE
         && !beat.namesAsLeader(state.self, state.incarnation)
         && beat.leader().filter(leader -> isOver(leader, beat)).isEmpty();
   }
 
-  /** Whether the sender need not lose its leader by itself first, up to a heartbeat later. */
+  /**
+   * Whether the sender's leader is known to be lost. This saves waiting up to one heartbeat
+   * interval for the sender to detect the loss itself.
+   */
   private boolean isOver(NodeName leader, PeerMessage.Beat beat) {
-    // Who was left out before has not heard the leader for long, and adds nothing to a short
-    // silence.
+    // A node excluded from this term lost the leader long ago, so its report proves nothing.
     boolean missed =
         beat.term().equals(state.role.term())
             && beat.personal().filter(said -> said.misses().contains(leader)).isPresent();
@@ -328,8 +330,9 @@ final class Election {
   }
 
   /**
-   * Of the candidates a set in which all hear each other. A member that is left out is fenced, a
-   * newcomer only waits: so newcomers give way, unless there is no quorum without them.
+   * Selects candidates that can all reach each other. An excluded member is fenced, whereas an
+   * excluded joining node only waits. Joining nodes are therefore excluded first, unless quorum
+   * requires them.
    */
   private SortedMap<NodeName, Incarnation> clique(SortedSet<NodeName> candidates) {
     if (state.peers.hearEachOther(candidates)) {
@@ -344,8 +347,8 @@ final class Election {
   }
 
   /**
-   * Of those that miss others, who gives way goes first; then who misses most; of equals the later
-   * in rank.
+   * Removes nodes with missing links until the rest are fully connected. Prefers to remove nodes
+   * that match {@code givesWay}, then those with the most missing links, then the last by rank.
    */
   private SortedMap<NodeName, Incarnation> clique(
       SortedSet<NodeName> candidates, Predicate<NodeName> givesWay) {
@@ -384,10 +387,7 @@ final class Election {
     return members;
   }
 
-  /**
-   * Who should lead: the last man, no witness, the newest ledger, the last leader, a voter, the
-   * first name.
-   */
+  /** Orders nodes by their suitability as leader, best first. */
   private Comparator<NodeName> byRank() {
     Electorate electorate = state.electorate();
     MembershipRecord membership = state.journal.tailMembership();
@@ -419,7 +419,7 @@ final class Election {
     return order.indexOf(state.self);
   }
 
-  /** Members of the last term that are neither here nor known to be gone. */
+  /** A reason to wait if a member of the last term is neither included nor known to be gone. */
   private Optional<String> missing(SortedSet<NodeName> candidates) {
     for (var member : state.journal.tailMembership().members().entrySet()) {
       NodeName node = member.getKey();
@@ -440,8 +440,8 @@ final class Election {
   }
 
   /**
-   * Whether two have missed each other for long enough to leave one out. A daemon that wakes hears
-   * the others one after the other, and says so in between.
+   * Whether two nodes have been disconnected long enough to exclude one. A daemon that resumes from
+   * a pause reconnects to its peers one by one, and briefly reports some as unreachable.
    */
   private boolean isLasting() {
     return state.past(desiredSince, state.settings.detection().dividedBy(2));
@@ -458,7 +458,7 @@ final class Election {
     return alone ? state.settings.detection() : state.settings.heartbeat().multipliedBy(3);
   }
 
-  /** Why these may not act for the cluster; empty if they may. */
+  /** Why these nodes have no quorum; empty if they have. */
   Optional<WaitReason> lacksQuorum(Set<NodeName> present) {
     if (!state.hasQuorum(present)) {
       return Optional.of(

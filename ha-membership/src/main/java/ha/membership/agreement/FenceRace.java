@@ -31,7 +31,7 @@ final class FenceRace {
     this.state = state;
   }
 
-  /** This node's rank against the newest life of the peer; -1 for none. */
+  /** This node's rank against the peer's latest incarnation; -1 for none. */
   int rank(NodeName peer) {
     return pairedWith.equals(state.newestLife(peer)) ? rank : -1;
   }
@@ -46,7 +46,7 @@ final class FenceRace {
     opened = false;
   }
 
-  /** Bound by a peer that may open the term, and take rank 0, before this node hears of it. */
+  /** Takes rank 1, because the peer may open the term and take rank 0 without this node knowing. */
   void promised(NodeLife leader) {
     if (!pairedWith.equals(leader.incarnation())) {
       pairedWith = leader.incarnation();
@@ -55,7 +55,7 @@ final class FenceRace {
     }
   }
 
-  /** A term with that life of the peer is open. */
+  /** Assigns a rank when a term with the peer opens. */
   void opened(NodeName peer, Incarnation life) {
     boolean paired = pairedWith.equals(life);
     if (state.role.leads() && state.leaderTerm != null) {

@@ -7,7 +7,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** In which format this cluster works, and which daemons are too old for that. */
+/** Tracks the cluster's format (protocol version) and detects incompatible daemons. */
 final class Formats {
   private final AgreementState state;
   private final TreeMap<NodeName, String> said = new TreeMap<>();
@@ -16,7 +16,7 @@ final class Formats {
     this.state = state;
   }
 
-  /** This daemon, in this cluster. */
+  /** This daemon's version, combined with the cluster's format. */
   Build own() {
     return state.config.build().in(state.journal.tailMembership().format());
   }
@@ -30,7 +30,7 @@ final class Formats {
     return beat.build().orElse(Build.SILENT);
   }
 
-  /** Why this daemon and that of a node, or of this one, cannot work; empty if they can. */
+  /** Why the daemon on {@code node}, which may be this node, is incompatible; otherwise empty. */
   Optional<String> incompatibility(NodeName node) {
     Build mine = own();
     Build theirs = of(node);
@@ -58,7 +58,7 @@ final class Formats {
     return ", but " + newer + " on " + node + " uses format " + newer.needs();
   }
 
-  /** The same of any node that is heard. */
+  /** The first incompatibility with any reachable node. */
   Optional<String> incompatibility() {
     return state.peers.hears().stream()
         .filter(state::configured)
@@ -66,7 +66,7 @@ final class Formats {
         .findFirst();
   }
 
-  /** Whether a node can be worked with; if not, says so once. */
+  /** Whether the node is compatible. Logs each incompatibility once. */
   boolean suits(NodeName node) {
     Optional<String> incompatibility = incompatibility(node);
     String before = said.getOrDefault(node, "");
@@ -80,8 +80,9 @@ final class Formats {
   }
 
   /**
-   * The format that a term with these members raises the cluster to; empty if it stays. Only what
-   * all configured nodes know is taken up by itself: one that is away may come back as it was.
+   * The format to which a term with these members upgrades the cluster; empty if it is unchanged.
+   * An automatic upgrade requires all configured nodes, because an offline node may return with its
+   * old version.
    */
   OptionalInt raisedBy(Set<NodeName> members, MembershipRecord membership) {
     boolean all = members.containsAll(state.electorate().nodes().keySet());

@@ -10,27 +10,27 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * Which pairs of nodes watch each other, with a beat each {@link #interval}: those with a hub in
- * them. The other pairs rest between their beats, the longer the more nodes there are. Only a hub
- * calls others lost or proposes a term. Leases do not depend on any of this: they count from beats
- * that were answered, however seldom.
+ * Limits heartbeat traffic in large clusters. Two nodes watch each other, with a heartbeat in every
+ * {@link #interval}, only if one of them is a hub. Other pairs pause between heartbeats, for longer
+ * in larger clusters. Only a hub declares nodes lost or proposes a term. Leases are unaffected,
+ * because they depend only on acknowledged heartbeats.
  *
  * <pre>
  * a node is a hub  when
  * always           there are at most five nodes, or two voters, or a daemon of an older format
  * as leader        it proposes or leads, led the last term, or is named as the successor
- * as deputy        it is one of the first two by name of those that it hears and that could lead
- * at last          it hears a quorum and nobody proposes a term: after one detection time for each
- *                  node before it
+ * as deputy        it is one of the first two reachable nodes, by name, that could lead
+ * as a fallback    it reaches a quorum but no node proposes a term; it first waits one detection
+ *                  timeout for each node before it
  * </pre>
  */
 final class Hubs {
   private static final int DEPUTIES = 2;
 
-  /** As the usual heartbeat is of the usual lease. */
+  /** The ratio of the default lease to the default heartbeat interval. */
   private static final int BEATS_PER_LEASE = 8;
 
-  /** What is committed, and who leaves, is told by beats. */
+  /** The interval is capped because heartbeats also announce commits and shutdowns. */
   private static final Duration LONGEST_INTERVAL = Duration.ofMillis(500);
 
   private final AgreementState state;
@@ -39,7 +39,7 @@ final class Hubs {
   private boolean overdue;
   private Duration stretched = Duration.ZERO;
 
-  /** The last moment at which this node had a place in a term, or could not hope for one. */
+  /** The last time at which this node was in a term, saw a proposal, or lacked quorum. */
   private MonoTime contentAt;
 
   Hubs(AgreementState state) {
@@ -47,7 +47,7 @@ final class Hubs {
     this.contentAt = state.now;
   }
 
-  /** What the passing of time makes of this node. */
+  /** Recomputes the hubs and the heartbeat interval. */
   void upkeep() {
     all =
         state.electorate().nodes().size() <= ClusterSettings.FEW_NODES
@@ -64,7 +64,7 @@ final class Hubs {
     SortedSet<NodeName> heard = state.peers.hearsWithSelf();
     List<NodeName> inLine = heard.stream().filter(this::couldLead).toList();
     deputies = inLine.subList(0, Math.min(DEPUTIES, inLine.size()));
-    // More hubs would only add to the load for which a proposal does not get on.
+    // If load is delaying a proposal, more hubs would make it worse.
     if (!state.role.free()
         || heard.stream().anyMatch(this::proposes)
         || state.election.lacksQuorum(heard).isPresent()) {
@@ -89,25 +89,25 @@ final class Hubs {
     return willing && state.configured(node) && !state.electorate().isWitness(node);
   }
 
-  /** Whether every node is one, so that one beat does for all. */
+  /** Whether every node is a hub, so that all peers receive the same heartbeat. */
   boolean areAll() {
     return all;
   }
 
   /**
-   * Between two beats of nodes that watch each other: a heartbeat, and among many nodes more if
-   * even the shortest lease that the definitions allow has room for it.
+   * The heartbeat interval between nodes that watch each other. A large cluster exceeds the
+   * configured interval if the shortest possible lease allows it.
    */
   Duration interval() {
     return all ? state.settings.heartbeat() : stretched;
   }
 
-  /** Among many nodes: that of one that has these definitions and has heard of no shorter lease. */
+  /** The interval in a large cluster if no peer announces a shorter lease than is configured. */
   Duration longestInterval() {
     return stretched(List.of());
   }
 
-  /** A node that was away may go by a shorter lease than the definitions have now. */
+  /** Considers announced leases too, because a returning node may still use a shorter one. */
   private Duration stretched(List<PeerMessage.Beat> beats) {
     ClusterSettings settings = state.settings;
     long shortest =
@@ -130,7 +130,7 @@ final class Hubs {
         || state.journal.tailMembership().leader().equals(Optional.of(state.self));
   }
 
-  /** Whether a node is one, by its own word. */
+  /** Whether the node reports that it is a hub. */
   boolean include(NodeName node) {
     if (node.equals(state.self)) {
       return includeSelf();
@@ -139,18 +139,18 @@ final class Hubs {
     return beat != null && beat.personal().map(PeerMessage.Personal::hub).orElse(true);
   }
 
-  /** Whether this node and that one are to hear each other each interval. */
+  /** Whether this node exchanges heartbeats with {@code node} in every interval. */
   boolean watch(NodeName node) {
     return includeSelf() || include(node) || deputies.contains(node);
   }
 
-  /** For how long after an answered beat this node asks that one no more. */
+  /** How long heartbeats to the node pause after it has acknowledged one. */
   Duration rest(NodeName node) {
     if (watch(node)) {
       return Duration.ZERO;
     }
     int nodes = state.electorate().nodes().size();
-    // Pairs that met at the same moment are not to speak at the same moments ever after.
+    // Vary the pause per pair, so that pairs that connected together do not stay synchronized.
     int pair = state.self.value().hashCode() + node.value().hashCode();
     return state.settings.heartbeat().multipliedBy(nodes + Math.floorMod(31 * pair, 2 * nodes));
   }

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The log in memory: what is known, what of it is on this disk, what of it is committed. */
+/** The replicated log in memory, with its durable index and commit index. */
 final class Journal {
   private static final int BATCH = 32;
 
@@ -39,7 +39,7 @@ final class Journal {
     refold();
   }
 
-  /** Says what the disk held; once, at the first step. */
+  /** Emits the stored snapshot and committed entries. Called once, at the first step. */
   void replay() {
     if (base.position().index() > 0) {
       state.out.add(new AgreementEffect.Restored(base.position(), base.state()));
@@ -72,7 +72,7 @@ final class Journal {
     return committedMembership;
   }
 
-  /** The fold of everything in the log, committed or not. */
+  /** The membership after applying all log entries, including uncommitted ones. */
   MembershipRecord tailMembership() {
     return tailMembership;
   }
@@ -81,7 +81,7 @@ final class Journal {
     return electorates;
   }
 
-  /** The position at an index, if the log or the snapshot's edge has it. */
+  /** The position at an index; empty if it is before the snapshot or beyond the log. */
   Optional<Position> at(long index) {
     long offset = index - base.position().index();
     if (offset == 0) {
@@ -96,18 +96,18 @@ final class Journal {
     return at(place.index()).equals(Optional.of(place));
   }
 
-  /** One message's entries after {@code index}, which must not lie before the snapshot. */
+  /** The next batch of entries after {@code index}, which must not precede the snapshot. */
   List<LogEntry> batchAfter(long index) {
     int from = (int) (index - base.position().index());
     return List.copyOf(entries.subList(from, from + Math.min(entries.size() - from, BATCH)));
   }
 
-  /** What is in the log and not known to be committed. */
+  /** The entries that are not known to be committed. */
   List<LogEntry> pending() {
     return List.copyOf(entries.subList((int) (commit - base.position().index()), entries.size()));
   }
 
-  /** The leader's own entries, at the end. */
+  /** Appends entries that this node creates as the leader. */
   void append(Term term, List<LedgerEntry> proposed) {
     List<LogEntry> added = new ArrayList<>();
     for (LedgerEntry entry : proposed) {
@@ -117,9 +117,9 @@ final class Journal {
   }
 
   /**
-   * Takes over another's entries after a place.
+   * Stores entries from another node, replacing conflicting uncommitted entries.
    *
-   * @return whether they fit; if not, nothing changed
+   * @return false if the entries do not match this log, which is then unchanged
    */
   boolean put(Position after, List<LogEntry> others) {
     if (after.index() >= base.position().index() && !has(after)) {
@@ -154,7 +154,7 @@ final class Journal {
     state.disk.add(new DiskWrite.Append(added, commit), () -> written(added));
   }
 
-  /** Counts what of a finished write still stands in the log. */
+  /** Advances the durable index, ignoring entries that were replaced during the write. */
   private void written(List<LogEntry> done) {
     for (LogEntry entry : done) {
       if (has(entry.position())) {
@@ -164,10 +164,10 @@ final class Journal {
   }
 
   /**
-   * Goes on from a snapshot of what is committed. Where the log has that place already it keeps
-   * what comes after it, which may have been acknowledged.
+   * Applies a snapshot of committed state. If the log already contains its position, the later
+   * entries are kept, because they may have been acknowledged.
    *
-   * @param then once the snapshot is on the disk, if it had to be written
+   * @param then runs when the snapshot is on disk; does not run if no write is needed
    */
   void takeSnapshot(LedgerSnapshot snapshot, Runnable then) {
     Position place = snapshot.position();
@@ -197,7 +197,7 @@ final class Journal {
         });
   }
 
-  /** Commits up to an index; says each entry. */
+  /** Commits the entries up to {@code index} and emits each one. */
   void commitTo(long index) {
     while (commit < index) {
       LogEntry entry = entries.get((int) (commit - base.position().index()));
@@ -211,7 +211,7 @@ final class Journal {
     }
   }
 
-  /** Replaces the committed entries up to {@code index} by the controller's fold of them. */
+  /** Replaces the committed entries up to {@code index} with the controller's snapshot. */
   void compact(long index, Term term, String fold) {
     boolean ours = index <= commit && has(new Position(term, index));
     boolean given =
@@ -227,7 +227,7 @@ final class Journal {
     compact(new LedgerSnapshot(new Position(term, index), membership, fold));
   }
 
-  /** The same by a leader's snapshot. A witness takes no other: nobody would believe its own. */
+  /** Compacts a witness's log with the leader's snapshot. No node would trust the witness's own. */
   void compactAsLeader(LedgerSnapshot snapshot) {
     Position place = snapshot.position();
     if (place.index() > base.position().index()

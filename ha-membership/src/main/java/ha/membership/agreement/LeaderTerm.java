@@ -23,24 +23,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A term that this node leads, from the proposal on.
+ * A term that this node proposes and then leads.
  *
  * <pre>
  * from       to         when
- * (new)      INVITING   there are newcomers, and the term before this one is open and goes on
- * (new)      ASKING     there are none, or no term is open
- * INVITING   ASKING     the newcomers have promised; now all members are asked
- * ASKING     FETCHING   all have promised, and one has newer entries than this node
- * ASKING     WAITING    all have promised, and none has
- * FETCHING   WAITING    this node has the newest entries, too
- * WAITING    BEGINNING  whoever is left out has no lease any more, and by the newest ledger the
- *                       members have quorum and are welcome: the beginning is written
- * BEGINNING  OPEN       every member has it on its disk
- * BEGINNING  CLEARING   the same, and this node still holds the right to lead alone
- * CLEARING   OPEN       that right is given up on the disk
- * any        (dropped)  a member is lost, was restarted, refuses or turns away; nothing gets on;
- *                       this node cannot take part or is not configured any more
- * OPEN       (over)     the next term is proposed
+ * (new)      INVITING   nodes are joining while the previous term stays open
+ * (new)      ASKING     no node is joining, or no term is open
+ * INVITING   ASKING     the joining nodes have promised; now all members are asked
+ * ASKING     FETCHING   all have promised, and a member has newer entries than this node
+ * ASKING     WAITING    all have promised, and no member has newer entries
+ * FETCHING   WAITING    this node has fetched the latest entries
+ * WAITING    BEGINNING  the leases of excluded nodes have expired, and the latest log shows that
+ *                       the members have quorum and may join; TermBegan is appended
+ * BEGINNING  OPEN       every member has TermBegan on disk
+ * BEGINNING  CLEARING   as above, but this node must first delete its last-man record
+ * CLEARING   OPEN       the last-man record is deleted from disk
+ * any        (dropped)  a member is lost, restarts, refuses or leaves; the proposal times out;
+ *                       this node cannot be a member or is no longer configured
+ * OPEN       (ended)    the next term is proposed
  * </pre>
  */
 final class LeaderTerm {
@@ -54,7 +54,7 @@ final class LeaderTerm {
     OPEN
   }
 
-  /** Detection times without news after which a proposal is dropped. */
+  /** A proposal is dropped after this many detection timeouts without progress. */
   private static final int PATIENCE = 5;
 
   private final AgreementState state;
@@ -85,7 +85,7 @@ final class LeaderTerm {
     this.openAt = state.now;
   }
 
-  /** Asks the newcomers; everybody else stays in the term that is open. */
+  /** Sends the proposal to the joining nodes only. The members stay in the open term. */
   void invite(SortedSet<NodeName> newcomers) {
     stage = Stage.INVITING;
     asked = newcomers;
@@ -99,7 +99,7 @@ final class LeaderTerm {
     return promises.keySet().containsAll(asked);
   }
 
-  /** Asks those invited again; empty while that is worth it, else why it is not. */
+  /** Resends the invitation when due. Returns a reason if the invitation has failed. */
   Optional<String> stillInviting() {
     Optional<String> broken = broken();
     if (broken.isPresent()) {
@@ -116,7 +116,7 @@ final class LeaderTerm {
     return Optional.empty();
   }
 
-  /** Promises the term to itself and asks the others. */
+  /** Records this node's own promise and sends the proposal to the other members. */
   void begin() {
     stage = Stage.ASKING;
     asked = new TreeSet<>(members.keySet());
@@ -140,7 +140,7 @@ final class LeaderTerm {
     return members;
   }
 
-  /** What each member said, when it promised, that runs there. */
+  /** The resource state from a member's promise, or the current state for this node. */
   JsonText report(NodeName member) {
     PeerMessage.Promise promise = promises.get(member);
     return member.equals(state.self) || promise == null ? state.report.get() : promise.report();
@@ -158,7 +158,7 @@ final class LeaderTerm {
     unanswered().forEach(node -> state.send(node, propose));
   }
 
-  /** Takes what a node says to this one's proposal, questions or entries. */
+  /** Handles a reply to a proposal, fetch or append. */
   void answered(NodeName from, Incarnation life, PeerMessage answer) {
     boolean member = life.equals(members.get(from));
     boolean replicates = member && beginning > 0;
@@ -222,7 +222,7 @@ final class LeaderTerm {
     }
   }
 
-  /** What the passing of time asks for. */
+  /** Handles timeouts and retries. */
   void upkeep() {
     Optional<String> over = reasonToDrop();
     if (over.isPresent()) {
@@ -254,7 +254,6 @@ final class LeaderTerm {
     }
   }
 
-  /** This node cannot go on, or a member is gone, turned away or silent. */
   private Optional<String> reasonToDrop() {
     if (!state.fit() && !(open() && state.departure.leaving() && state.disk.able())) {
       return Optional.of("this node cannot be a member: " + state.whyUnfit());
@@ -271,7 +270,7 @@ final class LeaderTerm {
     return broken;
   }
 
-  /** Why this node cannot count on one of those asked any more; empty if it can on all. */
+  /** Returns a reason if a node that was asked has restarted, is unusable or has left the term. */
   private Optional<String> broken() {
     for (NodeName node : asked) {
       if (node.equals(state.self)) {
@@ -291,7 +290,7 @@ final class LeaderTerm {
     return Optional.empty();
   }
 
-  /** A newcomer that does not answer is left out soon; who was a member gets time for its disk. */
+  /** The proposal timeout. Existing members get longer than joining nodes, for slow disks. */
   private Duration patience() {
     var known = state.journal.tailMembership().members().entrySet();
     boolean newcomers =
@@ -315,7 +314,7 @@ final class LeaderTerm {
     state.role.leave(why);
   }
 
-  /** Checks the newest ledger's rules, then writes the beginning. */
+  /** Validates the members against the latest log, then appends the term's first entries. */
   private void write() {
     MembershipRecord membership = state.journal.tailMembership();
     for (var member : members.entrySet()) {
@@ -354,7 +353,7 @@ final class LeaderTerm {
     advance();
   }
 
-  /** Counts what every member has on its disk. */
+  /** Commits the entries that every member has on disk. */
   private void advance() {
     long everywhere = state.journal.durable();
     if (!state.unsafe(Unsafe.COMMIT_ALONE)) {
@@ -378,7 +377,7 @@ final class LeaderTerm {
         .anyMatch(node -> !node.equals(state.self) && state.electorate().votes(node));
   }
 
-  /** The right to lead alone ends before the first act together. */
+  /** Deletes the last-man record before this node acts together with another voter. */
   private void clearThenOpen() {
     if (state.meta.lastMan().isEmpty() || !hasOtherVoters() || state.unsafe(Unsafe.KEEP_LAST_MAN)) {
       stage = Stage.OPEN;
@@ -402,25 +401,25 @@ final class LeaderTerm {
     ready.forEach(one -> state.out.add(new AgreementEffect.AppendDone(one.token)));
   }
 
-  /** The controller's entries; the caller has checked that this node may act. */
+  /** Appends the controller's entries. The caller has checked that this node may act. */
   void append(long token, List<LedgerEntry> entries) {
     record(entries);
     pending.add(new Pending(token, state.journal.last().index()));
   }
 
-  /** Entries of the open term. */
+  /** Appends entries to the open term and replicates them. */
   void record(List<LedgerEntry> entries) {
     state.journal.append(term, entries);
     replication.send();
   }
 
-  /** The place is taken away: what is not committed is not known to be. */
+  /** Fails all pending appends with an unknown outcome, because the term has ended. */
   void ended(String why) {
     pending.forEach(one -> state.out.add(new AgreementEffect.AppendFailed(one.token, true, why)));
     pending.clear();
   }
 
-  /** Newest rank in the fence race that the other of two said, when it promised or since. */
+  /** The peer's latest {@link FenceRace} rank, from its promise or a later heartbeat. */
   int rankSaid(NodeName node) {
     PeerMessage.Promise promise = promises.get(node);
     PeerMessage.Beat beat = state.peers.of(node).beat;
@@ -430,10 +429,10 @@ final class LeaderTerm {
     return beat != null && beat.seq() > promise.beat() ? beat.rank() : promise.rank();
   }
 
-  /** When the lease ends that a member has given. */
+  /** A lease that a member has granted to the leader. */
   private record Grant(NodeName node, MonoTime end) {}
 
-  /** When the lease of the members that make up the quorum ends; {@code own} if self is enough. */
+  /** When the leases granted by a quorum expire, or {@code own} if this node alone has quorum. */
   MonoTime leaseUntil(MonoTime own) {
     TreeSet<NodeName> counted = new TreeSet<>();
     counted.add(state.self);
@@ -456,7 +455,7 @@ final class LeaderTerm {
     return state.lastStep;
   }
 
-  /** What a term that is not open waits for. */
+  /** Describes the current stage for status messages. */
   String waitsFor() {
     return switch (stage) {
       case INVITING, ASKING -> {

@@ -19,29 +19,29 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What agreements say to each other. Each may be lost, doubled, late or out of order: every one is
- * idempotent and said again until it is answered.
+ * A message of the agreement protocol. Messages may be lost, duplicated, delayed or reordered, so
+ * all are idempotent, and requests are resent until they are answered.
  */
 public sealed interface PeerMessage {
   /**
-   * "I live", each heartbeat; between nodes of which none is a {@link Hubs hub} less often.
+   * A heartbeat. It is sent less often if neither node is a {@link Hubs hub}.
    *
-   * @param seq from 1 in each life
-   * @param term the newest promised, and {@code leader} to whom
-   * @param position end of the sender's log
-   * @param commit newest index it knows to be committed
-   * @param claim sum of the priorities of what runs there
-   * @param rank in the fence race, see {@code FenceRace}; -1 for none
-   * @param able whether it can write its disk
-   * @param leaving whether it said goodbye; it never acts again in this life
-   * @param lastMan whether it holds the right to lead alone
-   * @param authority of a leader: for how long from the moment of sending it may act
+   * @param seq the sequence number, which starts at 1 in each run of the daemon
+   * @param term the latest term that the sender promised to join
+   * @param position the end of the sender's log
+   * @param commit the sender's commit index
+   * @param claim the total priority of the sender's running resources
+   * @param rank the sender's {@code FenceRace} rank; -1 for none
+   * @param able whether the sender can write to its state disk
+   * @param leaving whether the sender is shutting down; this incarnation never acts again
+   * @param lastMan whether the sender has a last-man record
+   * @param authority a leader's remaining lease at the send time; otherwise negative
    * @param lease the sender's lease setting
-   * @param echoes the newest beat heard of each node
-   * @param hears the nodes that it hears both ways
-   * @param build the sender's program; empty from one that is older than that
-   * @param personal if it is for one node only; it then echoes that alone, and {@code hears} is
-   *     empty
+   * @param echoes the latest heartbeat received from each node
+   * @param hears the nodes with which the sender has two-way contact
+   * @param build the sender's version; empty if it predates this field
+   * @param personal present if there is a single recipient; {@code echoes} then covers only that
+   *     node, and {@code hears} is empty
    */
   record Beat(
       long seq,
@@ -78,13 +78,13 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * What a beat for one node says more.
+   * Additional fields of a heartbeat with a single recipient.
    *
-   * @param count how many went to this node; the beats' own numbers count those to others, too
-   * @param hub whether the sender watches all
-   * @param asks whether it waits for an answer
-   * @param misses the nodes that it does not hear both ways, and its leader as soon as that is
-   *     silent
+   * @param count the number of heartbeats sent to this recipient; {@code seq} covers all recipients
+   * @param hub whether the sender is a hub
+   * @param asks whether the sender expects a reply
+   * @param misses the nodes with which the sender lacks two-way contact, plus its leader after half
+   *     a detection timeout without heartbeats
    */
   record Personal(long count, boolean hub, boolean asks, SortedSet<NodeName> misses) {
     public Personal {
@@ -92,12 +92,12 @@ public sealed interface PeerMessage {
     }
   }
 
-  /** The newest beat heard of a node. */
+  /** Acknowledges the latest heartbeat received from a node. */
   record Echo(Incarnation incarnation, long seq) {}
 
-  /** A node's place in the term that its beat names. */
+  /** The sender's role in the term of its heartbeat. */
   enum Role {
-    /** Bound to nobody. */
+    /** Not in any term. */
     FREE,
     /** Promised; waiting for the term to open. */
     JOINED,
@@ -110,11 +110,12 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * "Take part in this term of mine."
+   * Asks the recipient to join the sender's new term.
    *
-   * @param beat the sender's newest beat when this was first said; older ones say nothing of it
-   * @param lastMan whether the sender holds the right to lead alone
-   * @param position end of the sender's log
+   * @param beat the sender's heartbeat number when it created the proposal; only later heartbeats
+   *     reflect the proposal
+   * @param lastMan whether the sender has a last-man record
+   * @param position the end of the sender's log
    */
   record Propose(
       Term term,
@@ -129,14 +130,14 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * "I do, and I am bound to no older term any more"; durable before it is said.
+   * Accepts a proposal and abandons all older terms. It is written to disk before it is sent.
    *
-   * @param beat the sender's newest beat when it promised
-   * @param last end of its log
-   * @param commit newest entry it knows to be committed
-   * @param leases for how long somebody outside of the term may still act on this node's word
-   * @param rank in the fence race; -1 for none
-   * @param report what runs there
+   * @param beat the number of the sender's latest heartbeat
+   * @param last the end of the sender's log
+   * @param commit the last entry that the sender knows to be committed
+   * @param leases the remaining time of leases that the sender granted to nodes outside the term
+   * @param rank the sender's {@code FenceRace} rank; -1 for none
+   * @param report the sender's resource state
    */
   record Promise(
       Term term,
@@ -148,17 +149,16 @@ public sealed interface PeerMessage {
       JsonText report)
       implements PeerMessage {}
 
-  /** "No": why, and the newest term that the sender promised. */
+  /** Rejects a proposal, and reports the latest term that the sender promised to join. */
   record Refuse(Term term, Term promised, String why) implements PeerMessage {}
 
-  /** "Give me what you have after this place." */
+  /** Requests the log entries after a position. */
   record Fetch(Term term, Position after) implements PeerMessage {}
 
   /**
-   * Answer to {@link Fetch}: a snapshot if {@code after} is before it, else entries.
+   * The reply to {@link Fetch}: entries, or a snapshot if the log lacks the requested position.
    *
-   * @param doubted set by the receiver's edge: the places of what a witness has sent without the
-   *     word of a leader
+   * @param doubted positions that a witness sent without a leader's authentication; set on receipt
    */
   record Fetched(
       Term term,
@@ -179,9 +179,9 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * The leader's entries that come after a place; none to tell what is committed.
+   * Replicates the leader's entries. Without entries, it only announces the commit index.
    *
-   * @param commit newest index that is committed
+   * @param commit the leader's commit index
    */
   record Append(Term term, Position after, List<LogEntry> entries, long commit)
       implements PeerMessage {
@@ -193,26 +193,26 @@ public sealed interface PeerMessage {
   /**
    * The leader's snapshot for a member that lags behind the leader's log.
    *
-   * @param reset whether the member's record is to be replaced even where it differs: it went its
-   *     own way before an operator let this one go on without it
+   * @param reset whether to replace even committed entries, because the logs diverged when an
+   *     administrator forced quorum
    */
   record Install(Term term, LedgerSnapshot snapshot, boolean reset) implements PeerMessage {}
 
-  /** "My disk has your log up to this index." */
+  /** Acknowledges that the leader's log is on the sender's disk up to {@code match}. */
   record Appended(Term term, long match) implements PeerMessage {}
 
-  /** "Your place does not fit my log; I have committed up to here." */
+  /** Rejects entries that do not match the sender's log, and reports its commit position. */
   record Mismatch(Term term, Position commit) implements PeerMessage {}
 
   /**
-   * "The record says of this life of yours that it is over."
+   * Notifies the recipient that its incarnation is recorded as ended.
    *
-   * @param newest life of yours that is known; the next one has to be newer
+   * @param newest the recipient's latest known incarnation, which its next one must exceed
    */
   record Outcast(Incarnation incarnation, Standing standing, Incarnation newest)
       implements PeerMessage {}
 
-  /** To the leader: "these silences have ended lately". */
+  /** Reports recent heartbeat gaps to the leader. */
   record Noticed(List<Silence> silences) implements PeerMessage {
     public Noticed {
       silences = List.copyOf(silences);
@@ -222,6 +222,6 @@ public sealed interface PeerMessage {
   /** The leader of that term steps down, and asks the receiver to propose the next term. */
   record TakeOver(Term term) implements PeerMessage {}
 
-  /** "Your goodbye is recorded." */
+  /** Acknowledges that the recipient's clean shutdown is recorded. */
   record Farewell(Incarnation incarnation) implements PeerMessage {}
 }

@@ -26,7 +26,7 @@ final class PeerPower {
 
   private final AgreementState state;
 
-  /** What a former life of this daemon has left; not what this one is about to do. */
+  /** Peers that a previous run of the daemon may have left off. Excludes current fence targets. */
   private final List<NodeLife> left;
 
   private Optional<NodeLife> asked = Optional.empty();
@@ -40,17 +40,17 @@ final class PeerPower {
   }
 
   /**
-   * Of two nodes: fences once it is durable that it may have begun.
+   * Records the target on disk, then fences it. Used in two-node clusters.
    *
-   * @param order asked for by then; empty if it is not wanted any more
+   * @param order evaluated after the write; empty if the fence is no longer needed
    */
   void fence(NodeLife target, Supplier<Optional<AgreementEffect.FencePeer>> order) {
     note(List.of(target), () -> order.get().ifPresent(state.out::add));
   }
 
   /**
-   * The leader's plan fences as well. Its order does not wait for the disk: who is fenced may be a
-   * member still, and a leader whose disk hangs must be able to get rid of it.
+   * Records the targets of the leader's fences. These fences do not wait for the write: a target
+   * may still be a member, and a leader with a hanging disk must be able to fence it.
    */
   void underWay(Set<NodeName> nodes) {
     note(nodes.stream().map(n -> new NodeLife(n, state.newestLife(n))).toList(), () -> {});
@@ -69,7 +69,7 @@ final class PeerPower {
     }
   }
 
-  /** Who is here has power, unless a device is still to carry out what a former life ordered. */
+  /** Clears the records of members, unless a previous run's power-off may still be pending. */
   void opened(Set<NodeName> members) {
     settled(node -> members.contains(node) && !isLeft(node));
   }
@@ -87,7 +87,7 @@ final class PeerPower {
     return state.past(state.bornAt, Turns.LATENESS);
   }
 
-  /** A person says that the node is off: he may have his hands in it, and sees to its power. */
+  /** Leaves the node off: the administrator who confirmed it off may be working on it. */
   void vouched(NodeName node) {
     settled(node::equals);
   }
@@ -141,7 +141,7 @@ final class PeerPower {
     }
     asked = left.stream().filter(peer -> !state.peers.usable(peer.node())).findFirst();
     asked.ifPresent(peer -> {
-      // One after the other: who cannot be switched on is not to keep the rest waiting.
+      // Rotate the list, so that a node that cannot be powered on does not block the others.
       left.remove(peer);
       left.add(peer);
       state.out.add(
@@ -158,7 +158,7 @@ final class PeerPower {
         && membership.isOneOf(node, membership.newest(node), Standing.FENCED);
   }
 
-  /** Then an administrator may have told them that a node must stay off. */
+  /** If the other nodes have quorum, an administrator may have asked them to keep a node off. */
   private boolean othersMayHaveQuorum() {
     SortedSet<NodeName> others = state.electorate().voters();
     others.remove(state.self);

@@ -18,17 +18,17 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Who is heard, and who hears this node. */
+/** The failure detector: tracks heartbeats from peers and their acknowledgments. */
 final class Peers {
   static final String BAD_DISK = "it cannot write to its state disk (full, read-only or hanging)";
 
   private final AgreementState state;
   private final Map<NodeName, Peer> peers = new LinkedHashMap<>();
 
-  /** The last moment at which too few were watched and heard to hold a lease by. */
+  /** The last time at which this node was not a hub, or reached too few nodes for a lease. */
   private MonoTime cutOffAt;
 
-  /** Those that a device may switch off at any moment, by an order from here. */
+  /** The nodes that this node is fencing. They may lose power at any moment. */
   private SortedSet<NodeName> fenced = Collections.emptySortedSet();
 
   Peers(AgreementState state) {
@@ -36,42 +36,42 @@ final class Peers {
     this.cutOffAt = state.now;
   }
 
-  /** What says that a silent node need not be waited for. */
+  /** Evidence that lets a node be declared lost before the detection timeout. */
   enum Gone {
     NOTHING,
-    /** Its fence devices say that it is off. Its lease is waited for all the same. */
+    /** The node's fence devices report that it is off. Its lease must still expire. */
     POWER
   }
 
-  /** One other node, as far as this one knows. */
+  /** The known state of another node. */
   static final class Peer {
     final NodeName name;
     Incarnation incarnation = Incarnation.UNKNOWN;
     PeerMessage.@Nullable Beat beat;
     @Nullable MonoTime heardAt;
 
-    /** When this life of it first showed itself. */
+    /** When the first message from this incarnation arrived. */
     @Nullable MonoTime beganAt;
 
-    /** When this node and the peer began to hear each other. */
+    /** When two-way contact was last established. */
     @Nullable MonoTime togetherSince;
 
-    /** When the newest beat of this node was sent that the peer has echoed, plus their rest. */
+    /** The send time of the latest heartbeat that the peer echoed, plus {@link Hubs#rest}. */
     @Nullable MonoTime anchor;
 
     /** The newest anchor, kept after a pause: two nodes count their fence turns from it. */
     @Nullable MonoTime lastAnchor;
 
-    /** The same without a rest, for beats sent and echoed as members of {@link #anchorTerm}. */
+    /** The send time of the latest heartbeat that was sent and echoed in {@link #anchorTerm}. */
     @Nullable MonoTime termAnchor;
 
-    /** The lease that this beat said. */
+    /** The lease announced in the heartbeat of {@link #termAnchor}. */
     Duration termLease = Duration.ZERO;
 
-    /** When the leases end that its beats said; the newest may have said a shorter one. */
+    /** The latest expiry of any lease that the peer announced. A newer lease may end earlier. */
     @Nullable MonoTime leasesEnd;
 
-    /** When the last {@link EarlyReading} of this life was asked for. */
+    /** When the last {@link EarlyReading} of this incarnation was requested. */
     @Nullable MonoTime readAt;
 
     Term anchorTerm = Term.NONE;
@@ -103,13 +103,13 @@ final class Peers {
     return peers.computeIfAbsent(node, Peer::new);
   }
 
-  /** Whether a node's newest beat is like that; false if there is none. */
+  /** Whether the node's latest heartbeat matches the predicate; false if there is none. */
   boolean says(NodeName node, Predicate<PeerMessage.Beat> what) {
     PeerMessage.Beat beat = of(node).beat;
     return beat != null && what.test(beat);
   }
 
-  /** The newest beat of each that is heard. */
+  /** The latest heartbeat of each peer whose heartbeats are arriving. */
   List<PeerMessage.Beat> beatsOfHeard() {
     List<PeerMessage.Beat> beats = new ArrayList<>();
     for (Peer peer : peers.values()) {
@@ -120,7 +120,7 @@ final class Peers {
     return beats;
   }
 
-  /** A new life of a node shows itself. */
+  /** Registers a new incarnation of a peer. */
   void began(Peer peer, Incarnation life) {
     peer.begin(life);
     state.othersChanged();
@@ -128,7 +128,7 @@ final class Peers {
     state.beats.owe(peer.name);
   }
 
-  /** Takes a beat in; false if it is not newer than what is known. */
+  /** Processes a heartbeat. Returns false if it is a duplicate or out of order. */
   boolean heard(Peer peer, PeerMessage.Beat beat) {
     if (peer.beat != null && beat.seq() <= peer.beat.seq()) {
       return false;
@@ -185,14 +185,14 @@ final class Peers {
     return fenced.contains(node);
   }
 
-  /** Whether it may be switched off at any moment: it is let in when that is over. */
+  /** Whether the peer must wait to join, because a power-off for it may be pending. */
   private boolean isHeldBack(Peer peer) {
     boolean fencedBefore = state.power.mayGoOffYet(peer.name) && state.two.isOther(peer.name);
     return (fenced.contains(peer.name) || fencedBefore)
         && !state.role.isOpenWith(peer.name, peer.incarnation);
   }
 
-  /** Whether it was silent and is heard again, and there was little time yet to let it in. */
+  /** Whether the node became reachable so recently that it may not have joined yet. */
   boolean isBackLately(NodeName node) {
     Peer peer = of(node);
     return usable(node)
@@ -220,9 +220,7 @@ final class Peers {
     return former == null ? next : former.max(next);
   }
 
-  /**
-   * When the lease ends that this member has given in the present term: the one it was asked for.
-   */
+  /** When the member's lease grant in this term expires. It never exceeds the announced time. */
   Optional<MonoTime> termLeaseEnd(NodeName node) {
     Peer peer = of(node);
     return peer.anchorTerm.equals(state.role.term())
@@ -231,21 +229,21 @@ final class Peers {
         : Optional.empty();
   }
 
-  /** Whether its beats come, even if it does not hear this node. */
+  /** Whether the node's heartbeats arrive, even if the link works in only one direction. */
   boolean isHeard(NodeName node) {
     Peer peer = of(node);
     return peer.heardAt != null
         && (!state.past(peer.heardAt, state.settings.detection()) || hearsThisOne(peer));
   }
 
-  /** Whether nothing has come from a node for half the detection. */
+  /** Whether no heartbeat has arrived from the node for half the detection timeout. */
   boolean isSilent(NodeName node) {
     MonoTime heardAt = node.equals(state.self) ? null : of(node).heardAt;
     return heardAt != null
         && 2 * state.now.since(heardAt).toNanos() >= state.settings.detection().toNanos();
   }
 
-  /** Whether node and this one hear each other, and can count on that. */
+  /** Whether the node has two-way contact with this one and is not held back by a fence. */
   boolean alive(NodeName node) {
     Peer peer = of(node);
     return hearsThisOne(peer) && !isHeldBack(peer);
@@ -257,7 +255,7 @@ final class Peers {
         && !isGone(peer);
   }
 
-  /** Whether none of these can be lost until then, if no word comes. */
+  /** Whether none of the nodes can time out by {@code until}, even without further heartbeats. */
   boolean allLast(Set<NodeName> nodes, MonoTime until) {
     for (NodeName node : nodes) {
       Peer peer = of(node);
@@ -272,7 +270,7 @@ final class Peers {
     return true;
   }
 
-  /** Whether it has answered so lately that it need not be asked yet. */
+  /** Whether heartbeats to the node are paused after a recent acknowledgment. */
   boolean rests(NodeName node) {
     MonoTime anchor = of(node).anchor;
     return anchor != null && state.now.before(anchor);
@@ -284,13 +282,15 @@ final class Peers {
             || state.past(peer.heardAt, state.hubs.interval().multipliedBy(2)));
   }
 
-  /** What says that a node is gone, if nothing speaks against it. */
+  /** The evidence that the node is down, unless a recent heartbeat contradicts it. */
   Gone gone(NodeName node) {
     Peer peer = of(node);
     return isGone(peer) ? peer.gone : Gone.NOTHING;
   }
 
-  /** Whether a node was just heard to lead with authority, even if it does not hear this one. */
+  /**
+   * Whether the node recently reported that it leads with a valid lease, even on a one-way link.
+   */
   boolean leads(NodeName node) {
     Peer peer = of(node);
     return says(node, PeerMessage.Beat::leadsWithAuthority)
@@ -300,12 +300,12 @@ final class Peers {
         && !state.past(peer.heardAt, state.hubs.interval().multipliedBy(3));
   }
 
-  /** Alive, and able to take part. */
+  /** Whether the node is alive and can write to its state disk. */
   boolean usable(NodeName node) {
     return alive(node) && says(node, PeerMessage.Beat::able);
   }
 
-  /** What the passing of time says of this node's own links. */
+  /** Checks whether this node is cut off from a quorum. */
   void upkeep() {
     TreeSet<NodeName> near = new TreeSet<>();
     near.add(state.self);
@@ -323,21 +323,21 @@ final class Peers {
   }
 
   /**
-   * Whether this node was awake and in touch for long enough to judge others by what it hears, and
-   * not itself by what it does not.
+   * Whether this node has been running and connected long enough to attribute missed heartbeats to
+   * a peer, and not to its own pause or isolation.
    */
   boolean canJudge() {
     return state.past(state.resumedAt.max(cutOffAt), state.settings.detection());
   }
 
-  /** Of two nodes each has only the other to hear; there the fence race decides. */
+  /** Two nodes cannot determine which of them is isolated, so the fence race decides. */
   private boolean canJudge(NodeName node) {
     return state.two.isOther(node)
         ? state.past(state.resumedAt, state.settings.detection())
         : canJudge();
   }
 
-  /** Not usable, and this node is in a position to know. */
+  /** Whether the node is unusable and this node has enough evidence to declare it lost. */
   boolean lost(NodeName node) {
     if (usable(node)) {
       return false;
@@ -354,7 +354,7 @@ final class Peers {
     return beat != null && !beat.able();
   }
 
-  /** How this node knows that one is lost, in words. */
+  /** Describes why the node is considered lost. */
   String howLost(NodeName node) {
     if (hasBadDisk(node)) {
       return BAD_DISK;
@@ -368,18 +368,18 @@ final class Peers {
     };
   }
 
-  /** Whether a node is there and well, and only waits outside for the end of a fence. */
+  /** Whether the node is healthy and only waits for a fence to finish before it joins. */
   boolean isWaiting(NodeName node) {
     Peer peer = of(node);
     return hearsThisOne(peer) && isHeldBack(peer) && peer.beat != null && peer.beat.able();
   }
 
-  /** After a pause everybody has to be heard anew. */
+  /** Discards all heartbeat acknowledgments, for example after a pause. */
   void forgetAll() {
     peers.values().forEach(Peer::forget);
   }
 
-  /** The nodes that were heard at all since this process began. */
+  /** The nodes that have sent a message since this process started. */
   SortedSet<NodeName> heardOf() {
     SortedSet<NodeName> names = new TreeSet<>();
     for (Peer peer : peers.values()) {
@@ -406,7 +406,7 @@ final class Peers {
     return heard;
   }
 
-  /** Whether all of these other nodes say that they hear each other. */
+  /** Whether all of these peers report two-way contact with each other. */
   boolean hearEachOther(SortedSet<NodeName> nodes) {
     for (NodeName speaker : nodes) {
       if (!saysItHears(speaker, nodes)) {
@@ -416,7 +416,7 @@ final class Peers {
     return true;
   }
 
-  /** Whether two other nodes say that they hear each other in their present lives. */
+  /** Whether the current incarnations of two peers report contact with each other. */
   boolean hearEachOther(NodeName a, NodeName b) {
     return saysItHears(a, b) && saysItHears(b, a);
   }
@@ -437,7 +437,7 @@ final class Peers {
   private boolean saysItHears(NodeName speaker, NodeName of) {
     PeerMessage.Beat beat = of(speaker).beat;
     if (beat != null && beat.personal().isPresent()) {
-      // Of a former life it may be wrong; but then the present one says that it misses the speaker.
+      // This may refer to an old incarnation, but then the new one reports the speaker missing.
       return !beat.personal().get().misses().contains(of);
     }
     if (beat == null || !beat.hears().contains(of)) {
@@ -447,13 +447,13 @@ final class Peers {
     return echo != null && echo.incarnation().equals(of(of).incarnation);
   }
 
-  /** Until when {@code node} may act because this node answered its beats. */
+  /** When the lease expires that this node granted by acknowledging the node's heartbeats. */
   Optional<MonoTime> leaseGiven(NodeName node) {
     Peer peer = of(node);
     if (peer.leasesEnd == null || peer.beat == null) {
       return Optional.empty();
     }
-    // Clocks run apart a little; a quarter of a heartbeat is a hundred times what they do.
+    // Allow for clock drift. A quarter of a heartbeat is about 100 times the expected drift.
     Duration slack = state.settings.heartbeat().dividedBy(4);
     return Optional.of(peer.leasesEnd.plus(slack));
   }

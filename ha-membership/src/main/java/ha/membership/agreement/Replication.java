@@ -12,16 +12,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Brings the leader's log to the members, and knows what each has on its disk. */
+/** Replicates the leader's log and tracks how much of it each member has on disk. */
 final class Replication {
-  /** From twice the time of an answer to 32 times. */
+  /** Limits the retry backoff, which grows from 2 to 32 times the answer time. */
   private static final int MOST_DOUBLED = 4;
 
   private final AgreementState state;
   private final Term term;
   private final TreeMap<NodeName, Progress> members = new TreeMap<>();
 
-  /** Of the snapshot that a witness was given last, or that there was when the term began. */
+  /** The position of the last snapshot sent to witnesses, or of the term's initial snapshot. */
   private Position shared;
 
   private static final class Progress {
@@ -40,7 +40,7 @@ final class Replication {
     this.shared = state.journal.base().position();
   }
 
-  /** Starts to bring a member up from what it said it has committed. */
+  /** Starts replication to a member from the commit position in its promise. */
   void begin(NodeName member, PeerMessage.Promise promise) {
     if (!member.equals(state.self)) {
       Progress progress = new Progress();
@@ -63,7 +63,7 @@ final class Replication {
     send(member, progress);
   }
 
-  /** Sends what is new to those who are not busy with something sent before. */
+  /** Sends new entries to the members that have no outstanding request. */
   void send() {
     members.forEach((member, progress) -> {
       if (progress.waitingSince == null && progress.next <= state.journal.last().index()) {
@@ -74,7 +74,7 @@ final class Replication {
 
   void tellCommit() {
     if (!state.hubs.areAll()) {
-      // A beat says it too, and costs far less.
+      // Heartbeats also carry the commit index and are much cheaper.
       members.values().forEach(progress -> progress.toldCommit = state.journal.commit());
       state.beatSoon = true;
       return;
@@ -83,7 +83,7 @@ final class Replication {
       if (progress.waitingSince == null || lacksSnapshot(progress)) {
         send(member, progress);
       } else {
-        // Entries are on their way to it, and need not go a second time.
+        // Do not resend the entries that are in flight.
         append(member, progress, List.of());
       }
     });
@@ -99,7 +99,7 @@ final class Replication {
       return;
     }
     List<LogEntry> entries = state.journal.batchAfter(progress.next - 1);
-    // The commit alone gets no answer, and the next entry must not wait for one.
+    // An empty append is not acknowledged, so the next entry must not wait for a reply.
     progress.waitingSince = entries.isEmpty() ? null : state.now;
     append(member, progress, entries);
   }
@@ -114,7 +114,7 @@ final class Replication {
     state.send(member, new PeerMessage.Append(term, after, entries, progress.toldCommit));
   }
 
-  /** A member acknowledged; true if it has more than before. */
+  /** Handles an acknowledgment. Returns true if the member has made progress. */
   boolean appended(NodeName from, PeerMessage.Appended ack) {
     Progress progress = members.get(from);
     if (progress == null) {
@@ -156,7 +156,7 @@ final class Replication {
     return least;
   }
 
-  /** Says again what was not answered. */
+  /** Resends unacknowledged messages. */
   void upkeep() {
     shareSnapshot();
     members.forEach((member, progress) -> {
@@ -171,7 +171,10 @@ final class Replication {
     });
   }
 
-  /** A witness makes no snapshots. If this one gets lost, it keeps the entries until the next. */
+  /**
+   * Sends a new snapshot to the witnesses, which create none themselves. If the message is lost, a
+   * witness keeps its entries until the next snapshot.
+   */
   private void shareSnapshot() {
     LedgerSnapshot base = state.journal.base();
     if (base.position().equals(shared)) {
@@ -185,7 +188,7 @@ final class Replication {
     });
   }
 
-  /** Less and less often: whoever still reads long definitions is not helped by more of them. */
+  /** Backs off exponentially. Retries would slow a member that is reading a large configuration. */
   private boolean isDue(Progress progress) {
     long times = 2L << Math.min(progress.repeats, MOST_DOUBLED);
     return progress.waitingSince == null

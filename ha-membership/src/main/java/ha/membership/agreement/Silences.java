@@ -20,12 +20,12 @@ import java.util.TreeMap;
  * a long gap ends both.
  */
 final class Silences {
-  /** Beats are lost "again and again" when that happens so often within {@link #LOSS_WINDOW}. */
+  /** A link is lossy if it drops heartbeats this many times within {@link #LOSS_WINDOW}. */
   private static final int LOSSES = 5;
 
   private static final Duration LOSS_WINDOW = Duration.ofMinutes(2);
 
-  /** Nobody answers: each is said so often, with {@link #AGAIN} between. */
+  /** Reports are not acknowledged, so each is sent this many times, {@link #AGAIN} apart. */
   private static final int REPEATS = 8;
 
   private static final Duration AGAIN = Duration.ofMillis(500);
@@ -43,7 +43,7 @@ final class Silences {
   private Incarnation ownLife = Incarnation.UNKNOWN;
   private MonoTime tellAt;
 
-  /** The newest time for which this daemon was not run, and when that ended. */
+  /** The length of this daemon's latest pause, which ended at {@link #wokeAt}. */
   private Duration pause = Duration.ZERO;
 
   private MonoTime wokeAt;
@@ -52,7 +52,7 @@ final class Silences {
     final Incarnation life;
     final Deque<MonoTime> losses = new ArrayDeque<>();
 
-    /** When the newest beat was sent that it has answered. */
+    /** The send time of the latest heartbeat that the partner acknowledged. */
     MonoTime anchor;
 
     MonoTime heardAt;
@@ -73,26 +73,26 @@ final class Silences {
     this.wokeAt = state.now;
   }
 
-  /** A step comes so long after the one before. */
+  /** Detects a pause of this daemon from the gap between two steps. */
   void stepsAfter(Duration gap) {
     if (gap.toNanos() < 2 * state.hubs.interval().toNanos()) {
       return;
     }
     pause = gap;
     wokeAt = state.now;
-    // After so long this life may be over, and hear nobody again.
+    // Record it now, because this incarnation may have ended and receive no more heartbeats.
     if (gap.compareTo(state.settings.lease()) > 0 && state.role.open() && !partners.isEmpty()) {
       ended(state.self, gap.plus(state.hubs.interval()), Silence.Kind.PAUSED);
     }
   }
 
-  /** A beat was taken in. */
+  /** Updates the measurements for a received heartbeat. */
   void heard(Peers.Peer peer, PeerMessage.Beat beat) {
     Partner partner = partners.get(peer.name);
     if (partner == null || !partner.life.equals(peer.incarnation)) {
       return;
     }
-    // Late is not lost, and a beat out of turn may go missing without leaving a gap.
+    // A loss needs both a skipped number and a time gap: late or extra heartbeats cause only one.
     Duration gap = Duration.ofNanos(state.hubs.interval().toNanos() * 7 / 4);
     long count = beat.personal().map(PeerMessage.Personal::count).orElse(beat.seq());
     MonoTime anchor = peer.anchor;
@@ -109,7 +109,7 @@ final class Silences {
     partner.heardAt = state.now;
   }
 
-  /** Whether this node is on its way to a leader that is none of its partners. */
+  /** Whether this node has a new incarnation, or a new leader that is not yet a partner. */
   private boolean isBetweenTerms() {
     Optional<NodeName> leader = state.role.leader();
     return !ownLife.equals(state.incarnation)
@@ -128,8 +128,8 @@ final class Silences {
   }
 
   /**
-   * A life is heard that was given up. Only the time counts in which nothing came from it: one that
-   * is heard all along and hears nothing may stay so for ever.
+   * Handles a message from an incarnation that was declared lost. A gap is recorded only if its
+   * heartbeats had stopped, because a one-way link failure can last indefinitely.
    */
   void heardTooLate(NodeName node, Incarnation life) {
     Partner partner = givenUp.containsKey(node) ? givenUp.remove(node) : partners.remove(node);
@@ -140,7 +140,7 @@ final class Silences {
     }
   }
 
-  /** It is this node's own silence if it stood still for most of it. */
+  /** Records a gap, and attributes it to this node if the daemon was paused for most of it. */
   private void ended(NodeName node, Partner partner, Silence.Kind kind) {
     Duration length = state.now.since(partner.anchor);
     boolean own = partner.anchor.before(wokeAt) && pause.multipliedBy(2).compareTo(length) > 0;

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** The entries that begin a term: who takes part, and what became of members that do not. */
+/** Builds the first entries of a term, which record its members and the nodes that have gone. */
 final class TermOpening {
   private TermOpening() {}
 

@@ -14,22 +14,22 @@ import java.util.SortedMap;
 import java.util.function.Predicate;
 
 /**
- * This node's place in a term, whoever leads it.
+ * This node's state in a term, as leader or follower.
  *
  * <pre>
  * from       to         when
- * any        PROMISING  a newer term is promised, to another node or to this one
- * PROMISING  BOUND      the promise is on the disk; only now it is answered
+ * any        PROMISING  this node promises to join a newer term, which may be its own
+ * PROMISING  BOUND      the promise is on disk; only then is it sent
  * BOUND      OPEN       the entry that begins the term is committed
- * any        FREE       the leader is lost, was restarted, or has turned to another term
- *                       the term has not come about within six detection times
- *                       this node led it, and {@link LeaderTerm} gave it up, its lease ran out, or
- *                       another node leads a newer one
- *                       this node was not run for a while, is over by the record, cannot take part,
- *                       or leaves
+ * any        FREE       the leader is lost, has restarted, or has moved to another term
+ *                       the term has not opened within six detection timeouts
+ *                       this node was the leader, and {@link LeaderTerm} dropped the term, the
+ *                       lease expired, or another node leads a newer term
+ *                       this node was paused, is recorded as ended, cannot be a member, or
+ *                       shuts down
  * </pre>
  *
- * It may act in OPEN only, and there while its lease holds.
+ * <p>The node may act only in OPEN, and only while its lease is valid.
  */
 final class TermRole {
   private enum Stage {
@@ -43,7 +43,7 @@ final class TermRole {
   private Stage stage = Stage.FREE;
   private Term term = Term.NONE;
 
-  /** Says nothing while this node is free. */
+  /** Undefined in the FREE stage. */
   private NodeLife leader;
 
   private SortedMap<NodeName, Incarnation> members = Collections.emptySortedMap();
@@ -100,7 +100,7 @@ final class TermRole {
         && leader.incarnation().equals(incarnation);
   }
 
-  /** Whether this node is bound by its promise of that term to that life. */
+  /** Whether this node has durably promised to join that term under that leader incarnation. */
   boolean isBoundTo(NodeName node, Incarnation life, Term promised) {
     return bound() && ledBy(node, life) && promised.equals(term);
   }
@@ -130,7 +130,7 @@ final class TermRole {
     };
   }
 
-  /** Leaves whatever place this node has. */
+  /** Leaves the current term, if any. */
   void leave(String reason) {
     why = reason;
     if (free()) {
@@ -153,7 +153,10 @@ final class TermRole {
     }
   }
 
-  /** Gives the promise to {@code candidate}, which may be this node; then {@code kept} runs. */
+  /**
+   * Promises to join the term of {@code candidate}, which may be this node. Runs {@code kept} when
+   * the promise is on disk, unless this node has left the term by then.
+   */
   void promise(
       Term next,
       NodeLife candidate,
@@ -192,7 +195,10 @@ final class TermRole {
         });
   }
 
-  /** Only its leader waits for a member; among many nodes the other hubs hear of it in turn. */
+  /**
+   * Announces a stage change. A member notifies only its leader immediately, because no other node
+   * waits for it.
+   */
   private void tellStage() {
     if (leads()) {
       state.beatSoon = true;
@@ -201,12 +207,12 @@ final class TermRole {
     }
   }
 
-  /** Until when somebody who is not {@code taking} part may act on this node's word. */
+  /** When the last lease expires that this node granted to a node outside {@code taking}. */
   private MonoTime leasesOfOthers(SortedMap<NodeName, Incarnation> taking) {
     MonoTime end = state.now;
     Predicate<NodeName> isOut = node -> !taking.containsKey(node) && !state.two.certainlyOver(node);
     if (state.journal.tailMembership().members().keySet().stream().anyMatch(isOut)) {
-      // What this node said in a former life counts too.
+      // A previous incarnation of this node may also have granted a lease.
       end = end.max(state.bornAt.plus(state.detectionChange.formerLease()));
     }
     for (NodeName node : state.others()) {
@@ -221,7 +227,7 @@ final class TermRole {
     leaseUntil = leaseUntil.max(until);
   }
 
-  /** A proposal came; it is promised, refused or left unanswered. */
+  /** Accepts, refuses or ignores a proposal. */
   void proposed(NodeName from, Incarnation life, PeerMessage.Propose propose) {
     NodeLife candidate = new NodeLife(from, life);
     if (!free() && term.equals(propose.term()) && candidate.equals(leader)) {
@@ -262,14 +268,13 @@ final class TermRole {
     if (incompatibility.isPresent()) {
       return incompatibility;
     }
-    // Of a leader that is silent the proposer may know more; the promise makes it wait for the
-    // lease.
+    // The proposer may know that a silent leader is off. The promise makes it wait for the lease.
     boolean heard = leads() || state.peers.leads(leader.node());
     if (open() && !candidate.equals(leader) && heard && authority(state.now)) {
       return Optional.of(
           "it is already a member in term " + term + " with leader " + leader.node());
     }
-    // Who leads already was told to go on alone as well, and does not wait for a proposal.
+    // A candidate that already leads was also allowed to continue alone, and expects no proposal.
     boolean leads = state.peers.leads(candidate.node());
     if (state.meta.lastMan().isPresent() && state.two.other().isPresent() && !leads) {
       boolean newer = propose.lastMan() && state.journal.last().compareTo(propose.position()) <= 0;
@@ -284,7 +289,7 @@ final class TermRole {
     state.send(leader.node(), promiseMessage());
   }
 
-  /** This node's own answer to the proposal that it is bound by. */
+  /** Builds this node's promise for the current term. */
   PeerMessage.Promise promiseMessage() {
     return new PeerMessage.Promise(
         term,
@@ -296,7 +301,7 @@ final class TermRole {
         state.report.get());
   }
 
-  /** The entry that begins a term is committed; if it is this node's, the term is open. */
+  /** Opens the promised term when its first entry is committed. */
   void termCommitted(LedgerEntry.TermBegan began) {
     if (stage == Stage.BOUND && began.term().equals(term)) {
       stage = Stage.OPEN;
@@ -309,7 +314,7 @@ final class TermRole {
     }
   }
 
-  /** Leaves the term when its leader is gone or turned to something else. */
+  /** Leaves the term if the leader is gone, the proposal times out, or this node is unfit. */
   void upkeep() {
     if (free() || leads()) {
       return;
@@ -355,7 +360,7 @@ final class TermRole {
     return open() && authority(moment, leaseUntil());
   }
 
-  /** The same for who knows the end of the lease already: a leader has to reckon it. */
+  /** A variant that takes a cached lease expiry, which a leader would otherwise recompute. */
   boolean authority(MonoTime moment, MonoTime leaseEnd) {
     return open()
         && !state.departure.leaving()
@@ -363,7 +368,7 @@ final class TermRole {
         && (moment.before(leaseEnd) || state.unsafe(Unsafe.IGNORE_LEASE));
   }
 
-  /** Entries of the leader of the term that this node is bound by. */
+  /** Stores entries from the leader of the promised term. */
   void append(NodeName from, Incarnation life, PeerMessage.Append message) {
     if (!isBoundTo(from, life, message.term())) {
       return;
@@ -374,7 +379,7 @@ final class TermRole {
     }
     matched = Math.max(matched, message.after().index() + message.entries().size());
     committed(message.commit());
-    // What is not on the disk yet is acknowledged when it is.
+    // Entries that are not yet on disk are acknowledged after the write.
     if (!message.entries().isEmpty() && state.journal.durable() >= matched) {
       acknowledge();
     }
@@ -397,7 +402,7 @@ final class TermRole {
     acknowledge();
   }
 
-  /** Tells the leader what of its log is on this disk. */
+  /** Reports to the leader how much of its log is on this node's disk. */
   void acknowledge() {
     if (bound() && !leads()) {
       long durable = Math.min(matched, state.journal.durable());
@@ -405,7 +410,7 @@ final class TermRole {
     }
   }
 
-  /** The leader of this node's term said, in that term, what is committed. */
+  /** Applies a commit index that the leader announced in the current term. */
   void committed(long index) {
     state.journal.commitTo(Math.min(index, Math.min(matched, state.journal.last().index())));
   }

@@ -48,7 +48,7 @@ final class TwoNodes {
   private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
 
   /**
-   * As with a leader: who mends a device that was out of reach waits no longer for the services.
+   * Limits the wait for recovery after a fence device is repaired. A leader uses the same limit.
    */
   private static final Duration LONGEST_RETRY = Duration.ofMinutes(1);
 
@@ -60,7 +60,7 @@ final class TwoNodes {
   private final FenceRace race;
   private final LastContact contact;
 
-  /** Nodes that this life was in an open term with. */
+  /** The nodes that have shared an open term with this incarnation. */
   private final TreeSet<NodeName> companions = new TreeSet<>();
 
   private final TreeMap<NodeName, Over> over = new TreeMap<>();
@@ -69,7 +69,7 @@ final class TwoNodes {
   private Duration retry = FIRST_RETRY;
   private MonoTime nextAttempt;
 
-  /** When the peer was lost, by both clocks, and whether an attempt came to nothing since. */
+  /** The start of the fencing turns; see {@link #lossTime}. */
   private @Nullable MonoTime lostAt;
 
   private boolean failed;
@@ -86,9 +86,9 @@ final class TwoNodes {
   private AgreementEvent.@Nullable LeadAloneOrdered order;
 
   /**
-   * That a life certainly ended, and how this is known.
+   * Evidence that an incarnation has ended.
    *
-   * @param recorded whether the ledger says so, and said it while this node was a member
+   * @param recorded whether its end was committed to the log while this node was a member
    */
   private record Over(
       Incarnation incarnation,
@@ -120,7 +120,7 @@ final class TwoNodes {
     return other().map(race::rank).orElse(-1);
   }
 
-  /** Whether the newest known life of the node cannot act any more. */
+  /** Whether the node's latest known incarnation can no longer act. */
   boolean certainlyOver(NodeName node) {
     Incarnation newest = state.newestLife(node);
     return isOver(node)
@@ -133,7 +133,7 @@ final class TwoNodes {
     return known != null && !state.newestLife(node).newerThan(known.incarnation());
   }
 
-  /** Whether a message of that life is to be refused, because it was confirmed off. */
+  /** Whether the incarnation was confirmed off, so that its messages must be rejected. */
   boolean confirmedOff(NodeName node, Incarnation life) {
     Over known = over.get(node);
     return known != null && !known.left() && !life.newerThan(known.incarnation());
@@ -176,14 +176,14 @@ final class TwoNodes {
     skipsRound = true;
   }
 
-  /** A new life of this node has been in no term with anybody. */
+  /** Resets the state for a new incarnation, which has not shared a term with any node. */
   void reborn() {
     companions.clear();
     race.reset();
     order = null;
   }
 
-  /** The other's goodbye is recorded; if this node had not left before, it is the last man. */
+  /** Handles a peer's committed shutdown. This node can be the last man only if still a member. */
   void leftCommitted(LedgerEntry.NodeLeft left, MembershipRecord before) {
     if (!left.node().equals(state.self)
         && before.isOneOf(state.self, state.incarnation, Standing.MEMBER)) {
@@ -215,7 +215,7 @@ final class TwoNodes {
       state.out.add(new AgreementEffect.BreakOffFence(node, why));
       how += "; the running fence attempt was aborted";
     }
-    // Nobody could write the loss down, so history dates it now.
+    // The loss could not be logged without quorum, so the history shows it at the current time.
     if (lostAt != null && state.past(lostAt, WORTH_TELLING)) {
       how += "; the node had been unreachable for " + Durations.rounded(state.now.since(lostAt));
     }
@@ -253,7 +253,7 @@ final class TwoNodes {
     retry = Durations.min(retry.multipliedBy(2), LONGEST_RETRY);
   }
 
-  /** What forbids it may end at any moment, and nobody says so where nobody leads. */
+  /** Retries without backoff. Fencing may be allowed at any moment, and no leader announces it. */
   private void refused(AgreementEvent.FenceFailed event) {
     nextAttempt = state.now.plus(FIRST_RETRY);
     if (!lastFailure.equals(Optional.of(event))) {
@@ -275,7 +275,7 @@ final class TwoNodes {
     }
   }
 
-  /** Of two voters: whether this one may act without the other. */
+  /** Whether this node is one of two voters and may act without the other. */
   boolean mayBeAlone(Electorate electorate) {
     Optional<NodeName> peer = electorate.otherOfTwo(state.self);
     if (peer.isEmpty()) {
@@ -307,7 +307,7 @@ final class TwoNodes {
     if (silent && companions.contains(node) && saidGoodbye(node, life) && !isOver(node)) {
       over.put(node, new Over(life, true, false, "", "cluster", CLEAN_SHUTDOWN));
     }
-    // New definitions may make two of an open term the only voters.
+    // A configuration change can reduce the voters to two during an open term.
     if (state.role.isOpenWith(node, life) && !race.pairedWith(life)) {
       race.opened(node, life);
     }
@@ -317,8 +317,9 @@ final class TwoNodes {
   }
 
   /**
-   * Writes the last-man record when the other's end is certain. A node that said goodbye itself may
-   * do so only by the ledger's word: the other may have gone on alone on that goodbye already.
+   * Writes the last-man record once the peer has certainly stopped. If this node is shutting down
+   * too, the peer's shutdown must be in the log first. Otherwise the peer may already have
+   * continued alone.
    */
   private void considerRecord(NodeName node, Incarnation life) {
     Over known = over.get(node);
@@ -407,7 +408,7 @@ final class TwoNodes {
     return new AgreementEffect.FencePeer(whom.node, whom.incarnation, begin, turns, reason);
   }
 
-  /** Whether being the last man would be enough, by every electorate in force. */
+  /** Whether a last-man record would give this node quorum in every active electorate. */
   private boolean wouldHaveQuorum() {
     return state.electorates().stream()
         .allMatch(e -> e.hasQuorum(Collections.singleton(state.self), state.self::equals));

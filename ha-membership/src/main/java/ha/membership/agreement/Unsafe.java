@@ -1,25 +1,25 @@
 package ha.membership.agreement;
 
 /**
- * Rules left out on purpose, so that a simulator can prove that it notices. All false in
- * production. What settings, disks or messages can break is broken there, not here.
+ * Disables safety rules, to prove that the simulator detects the violations. Never used in
+ * production. Faults that can be injected through settings, disks or messages are not listed here.
  */
 public enum Unsafe {
   /** Lead alone after a boot without a last-man record. */
   IGNORE_LAST_MAN,
   /** Keep the last-man record when both are together again. */
   KEEP_LAST_MAN,
-  /** Act whatever the leases say. */
+  /** Act even after the lease has expired. */
   IGNORE_LEASE,
   /** Do not wait until the leases of those excluded have run out. */
   SKIP_LEASE_WAIT,
-  /** Promise one term to several. */
+  /** Promise the same term to several proposers. */
   FORGET_PROMISES,
-  /** Commit what the leader alone has on its disk. */
+  /** Commit entries that are only on the leader's disk. */
   COMMIT_ALONE,
-  /** Fence the peer although this life never was in a term with it. */
+  /** Fence the peer although this incarnation never shared a term with it. */
   FENCE_WHEN_FRESH,
-  /** Let a life that the record calls lost or off take part again. */
+  /** Let an incarnation rejoin that is recorded as lost or off. */
   WELCOME_THE_DEAD,
   /** Use a last-man record found at startup without reading the peer's power. */
   TRUST_RESTORED_LAST_MAN,

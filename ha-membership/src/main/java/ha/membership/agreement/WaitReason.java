@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** Why a node does not propose a term. It is only reported; no decision depends on the kind. */
 public sealed interface WaitReason {
-  /** For the log. */
+  /** The reason as a log message. */
   String text();
 
   /** Half of the votes or more are missing. */
@@ -29,7 +29,7 @@ public sealed interface WaitReason {
     }
   }
 
-  /** This one of two nodes was in no term with its peer, so the peer's state may be newer. */
+  /** This node has not shared a term with its only peer, so the peer's state may be newer. */
   record PeerUnseen(NodeName peer, boolean confirmedOff) implements WaitReason {
     @Override
     public String text() {
@@ -56,10 +56,10 @@ public sealed interface WaitReason {
   }
 
   /**
-   * This one of two nodes has lost its peer, and may continue when the peer is confirmed off.
+   * This node has lost its only peer, and may continue when the peer is confirmed off.
    *
    * @param fencing whether a fence is in progress
-   * @param failure of the last fence since the peer was lost
+   * @param failure the failure of the last fence since the peer was lost
    */
   record PeerUnconfirmed(
       NodeName peer, boolean fencing, Optional<AgreementEvent.FenceFailed> failure)
