@@ -2,7 +2,7 @@ package ha.membership.ledger;
 
 import java.io.IOException;
 
-/** The files hold something that no crash explains; starting on them could lose what was agreed. */
+/** The state files have damage that a crash cannot cause. Using them could lose committed data. */
 public final class CorruptLedgerException extends IOException {
   private static final long serialVersionUID = 1L;
 
@@ -20,7 +20,7 @@ public final class CorruptLedgerException extends IOException {
             + " cluster state from them.");
   }
 
-  /** What was written is there as it was written, and cannot be read all the same. */
+  /** The file is intact, but this version cannot parse it. */
   static CorruptLedgerException unknownForm(String where, String what) {
     return new CorruptLedgerException(
         where

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A real directory: 0700, its files 0600, held by one process at a time. */
+/** A directory with mode 0700 and files with mode 0600, locked by one process at a time. */
 public final class DirectoryDisk implements Disk {
   private static final String LOCK = "lock";
   private static final Set<PosixFilePermission> OWNER_ONLY =
@@ -39,9 +39,9 @@ public final class DirectoryDisk implements Disk {
   }
 
   /**
-   * Opens a directory, which is made if it is not there, and holds it until closed.
+   * Opens or creates the directory, and locks it until it is closed.
    *
-   * @throws IOException if another process holds it, or others than its owner may enter it
+   * @throws IOException if it is already locked, or is accessible to other users
    */
   public static DirectoryDisk open(Path directory) throws IOException {
     if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
@@ -195,7 +195,7 @@ public final class DirectoryDisk implements Disk {
 
   @Override
   public void close() throws IOException {
-    // Gives the lock back, too.
+    // This also releases the lock.
     lockChannel.close();
   }
 }

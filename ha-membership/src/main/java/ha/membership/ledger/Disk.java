@@ -6,8 +6,8 @@ import java.io.InputStream;
 import java.util.List;
 
 /**
- * A directory of plain files, with each step that a crash may separate from the next as an
- * operation of its own. Used by one thread.
+ * A directory of plain files. Each method is one step, so that tests can simulate a crash between
+ * any two steps. Not thread-safe.
  */
 public interface Disk extends AutoCloseable {
   /** Names of all files, sorted. */
@@ -27,13 +27,13 @@ public interface Disk extends AutoCloseable {
   /** Adds to the end of a file; durable only after {@link #sync}. */
   void append(String name, byte[] content) throws IOException;
 
-  /** Cuts a file; durable only after {@link #sync}. */
+  /** Truncates a file; durable only after {@link #sync}. */
   void truncate(String name, long length) throws IOException;
 
   /** Makes a file's content durable. */
   void sync(String name) throws IOException;
 
-  /** Gives a file another name, in the place of whatever had it. */
+  /** Renames a file atomically, replacing any existing target. */
   void rename(String from, String to) throws IOException;
 
   /** Makes creations, renames and deletions durable. */

@@ -3,18 +3,18 @@ package ha.membership.ledger;
 import java.util.List;
 
 /**
- * One change of what a node's disk holds; durable as a whole or not at all, except that of appended
- * entries a first part may survive a crash.
+ * An atomic change to the stored state. The exception is an append: a prefix of its entries may
+ * survive a crash.
  */
 public sealed interface DiskWrite {
-  /** Replaces the facts beside the log. */
+  /** Replaces the node's metadata. */
   record SaveMeta(Meta meta) implements DiskWrite {}
 
   /**
-   * Puts entries at their places; whatever stood at the first one's index and after it goes.
+   * Writes entries, replacing the existing log from the first entry's index onward.
    *
    * @param entries contiguous, not empty
-   * @param commit newest index known to be committed when this was written
+   * @param commit the commit index at the time of the write
    */
   record Append(List<LogEntry> entries, long commit) implements DiskWrite {
     public Append {
@@ -22,7 +22,7 @@ public sealed interface DiskWrite {
     }
   }
 
-  /** Keeps a snapshot in the stead of the entries up to its place; later entries stay. */
+  /** Replaces the entries that the snapshot covers, and keeps the later ones. */
   record Compact(LedgerSnapshot snapshot) implements DiskWrite {}
 
   /** Replaces snapshot and all entries. */

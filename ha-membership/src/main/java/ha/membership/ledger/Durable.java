@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a disk held when the daemon started.
+ * The state that was on disk when the daemon started.
  *
- * @param entries those after the snapshot, contiguous
- * @param commit newest index that is known to be committed, at least the snapshot's
+ * @param entries the contiguous entries after the snapshot
+ * @param commit the highest index known to be committed; at least the snapshot's index
  */
 public record Durable(Meta meta, LedgerSnapshot snapshot, List<LogEntry> entries, long commit) {
   public Durable {
     entries = List.copyOf(entries);
   }
 
-  /** Text of the newest definitions; empty if none were recorded. */
+  /** The YAML text of the latest configuration; empty if none was recorded. */
   public Optional<String> definitions() {
     for (LogEntry entry : entries.reversed()) {
       if (entry.entry() instanceof LedgerEntry.DefinitionsApplied applied) {
@@ -32,7 +32,7 @@ public record Durable(Meta meta, LedgerSnapshot snapshot, List<LogEntry> entries
         : Json.read(state, ClusterRecord.class).revision().map(Revision::yaml);
   }
 
-  /** Of an empty disk. */
+  /** The state of an empty disk. */
   public static Durable fresh(Incarnation incarnation) {
     return new Durable(Meta.fresh(incarnation), LedgerSnapshot.EMPTY, List.of(), 0);
   }

@@ -12,18 +12,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** The nodes that take part in membership, and what their voices weigh. */
+/** The nodes that take part in the membership protocol, and their votes. */
 public record Electorate(SortedMap<NodeName, Voter> nodes) {
   public Electorate {
     nodes = FixedMap.copyOf(nodes);
   }
 
   /**
-   * One node's weight.
+   * The voting properties of a node.
    *
-   * @param votes from 0
-   * @param preference of two nodes with equal claims the greater fences first
-   * @param witness it never leads
+   * @param votes zero or more
+   * @param preference if two nodes have equal resource priority, the higher value fences first
+   * @param witness true if the node can never be the leader
    */
   public record Voter(int votes, int preference, boolean witness) {
     public Voter(int votes, int preference) {
@@ -31,7 +31,7 @@ public record Electorate(SortedMap<NodeName, Voter> nodes) {
     }
   }
 
-  /** Whoever {@code definitions} give links; a remote node has none and no voice. */
+  /** Includes all configured nodes that have links. Remote nodes have neither links nor votes. */
   public static Electorate of(Definitions definitions) {
     TreeMap<NodeName, Voter> voters = new TreeMap<>();
     definitions
@@ -51,7 +51,7 @@ public record Electorate(SortedMap<NodeName, Voter> nodes) {
     return voter != null && voter.witness();
   }
 
-  /** Two voters who could both go on alone; with a witness there is only the majority. */
+  /** Whether the two-node rules apply: there are exactly two voters, and neither is a witness. */
   private boolean isPair() {
     int voters = 0;
     for (Voter voter : nodes.values()) {
@@ -62,7 +62,7 @@ public record Electorate(SortedMap<NodeName, Voter> nodes) {
     return voters == 2;
   }
 
-  /** The nodes whose voice counts. */
+  /** The nodes that have at least one vote. */
   public SortedSet<NodeName> voters() {
     SortedSet<NodeName> voters = new TreeSet<>();
     nodes.forEach((name, voter) -> {
@@ -79,13 +79,13 @@ public record Electorate(SortedMap<NodeName, Voter> nodes) {
     return voter == null ? 0 : voter.preference();
   }
 
-  /** Whether {@code node} has a voice. */
+  /** Whether {@code node} has at least one vote. */
   public boolean votes(NodeName node) {
     Voter voter = nodes.get(node);
     return voter != null && voter.votes() > 0;
   }
 
-  /** With exactly two voters, the one that is not {@code self}; empty otherwise. */
+  /** The other voter if {@code self} is one of exactly two voters and neither is a witness. */
   public Optional<NodeName> otherOfTwo(NodeName self) {
     if (!isPair() || !votes(self)) {
       return Optional.empty();
@@ -95,10 +95,10 @@ public record Electorate(SortedMap<NodeName, Voter> nodes) {
   }
 
   /**
-   * Whether those present may act for the cluster: more than half of the votes; of two voters both,
-   * or one that may go on alone.
+   * Whether the nodes have more than half of the votes. In a two-node cluster, quorum requires
+   * either both nodes or one that may continue alone.
    *
-   * @param alone of two voters: whether that one may act without the other
+   * @param alone tests whether a node of a two-node cluster may act without its peer
    */
   public boolean hasQuorum(Set<NodeName> present, Predicate<NodeName> alone) {
     if (isPair()) {

@@ -2,11 +2,9 @@ package ha.membership.ledger;
 
 import java.util.Optional;
 
-/** Reads from applied definitions who takes part. Pure: the same text gives the same answer. */
+/** Extracts the electorate from a configuration. Must be a pure function. */
 @FunctionalInterface
 public interface ElectorateReader {
-  /**
-   * The electorate of {@code definitionsYaml}; empty if the text does not say (the former stays).
-   */
+  /** Returns the configured electorate, or empty to keep the previous one. */
   Optional<Electorate> read(String definitionsYaml);
 }

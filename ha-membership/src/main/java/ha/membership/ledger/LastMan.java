@@ -6,14 +6,14 @@ import ha.model.Term;
 import java.time.Instant;
 
 /**
- * "Of two nodes I was last, and the other one's life had certainly ended": the right to lead alone,
- * also after a restart. Written before the first act alone; gone before the first act together.
+ * Records that this node was the last of two to run, and that its peer had certainly stopped. It
+ * allows the node to lead alone, even after a restart. It is written before the node acts alone,
+ * and deleted before the nodes act together again.
  *
- * @param peer the other node, and which life of it ended
- * @param left whether it said goodbye; else it was confirmed off
- * @param atLeast the term to begin with, far above any that the other node may have reached in the
- *     meantime, if an operator ordered this node to lead although it could not know the newest
- *     record; {@link Term#NONE} otherwise
+ * @param peer the other node, whose {@code incarnation} has ended
+ * @param left true if the peer shut down cleanly, false if it was confirmed off
+ * @param atLeast the minimum next term if quorum was forced on possibly outdated state, far above
+ *     any term that the peer can have reached; otherwise {@link Term#NONE}
  */
 public record LastMan(
     Instant at,
@@ -24,7 +24,7 @@ public record LastMan(
     String author,
     String how,
     Term atLeast) {
-  /** Whether this rests on an operator's order rather than on knowledge. */
+  /** Whether an administrator forced quorum. */
   public boolean ordered() {
     return !atLeast.equals(Term.NONE);
   }

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/** A length, a CRC-32C over length and content, and the content; four bytes say where it begins. */
+/** The on-disk frame: magic number, length, CRC-32C of length and content, then the content. */
 final class LedgerFrame {
   private static final int MAGIC = 0x48414c31;
 

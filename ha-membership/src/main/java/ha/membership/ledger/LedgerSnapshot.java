@@ -6,18 +6,18 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The ledger folded up to a place, in the stead of the entries up to there.
+ * A snapshot that replaces the log entries up to a position.
  *
- * @param membership the fold that agreement needs; called {@code roll} in files and messages
- * @param state the controller's fold, as JSON; opaque here; empty before the first entry
- * @param voucher on a witness
+ * @param membership the membership state; called {@code roll} in files and messages
+ * @param state the controller's state as opaque JSON; empty before the first entry
+ * @param voucher the leader's authentication; present only on a witness
  */
 public record LedgerSnapshot(
     Position position,
     @JsonProperty("roll") MembershipRecord membership,
     String state,
     Optional<Voucher> voucher) {
-  /** Of an empty ledger. */
+  /** The snapshot of an empty log. */
   public static final LedgerSnapshot EMPTY =
       new LedgerSnapshot(Position.START, MembershipRecord.EMPTY, "");
 

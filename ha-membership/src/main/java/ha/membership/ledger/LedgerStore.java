@@ -15,12 +15,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A node's ledger on its disk. Not thread-safe; one write at a time, durable when {@link #perform}
- * returns, and if that throws the same write may be tried again.
+ * Stores a node's replicated log on disk. Not thread-safe. A write is durable when {@link #perform}
+ * returns, and may be retried if it throws.
  *
- * <p>Files: {@code meta}; and of one generation a {@code snapshot-N} and a {@code log-N} of
- * batches, of which a later one replaces what earlier ones hold from its first index on. A new
- * generation is written beside the old one and is in force from the moment its log has its name.
+ * <p>The files are {@code meta}, {@code snapshot-N} and {@code log-N}, where N is the generation.
+ * The log is a sequence of batches. Each batch replaces earlier entries from its first index
+ * onward. A new generation is written next to the old one, and becomes current when its log file is
+ * renamed into place.
  */
 public final class LedgerStore implements AutoCloseable {
   private static final String META = "meta";
@@ -35,7 +36,7 @@ public final class LedgerStore implements AutoCloseable {
   private long logLength;
   private boolean tailSuspect;
 
-  /** What one write to the log held; JSON. */
+  /** The JSON content of one log write. */
   record Batch(List<LogEntry> entries, long commit) {
     Batch {
       entries = List.copyOf(entries);
@@ -48,11 +49,10 @@ public final class LedgerStore implements AutoCloseable {
   }
 
   /**
-   * Reads what the disk holds, mends what a crash left, and draws this life's number, which is
-   * durable when this returns.
+   * Loads the state, recovers from any crash, and durably stores a new incarnation number.
    *
-   * @param wall the number is no less than this in milliseconds, so that a node that lost its disk
-   *     does not take a number again
+   * @param wall its epoch milliseconds are the minimum incarnation number, so that a node that lost
+   *     its disk does not reuse a number
    * @throws CorruptLedgerException if the files are damaged
    */
   public static LedgerStore open(Disk disk, Instant wall) throws IOException {
@@ -62,7 +62,7 @@ public final class LedgerStore implements AutoCloseable {
     return store;
   }
 
-  /** What a directory holds, for who only looks: nothing in it is changed. */
+  /** Reads a state directory without modifying it. */
   public static Durable look(Path directory) throws IOException {
     MemoryDisk copy = new MemoryDisk();
     try (Stream<Path> files = Files.list(directory)) {
@@ -73,17 +73,16 @@ public final class LedgerStore implements AutoCloseable {
     return new LedgerStore(copy).durable;
   }
 
-  /** What the disk held when it was opened, with this life's number. */
+  /** The state as of opening or the last snapshot write, with the current metadata. */
   public Durable durable() {
     return durable;
   }
 
-  /** This life's number. */
   public Incarnation incarnation() {
     return durable.meta().incarnation();
   }
 
-  /** What was mended while opening; for the log. */
+  /** Log messages about crash recovery and failed cleanup. */
   public List<String> notes() {
     return List.copyOf(notes);
   }
@@ -139,7 +138,7 @@ public final class LedgerStore implements AutoCloseable {
         .isPresent();
   }
 
-  /** The generation that a file is of; a copy that somebody keeps beside it is of none. */
+  /** Parses the generation from a file name; empty for other names, such as backup copies. */
   private static Optional<Long> generation(String kind, String name) {
     return Optional.of(name)
         .filter(n -> n.matches(kind + "[0-9]{1,18}"))
@@ -153,7 +152,7 @@ public final class LedgerStore implements AutoCloseable {
     List<LogEntry> entries = new ArrayList<>();
     long commit = snapshot.position().index();
     long validLength = 0;
-    // Frame by frame, and clamped: older versions wrote logs that are larger than the heap.
+    // Stream the frames and limit entry sizes: older versions wrote logs larger than the heap.
     try (InputStream in = disk.stream(name)) {
       for (var frame = LedgerFrame.next(in); frame.isPresent(); frame = LedgerFrame.next(in)) {
         validLength += LedgerFrame.HEAD + frame.get().length;
@@ -256,7 +255,7 @@ public final class LedgerStore implements AutoCloseable {
     logLength += frame.length;
   }
 
-  /** Cuts what a write that failed may have left at the log's end. */
+  /** Truncates any partial data that a failed write left at the end of the log. */
   private void mendTail() throws IOException {
     if (tailSuspect) {
       disk.truncate(LOG + generation, logLength);
@@ -278,7 +277,7 @@ public final class LedgerStore implements AutoCloseable {
     begin(snapshot, rest, Math.max(index, durable.commit()));
   }
 
-  /** Writes a new generation beside the present one and puts it in force. */
+  /** Writes a new generation and switches to it. */
   private void begin(LedgerSnapshot snapshot, List<LogEntry> entries, long commit)
       throws IOException {
     long next = generation + 1;
@@ -296,7 +295,7 @@ public final class LedgerStore implements AutoCloseable {
     }
   }
 
-  /** Old files are of no harm; the next opening removes them. */
+  /** Deletes an old file. A failure is harmless, because the next startup deletes it. */
   private Optional<String> remove(String name) {
     try {
       disk.delete(name);

@@ -7,10 +7,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * An entry at its place. Two entries of the same index and term are the same, and so is all that
- * precedes them.
+ * An entry with its log position. If two logs have an entry with the same index and term, they are
+ * identical up to and including that entry.
  *
- * @param voucher on a witness
+ * @param voucher the leader's authentication; present only on a witness
  */
 public record LogEntry(long index, Term term, LedgerEntry entry, Optional<Voucher> voucher) {
   public LogEntry {
@@ -27,7 +27,6 @@ public record LogEntry(long index, Term term, LedgerEntry entry, Optional<Vouche
     return new LogEntry(index, term, entry, other);
   }
 
-  /** Where it stands. */
   public Position position() {
     return new Position(term, index);
   }

@@ -11,12 +11,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What membership itself needs to know of the ledger: the newest term, how each node's newest known
- * life stands, and who votes. A fold over the entries; immutable.
+ * The immutable membership state derived from the log: the latest term, the status of each node's
+ * latest incarnation, and the voters.
  *
- * @param leader of {@code term}; empty before the first
- * @param raised format in which the cluster works; empty for the first, 0
- * @param electorate as the applied definitions say; empty while none were applied
+ * @param leader the leader of {@code term}; empty before the first term
+ * @param raised the cluster's format; empty for format 0
+ * @param electorate empty until a configuration has been applied
  */
 public record MembershipRecord(
     Term term,
@@ -34,7 +34,7 @@ public record MembershipRecord(
   }
 
   /**
-   * How a life of a node stands.
+   * The status of an incarnation.
    *
    * @param standing MEMBER, LEFT, LOST or FENCED
    */
@@ -75,7 +75,7 @@ public record MembershipRecord(
     };
   }
 
-  /** Number of the format in which the cluster works. */
+  /** The cluster's format (protocol version). */
   public int format() {
     return raised.orElse(0);
   }
@@ -106,7 +106,7 @@ public record MembershipRecord(
     return new MembershipRecord(term, leader, next, raised, electorate);
   }
 
-  /** The lives that have neither left nor are lost or off. */
+  /** The incarnations that have not left, been lost or been fenced. */
   public SortedMap<NodeName, Incarnation> members() {
     SortedMap<NodeName, Incarnation> members = new TreeMap<>();
     lives.forEach((node, life) -> {
@@ -117,7 +117,7 @@ public record MembershipRecord(
     return members;
   }
 
-  /** Whether this life of the node may be a member of a new term. */
+  /** Whether this incarnation of the node may be a member of a new term. */
   public boolean welcomes(NodeName node, Incarnation incarnation) {
     Life known = lives.get(node);
     return known == null
@@ -125,7 +125,7 @@ public record MembershipRecord(
         || (incarnation.equals(known.incarnation()) && known.standing() == Standing.MEMBER);
   }
 
-  /** Whether exactly this life of the node stands so. */
+  /** Whether this is the node's latest recorded incarnation and has one of the given states. */
   public boolean isOneOf(NodeName node, Incarnation incarnation, Standing... standings) {
     Life known = lives.get(node);
     if (known == null || !known.incarnation().equals(incarnation)) {
@@ -139,7 +139,7 @@ public record MembershipRecord(
     return false;
   }
 
-  /** The newest life of the node that the ledger knows; {@link Incarnation#UNKNOWN} if none. */
+  /** The node's latest recorded incarnation; {@link Incarnation#UNKNOWN} if none. */
   public Incarnation newest(NodeName node) {
     Life known = lives.get(node);
     return known == null ? Incarnation.UNKNOWN : known.incarnation();

@@ -9,8 +9,8 @@ import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk in memory that forgets at {@link #crash} what was not synced, all of it or in part, as a
- * real one may. For simulations: it can also be full, or lose power in the midst of a step.
+ * An in-memory disk for simulations. Like a real disk, it may lose unsynced data in a {@link
+ * #crash}. It can also be full, or lose power during an operation.
  */
 public final class MemoryDisk implements Disk {
   private TreeMap<String, Node> names = new TreeMap<>();
@@ -25,7 +25,7 @@ public final class MemoryDisk implements Disk {
     byte[] synced = new byte[0];
   }
 
-  /** Power went in the midst of a step. */
+  /** A simulated power loss during an operation. */
   public static final class PowerLossException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -34,25 +34,25 @@ public final class MemoryDisk implements Disk {
     }
   }
 
-  /** How many steps changed or synced something so far. */
+  /** The number of modifying and sync operations so far. */
   public long steps() {
     return steps;
   }
 
-  /** Power goes in the midst of the step with this number, counted from 1. */
+  /** Schedules a power loss during the operation with this number, counted from 1. */
   public void losePowerAt(long step) {
     powerLossAt = step;
   }
 
-  /** Whether writes fail for want of space. */
+  /** Sets whether writes fail because the disk is full. */
   public void setFull(boolean full) {
     this.full = full;
   }
 
   /**
-   * Power went: what was synced stays; of the rest, as {@code choose} says, a part.
+   * Simulates a power loss. Synced data survives, and {@code choose} selects what else does.
    *
-   * @param choose given n > 0, a number from 0 to n - 1
+   * @param choose given n > 0, returns a number from 0 to n - 1
    */
   public void crash(IntUnaryOperator choose) {
     int kept = choose.applyAsInt(unsyncedNames.size() + 1);

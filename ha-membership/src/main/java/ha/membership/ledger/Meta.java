@@ -8,13 +8,13 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a node must not forget besides the log. Always written whole, so that a promise and the end
- * of a right become durable at one moment.
+ * A node's persistent metadata. It is always written as a whole, so that storing a promise and
+ * deleting the last-man record are atomic.
  *
- * @param incarnation this life, or the newest one drawn
- * @param promised newest term promised to anybody
- * @param promisedTo to whom
- * @param fencing whom this node may have switched off and not on again
+ * @param incarnation the latest incarnation of this node
+ * @param promised the latest term that this node promised to join
+ * @param promisedTo the proposer of that term
+ * @param fencing the nodes that this node may have powered off and not yet powered on
  */
 public record Meta(
     Incarnation incarnation,
@@ -28,10 +28,10 @@ public record Meta(
     fencing = List.copyOf(fencing);
   }
 
-  /** One life of a node. */
+  /** One incarnation of a node. */
   public record NodeLife(NodeName node, Incarnation incarnation) {}
 
-  /** Of a node that never took part. */
+  /** The metadata of a node that has never joined a cluster. */
   public static Meta fresh(Incarnation incarnation) {
     return new Meta(incarnation, Term.NONE, Optional.empty(), Optional.empty(), List.of());
   }

@@ -5,10 +5,11 @@ import ha.model.NodeName;
 import java.util.SortedMap;
 
 /**
- * A leader's word that it gave an entry, or a snapshot, to the witness. The witness keeps it and
- * can make none; it is made and checked at the edges, and means nothing here.
+ * Proof that a leader sent an entry or snapshot to the witness. The witness stores it but cannot
+ * forge it. Vouchers are created and verified outside the state machine.
  *
- * @param tags for each node that may lead, one that only it and {@code by} can compute
+ * @param tags an authentication tag for each possible leader, which only that node and {@code by}
+ *     can compute
  */
 public record Voucher(NodeName by, SortedMap<NodeName, String> tags) {
   public Voucher {
