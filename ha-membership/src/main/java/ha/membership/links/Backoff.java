@@ -3,8 +3,8 @@ package ha.membership.links;
 import java.time.Duration;
 
 /**
- * When to repeat what did not get through: at once, and then after twice as long each time, until
- * there is progress. Pure.
+ * Exponential backoff for retransmissions. The first retry is immediate, and the delay doubles
+ * until there is progress. The caller supplies the time.
  */
 final class Backoff {
   private static final long SHORTEST_NANOS = Duration.ofMillis(100).toNanos();
@@ -19,9 +19,9 @@ final class Backoff {
   }
 
   /**
-   * Whether it is time to repeat something.
+   * Whether a retry is due. If so, the retry is recorded.
    *
-   * @param reached place up to which all got through; one that differs is progress
+   * @param reached the position up to which all data was delivered; a change resets the backoff
    */
   boolean allows(long reached, long nowNanos) {
     if (reached != place) {
@@ -35,7 +35,7 @@ final class Backoff {
     return true;
   }
 
-  /** Whether what was just allowed is repeated for the first time since there was progress. */
+  /** Whether the last allowed retry was the first one since the last progress. */
   boolean isFirst() {
     return pauseNanos == SHORTEST_NANOS;
   }

@@ -25,7 +25,7 @@ final class BackoffUnicast extends UNICAST3 {
   private static final Duration LONGEST_SENDING = Duration.ofSeconds(10);
   private static final Duration LONGEST_ASKING = Duration.ofSeconds(1);
 
-  /** Enough to see whether the path carries something again. */
+  /** Later retries resend only about this many messages, enough to detect that the path works. */
   private static final int SAMPLE = 16;
 
   private final Map<Address, Backoff> newest = new ConcurrentHashMap<>();
@@ -34,11 +34,11 @@ final class BackoffUnicast extends UNICAST3 {
   private final AtomicBoolean roundIsDue = new AtomicBoolean();
 
   BackoffUnicast() {
-    // What others know it by, in every message.
+    // Keep the protocol ID of UNICAST3, which peers expect in every message header.
     setId(ClassConfigurator.getProtocolId(UNICAST3.class));
   }
 
-  /** Messages call for rounds; none comes by itself. */
+  /** Disables the periodic task. Message traffic schedules retransmission rounds instead. */
   @Override
   public void startRetransmitTask() {}
 
@@ -48,7 +48,7 @@ final class BackoffUnicast extends UNICAST3 {
     }
   }
 
-  /** Acknowledges what came, asks for what is missing, repeats what is not acknowledged. */
+  /** Sends acknowledgments, requests missing messages, and resends unacknowledged ones. */
   private void round() {
     roundIsDue.set(false);
     if (getNumUnackedMessages() > 0 || getXmitTableMissingMessages() > 0) {
@@ -66,7 +66,7 @@ final class BackoffUnicast extends UNICAST3 {
     }
   }
 
-  /** Daemons of older versions look for a group of JGroups; nothing of that is for us. */
+  /** Drops messages without a unicast header, such as the JGroups discovery of older daemons. */
   @Override
   public @Nullable Object up(Message message) {
     try {
@@ -90,7 +90,7 @@ final class BackoffUnicast extends UNICAST3 {
     }
   }
 
-  /** The newest message was not acknowledged: again, so that the peer notices what it lacks. */
+  /** Resends the latest unacknowledged message, so that the peer can detect gaps. */
   @Override
   protected void retransmit(Message message) {
     Address peer = message.getDest();
@@ -99,7 +99,7 @@ final class BackoffUnicast extends UNICAST3 {
     }
   }
 
-  /** The peer lacks these messages. */
+  /** Resends the messages that the peer has requested. */
   @Override
   protected void handleXmitRequest(Address peer, SeqnoList missing) {
     Backoff backoff = backoff(asked, peer, LONGEST_SENDING);
@@ -112,7 +112,7 @@ final class BackoffUnicast extends UNICAST3 {
     super.handleXmitRequest(peer, missing);
   }
 
-  /** This node lacks these messages. */
+  /** Requests missing messages from the peer. */
   @Override
   protected void retransmit(SeqnoList missing, Address peer, Address realPeer) {
     if (backoff(asking, peer, LONGEST_ASKING).allows(missing.getFirst(), System.nanoTime())) {

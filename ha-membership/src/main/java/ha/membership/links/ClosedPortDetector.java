@@ -8,7 +8,7 @@ import java.time.Duration;
  * from the peer may arrive in the meantime.
  */
 final class ClosedPortDetector {
-  /** When to ask again after the first answer, so that a second one may come. */
+  /** Probe times in nanoseconds after the first reply, to trigger further replies. */
   private static final long[] PROBES = {
     Duration.ofMillis(55).toNanos(),
     Duration.ofMillis(110).toNanos(),
@@ -23,7 +23,7 @@ final class ClosedPortDetector {
   private long first;
   private long last;
 
-  /** The host said that the port is closed. */
+  /** Records a "port unreachable" reply. */
   synchronized void unreachable(long nowNanos) {
     if (answers == 0) {
       first = nowNanos;
@@ -33,7 +33,7 @@ final class ClosedPortDetector {
     answers++;
   }
 
-  /** Something authentic came: all that was said before is void. */
+  /** Resets the detector when an authenticated packet arrives. */
   synchronized void heard() {
     answers = 0;
   }

@@ -5,10 +5,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * Layout of a datagram. In clear, but covered by the tag: magic (2 bytes), version (1), how it is
- * sealed (1), key id (4), tag of the cluster's name or, if sealed for a pair, of the sender's (4),
- * salt of the session (16), counter (8). Then, encrypted, the type (1) and the body; then the tag
- * (16).
+ * The packet layout. The header is authenticated but not encrypted: magic number (2 bytes), version
+ * (1), encryption mode (1), key ID (4), name hash (4), session salt (16), counter (8). The name is
+ * the sender's in {@link #FOR_PAIR} mode, otherwise the cluster's. The encrypted type (1) and body
+ * follow, and then the authentication tag (16).
  */
 final class Datagram {
   static final int SEAL = 3;
@@ -20,7 +20,7 @@ final class Datagram {
   static final int TAG = 16;
   static final int SHORTEST = HEADER + 1 + TAG;
 
-  /** Most that UDP over IPv4 carries. */
+  /** The maximum UDP payload over IPv4. */
   static final int LONGEST = 65_507;
 
   static final int LONGEST_BODY = LONGEST - SHORTEST;
@@ -29,13 +29,15 @@ final class Datagram {
   private static final byte MAGIC_0 = 'H';
   private static final byte MAGIC_1 = 'A';
 
-  /** Sealed with the cluster's key, by an older daemon that has no other. */
+  /** Encrypted with the cluster key by an older daemon that has no node key. */
   static final byte BY_KEYLESS = 0;
 
-  /** Sealed with the cluster's key, by a daemon that has its own. Older ones see no difference. */
+  /**
+   * Encrypted with the cluster key by a daemon that has a node key. Older daemons accept it too.
+   */
   static final byte FOR_ALL = 1;
 
-  /** Sealed with the cluster's key and a {@link PairSecret}. */
+  /** Encrypted with the cluster key and a {@link PairSecret}. */
   static final byte FOR_PAIR = 2;
 
   static final byte HELLO = 1;
@@ -44,13 +46,13 @@ final class Datagram {
   static final byte PING = 4;
   static final byte PONG = 5;
 
-  /** See {@link LinkReport}; older daemons overlook it, and so send none. */
+  /** A {@link LinkReport}. Older daemons ignore these and send none. */
   static final byte RECEIPT = 6;
 
   /** See {@link PacketFragments}; only for peers that send receipts. */
   static final byte PIECE = 7;
 
-  /** See {@link KeyAnnouncement}; older daemons overlook it. */
+  /** A {@link KeyAnnouncement}. Older daemons ignore it. */
   static final byte CARD = 8;
 
   /**
@@ -79,12 +81,12 @@ final class Datagram {
         && datagram[1] == MAGIC_1;
   }
 
-  /** First bytes of the name's digest; only tells early that a datagram is not meant for us. */
+  /** A short hash of the name, used only to recognize packets of other clusters early. */
   static int clusterTag(String cluster) {
     return BigEndian.intAt(digest(cluster), 0);
   }
 
-  /** Tells whose key to try. */
+  /** A short hash of the name, from which the receiver selects the node key. */
   static int nodeTag(NodeName node) {
     return BigEndian.intAt(digest(node.value()), 0);
   }

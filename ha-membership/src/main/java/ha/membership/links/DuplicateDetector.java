@@ -14,11 +14,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Distinguishes a restarted peer from a clone of it. Both have the peer's name, keys and addresses
- * and a newer incarnation, but only a clone runs while the known process is still heard.
+ * and a newer incarnation, but only a clone runs while the known process is still sending.
  *
- * <p>A new process waits until the known one is silent. Its challenge is not answered meanwhile, so
- * it receives no heartbeats or messages. If the known process is still heard after the new one has
- * appeared, the new one is a duplicate: it is notified and never admitted.
+ * <p>A new process waits until the known one stops sending. Its challenge is not answered
+ * meanwhile, so it receives no heartbeats or messages. If the known process is still sending after
+ * the new one has appeared, the new one is a duplicate: it is notified and never admitted.
  *
  * <p>Owned by the wire's thread.
  */
@@ -35,7 +35,7 @@ final class DuplicateDetector {
   /** Allows for packets that overtake each other on different links. */
   private static final long OVERLAP_NANOS = Duration.ofMillis(50).toNanos();
 
-  /** The same for a hello that answers no challenge: it may have waited in a receive buffer. */
+  /** The overlap for a hello that answers no challenge and may have waited in a receive buffer. */
   private static final long UNPROVEN_OVERLAP_NANOS = Duration.ofSeconds(1).toNanos();
 
   /** A notice reaches only the host that the ARP entry points to, so it is repeated. */
@@ -43,7 +43,7 @@ final class DuplicateDetector {
 
   private static final long REPORT_NANOS = Links.DUPLICATE_REPORTED_FOR.toNanos();
 
-  /** A process that appeared while another one was heard under its name. */
+  /** A process that appeared while another process with the same node name was still sending. */
   private static final class Claimant {
     final PeerIdentity process;
     final PeerIdentity rivalOf;

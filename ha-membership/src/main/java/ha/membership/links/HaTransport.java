@@ -17,18 +17,17 @@ import org.jgroups.util.MessageBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JGroups' transport over the wire. Where a process is to be found is asked of the wire, which
- * learned it from proven sessions, and never of JGroups' own caches: so a process that did not
- * prove itself gets nothing.
+ * The JGroups transport on top of {@link Wire}. Destinations are resolved from authenticated
+ * sessions, never from the JGroups caches, so an unauthenticated process receives nothing.
  */
 final class HaTransport extends TP {
-  /** Messages on their way to the wire; what does not fit is sent again by the layer above. */
+  /** The capacity of the send queue. The unicast layer retransmits messages that overflow it. */
   private static final int BUNDLER_QUEUE = 4096;
 
   private final Wire wire;
   private volatile boolean running;
 
-  /** Whose datagram is being read; of the wire's thread. */
+  /** The sender of the packet being processed. Owned by the wire's thread. */
   private @Nullable Address speaker;
 
   HaTransport(Wire wire, InetSocketAddress own, int bundleBytes, ThreadFactory threads) {
@@ -37,7 +36,7 @@ final class HaTransport extends TP {
     queue.setMaxSize(bundleBytes);
     queue.setCapacity(BUNDLER_QUEUE);
     bundler = queue;
-    // This clock is for connections that expire, and none does.
+    // This clock is needed only for connection expiry, which is disabled.
     setTimeServiceInterval(Duration.ofHours(1).toMillis());
     // In JDK 25 each timed wait of a virtual thread wakes three others.
     useVirtualThreads(false);
@@ -55,14 +54,14 @@ final class HaTransport extends TP {
     msg_processing_policy.init(this);
   }
 
-  /** One thread delivers: they come first, so that a pool of them could keep the beats waiting. */
+  /** Uses one delivery thread, because a pool of high-priority threads could delay heartbeats. */
   @Override
   public void start() throws Exception {
     thread_pool.setThreadPool(Executors.newSingleThreadExecutor(thread_factory));
     super.start();
   }
 
-  /** Daemon threads, since a daemon that was stopped waits for nobody. */
+  /** Creates daemon threads, so that they cannot delay the exit of the process. */
   private static final class OurThreads extends DefaultThreadFactory {
     private final ThreadFactory threads;
 
@@ -101,7 +100,7 @@ final class HaTransport extends TP {
     super.stop();
   }
 
-  /** A datagram of the message layer came from a proven session. On the wire's thread. */
+  /** Passes a packet from an authenticated session to JGroups. Runs on the wire's thread. */
   void incoming(Peer from, byte[] data, int offset, int length) {
     PeerIdentity process = from.identity();
     if (running && process != null) {
@@ -110,7 +109,7 @@ final class HaTransport extends TP {
     }
   }
 
-  /** JGroups believes the sender that a message names; it has to be the one that sealed it. */
+  /** Drops messages whose source is not the authenticated sender. JGroups does not check this. */
   private final class OfSpeakerOnly extends MaxOneThreadPerSender {
     @Override
     public boolean process(Message message, boolean outOfBand) {

@@ -9,15 +9,14 @@ import java.util.Optional;
 import org.jgroups.util.UUID;
 
 /**
- * How two processes prove to each other that they are alive: each draws a challenge for the other,
- * and takes its datagrams only after the challenge came back in one of them. What was captured from
- * a dead process can never hold it.
+ * The handshake packet. Each process sends a random challenge, and accepts the other's packets only
+ * after the challenge is echoed. Replayed traffic cannot contain the challenge.
  *
- * @param answer whether the sender does not know yet that we take its datagrams
- * @param challenge drawn by the sender for us
- * @param echo the challenge that we drew for the sender, as far as it has come
- * @param echoOf session of ours in which that challenge came
- * @param known session of ours that the sender takes datagrams of
+ * @param answer whether the sender wants a reply, because its handshake is incomplete
+ * @param challenge the sender's challenge for the receiver
+ * @param echo the latest challenge that the sender got from the receiver
+ * @param echoOf the receiver's session in which that challenge arrived
+ * @param known the receiver's session that the sender currently accepts
  */
 record Hello(
     String cluster,
@@ -46,7 +45,7 @@ record Hello(
     return out.array();
   }
 
-  /** Reads an authentic body; empty if it is none. */
+  /** Decodes an authenticated body; empty if it is malformed. */
   static Optional<Hello> decode(byte[] bytes, int offset, int length) {
     ByteBuffer in = ByteBuffer.wrap(bytes, offset, length);
     try {

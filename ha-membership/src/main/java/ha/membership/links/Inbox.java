@@ -4,7 +4,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Puts one process's parts together again, and tells it how far we came. */
+/** Reassembles the message parts from one process and acknowledges them. */
 final class Inbox {
   private static final int PARTS_PER_ACK = 32;
   private static final int BYTES_PER_ACK = 32 << 10;
@@ -44,7 +44,7 @@ final class Inbox {
       message = null;
     }
     if (part.number() != next) {
-      // seen already, or something is missing: say at the next tick what we wait for
+      // A duplicate or a gap. Report the expected part number at the next tick.
       repeat = true;
       return;
     }
@@ -57,7 +57,7 @@ final class Inbox {
     }
   }
 
-  /** Tells what was not told yet; never waits for a message that is being delivered. */
+  /** Sends a pending acknowledgment. Does not block if a message is being delivered. */
   void tick() {
     if (!lock.tryLock()) {
       return;

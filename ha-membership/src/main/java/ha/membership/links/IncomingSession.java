@@ -8,18 +8,18 @@ import javax.crypto.spec.GCMParameterSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session of another process, as far as we know it: first only its key, then, once it answered
- * our challenge, whose it is and which counters came. Owned by the wire's thread.
+ * The receiving side of another process's session. Initially only the key is known. After the
+ * handshake, the session also has a peer and a replay window. Owned by the wire's thread.
  */
 final class IncomingSession {
   /**
-   * Names a session. Whoever has the cluster's key can use another's salt, but not with its pair.
+   * Identifies a session. Any holder of the cluster key can copy a salt, but not a pair secret.
    *
-   * @param seal as its datagrams say
-   * @param pair null if they are sealed with the cluster's key alone
+   * @param seal the encryption mode from the packet header
+   * @param pair null if the packets are encrypted with the cluster key only
    */
   record Id(Salt salt, byte seal, @Nullable PairSecret pair) {
-    // As in Salt.
+    // Faster than the generated method, which matters because it runs for every packet.
     @Override
     public boolean equals(@Nullable Object other) {
       return other instanceof Id that
@@ -57,9 +57,9 @@ final class IncomingSession {
   }
 
   /**
-   * Opens a datagram into {@code plain}.
+   * Decrypts a packet into {@code plain}.
    *
-   * @return length of type and body, or -1 if the datagram is not authentic
+   * @return length of type and body, or -1 if authentication fails
    */
   int open(byte[] datagram, int length, byte[] plain) {
     BigEndian.putLong(nonce, 4, BigEndian.longAt(datagram, Datagram.COUNTER));
@@ -77,16 +77,16 @@ final class IncomingSession {
     return peer;
   }
 
-  /** The session is alive: from now on its datagrams count, those after {@code counter}. */
+  /** Completes the handshake. Packets after {@code counter} are accepted from now on. */
   void prove(Peer by, long counter) {
     peer = by;
-    // One that is shared expands the key anew whenever the speaker changes.
+    // A shared cipher would repeat the key expansion whenever the sender changes.
     cipher = Sender.newCipher();
     floor = counter;
     window = new ReplayWindow(counter);
   }
 
-  /** Whether a hello of this session, which is not proven, is answered now: not each one is. */
+  /** Limits the rate of replies to hellos before the handshake is complete. */
   boolean mayAnswer(long now) {
     boolean may = now - answeredNanos >= ANSWER_PAUSE_NANOS;
     answeredNanos = may ? now : answeredNanos;

@@ -23,7 +23,7 @@ record KeyAnnouncement(NodeKey key, Optional<NodeKey> expected, Hello hello) {
     return out.put(key.bytes()).put(expected.orElse(NONE).bytes()).put(rest).array();
   }
 
-  /** Reads an authentic body; empty if it is none. */
+  /** Decodes an authenticated body; empty if it is malformed. */
   static Optional<KeyAnnouncement> decode(byte[] bytes, int offset, int length) {
     return length < KEYS
         ? Optional.empty()

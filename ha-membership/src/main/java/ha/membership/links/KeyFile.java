@@ -18,10 +18,9 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * The file that holds the cluster's key. Any content of at least 32 bytes will do; white space at
- * its end does not count, so that copying it as text does no harm. All before that does, also what
- * an editor puts there: daemons that read it differently would not hear each other. Nobody but its
- * owner may read it.
+ * The cluster key file, which only its owner may read. The key has at least 32 bytes. Trailing
+ * whitespace is ignored, so that the file can be copied as text. All other bytes are significant,
+ * even those added by an editor, because all daemons must derive the same key.
  */
 public final class KeyFile {
   private static final int LONGEST = 4096;
@@ -57,12 +56,12 @@ public final class KeyFile {
     }
   }
 
-  /** The secret in a file, which has to be there and private. */
+  /** Reads a secret. The file must exist and be private. */
   static byte[] read(Path file) throws LinksException {
     return read(file, LONGEST);
   }
 
-  /** As {@link #read(Path)}, of a file that may be longer. */
+  /** Like {@link #read(Path)}, with a custom size limit. */
   static byte[] read(Path file, int longest) throws LinksException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       requirePrivate(file);
@@ -83,7 +82,7 @@ public final class KeyFile {
     }
   }
 
-  /** Puts a secret in the place of whatever a file held, for good. */
+  /** Durably replaces the file's content with the secret. */
   static void replace(Path file, byte[] secret) throws LinksException {
     try {
       PrivateFiles.replaceForGood(Files.exists(file) ? file.toRealPath() : file, line(secret));
@@ -92,14 +91,14 @@ public final class KeyFile {
     }
   }
 
-  /** As it is written: with a line's end. */
+  /** Appends a newline. */
   private static byte[] line(byte[] secret) {
     byte[] line = Arrays.copyOf(secret, secret.length + 1);
     line[secret.length] = '\n';
     return line;
   }
 
-  /** Without the white space at its end. */
+  /** Strips trailing whitespace. */
   private static byte[] withoutEnd(byte[] content) {
     int end = content.length;
     while (end > 0 && Character.isWhitespace(content[end - 1])) {

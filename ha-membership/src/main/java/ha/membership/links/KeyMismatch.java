@@ -7,14 +7,14 @@ import java.util.Optional;
 /** The reason why a process that has the cluster key and uses a peer's name cannot connect. */
 public sealed interface KeyMismatch {
   /**
-   * It is not heard, for the peer is known by another key.
+   * The process is rejected, because a different key is recorded for the peer.
    *
-   * @param shown the key that it has; empty if it shows none, as an older daemon does
-   * @param peerIsHeard whether the peer itself is there, with its key
+   * @param shown the key that it presented; empty for an older daemon without a node key
+   * @param peerIsHeard whether the real peer is connected with the recorded key
    */
   record Refused(InetSocketAddress from, Optional<NodeKey> shown, boolean peerIsHeard)
       implements KeyMismatch {}
 
-  /** The peer knows this node by another key than {@code own}. */
+  /** The peer has recorded a key for this node that differs from {@code own}. */
   record Unwelcome(NodeName self, NodeKey own) implements KeyMismatch {}
 }

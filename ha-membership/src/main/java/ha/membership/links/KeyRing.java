@@ -13,11 +13,11 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster's keys: the first one seals, all of them open. How a cluster gets another key without
- * an interruption is told by {@link KeyStore}.
+ * The cluster keys. The first key encrypts, and all keys decrypt. {@link KeyStore} describes key
+ * rotation without downtime.
  */
 public final class KeyRing {
-  /** Fewest bytes of a key. */
+  /** The minimum key length in bytes. */
   public static final int SHORTEST_KEY = 32;
 
   private static final byte[] ID_INFO = BigEndian.utf8("ha links v1 key id");
@@ -30,9 +30,9 @@ public final class KeyRing {
   }
 
   /**
-   * Of secrets; the first one seals.
+   * Creates a ring that encrypts with the first secret.
    *
-   * @throws IllegalArgumentException if there are none, or one is weak or there twice
+   * @throws IllegalArgumentException if there is no secret, or one is weak or duplicated
    */
   public static KeyRing of(byte[]... secrets) {
     if (secrets.length == 0) {
@@ -49,14 +49,14 @@ public final class KeyRing {
     return new KeyRing(keys);
   }
 
-  /** Another key: 256 random bits as text. */
+  /** Generates a key: 256 random bits in Base64. */
   public static byte[] draw() {
     byte[] random = new byte[SHORTEST_KEY];
     new SecureRandom().nextBytes(random);
     return BigEndian.utf8(Base64.getEncoder().encodeToString(random));
   }
 
-  /** The names of the keys, the one that seals first. They travel in clear and tell nothing. */
+  /** The key IDs, starting with the encryption key. IDs are sent unencrypted and are not secret. */
   public List<String> names() {
     return keys.stream().map(key -> Integer.toHexString(key.id)).toList();
   }
@@ -79,7 +79,7 @@ public final class KeyRing {
     return "KeyRing of " + keys.size();
   }
 
-  /** One key. Its id travels in clear and tells nothing about it. */
+  /** A cluster key. Its ID is sent unencrypted and does not reveal the key. */
   static final class Key {
     final int id;
     private final SecretKeySpec secret;
@@ -90,12 +90,12 @@ public final class KeyRing {
       id = BigEndian.intAt(derive(secret, new byte[0], ID_INFO, Integer.BYTES).getEncoded(), 0);
     }
 
-    /** The key of the session that drew {@code salt}. */
+    /** Derives the session key for {@code salt}. */
     SecretKey session(Salt salt) {
       return derive(secret, salt.bytes(), SESSION_INFO, 32);
     }
 
-    /** The key with which that session seals for one peer; it takes both secrets. */
+    /** Derives the session key for one peer from both the cluster key and the pair secret. */
     SecretKey session(Salt salt, SecretKey pair, NodeKey from, NodeKey to) {
       byte[] info = BigEndian.utf8("ha links v1 pair " + from + " " + to);
       return derive(pair, session(salt).getEncoded(), info, 32);

@@ -12,24 +12,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node's keys on its disk: the cluster's key, and beside it, in a file of its own, those that are
- * accepted as well while the cluster changes to another one.
+ * Stores the cluster key and, in a second file, the keys that are also accepted during a rotation.
  *
- * <p>All nodes accept the fresh key, then all seal with it, then all forget the others; each of
- * these steps is done by every node before the next begins. So whatever one node seals with the
- * others open, wherever it is broken off. Only the key that was accepted last can be sealed with:
- * of two who change it at the same time one gives up. Each method returns the ring that is to be
- * used from then on, and when it does, a loss of power changes nothing. One thread at a time.
+ * <p>A rotation has three steps: accept the new key, encrypt with it, and delete the old keys. All
+ * nodes finish each step before the next starts, so they can still communicate if the rotation is
+ * interrupted. Only the last accepted key can become the encryption key, so one of two concurrent
+ * rotations fails. Each step is durable when it returns the new key ring. Not thread-safe.
  */
 public final class KeyStore {
-  /** Bytes of the file with further keys: more than attempts that were broken off leave behind. */
+  /** The size limit of the accepted-keys file, with ample room for interrupted rotations. */
   private static final int LONGEST = 1 << 20;
 
   private final Path file;
   private final Path others;
   private final Optional<Path> previous;
 
-  /** As {@code had.yaml} names the files. */
+  /** Takes the key file paths from {@code had.yaml}. */
   public KeyStore(Path file, Optional<Path> previous) {
     this.file = file;
     this.others = file.resolveSibling(file.getFileName() + ".accepted");
@@ -37,9 +35,9 @@ public final class KeyStore {
   }
 
   /**
-   * The ring that a daemon begins with.
+   * Loads the key ring.
    *
-   * @throws LinksException if a file is missing, too open, or holds no usable key
+   * @throws LinksException if a file is missing, is not private, or contains no usable key
    */
   public KeyRing read() throws LinksException {
     List<byte[]> secrets = new ArrayList<>(List.of(KeyFile.read(file)));
@@ -54,17 +52,17 @@ public final class KeyStore {
     }
   }
 
-  /** The file of a key that stays accepted, whatever is done here. */
+  /** The file of a configured previous key, which a rotation never removes. */
   public Optional<Path> previous() {
     return previous;
   }
 
-  /** The key that this node was to change to, if that is not over. */
+  /** The new key of an unfinished rotation, if any. */
   public Optional<byte[]> unfinished() throws LinksException {
     return accepted().reversed().stream().findFirst();
   }
 
-  /** Accepts a key beside those that are accepted. */
+  /** Adds a key to the accepted keys. */
   public KeyRing accept(byte[] secret) throws LinksException {
     List<byte[]> secrets = without(secret);
     secrets.add(secret);
@@ -72,7 +70,7 @@ public final class KeyStore {
     return read();
   }
 
-  /** Seals with the key that was accepted last, and goes on to accept the others. */
+  /** Starts to encrypt with the last accepted key. The other keys remain accepted. */
   public KeyRing sealWith(String name) throws LinksException {
     byte[] fresh = newest(name);
     byte[] old = KeyFile.read(file);
@@ -85,7 +83,7 @@ public final class KeyStore {
     return read();
   }
 
-  /** Forgets all keys but this one, which seals already. */
+  /** Removes the other accepted keys. The named key must already be the encryption key. */
   public KeyRing keepOnly(String name) throws LinksException {
     byte[] sealing = KeyFile.read(file);
     if (!Arrays.equals(newest(name), sealing)) {

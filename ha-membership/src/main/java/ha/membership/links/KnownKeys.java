@@ -13,12 +13,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The keys by which a node knows the others. Nothing is ever taken out.
+ * The recorded public keys of the nodes. Keys are never removed.
  *
- * @param nodes the keys that each has had, the present one last
+ * @param nodes each node's key history, with the current key last
  */
 public record KnownKeys(SortedMap<NodeName, List<String>> nodes) {
-  /** Its file in the state directory. */
+  /** The file name in the state directory. */
   public static final String FILE = "known-keys";
 
   public static final KnownKeys NONE = new KnownKeys(new TreeMap<>());
@@ -33,9 +33,9 @@ public record KnownKeys(SortedMap<NodeName, List<String>> nodes) {
   }
 
   /**
-   * What a file holds; none if it is not there.
+   * Reads the file, or returns {@link #NONE} if it does not exist.
    *
-   * @throws LinksException if it is damaged, or others could have written it
+   * @throws LinksException if the file is damaged or not private
    */
   public static KnownKeys read(Path file) throws LinksException {
     try {
@@ -45,7 +45,7 @@ public record KnownKeys(SortedMap<NodeName, List<String>> nodes) {
     }
   }
 
-  /** When this returns, a loss of power changes nothing. */
+  /** Writes the file durably. */
   public void write(Path file) throws IOException {
     PrivateFiles.replaceForGood(file, BigEndian.utf8(Json.pretty(this)));
   }
@@ -57,12 +57,12 @@ public record KnownKeys(SortedMap<NodeName, List<String>> nodes) {
     return present;
   }
 
-  /** The keys that a node has had, the present one last. */
+  /** The node's key history, with the current key last. */
   public List<NodeKey> of(NodeName node) {
     return nodes.getOrDefault(node, List.of()).stream().map(NodeKey::new).toList();
   }
 
-  /** The node has this key from now on. */
+  /** Returns a copy in which {@code key} is the node's current key. */
   public KnownKeys with(NodeName node, NodeKey key) {
     List<String> keys = new ArrayList<>(nodes.getOrDefault(node, List.of()));
     if (keys.isEmpty() || !keys.getLast().equals(key.text())) {
@@ -73,7 +73,7 @@ public record KnownKeys(SortedMap<NodeName, List<String>> nodes) {
     return new KnownKeys(next);
   }
 
-  /** With what another node knows better: of whom it has seen more keys, it has the newer. */
+  /** Merges another node's records. For each node, the longer key history is newer and wins. */
   public KnownKeys and(KnownKeys other) {
     SortedMap<NodeName, List<String>> next = new TreeMap<>(nodes);
     other.nodes.forEach((node, theirs) ->

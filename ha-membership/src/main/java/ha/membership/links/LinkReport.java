@@ -12,10 +12,10 @@ import java.util.Optional;
 record LinkReport(List<Entry> links) {
   private static final int ENTRY = Long.BYTES + Integer.BYTES;
 
-  /** Of one link. */
+  /** The packet count and the largest recent packet size on one link. */
   record Entry(long received, int longest) {}
 
-  /** The body of a datagram, of at least {@code length} bytes. */
+  /** Encodes the packet body, padded to at least {@code length} bytes. */
   byte[] encode(int length) {
     ByteBuffer out = ByteBuffer.allocate(Math.max(length, 1 + links.size() * ENTRY));
     out.put((byte) links.size());
@@ -23,7 +23,7 @@ record LinkReport(List<Entry> links) {
     return out.array();
   }
 
-  /** Reads an authentic body; empty if it is none. */
+  /** Decodes an authenticated body; empty if it is malformed. */
   static Optional<LinkReport> decode(byte[] bytes, int offset, int length) {
     ByteBuffer in = ByteBuffer.wrap(bytes, offset, length);
     int count = in.hasRemaining() ? in.get() : -1;

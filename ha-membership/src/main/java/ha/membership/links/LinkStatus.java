@@ -7,17 +7,15 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * How one link to one peer does.
+ * The status of one link to one peer.
  *
- * @param link index of the link, from 0, in the order of the configuration
- * @param up whether something authentic came over it within the link timeout
- * @param silence time since something authentic came over it; empty if nothing ever did
- * @param sent datagrams handed to the system for it
- * @param way in which direction datagrams get through; a restart or a cut takes some seconds to
- *     show
- * @param longestPacket bytes of the longest IP packet that gets through to the peer; empty if all
- *     do that are ever sent
- * @param lostPercent share of our datagrams that does not arrive there
+ * @param link the zero-based index of the link in the configuration
+ * @param up whether an authenticated packet arrived within the link timeout
+ * @param silence the time since the last authenticated packet; empty if there was none
+ * @param sent the number of packets passed to the kernel
+ * @param way the working directions; lags a few seconds behind a restart or link failure
+ * @param longestPacket the path MTU in bytes; empty if no limit was found
+ * @param lostPercent the loss rate of outgoing packets
  */
 public record LinkStatus(
     NodeName peer,
@@ -29,12 +27,12 @@ public record LinkStatus(
     Way way,
     OptionalInt longestPacket,
     int lostPercent) {
-  /** A direction, or both. */
+  /** The directions in which a link works. */
   public enum Way {
     BOTH,
-    /** The peer's datagrams arrive; ours do not reach it. */
+    /** Only incoming packets arrive. */
     ONLY_THEIRS,
-    /** Ours reach the peer; its own do not arrive. */
+    /** Only outgoing packets arrive. */
     ONLY_OURS,
     NONE
   }

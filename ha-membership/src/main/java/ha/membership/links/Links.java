@@ -21,14 +21,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The daemon's connection to the others. Any thread may call any method; none blocks on the network
- * but {@link #open}, {@link #speaks} and {@link #close}.
+ * The daemon's connections to its peers. Thread-safe. Only {@link #open}, {@link #speaks} and
+ * {@link #close} can block on the network.
  */
 public final class Links implements AutoCloseable {
-  /** Most bytes of one message. */
+  /** The maximum message size in bytes. */
   public static final int LONGEST_MESSAGE = 16 << 20;
 
-  /** Most bytes of one beat; more than about 1400 travel in fragments. */
+  /** The maximum heartbeat size in bytes. Heartbeats above about 1400 bytes are fragmented. */
   public static final int LONGEST_BEAT = 16 << 10;
 
   /** How long {@link #duplicates} lists a duplicate after its last packet. */
@@ -61,10 +61,10 @@ public final class Links implements AutoCloseable {
   }
 
   /**
-   * Binds the links and begins to look for the peers; returns when messages can be sent.
+   * Binds the links and starts to connect to the peers.
    *
-   * @param threads makes the few threads that speak and listen; other nodes wait for them
-   * @throws LinksException if no link can be bound, or another process holds one
+   * @param threads creates the I/O threads, which are time-critical because peers wait for them
+   * @throws LinksException if no link can be bound, or another process uses one of the ports
    */
   public static Links open(LinksConfig config, ThreadFactory threads, LinksListener listener)
       throws LinksException {
@@ -81,11 +81,11 @@ public final class Links implements AutoCloseable {
   }
 
   /**
-   * Sends a beat over every link: one datagram each, unreliable, at once.
+   * Sends a heartbeat immediately over every link, without retransmission.
    *
-   * @param to which of the configured peers
-   * @param beat asked only if it is for anybody
-   * @throws IllegalArgumentException if it is longer than {@link #LONGEST_BEAT}
+   * @param to selects the recipients among the configured peers
+   * @param beat called only if there is a recipient
+   * @throws IllegalArgumentException if the heartbeat exceeds {@link #LONGEST_BEAT}
    */
   public void beat(Predicate<NodeName> to, Supplier<byte[]> beat) {
     List<Peer> addressees = new ArrayList<>();
@@ -106,13 +106,12 @@ public final class Links implements AutoCloseable {
   }
 
   /**
-   * Sends a message. While both processes live and hear each other it arrives once, after all
-   * messages accepted before it. It is lost with either process, and when the peer is silent for
-   * longer than {@link LinksTuning#forget}. The caller leaves the array alone from now on.
+   * Sends a message. It is delivered once and in order while both processes are connected. It is
+   * lost if either process exits, or the peer is unreachable for longer than {@link
+   * LinksTuning#forget}. The caller must not modify the array afterward.
    *
-   * @return whether it was accepted; if not, nothing was heard of that node yet, or too much waits
-   *     for it already
-   * @throws IllegalArgumentException if it is longer than {@link #LONGEST_MESSAGE}
+   * @return false if the peer has not connected yet, or its queue is full
+   * @throws IllegalArgumentException if the message exceeds {@link #LONGEST_MESSAGE}
    */
   public boolean send(NodeName to, byte[] payload) {
     PeerStream stream = streamFor(to, payload);
@@ -120,8 +119,8 @@ public final class Links implements AutoCloseable {
   }
 
   /**
-   * As {@link #send}, for what somebody waits for and what has no place in the order of the other
-   * messages: every other turn is its own, however many of them wait.
+   * Like {@link #send}, for urgent messages that may overtake ordinary ones. The two queues take
+   * turns, regardless of their lengths.
    */
   public boolean sendBetween(NodeName to, byte[] payload) {
     PeerStream stream = streamFor(to, payload);
@@ -149,31 +148,31 @@ public final class Links implements AutoCloseable {
     });
   }
 
-  /** Changes the keys: seals with the first of the new ring from now on, opens with all of it. */
+  /** Replaces the cluster keys. The first key encrypts, and all keys decrypt. */
   public void rekey(KeyRing keys) {
     wire.rekey(keys);
   }
 
-  /** From now on these peers are heard with these keys only. */
+  /** Pins the node keys. These peers are accepted only with the given keys. */
   public void know(Map<NodeName, NodeKey> keys) {
     Map<NodeName, NodeKey> copy = Map.copyOf(keys);
     wire.execute(() -> wire.reception().peerKeys.know(copy));
   }
 
-  /** The keys with which peers have proved their names; of older daemons there is none. */
+  /** The node keys with which peers have authenticated. Older daemons have none. */
   public SortedMap<NodeName, NodeKey> provenKeys() {
     SortedMap<NodeName, NodeKey> keys = new TreeMap<>();
     wire.peers().forEach((name, peer) -> peer.provenKey().ifPresent(key -> keys.put(name, key)));
     return keys;
   }
 
-  /** Where a node's own key stands in the way at present, by peer. */
+  /** The current node key mismatches, by peer. */
   public SortedMap<NodeName, KeyMismatch> keyTroubles() {
     return wire.reception().peerKeys.troubles(System.nanoTime());
   }
 
   /**
-   * Returns the nodes of which two processes were recently heard. The key is the peer that is
+   * Returns the nodes for which two processes recently sent packets. The key is the peer that is
    * duplicated, or the peer that reported a duplicate of this node.
    */
   public SortedMap<NodeName, NodeName> duplicates() {
@@ -198,7 +197,7 @@ public final class Links implements AutoCloseable {
     return Duration.ofNanos(shortest);
   }
 
-  /** How every link to every configured peer does, by name and link. */
+  /** The status of all links to all peers, sorted by peer name and link index. */
   public List<LinkStatus> status() {
     long now = System.nanoTime();
     return wire.peers().values().stream()
@@ -207,12 +206,12 @@ public final class Links implements AutoCloseable {
         .toList();
   }
 
-  /** How many of the datagrams that came in since the start were judged so. */
+  /** The number of packets received with this verdict since startup. */
   long count(PacketReceiver.Verdict verdict) {
     return wire.reception().count(verdict);
   }
 
-  /** Waits until a peer is heard anew; false as soon as all its links are down. */
+  /** Waits for a new packet from the peer. Returns false as soon as all its links are down. */
   public boolean speaks(NodeName peer) {
     long beganNanos = System.nanoTime();
     while (true) {
@@ -221,7 +220,7 @@ public final class Links implements AutoCloseable {
       if (up.isEmpty() || Thread.currentThread().isInterrupted()) {
         return false;
       }
-      // What was on its way when the wait began proves nothing.
+      // Ignore packets that were already in flight when the wait started.
       Duration lately = waited.minus(LOOK_AGAIN);
       if (up.stream().anyMatch(l -> l.silence().orElse(waited).compareTo(lately) < 0)) {
         return true;
@@ -230,7 +229,7 @@ public final class Links implements AutoCloseable {
     }
   }
 
-  /** Bytes of messages that wait for a peer. */
+  /** The number of bytes queued for a peer. */
   public long backlog(NodeName peer) {
     PeerStream stream = streams.get(peer);
     return stream == null ? 0 : stream.outbox.backlog();
@@ -243,7 +242,7 @@ public final class Links implements AutoCloseable {
     wire.close();
   }
 
-  /** Messages that JGroups itself keeps for a peer. */
+  /** The number of unacknowledged messages that JGroups keeps for a peer. */
   int unacknowledged(NodeName peer) {
     PeerStream stream = streams.get(peer);
     return stream == null ? 0 : stack.unacknowledged(stream.process.address());

@@ -11,16 +11,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Who we are, who the others are, and over which addresses.
+ * The identity, addresses and keys of this node and its peers.
  *
- * @param cluster name of the cluster; nodes of another one are refused
- * @param self our node name
- * @param incarnation this life of the daemon
- * @param ownLinks our address on each link, 1 to 8, literal addresses with the port
- * @param peers the others' addresses, in the same order of links; must not hold {@code self}
- * @param keys the cluster's keys
- * @param nodeKey this node's own
- * @param known the keys without which these peers are not heard
+ * @param cluster the cluster name; nodes of other clusters are rejected
+ * @param self this node's name
+ * @param incarnation the daemon's incarnation
+ * @param ownLinks this node's IP address and port on each of 1 to 8 links
+ * @param peers the peers' addresses, in the same link order; must not contain {@code self}
+ * @param keys the cluster keys
+ * @param nodeKey this node's private key
+ * @param known the public keys that these peers must use
  */
 public record LinksConfig(
     String cluster,
@@ -32,7 +32,7 @@ public record LinksConfig(
     PrivateNodeKey nodeKey,
     Map<NodeName, NodeKey> known,
     LinksTuning tuning) {
-  /** Most links between two nodes. */
+  /** The maximum number of links between two nodes. */
   public static final int MOST_LINKS = 8;
 
   public LinksConfig {
@@ -46,7 +46,7 @@ public record LinksConfig(
     peers = checked(self, peers);
   }
 
-  /** A copy that nobody changes. */
+  /** Validates the peers and returns an immutable copy. */
   static SortedMap<NodeName, List<InetSocketAddress>> checked(
       NodeName self, Map<NodeName, List<InetSocketAddress>> peers) {
     TreeMap<NodeName, List<InetSocketAddress>> copy = new TreeMap<>();
@@ -73,7 +73,7 @@ public record LinksConfig(
     return List.copyOf(links);
   }
 
-  /** An end of a link for people; Java's own text begins with a slash. */
+  /** Formats an address for messages, without the slash that {@code toString} adds. */
   public static String text(InetSocketAddress address) {
     return address.getHostString() + " port " + address.getPort();
   }

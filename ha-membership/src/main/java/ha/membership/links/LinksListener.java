@@ -4,16 +4,16 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 
 /**
- * Takes what arrives. Called on the links' own threads, several at a time: hand over and return at
- * once, never block. The payloads belong to the callee.
+ * Receives incoming data. The methods are called concurrently on the I/O threads and must not
+ * block. The listener may keep the payload arrays.
  */
 public interface LinksListener {
-  /** A beat of {@code from}; may be missing, doubled never, older than the one before seldom. */
+  /** Receives a heartbeat. Heartbeats may be lost or reordered, but are never duplicated. */
   void beat(NodeName from, Incarnation incarnation, byte[] payload);
 
-  /** A message of {@code from}; complete, in the order in which it was sent. */
+  /** Receives a complete message, in the order of sending. */
   void message(NodeName from, Incarnation incarnation, byte[] payload);
 
-  /** Something that is worth a look but proves nothing. */
+  /** Receives an observation about a peer, which must not be treated as proof. */
   void hint(PeerHint hint);
 }

@@ -3,16 +3,15 @@ package ha.membership.links;
 import java.time.Duration;
 
 /**
- * Numbers that seldom need a change.
+ * Link parameters that rarely need to be changed.
  *
- * @param bundleBytes most payload bytes of one datagram of the message layer; 1350 fits every
- *     Ethernet path without fragments
- * @param linkTimeout silence after which a link counts as down
- * @param queueBytes most bytes of messages that wait for one peer; more are refused
- * @param forget silence of a peer after which the messages that wait for it are dropped
+ * @param bundleBytes the maximum payload of a message-layer packet; 1350 avoids fragmentation on
+ *     Ethernet
+ * @param linkTimeout the time without packets after which a link is considered down
+ * @param queueBytes the queue limit per peer; further messages are rejected
+ * @param forget the time without packets after which a peer's queued messages are dropped
  */
 public record LinksTuning(int bundleBytes, Duration linkTimeout, long queueBytes, Duration forget) {
-  /** 1350 bytes, 1 s, 20 MiB, 30 s. */
   public static final LinksTuning DEFAULT =
       new LinksTuning(1350, Duration.ofSeconds(1), 20L << 20, Duration.ofSeconds(30));
 
@@ -29,7 +28,7 @@ public record LinksTuning(int bundleBytes, Duration linkTimeout, long queueBytes
     }
   }
 
-  /** Bytes of the longest datagram; the message layer exceeds what it is told by a few bytes. */
+  /** The maximum packet size. JGroups can exceed the bundle size by a few bytes. */
   public int longestDatagram() {
     return bundleBytes + 10 + Datagram.SHORTEST;
   }

@@ -33,8 +33,8 @@ final class LocalLink {
   /**
    * Opens the socket unless it is open.
    *
-   * @return whether it is open now; if not, this machine lacks the address at the moment
-   * @throws LinksException if another process holds the port
+   * @return whether it is open now; if not, this host lacks the address at the moment
+   * @throws LinksException if another process uses the port
    */
   boolean ensureOpen(Selector selector, Object attachment) throws LinksException {
     if (channel != null) {
@@ -68,12 +68,12 @@ final class LocalLink {
     }
   }
 
-  /** Reads one datagram, and says where it is from; null if there is none. */
+  /** Reads one packet and returns its source; null if no packet is available. */
   @Nullable SocketAddress receive(ByteBuffer into) throws IOException {
     return channel == null ? null : channel.receive(into.clear());
   }
 
-  /** Whether this machine has the address at the moment. */
+  /** Whether this host currently has the address. */
   static boolean isOfThisMachine(InetSocketAddress address) {
     try (DatagramChannel any = DatagramChannel.open()) {
       any.bind(new InetSocketAddress(address.getAddress(), 0));

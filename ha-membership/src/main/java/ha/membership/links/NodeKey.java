@@ -3,7 +3,7 @@ package ha.membership.links;
 import java.util.Base64;
 
 /**
- * The public half of a node's own key (X25519, RFC 7748). No secret: people compare it.
+ * A node's public key (X25519, RFC 7748). It is displayed for administrators to compare.
  *
  * @param text 32 bytes in Base64 without padding
  */

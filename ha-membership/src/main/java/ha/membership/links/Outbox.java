@@ -10,10 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Messages on their way to one process. Cuts them into parts and keeps a bounded number of parts
- * under way, so that neither a dead peer nor a long message fills memory or floods a receiver.
- * JGroups delivers the parts; should it lose its connection state, the parts not taken are sent
- * again.
+ * The send queue for one process. It splits messages into parts and limits the parts in flight, so
+ * that a dead peer or a large message cannot exhaust memory or flood the receiver. JGroups delivers
+ * the parts. If JGroups loses its connection state, unacknowledged parts are resent.
  */
 final class Outbox {
   private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
@@ -29,12 +28,12 @@ final class Outbox {
   private final long limit;
   private final Deque<byte[]> waiting = new ArrayDeque<>();
 
-  /** Messages without a place in the order of the others. */
+  /** Urgent messages, which may overtake those in {@link #waiting}. */
   private final Deque<byte[]> between = new ArrayDeque<>();
 
   private boolean lastWasBetween;
 
-  /** Frames sent and not taken; the newest has number {@code next - 1}. */
+  /** Unacknowledged frames. The latest has the number {@code next - 1}. */
   private final Deque<byte[]> underWay = new ArrayDeque<>();
 
   private long waitingBytes;
@@ -47,10 +46,10 @@ final class Outbox {
   private long stallNanos = STALL_NANOS;
 
   /**
-   * For one process.
+   * Creates the queue for one process.
    *
-   * @param epochs gives a greater number at each call
-   * @param limit most bytes that may wait
+   * @param epochs returns a greater number at each call
+   * @param limit the maximum number of queued bytes
    */
   Outbox(String peer, Consumer<byte[]> out, IntSupplier epochs, long limit) {
     this.peer = peer;
@@ -60,12 +59,12 @@ final class Outbox {
     this.epoch = epochs.getAsInt();
   }
 
-  /** Takes a message unless too much waits already. */
+  /** Queues a message. Returns false if the queue is full. */
   synchronized boolean offer(byte[] message, long nowNanos) {
     return offer(message, waiting, nowNanos);
   }
 
-  /** As {@link #offer}, but the message waits for one of the others at most, not for all. */
+  /** Like {@link #offer}, but uses the urgent queue, which alternates with the ordinary one. */
   synchronized boolean offerBetween(byte[] message, long nowNanos) {
     return offer(message, between, nowNanos);
   }
@@ -83,7 +82,7 @@ final class Outbox {
     return true;
   }
 
-  /** The peer says how far it came. */
+  /** Handles an acknowledgment from the peer. */
   synchronized void taken(StreamFrame.Taken taken, long nowNanos) {
     if (taken.epoch() != epoch) {
       return;
@@ -102,7 +101,7 @@ final class Outbox {
     pump();
   }
 
-  /** Sends again what should long have been taken by a peer that is alive. */
+  /** Resends the frames in flight if their acknowledgment is overdue. */
   synchronized void resendIfStalled(long nowNanos) {
     if (underWay.isEmpty() || nowNanos - progressNanos < stallNanos) {
       return;
@@ -122,7 +121,7 @@ final class Outbox {
     return dropped;
   }
 
-  /** Bytes of messages of which not every part is under way yet. */
+  /** The total size of the messages that are not yet completely sent. */
   synchronized long backlog() {
     return waitingBytes;
   }
@@ -143,7 +142,7 @@ final class Outbox {
     }
   }
 
-  /** In turns, so that neither kind holds up the other, however much there is of it. */
+  /** Alternates between the two queues, so that neither can starve the other. */
   private byte @Nullable [] takeTurns() {
     lastWasBetween = waiting.isEmpty() || (!lastWasBetween && !between.isEmpty());
     return (lastWasBetween ? between : waiting).pollFirst();

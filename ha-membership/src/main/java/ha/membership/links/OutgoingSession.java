@@ -8,9 +8,9 @@ import javax.crypto.spec.GCMParameterSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Seals our datagrams. A pair of salt and counter is never used twice: after a pause or a jump of
- * the clock (the machine may have been restored from a snapshot, with salt and counter) a new
- * session begins. Callers hold the sender's lock.
+ * Encrypts outgoing packets. A combination of salt and counter must never be reused. A new session
+ * therefore starts after a pause or a clock jump, because a VM snapshot may have restored both
+ * values. Callers hold the sender's lock.
  */
 final class OutgoingSession {
   private static final long PAUSE_NANOS = 3_000_000_000L;
@@ -55,7 +55,7 @@ final class OutgoingSession {
     salt = drawn;
   }
 
-  /** Of the datagram that was sealed last. */
+  /** The counter of the last encrypted packet. */
   long lastCounter() {
     return counter - 1;
   }
@@ -64,7 +64,7 @@ final class OutgoingSession {
     return salt;
   }
 
-  /** Whether {@code other} names a session of this process, present or past. */
+  /** Whether {@code other} identifies the current session or a recent one of this process. */
   boolean isOurs(Salt other) {
     if (salt.equals(other)) {
       return true;
@@ -75,9 +75,9 @@ final class OutgoingSession {
   }
 
   /**
-   * Seals type and body into {@code out}; for all that have the cluster's key if there is no pair.
+   * Encrypts the type and body into {@code out}. Uses only the cluster key if {@code pair} is null.
    *
-   * @return length of the datagram
+   * @return the packet length
    */
   int seal(@Nullable PairSecret pair, byte type, byte[] body, int offset, int length, byte[] out) {
     renewAfterPause(System.nanoTime(), System.currentTimeMillis());
@@ -101,7 +101,7 @@ final class OutgoingSession {
     }
   }
 
-  /** Begins a new session if the clocks say that something happened to this process. */
+  /** Starts a new session after a pause or a clock jump. */
   void renewAfterPause(long nanos, long millis) {
     long passed = nanos - lastNanos;
     long drift = millis - lastMillis - passed / 1_000_000;

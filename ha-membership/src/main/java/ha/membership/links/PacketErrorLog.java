@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Owned by the wire's thread.
  */
 final class PacketErrorLog {
-  /** Causes, each counted for itself, and what is said of them. */
+  /** The causes and their log messages. Each cause is counted separately. */
   enum Cause {
     WRONG_KEY(
         "packets from %s are encrypted with a key that this node does not have; copy the key file"
@@ -47,7 +47,7 @@ final class PacketErrorLog {
       this.sentence = sentence;
     }
 
-    /** Made only if it is said: in a flood hardly any is. */
+    /** Formats lazily, because most messages are suppressed during a flood. */
     Supplier<String> sentence(InetSocketAddress source, Object... details) {
       return () ->
           sentence.formatted(
@@ -55,7 +55,7 @@ final class PacketErrorLog {
     }
   }
 
-  /** {@code peer} is null for all that are no peers: of them there may be any number. */
+  /** All unknown senders share a null {@code peer}, which bounds the number of records. */
   private record Subject(Cause cause, @Nullable InetAddress peer) {}
 
   private static final class Said {
@@ -74,15 +74,15 @@ final class PacketErrorLog {
   private static final long SHORTEST_PAUSE = Duration.ofSeconds(10).toNanos();
   private static final long LONGEST_PAUSE = Duration.ofHours(1).toNanos();
 
-  /** What was not seen for so long has ended; it is news when it begins again. */
+  /** A cause that has not occurred for this long is logged as new when it recurs. */
   private static final long ENDED = Duration.ofMinutes(1).toNanos();
 
   private final Map<Subject, Said> records = new HashMap<>();
 
   /**
-   * Logs the sentence unless it was said of late; returns whether it did.
+   * Logs the message unless it was logged recently, and returns whether it did.
    *
-   * @param peer address of the peer that it is about; null if it is none's
+   * @param peer the sender's address; null if the sender is not a configured peer
    */
   boolean say(Cause cause, @Nullable InetAddress peer, long nowNanos, Supplier<String> sentence) {
     records.values().removeIf(said -> nowNanos - said.seenNanos > ENDED);

@@ -11,7 +11,7 @@ import java.util.Optional;
  * other links are recognized as duplicates.
  */
 final class PacketFragments {
-  /** Before the part itself: counter and length of the whole, and where in it the part begins. */
+  /** The header size: the original packet's counter and length, and the fragment's offset. */
   static final int HEADER = Long.BYTES + 2 * Integer.BYTES;
 
   private static final int MOST_OPEN = 64;
@@ -26,7 +26,7 @@ final class PacketFragments {
 
   private record Key(int link, long counter) {}
 
-  /** A datagram, while it is put together and after that. */
+  /** A partly or fully reassembled packet. */
   static final class Whole {
     final long counter;
 
@@ -43,10 +43,10 @@ final class PacketFragments {
   }
 
   /**
-   * Writes a piece of a datagram of this type and body into {@code out}.
+   * Writes one fragment of a packet into {@code out}.
    *
-   * @param begin place in type and body together
-   * @return its length, at most {@code room}
+   * @param begin the offset into the type byte followed by the body
+   * @return the fragment's length, at most {@code room}
    */
   static int cut(long counter, byte type, ByteBuffer body, int begin, int room, byte[] out) {
     int total = 1 + body.remaining();
@@ -61,9 +61,9 @@ final class PacketFragments {
   }
 
   /**
-   * Takes a piece, each of which comes once.
+   * Adds a fragment, and returns the packet if it is complete. The caller filters duplicates.
    *
-   * @param own counter of the piece itself; that of the whole is older
+   * @param own the fragment's counter, which must exceed the original packet's counter
    */
   Optional<Whole> add(int link, long own, byte[] bytes, int offset, int length) {
     if (length <= HEADER) {

@@ -19,23 +19,23 @@ import org.jspecify.annotations.Nullable;
  * the wire's thread.
  */
 final class PacketReceiver {
-  /** What becomes of a datagram. */
+  /** The result of validating a packet. */
   enum Verdict {
-    /** Authentic, of a proven session, first copy. */
+    /** The first copy of a valid packet from an authenticated session. */
     DELIVERED,
     /** Authentic but seen before: the other links' copies, and replays. */
     COPY,
-    /** Of a session that has not answered a challenge: a restart, or a replay of a dead one. */
+    /** The session has not answered a challenge. The peer has restarted, or this is a replay. */
     UNPROVEN,
-    /** Sealed with a key that this node does not have. */
+    /** Encrypted with a key that this node does not have. */
     UNKNOWN_KEY,
-    /** Of a known key, but changed or made up. */
+    /** The key ID is known, but authentication failed. */
     FORGED,
-    /** Not ours at all, or of another version. */
+    /** Not a valid packet of this protocol version. */
     MALFORMED,
-    /** Authentic, but of another cluster or of a node that is not configured. */
+    /** Authenticated, but from another cluster or from a node that is not configured. */
     FOREIGN,
-    /** Not looked at, because too many unknown sessions came at once. */
+    /** Dropped by the rate limit for unknown sessions. */
     SHED
   }
 
@@ -53,12 +53,12 @@ final class PacketReceiver {
   private final Cipher cipher = Sender.newCipher();
   private final byte[] plain = new byte[Datagram.LONGEST];
 
-  /** Unknown sessions cost work; a flood from elsewhere must not keep the configured peers out. */
+  /** New sessions are expensive. Peers have their own limit, so a flood cannot lock them out. */
   private final RateLimit peerSessions = new RateLimit(400);
 
   private final RateLimit strangeSessions = new RateLimit(100);
 
-  /** Two namesakes would answer each other for ever at full speed. */
+  /** Without a limit, two daemons with the same name would answer each other in a tight loop. */
   private final RateLimit namesakeAnswers = new RateLimit(10);
 
   private final Map<IncomingSession.Id, IncomingSession> proven = new HashMap<>();
@@ -104,10 +104,10 @@ final class PacketReceiver {
   }
 
   /**
-   * Where a datagram came in.
+   * Where a packet arrived.
    *
-   * @param answer whether to the socket that we send from. A firewall lets answers through where it
-   *     stops all else, so they say nothing of the link
+   * @param answer true if it arrived on the sending socket. Firewalls pass replies even when they
+   *     block other traffic, so such a packet does not show that the link works
    */
   record Origin(LocalLink link, InetSocketAddress source, boolean answer) {}
 
@@ -158,7 +158,7 @@ final class PacketReceiver {
     int opened = session.open(data, length, plain);
     if (opened < 1) {
       judged(Verdict.FORGED);
-      if (!paired || !unknown) { // Else it is for or by another key, and the cards say so.
+      if (!paired || !unknown) { // Otherwise key announcements report the node key mismatch.
         complain(Cause.FORGED, source, now);
       }
       return;
@@ -180,7 +180,7 @@ final class PacketReceiver {
     return complaints.say(cause, isPeers(source) ? source.getAddress() : null, now, sentence);
   }
 
-  /** An authentic datagram; type and body, {@code length} bytes, are in {@code plain}. */
+  /** A decrypted packet. Its type and body are the first {@code length} bytes of {@code plain}. */
   private record Opened(
       Origin origin, int sealed, IncomingSession session, long counter, int length, long now) {
     LocalLink link() {
@@ -191,7 +191,7 @@ final class PacketReceiver {
       return origin.source;
     }
 
-    /** It came over a link of this peer, as it should. */
+    /** Records the arrival on the peer's link, unless the packet came to the sending socket. */
     void cameFrom(Peer peer) {
       PeerLink path = peer.path(origin.link.index);
       if (path != null && !origin.answer) {
@@ -282,7 +282,7 @@ final class PacketReceiver {
     }
   }
 
-  /** The peer whose name a hello gives; if it is none, that is said. */
+  /** Returns the peer that the hello names. Reports other senders and returns null for them. */
   private @Nullable Peer named(Opened datagram, Hello hello) {
     NodeName name = hello.sender().name();
     InetSocketAddress source = datagram.source();
@@ -323,7 +323,7 @@ final class PacketReceiver {
     }
   }
 
-  /** Whether a hello is sealed as only that peer can, or as an older daemon does that may be it. */
+  /** Whether the hello uses the peer's pair secret, or is from an acceptable keyless daemon. */
   private boolean isOf(Peer peer, Opened datagram, Hello hello) {
     IncomingSession.Id id = datagram.session.id;
     return id.pair() == null
@@ -332,7 +332,7 @@ final class PacketReceiver {
         : id.pair() == peer.pair() && hello.sender().hasOwnAddress();
   }
 
-  /** A hello or a notice of a duplicate in a session that is not proven. */
+  /** Handles a hello or a duplicate notice in a session that has not completed the handshake. */
   private void stranger(Opened datagram, Hello hello) {
     Peer peer = named(datagram, hello);
     if (peer == null || !isOf(peer, datagram, hello)) {
@@ -363,8 +363,8 @@ final class PacketReceiver {
   }
 
   /**
-   * So that the other side can say what is wrong as well: of those that run already it hears only
-   * what names no cluster.
+   * Replies to a node of another cluster, so that it can report the mismatch too. Only handshake
+   * packets contain the cluster name.
    */
   private void answerForeigner(Opened datagram, Hello hello) {
     if (hello.answer() && datagram.session.mayAnswer(datagram.now)) {
@@ -391,7 +391,7 @@ final class PacketReceiver {
     }
   }
 
-  /** A hello in a proven session: the peer may not know us yet, or no longer. */
+  /** Handles a hello in an authenticated session. The peer's own handshake may be incomplete. */
   private void known(Peer peer, Opened datagram, Hello hello) {
     peer.challengedBy(hello, datagram.session.salt);
     if (hello.answer()) {
@@ -399,7 +399,7 @@ final class PacketReceiver {
     }
   }
 
-  /** Our own name in a session that is not ours: make sure that it lives, and tell it so. */
+  /** Handles a process that uses this node's name. A challenge rules out a replay. */
   private void namesake(Opened datagram, Hello hello) {
     judged(Verdict.FOREIGN);
     Salt ours = wire.sender().salt();
@@ -412,7 +412,7 @@ final class PacketReceiver {
     }
   }
 
-  /** To somebody who is no peer of ours; he is to answer if it holds a challenge. */
+  /** Replies to a sender that is not a peer, and requests an answer if there is a challenge. */
   private void reply(Opened datagram, Hello hello, Salt challenge) {
     boolean answer = !challenge.equals(Salt.NONE);
     Hello reply =

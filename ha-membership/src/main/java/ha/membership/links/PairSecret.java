@@ -4,13 +4,13 @@ import java.util.Optional;
 import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 
-/** What this node and one peer have in common and nobody else, and the sessions' keys from it. */
+/** The secret that only this node and one peer share, and the session keys derived from it. */
 final class PairSecret {
   final NodeKey theirs;
   private final NodeKey ours;
   private final SecretKey secret;
 
-  /** Of our newest session; under the sender's lock. */
+  /** The cached key of the current outgoing session. Guarded by the sender's lock. */
   private @Nullable SecretKey sealing;
 
   private Salt sealingSalt = Salt.NONE;
@@ -21,12 +21,12 @@ final class PairSecret {
     this.secret = secret;
   }
 
-  /** Empty if {@code theirs} is a key with which no secret can be had. */
+  /** Empty if {@code theirs} is not valid for key agreement. */
   static Optional<PairSecret> of(PrivateNodeKey own, NodeKey theirs) {
     return own.with(theirs).map(secret -> new PairSecret(own.shown(), theirs, secret));
   }
 
-  /** The key with which our session seals for the peer. */
+  /** The key that encrypts packets to the peer. */
   SecretKey sealing(KeyRing.Key root, Salt salt) {
     if (sealing == null || !salt.equals(sealingSalt)) {
       sealing = root.session(salt, secret, ours, theirs);
@@ -35,7 +35,7 @@ final class PairSecret {
     return sealing;
   }
 
-  /** The key with which a session of the peer seals for us. */
+  /** The key that decrypts packets from the peer. */
   SecretKey opening(KeyRing.Key root, Salt salt) {
     return root.session(salt, secret, theirs, ours);
   }

@@ -3,33 +3,33 @@ package ha.membership.links;
 import java.time.Duration;
 
 /**
- * Finds the longest datagram that a link carries, from probes and from what the peer says of them
- * (RFC 8899 has the idea). Nobody tells a sender that a tunnel or a switch drops long packets, so
- * only what has arrived is believed. Pure; sizes are bytes of UDP payload.
+ * Discovers the path MTU from probes and the peer's reports, in the style of RFC 8899. Tunnels and
+ * switches can drop large packets silently, so the search relies only on reported arrivals. It
+ * performs no I/O. Sizes are bytes of UDP payload.
  */
 final class PathSize {
-  /** Every path is taken to carry this much; IPv4 and IPv6 both ask for more. */
+  /** The size that every path is assumed to carry. IPv4 and IPv6 both require more. */
   static final int LEAST = 500;
 
-  /** Where 30 % is lost, all of them are once in 15,000 times. */
+  /** With 30% packet loss, the chance that all of these probes are lost is 1 in 15,000. */
   private static final int TRIES = 8;
 
-  /** What was narrow may have been mended. */
+  /** The interval for checking whether a reduced MTU has grown. */
   private static final long AGAIN_NANOS = Duration.ofSeconds(10).toNanos();
 
   private final int whole;
 
-  /** Has arrived; at the beginning it is taken to. */
+  /** The largest size known to arrive. Initially the maximum is assumed. */
   private int passes;
 
-  /** The least that is known not to arrive. */
+  /** The smallest size known to be dropped. */
   private int fails;
 
   private int trying;
   private int unanswered;
   private long againNanos;
 
-  /** {@code whole} is the longest datagram that is ever sent. */
+  /** {@code whole} is the maximum packet size. */
   PathSize(int whole, long nowNanos) {
     this.whole = whole;
     this.passes = whole;
@@ -38,7 +38,7 @@ final class PathSize {
     this.againNanos = nowNanos;
   }
 
-  /** The longest datagram to send. */
+  /** The current packet size limit. */
   int passes() {
     return passes;
   }
@@ -47,12 +47,12 @@ final class PathSize {
     return passes == whole;
   }
 
-  /** Whether it is known to the byte what a narrow path carries. */
+  /** Whether the path has a reduced MTU whose exact value is known. */
   boolean isMeasured() {
     return !isWhole() && fails == passes + 1;
   }
 
-  /** Whether probes are to follow each other quickly. */
+  /** Whether a search is in progress, which needs more frequent probes. */
   boolean isSearching() {
     return trying != passes || unanswered > 1;
   }
@@ -68,7 +68,7 @@ final class PathSize {
     return trying;
   }
 
-  /** The peer says how long the longest datagram was that arrived of late. */
+  /** Handles the peer's report of the largest packet that it received recently. */
   void arrived(int longest) {
     if (longest >= trying) {
       passes = Math.min(longest, whole);
@@ -83,7 +83,7 @@ final class PathSize {
     unanswered = 0;
   }
 
-  /** Nothing arrives, of whatever size: that says nothing of sizes. */
+  /** Discards unanswered probes while the link is down, because size did not cause their loss. */
   void silent() {
     unanswered = 0;
   }

@@ -6,14 +6,14 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What gets through one link to one peer, and what does not: judged from what came of the peer, and
- * from what it says of ours. Any thread may ask; no clock but the caller's.
+ * Tracks the working directions, packet loss and MTU of one link to one peer, from incoming packets
+ * and the peer's reports. Thread-safe. The caller supplies the time.
  */
 final class PathState {
-  /** Both ends say something several times a second, and what came at least once. */
+  /** Both ends send several packets and at least one report per second. */
   private static final long RECENT_NANOS = Duration.ofMillis(1500).toNanos();
 
-  /** A daemon that begins, or stumbles, answers later than it speaks. */
+  /** A starting or stalled daemon may send packets for a while before it replies to any. */
   private static final long GRACE_NANOS = Duration.ofSeconds(4).toNanos();
 
   private static final long MEMORY_NANOS = Duration.ofSeconds(2).toNanos();
@@ -31,7 +31,7 @@ final class PathState {
   private int longestBefore;
   private long longestSince;
 
-  /** Whether the peer puts pieces together again. */
+  /** Whether the peer sends reports, which implies that it can reassemble fragments. */
   private volatile boolean told;
 
   private volatile int carries = Integer.MAX_VALUE;
@@ -42,19 +42,19 @@ final class PathState {
   private int lostPercent;
   private int lostBefore;
 
-  /** {@code whole} is the longest datagram that is ever sent to a peer that takes pieces. */
+  /** {@code whole} is the maximum packet size for a peer that supports fragments. */
   PathState(int whole, long nowNanos) {
     size = new PathSize(whole, nowNanos);
     arrivedNanos = nowNanos - GRACE_NANOS;
     reachedNanos = arrivedNanos;
   }
 
-  /** Both ends say something only every so many ticks, and all patience is longer by as much. */
+  /** Scales the timeouts for a link that is serviced only once per {@code ticks} ticks. */
   synchronized void lookedAfterEvery(int ticks) {
     slower = ticks;
   }
 
-  /** Something authentic of the peer came over this link, proven or not. */
+  /** Records a valid packet from the peer, even if the handshake is incomplete. */
   synchronized void arrived(int length, InetSocketAddress from, long nowNanos) {
     if (nowNanos - arrivedNanos > slower * RECENT_NANOS) {
       arrivingSince = nowNanos;
@@ -69,17 +69,17 @@ final class PathState {
     longestNow = Math.max(longestNow, length);
   }
 
-  /** The longest datagram that came of late. */
+  /** The size of the largest recently received packet. */
   synchronized int longest() {
     return Math.max(longestNow, longestBefore);
   }
 
-  /** Where the newest datagram came from; null before the first. */
+  /** Where the latest packet came from; null before the first. */
   synchronized @Nullable InetSocketAddress source() {
     return source;
   }
 
-  /** The peer has answered something that went over this link. */
+  /** Records that the peer answered a packet sent over this link. */
   synchronized void reached(long nowNanos) {
     reachedNanos = nowNanos;
   }
@@ -92,15 +92,15 @@ final class PathState {
   }
 
   /**
-   * The peer says what came of ours.
+   * Handles the peer's report of received packets.
    *
-   * @param sent how many went over this link so far
+   * @param sent the total number of packets sent over this link
    */
   synchronized void told(LinkReport.Entry entry, long sent, long nowNanos) {
     if (received < 0 || entry.received() < received) {
       measureFrom(entry.received(), sent, nowNanos);
     }
-    // Receipts come over each link: most say nothing new, which is no silence yet.
+    // Reports arrive over every link, so an unchanged count does not indicate a loss.
     if (entry.received() > Math.max(0, received)) {
       reachedNanos = nowNanos;
       size.arrived(entry.longest());
@@ -124,12 +124,12 @@ final class PathState {
     lossSince = nowNanos;
   }
 
-  /** Longest datagram that may be sent in one piece. */
+  /** The largest packet that may be sent without fragmentation. */
   int carries() {
     return carries;
   }
 
-  /** Whether it is known of what length on datagrams get lost. */
+  /** Whether a reduced MTU has been measured. */
   synchronized boolean isNarrow() {
     return told && size.isMeasured();
   }
@@ -146,7 +146,7 @@ final class PathState {
     return size.probe(nowNanos);
   }
 
-  /** Share of ours that was lost; what happens once, as in a burst, does not count. */
+  /** The outgoing loss rate. Uses the lower of two samples to ignore a single burst. */
   synchronized int lostPercent() {
     return Math.min(lostPercent, lostBefore);
   }
@@ -164,7 +164,7 @@ final class PathState {
     return arrives ? Way.BOTH : Way.NONE;
   }
 
-  /** Whether datagrams of any length pass both ways, and none is known to be lost. */
+  /** Whether packets of any length pass both ways, and none is known to be lost. */
   synchronized boolean isBeyondDoubt(long nowNanos) {
     return told
         && size.isWhole()

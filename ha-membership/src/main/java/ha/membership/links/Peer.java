@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A configured peer: its paths, its proven session if there is one, our challenge to it. */
+/** A configured peer, with its links, authenticated session and handshake state. */
 final class Peer {
   private static final long CHALLENGE_NANOS = 10_000_000_000L;
 
@@ -30,13 +30,13 @@ final class Peer {
 
   private Salt theirSession = Salt.NONE;
 
-  /** The session of ours that the peer says it takes. */
+  /** The local session that the peer reports as accepted. */
   private Salt knownToPeer = Salt.NONE;
 
-  /** Whether the process was reported gone and not heard since. */
+  /** Whether the process was reported as gone and has sent nothing since. */
   boolean reportedGone;
 
-  /** {@code longest} is that of the datagrams that the wire sends in one piece. */
+  /** {@code longest} is the maximum size of an unfragmented packet. */
   Peer(NodeName name, List<InetSocketAddress> own, List<InetSocketAddress> links, int longest) {
     this.name = name;
     this.tag = Datagram.nodeTag(name);
@@ -49,12 +49,12 @@ final class Peer {
     paths = List.copyOf(made);
   }
 
-  /** The process that is alive behind the name, as far as we know; null before the first one. */
+  /** The peer's last authenticated process; null if there is none. */
   @Nullable PeerIdentity identity() {
     return identity;
   }
 
-  /** What seals between it and us; null while it has shown no key of its own. */
+  /** The secret shared with the peer; null while its node key is unknown. */
   @Nullable PairSecret pair() {
     return pair;
   }
@@ -63,14 +63,14 @@ final class Peer {
     return Optional.ofNullable(pair).map(with -> with.theirs);
   }
 
-  /** The key with which a process has proved this name. */
+  /** The node key with which the peer has authenticated. */
   Optional<NodeKey> provenKey() {
     PairSecret with = pair;
-    // The identity goes before another pair comes, so this one is not that of a former pair.
+    // pairedBy clears the identity first, so it cannot belong to an earlier pair secret.
     return identity == null ? Optional.empty() : Optional.ofNullable(with).map(p -> p.theirs);
   }
 
-  /** Another key stands for the name: nothing counts that was proven before. */
+  /** Changes the peer's key and invalidates its authentication. */
   void pairedBy(@Nullable PairSecret next) {
     identity = null;
     session = null;
@@ -78,12 +78,12 @@ final class Peer {
     pair = next;
   }
 
-  /** When something came last; before that, since when we listen. */
+  /** When the last packet arrived. Initially the time at which this peer was added. */
   long heardNanos() {
     return heardNanos;
   }
 
-  /** The proven session, or null. Only for the wire's thread, as is all below. */
+  /** The authenticated session, or null. This and the methods below are for the wire's thread. */
   @Nullable IncomingSession session() {
     return session;
   }
@@ -96,7 +96,7 @@ final class Peer {
     heard(nowNanos);
   }
 
-  /** The host behind this path said that the port is closed. */
+  /** Records a "port unreachable" reply on this link. */
   void unreachable(PeerLink path) {
     if (path.heardInSession()) {
       gone.unreachable(System.nanoTime());
@@ -109,7 +109,7 @@ final class Peer {
     reportedGone = false;
   }
 
-  /** Our challenge to the peer; drawn anew after use and after a while. */
+  /** The challenge for the peer. It is regenerated after use or expiry. */
   Salt challenge(long nowNanos) {
     if (challenge.equals(Salt.NONE) || nowNanos - challengedNanos > CHALLENGE_NANOS) {
       challenge = Salt.draw();
@@ -131,34 +131,32 @@ final class Peer {
     knownToPeer = hello.known();
   }
 
-  /** Whether each takes the other's datagrams. */
+  /** Whether the handshake is complete in both directions. */
   boolean isAcquainted(Salt ownSession) {
     return session != null && knownToPeer.equals(ownSession);
   }
 
-  /** Whether nothing came for longer than that. */
   boolean isSilent(long nowNanos, long timeoutNanos) {
     return nowNanos - heardNanos > timeoutNanos;
   }
 
-  /** Whether it speaks where it does not hear: a firewall says "closed" of a port in use, too. */
+  /** Whether a link works only inbound. A firewall may then report an open port as closed. */
   boolean isDeaf(long nowNanos) {
     return paths.stream().anyMatch(path -> path.state.way(nowNanos) == Way.ONLY_THEIRS);
   }
 
-  /** What came of the peer over each link. */
+  /** Builds the report of packets received from the peer on each link. */
   LinkReport receipt() {
     return new LinkReport(paths.stream().map(PeerLink::receipt).toList());
   }
 
-  /** The peer says what came of ours. */
+  /** Handles the peer's report of received packets. */
   void told(LinkReport receipt, long nowNanos) {
     for (int i = 0; i < Math.min(paths.size(), receipt.links().size()); i++) {
       paths.get(i).told(receipt.links().get(i), nowNanos);
     }
   }
 
-  /** What to tell the peer now. */
   Hello hello(String cluster, PeerIdentity self, Salt ownSession, long nowNanos) {
     IncomingSession proven = session;
     return new Hello(

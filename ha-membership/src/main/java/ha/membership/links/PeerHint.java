@@ -4,29 +4,27 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 import java.net.InetSocketAddress;
 
-/**
- * What the links believe about a peer. Never a proof: no hint alone may start or fence anything.
- */
+/** An observation about a peer. A hint alone must never cause a resource start or a fence. */
 public sealed interface PeerHint {
   /**
-   * The peer's host answers that nobody listens on its port, at least twice over 100 ms, and
-   * nothing was heard from it since: the process is gone, the host is not.
+   * The peer's host repeatedly reports a closed port, and no packet has arrived since. The daemon
+   * has probably exited while the host is still running.
    */
   record ProcessGone(NodeName peer, Incarnation incarnation) implements PeerHint {}
 
-  /** Nothing came over this link from the peer for the link timeout. */
+  /** No packet from the peer arrived on this link within the link timeout. */
   record LinkDown(NodeName peer, int link) implements PeerHint {}
 
-  /** The peer was heard over this link, for the first time or again. */
+  /** A packet from the peer arrived on a link that was down. */
   record LinkUp(NodeName peer, int link) implements PeerHint {}
 
-  /** Another living process claims a node name that is in use: ours, or that of a known peer. */
+  /** Another running process uses the name of this node or of a connected peer. */
   record DuplicateName(NodeName name, InetSocketAddress address) implements PeerHint {}
 
-  /** The peer refuses this process because it hears another one with this node's name. */
+  /** The peer refuses this process because it is connected to another one with this node's name. */
   record RefusedAsDuplicate(NodeName peer) implements PeerHint {}
 
-  /** Datagrams sealed with a key that this node does not have. */
+  /** Packets are encrypted with a key that this node does not have. */
   record WrongKey(InetSocketAddress address) implements PeerHint {}
 
   /** A node of another cluster, with the same key, sends to us. */

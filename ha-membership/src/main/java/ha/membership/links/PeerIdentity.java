@@ -5,19 +5,17 @@ import ha.model.NodeName;
 import org.jgroups.util.UUID;
 
 /**
- * Who is at the other end of a session.
+ * The process at the other end of a session.
  *
- * @param address the process's address in the message layer, drawn at its start
+ * @param address its JGroups address, generated at startup
  */
 record PeerIdentity(NodeName name, Incarnation incarnation, UUID address) {
-  /**
-   * Of a process that begins. Half of its address follows from its name, so it is nobody else's.
-   */
+  /** Creates an identity. Half of the address is a hash of the name, which ties it to the node. */
   static PeerIdentity draw(NodeName name, Incarnation incarnation) {
     return new PeerIdentity(name, incarnation, new UUID(half(name), Salt.draw().low()));
   }
 
-  /** Whether the address was drawn so; those of older daemons are random. */
+  /** Whether the address matches the name. Older daemons use fully random addresses. */
   boolean hasOwnAddress() {
     return address.getMostSignificantBits() == half(name);
   }

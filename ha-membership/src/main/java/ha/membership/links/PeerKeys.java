@@ -12,12 +12,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which key a peer's name stands for. One that is <em>known</em> stands, whatever anybody says. Of
- * any other peer the key is taken that it shows, or none from an older daemon, unless another
- * process is heard under that name. Owned by the wire's thread.
+ * Maps peer names to node keys. No packet can override a pinned key. For any other peer, the key
+ * that it presents is accepted (an older daemon presents none), unless another process is connected
+ * under that name. Owned by the wire's thread.
  */
 final class PeerKeys {
-  /** Cards come five times a second while two do not talk. */
+  /** How long a mismatch is reported. Disconnected peers announce keys five times per second. */
   private static final long LASTS_NANOS = Duration.ofSeconds(5).toNanos();
 
   private final Wire wire;
@@ -38,13 +38,13 @@ final class PeerKeys {
     this.silenceNanos = config.tuning().linkTimeout().toNanos();
   }
 
-  /** From now on these peers are heard with these keys only. */
+  /** Pins the node keys. These peers are accepted only with the given keys. */
   void know(Map<NodeName, NodeKey> keys) {
     known = keys;
     wire.peers().values().forEach(this::recognise);
   }
 
-  /** Gives a peer the key that it is known by, if there is one. */
+  /** Applies the peer's pinned key, if it has one. */
   void recognise(Peer peer) {
     NodeKey key = known.get(peer.name);
     if (key != null && !peer.key().equals(Optional.of(key))) {
@@ -58,7 +58,7 @@ final class PeerKeys {
     troubles.remove(peer.name);
   }
 
-  /** Of the peer whose name has this tag. */
+  /** The secret shared with the peer whose name has this hash. */
   @Nullable PairSecret pairOf(int tag) {
     for (Peer peer : wire.peers().values()) {
       if (peer.tag == tag) {
@@ -68,7 +68,7 @@ final class PeerKeys {
     return null;
   }
 
-  /** What goes before a hello to the peer. */
+  /** Builds the key announcement that precedes a hello. */
   KeyAnnouncement cardFor(Peer peer, String cluster, PeerIdentity process) {
     Salt none = Salt.NONE;
     return new KeyAnnouncement(
@@ -76,9 +76,9 @@ final class PeerKeys {
   }
 
   /**
-   * Somebody gives the peer's name and shows this key, or none.
+   * Checks the key, if any, that a process presents under the peer's name.
    *
-   * @return whether that is the peer's key now
+   * @return whether it is accepted as the peer's key
    */
   boolean takes(Peer peer, Optional<NodeKey> shown, InetSocketAddress from, long now) {
     boolean isKnown = known.containsKey(peer.name);
@@ -102,7 +102,7 @@ final class PeerKeys {
     return false;
   }
 
-  /** Whether the card's sender seals for this node's key. */
+  /** Whether the sender expects the key that this node actually has. */
   boolean isWelcome(Peer peer, KeyAnnouncement card, long now) {
     boolean welcome = card.expected().equals(Optional.of(own.shown()));
     if (!welcome && card.expected().isPresent() && !isHeard(peer, now)) {
@@ -115,12 +115,12 @@ final class PeerKeys {
     return peer.session() != null && !peer.isSilent(now, silenceNanos);
   }
 
-  /** The peer has proved itself. */
+  /** Clears the peer's key mismatch after a successful handshake. */
   void proven(Peer peer) {
     troubles.remove(peer.name);
   }
 
-  /** What is wrong at present, by peer. Any thread may ask. */
+  /** The current key mismatches, by peer. Any thread may call this. */
   SortedMap<NodeName, KeyMismatch> troubles(long now) {
     SortedMap<NodeName, KeyMismatch> present = new TreeMap<>();
     troubles.forEach((name, seen) -> {

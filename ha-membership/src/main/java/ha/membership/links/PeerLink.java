@@ -18,9 +18,9 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One link to one peer. Sends from a connected socket of its own, because only such a socket is
- * told that the peer's port is closed; never blocks, because a blocking send stalls for seconds on
- * a dead link and holds up the good ones.
+ * One link to one peer. It sends from its own connected socket, because only connected sockets
+ * receive "port unreachable" errors. The socket is nonblocking, because a blocking send on a dead
+ * link would delay the working links for seconds.
  */
 final class PeerLink {
   private static final int SEND_BUFFER = 1 << 20;
@@ -68,7 +68,7 @@ final class PeerLink {
     }
   }
 
-  /** Sends without waiting; returns whether the peer's host said that its port is closed. */
+  /** Sends without waiting; returns whether the peer's host reported that its port is closed. */
   boolean send(ByteBuffer datagram) {
     DatagramChannel open = channel;
     boolean closed = false;
@@ -79,24 +79,24 @@ final class PeerLink {
         }
         break;
       } catch (PortUnreachableException e) {
-        // tells of an earlier datagram; this one was not sent
+        // The error refers to an earlier packet. This packet was not sent, so retry.
         closed = true;
       } catch (ClosedChannelException e) {
         channel = null;
         break;
       } catch (IOException e) {
-        // may be news of an earlier one as well, such as that a router wants shorter packets
+        // This may also refer to an earlier packet, for example "fragmentation needed".
       }
     }
     return closed;
   }
 
   /**
-   * Reads one datagram that came to the sending socket: an answer of somebody who does not know our
-   * link, or nothing but the news that the peer's port is closed.
+   * Reads one packet from the sending socket. A process replies there if it does not know or cannot
+   * reach this node's listening address.
    *
-   * @return whether there was one
-   * @throws PortUnreachableException if the peer's host said that the port is closed
+   * @return whether a packet was read
+   * @throws PortUnreachableException if the peer's host reported that the port is closed
    */
   boolean receive(ByteBuffer into) throws PortUnreachableException {
     DatagramChannel open = channel;
@@ -109,7 +109,7 @@ final class PeerLink {
     }
   }
 
-  /** Something authentic and new came over this link. Returns whether the link was down before. */
+  /** Records a new authenticated packet. Returns true if the link was down. */
   boolean heard(long nowNanos) {
     received.increment();
     heardNanos = nowNanos;
@@ -120,23 +120,23 @@ final class PeerLink {
     return !was;
   }
 
-  /** A new session of the peer begins; the link still has to prove itself for it. */
+  /** Resets the link for a new session of the peer. */
   void begin() {
     heardInSession = false;
     state.begin();
   }
 
-  /** Whether the present session was ever heard here, so that a closed port tells something. */
+  /** Whether the current session has used this link. Only then is a closed port significant. */
   boolean heardInSession() {
     return heardInSession;
   }
 
-  /** Returns the time since the peer was last heard here, or zero if it never was. */
+  /** The time since the peer's last packet on this link, or zero if there was none. */
   long silenceNanos(long nowNanos) {
     return everHeard ? nowNanos - heardNanos : 0;
   }
 
-  /** Whether the link was up and now counts as down. */
+  /** Marks the link as down if it has timed out. Returns true on that transition. */
   boolean expired(long nowNanos, long timeoutNanos) {
     if (up && nowNanos - heardNanos > timeoutNanos) {
       up = false;
@@ -157,12 +157,12 @@ final class PeerLink {
     state.reached(nowNanos);
   }
 
-  /** What came of the peer over this link. */
+  /** Builds the report of packets received on this link. */
   LinkReport.Entry receipt() {
     return new LinkReport.Entry(received.sum(), state.longest());
   }
 
-  /** Whether anything went over it since it was last looked after. */
+  /** Whether a packet was sent since the last call of {@link #lookedAfter}. */
   boolean hasSentMeanwhile() {
     return sent.sum() > sentWhenLookedAfter;
   }
@@ -171,7 +171,7 @@ final class PeerLink {
     sentWhenLookedAfter = sent.sum();
   }
 
-  /** The peer says what came of ours. */
+  /** Handles the peer's report of received packets. */
   void told(LinkReport.Entry entry, long nowNanos) {
     state.told(entry, sent.sum(), nowNanos);
   }
@@ -191,7 +191,7 @@ final class PeerLink {
         state.lostPercent());
   }
 
-  /** Of IP and UDP. */
+  /** The size of the IP and UDP headers. */
   private int headers() {
     return (remote.getAddress() instanceof Inet6Address ? 40 : 20) + 8;
   }
@@ -207,7 +207,7 @@ final class PeerLink {
         channel.close();
       }
     } catch (IOException e) {
-      // nothing is lost with it
+      // A failed close of a UDP socket loses no data.
     }
   }
 }

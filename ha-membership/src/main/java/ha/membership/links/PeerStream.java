@@ -6,11 +6,11 @@ import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Messages to and from one process; a new life of the node gets a new stream. */
+/** The message stream to and from one process. A restarted peer gets a new stream. */
 final class PeerStream {
   private static final Logger LOG = LoggerFactory.getLogger(PeerStream.class);
 
-  /** Only a peer heard so short a time ago is worth sending to again. */
+  /** Messages are resent only if a packet from the peer arrived within this time. */
   private static final long ALIVE_NANOS = Duration.ofSeconds(1).toNanos();
 
   final PeerIdentity process;
@@ -38,11 +38,10 @@ final class PeerStream {
   }
 
   /**
-   * Sends again what JGroups lost.
+   * Sends pending acknowledgments, and resends parts that JGroups has lost.
    *
-   * @param delivering whether JGroups still tries to deliver something: more of the same would not
-   *     get through either
-   * @return whether the peer was silent for so long that all that waited for it was dropped
+   * @param delivering whether JGroups is still retransmitting, in which case resending is useless
+   * @return true if the queue was dropped because the peer was unreachable for too long
    */
   boolean tick(long nowNanos, long heardNanos, boolean delivering) {
     inbox.tick();

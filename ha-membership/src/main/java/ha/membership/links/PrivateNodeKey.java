@@ -16,9 +16,9 @@ import javax.crypto.KeyAgreement;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
-/** A node's own key, which never leaves it. With another's public half it gives their secret. */
+/** A node's private key, which never leaves the node. It is used to derive the pair secrets. */
 public final class PrivateNodeKey {
-  /** Its file in the state directory, which is neither copied to others nor in a backup. */
+  /** The file name in the state directory. The file is neither replicated nor backed up. */
   public static final String FILE = "node-key";
 
   private static final String CURVE = "X25519";
@@ -41,9 +41,9 @@ public final class PrivateNodeKey {
   }
 
   /**
-   * Of 32 random bytes.
+   * Creates a key from 32 random bytes.
    *
-   * @throws IllegalArgumentException if it has another length
+   * @throws IllegalArgumentException if the array has another length
    */
   public static PrivateNodeKey of(byte[] scalar) {
     if (scalar.length != NodeKey.BYTES) {
@@ -53,9 +53,9 @@ public final class PrivateNodeKey {
   }
 
   /**
-   * The key in a file; if there is none, a new one is written there, mode 0600.
+   * Reads the key file, or creates it with a new key and mode 0600.
    *
-   * @throws LinksException if the file is too open or damaged, or cannot be written
+   * @throws LinksException if the file is not private, is damaged, or cannot be written
    */
   public static PrivateNodeKey readOrMake(Path file) throws LinksException {
     try {
@@ -73,14 +73,14 @@ public final class PrivateNodeKey {
     }
   }
 
-  /** What others know this node by. */
+  /** The public key. */
   public NodeKey shown() {
     return shown;
   }
 
   /**
-   * What only this node and the owner of {@code other} can compute; it takes about a millisecond.
-   * Empty for a point of small order, with which anybody could.
+   * Computes the secret shared with the owner of {@code other}, in about a millisecond. Returns
+   * empty for a point of small order, which would make the secret predictable.
    */
   public Optional<SecretKey> with(NodeKey other) {
     byte[] little = other.bytes();

@@ -1,6 +1,6 @@
 package ha.membership.links;
 
-/** Allows so many a second, and as many at once. */
+/** A token bucket whose burst size equals its rate per second. */
 final class RateLimit {
   private final int perSecond;
   private double left;

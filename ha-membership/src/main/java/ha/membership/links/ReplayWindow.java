@@ -3,8 +3,8 @@ package ha.membership.links;
 import java.util.Arrays;
 
 /**
- * Which counters of a session were seen: every one up to a floor, and those marked in the window of
- * the newest 4096. Says yes once to each counter.
+ * Accepts each packet counter of a session at most once. It tracks the latest 4096 counters and
+ * rejects all older ones.
  */
 final class ReplayWindow {
   static final int SIZE = 4096;

@@ -3,11 +3,11 @@ package ha.membership.links;
 import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 
-/** 128 random bits: names a session, or challenges one. */
+/** 128 random bits, used as a session ID or a challenge. */
 record Salt(long high, long low) {
   static final int BYTES = 16;
 
-  /** Stands for "none"; never drawn. */
+  /** Represents an absent value. {@link #draw} never returns it. */
   static final Salt NONE = new Salt(0, 0);
 
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -21,7 +21,7 @@ record Salt(long high, long low) {
     return new Salt(BigEndian.longAt(bytes, offset), BigEndian.longAt(bytes, offset + Long.BYTES));
   }
 
-  // As a record's own, which takes its time: each datagram asks several times.
+  // Faster than the generated method, which matters because it runs several times per packet.
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof Salt that && high == that.high && low == that.low;

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Seals a datagram for each addressee and sends the same bytes over all its paths. Any thread may
- * call; one at a time is served, and none waits for the network.
+ * Encrypts a packet for each recipient and sends the same bytes over all of its links. Calls from
+ * different threads are serialized, and never block on the network.
  */
 final class Sender {
   private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
@@ -26,7 +26,7 @@ final class Sender {
   private final ByteBuffer packet = ByteBuffer.allocateDirect(Datagram.LONGEST);
   private final Runnable portClosed;
 
-  /** {@code portClosed} is called when a peer's host said that the peer's port is closed. */
+  /** {@code portClosed} is called when a peer's host reports that the peer's port is closed. */
   Sender(LinksConfig config, Runnable portClosed) {
     this.session =
         new OutgoingSession(
@@ -45,7 +45,7 @@ final class Sender {
     }
   }
 
-  /** Our session; it changes when a new one begins. */
+  /** The ID of the current outgoing session. */
   Salt salt() {
     return session.salt();
   }
@@ -58,7 +58,7 @@ final class Sender {
     session.renew(with);
   }
 
-  /** Sends to every path of the peers; in pieces where a path does not carry it as it is. */
+  /** Sends over all links to the peers, and fragments the packet where it exceeds the path MTU. */
   synchronized void send(byte type, byte[] body, int offset, int length, Collection<Peer> peers) {
     if (length > Datagram.LONGEST_BODY) {
       LOG.warn("dropped a packet of {} bytes; the maximum is {}", length, Datagram.LONGEST_BODY);
@@ -104,7 +104,7 @@ final class Sender {
     sendOn(peer, path);
   }
 
-  /** Sends to an address that is no configured peer's. */
+  /** Sends to an address other than a configured link address. */
   synchronized void send(
       @Nullable PairSecret pair,
       byte type,
@@ -118,7 +118,7 @@ final class Sender {
       seal(pair, type, body, 0, body.length);
       from.send(packet, to);
     } catch (IOException e) {
-      // whoever it was, he asks again
+      // The other side will retry.
     }
   }
 

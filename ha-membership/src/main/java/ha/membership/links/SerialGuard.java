@@ -4,9 +4,7 @@ import java.io.ObjectInputFilter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Forbids Java's object deserialization in the whole process: nothing here needs it, attacks do.
- */
+/** Disables Java object deserialization in the process, because it is an unused attack surface. */
 final class SerialGuard {
   private static final Logger LOG = LoggerFactory.getLogger(SerialGuard.class);
 

@@ -24,10 +24,10 @@ import org.jgroups.util.NameCache;
  * transit.
  */
 final class Stack implements AutoCloseable {
-  /** Clusters are told apart by the wire; a short name here saves bytes in every message. */
+  /** The wire already separates clusters. A short name saves bytes in every message. */
   private static final String CHANNEL = "ha";
 
-  /** What JGroups puts around a fragment, with room to spare. */
+  /** An upper bound for the JGroups headers of a fragment. */
   private static final int FRAGMENT_OVERHEAD = 150;
 
   static {
@@ -39,7 +39,7 @@ final class Stack implements AutoCloseable {
   private final FRAG4 fragmentation = new FRAG4();
   private final JChannel channel;
 
-  /** {@code receiver} is called on JGroups' threads; a message's array is used again after that. */
+  /** {@code receiver} runs on JGroups threads. The message's array is reused after it returns. */
   Stack(
       LinksConfig config,
       Wire wire,
@@ -75,7 +75,7 @@ final class Stack implements AutoCloseable {
     }
   }
 
-  /** Sends, reliably and in order; returns at once. */
+  /** Sends, reliably and in order; returns immediately. */
   void send(Address to, byte[] payload) {
     channel.down(new BytesMessage(to, payload));
   }
@@ -84,7 +84,7 @@ final class Stack implements AutoCloseable {
     transport.incoming(from, data, offset, length);
   }
 
-  /** Drops all that is kept for a process that is no more. */
+  /** Discards all connection state for a process. */
   void forget(Address process) {
     unicast.removeSendConnection(process);
     unicast.removeReceiveConnection(process);

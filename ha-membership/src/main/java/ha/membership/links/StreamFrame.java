@@ -3,12 +3,12 @@ package ha.membership.links;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** What two peers' streams say to each other. */
+/** A frame of a {@link PeerStream}. */
 sealed interface StreamFrame {
-  /** Most payload bytes of a part. */
+  /** The maximum payload of a part, in bytes. */
   int PART = 16 << 10;
 
-  /** In place of the total length, in parts that are not a message's first. */
+  /** Replaces the total length in all parts of a message except the first. */
   int LATER = -1;
 
   byte KIND_PART = 1;
@@ -17,16 +17,16 @@ sealed interface StreamFrame {
   int TAKEN_LENGTH = 1 + 4 + 8;
 
   /**
-   * Part of a message.
+   * A part of a message.
    *
-   * @param epoch life of the stream; a greater one begins anew
-   * @param number of the part in the stream, from 0
-   * @param total length of the message if this is its first part, else {@link #LATER}
-   * @param payload good only until the frame was taken
+   * @param epoch the stream's generation; a higher value restarts the stream
+   * @param number the zero-based sequence number in the stream
+   * @param total the message length in the first part, otherwise {@link #LATER}
+   * @param payload valid only while the frame is being processed
    */
   record Part(int epoch, long number, int total, ByteBuffer payload) implements StreamFrame {}
 
-  /** All parts before {@code next} were taken. */
+  /** Acknowledges all parts before {@code next}. */
   record Taken(int epoch, long next) implements StreamFrame {}
 
   static byte[] part(int epoch, long number, int total, byte[] message, int offset, int length) {
@@ -43,7 +43,7 @@ sealed interface StreamFrame {
     return ByteBuffer.allocate(TAKEN_LENGTH).put(KIND_TAKEN).putInt(epoch).putLong(next).array();
   }
 
-  /** Reads a frame; empty if it is none. */
+  /** Decodes a frame; empty if it is malformed. */
   static Optional<StreamFrame> decode(byte[] array, int offset, int length) {
     if (length == TAKEN_LENGTH && array[offset] == KIND_TAKEN) {
       return Optional.of(

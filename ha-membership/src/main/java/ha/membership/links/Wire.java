@@ -31,10 +31,10 @@ final class Wire implements AutoCloseable {
   private static final long TICK_NANOS = Duration.ofMillis(200).toNanos();
   private static final int TICKS_PER_SECOND = 5;
 
-  /** For so long a tick waits for a datagram that wakes the thread anyway. */
+  /** A tick may be delayed this long, so that it can share a wakeup with an incoming packet. */
   private static final long TICK_SLACK_NANOS = TICK_NANOS / 2;
 
-  /** Among many nodes the links to so many peers are looked after in a tick, in turns. */
+  /** In a large cluster, each tick services the links of this many peers, in rotation. */
   private static final int PEERS_PER_TICK = 2;
 
   private static final int DATAGRAMS_PER_TURN = 64;
@@ -115,7 +115,7 @@ final class Wire implements AutoCloseable {
     }
   }
 
-  /** The node whose addresses this machine has. */
+  /** The peer that is configured with an address of this host, if any. */
   private Optional<NodeName> whose() {
     return config.peers().entrySet().stream()
         .filter(peer -> peer.getValue().stream().anyMatch(LocalLink::isOfThisMachine))
@@ -153,13 +153,13 @@ final class Wire implements AutoCloseable {
     });
   }
 
-  /** Tells the peer who we are, with its challenge and ours. On the wire's thread. */
+  /** Sends a key announcement and a hello. Runs on the wire's thread. */
   void hello(Peer peer, long now) {
     sender.send(Datagram.CARD, cardTo(peer), peer);
     sender.send(Datagram.HELLO, helloTo(peer, now), peer);
   }
 
-  /** The same to where its own hello came from, if it seems to hear nothing else of us. */
+  /** If the link works only inbound, also sends the handshake to the peer's source address. */
   void helloBack(Peer peer, int link, long now) {
     PeerLink path = peer.path(link);
     if (path != null && path.state.way(now) == LinkStatus.Way.ONLY_THEIRS) {
@@ -176,7 +176,7 @@ final class Wire implements AutoCloseable {
     return peer.hello(config.cluster(), self, sender.salt(), now).encode();
   }
 
-  /** Something authentic and new came from the peer over this link. On the wire's thread. */
+  /** Records a new authenticated packet on this link. Runs on the wire's thread. */
   void heard(Peer peer, int link, long now) {
     peer.heard(now);
     PeerLink path = peer.path(link);
@@ -263,7 +263,7 @@ final class Wire implements AutoCloseable {
     };
   }
 
-  /** {@code answer}: it came to the socket that we send from, not to the one that is known. */
+  /** Processes a packet. {@code answer} is true if it arrived on a sending socket. */
   private void judge(LocalLink link, InetSocketAddress source, boolean answer) {
     int length = incoming.flip().remaining();
     incoming.get(datagram, 0, length);
@@ -288,9 +288,9 @@ final class Wire implements AutoCloseable {
   }
 
   /**
-   * Asks peers whose port seems closed again, and reports those that are gone.
+   * Probes peers whose port appears closed, and reports those that are gone.
    *
-   * @return nanoseconds until there is something to do again
+   * @return nanoseconds until the next call is due
    */
   private long watchProcesses(long now) {
     long wait = TICK_NANOS;
@@ -314,7 +314,7 @@ final class Wire implements AutoCloseable {
     return wait;
   }
 
-  /** So many ticks it takes until all peers had their turn. */
+  /** The number of ticks needed to service every peer once. */
   int turns() {
     return peers.size() < ClusterSettings.FEW_NODES
         ? 1
@@ -332,7 +332,7 @@ final class Wire implements AutoCloseable {
     int turns = turns();
     long place = ticks++;
     for (Peer peer : peers.values()) {
-      // Who is in the midst of greeting does not wait for its turn.
+      // A handshake in progress does not wait for the peer's turn.
       boolean turn = place % turns == 0;
       if (peer.isSilent(now, linkTimeoutNanos()) ? turn : !peer.isAcquainted(sender.salt())) {
         hello(peer, now);
@@ -361,13 +361,12 @@ final class Wire implements AutoCloseable {
   }
 
   /**
-   * Tells the peer what came of its datagrams, and tries what length ours may have. One that does
-   * not hear us, though we hear it, is told where its own datagrams came from: a firewall lets
-   * answers through.
+   * Sends a link report and probes the MTU. If the link works only inbound, the report also goes to
+   * the peer's source address, because firewalls pass replies.
    */
   private void tellWhatCame(Peer peer, PeerLink path, long now, boolean measure) {
     PathState state = path.state;
-    // Where beats show that the link is up and nothing is in doubt, the probe says enough.
+    // On a healthy link with heartbeat traffic, the report in the MTU probe is sufficient.
     boolean doubt = !path.hasSentMeanwhile() || !state.isBeyondDoubt(now);
     if (!doubt && !measure) {
       return;
@@ -388,7 +387,7 @@ final class Wire implements AutoCloseable {
     }
   }
 
-  /** Sends to where the peer's datagrams over this link come from. */
+  /** Sends to the source address of the peer's packets on this link. */
   private void answer(Peer peer, PeerLink path, byte type, byte[] body) {
     InetSocketAddress source = path.state.source();
     if (source != null) {
@@ -407,7 +406,7 @@ final class Wire implements AutoCloseable {
     openPaths();
   }
 
-  /** Says hello to those that we do not know, or that may not know us. */
+  /** Sends a hello to each peer whose handshake is incomplete. */
   private void greet(long now) {
     for (Peer peer : peers.values()) {
       if (!peer.isAcquainted(sender.salt())) {
@@ -416,7 +415,7 @@ final class Wire implements AutoCloseable {
     }
   }
 
-  /** Every daemon answers this, also one that sends no receipts. */
+  /** Every daemon answers pings, including older ones that send no link reports. */
   private void ping(Peer peer, PeerLink path) {
     long id = random.nextLong();
     path.pinged(id);

@@ -1,19 +1,19 @@
 package ha.membership.links;
 
-/** What the wire tells the floor above it; always on the wire's thread. */
+/** Callbacks from {@link Wire} to the layer above. They run on the wire's thread. */
 interface WireEvents {
-  /** A beat; the payload belongs to the callee. */
+  /** Receives a heartbeat. The callee may keep the payload. */
   void beat(PeerIdentity from, byte[] payload);
 
-  /** A datagram of the message layer; the array is used again after the call. */
+  /** Receives a packet for JGroups. The array is reused after the call. */
   void stack(Peer from, byte[] data, int offset, int length);
 
-  /** A process proved to be alive; either unknown so far, or in a new session. */
+  /** A new process, or a new session of a known process, has completed the handshake. */
   void proven(PeerIdentity process);
 
   /** See {@link PeerHint}. */
   void hint(PeerHint hint);
 
-  /** Five times a second. */
+  /** Called five times per second. */
   void tick(long nowNanos);
 }
