@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -207,15 +208,23 @@ final class DiskDevice implements FenceDevice {
 
   @Override
   public FenceResult status(Target target, Deadline deadline) {
-    boolean over =
+    FenceResult unknown =
+        FenceResult.read(PowerState.UNKNOWN, "this device cannot read the power state");
+    List<DiskMessage> due =
         waits.entrySet().stream()
-            .anyMatch(e ->
-                e.getKey().node().equals(target.node())
-                    && e.getKey().incarnation().equals(target.incarnation())
-                    && e.getValue().passed());
-    return over
-        ? FenceResult.read(PowerState.OFF, "reset by its watchdog")
-        : FenceResult.read(PowerState.UNKNOWN, "this device cannot read the power state");
+            .filter(wait -> wait.getValue().passed())
+            .map(Map.Entry::getKey)
+            .filter(sent ->
+                sent.node().equals(target.node())
+                    && sent.incarnation().equals(target.incarnation()))
+            .toList();
+    // The node may never have seen a message that was overwritten.
+    return answer(
+        () ->
+            !due.isEmpty() && due.contains(onDisk(deadline, disk -> disk.message(target.node())))
+                ? FenceResult.read(PowerState.OFF, "reset by its watchdog")
+                : unknown,
+        () -> false);
   }
 
   @Override

@@ -232,4 +232,15 @@ final class FenceDiskTest {
       disk.send(to, DiskMessage.Kind.RESET, life, "carol", AT, "test");
     }
   }
+
+  @Test
+  void messageThatWasClearedProvesNoReset() throws IOException {
+    try (DiskWatch _ = bobWatches()) {
+      assertThat(device.off(TARGET, Deadline.after(LONG)).cause()).isEqualTo(Cause.OFF_CONFIRMED);
+    }
+    try (FenceDisk disk = FenceDisk.open(path)) {
+      disk.send(BOB, DiskMessage.Kind.CLEAR, Incarnation.UNKNOWN, "root", Instant.EPOCH, "cleared");
+    }
+    assertThat(device.status(TARGET, Deadline.after(LONG)).off()).isFalse();
+  }
 }
