@@ -72,6 +72,11 @@ public interface ClusterView {
     return new TreeMap<>();
   }
 
+  /** Whether the resource is known to be in maintenance mode, so a monitor must change nothing. */
+  default boolean isUnmanaged(ResourceId resource) {
+    return false;
+  }
+
   /** Whether the nodes have reported a split brain of the resource. Returns immediately. */
   default boolean hasSplitBrain(ResourceId resource) {
     return false;

@@ -55,12 +55,13 @@ public record Replica(
    *
    * @param percent the share of the volume that is in sync
    * @param remaining an estimate; absent until the speed is known
+   * @param paused whether it waits for a retry after a read error
    */
-  public record Resync(int percent, Optional<Duration> remaining) {
+  public record Resync(int percent, Optional<Duration> remaining, boolean paused) {
     public String text() {
       return "resync "
           + percent
-          + "%"
+          + (paused ? "%, paused" : "%")
           + remaining.map(time -> ", about " + Elapsed.text(time) + " left").orElse("");
     }
   }
@@ -171,7 +172,10 @@ public record Replica(
         generation[1].equals(NONE) ? "" : generation[1],
         number(values, "resync")
             .map(percent ->
-                new Resync(percent, number(values, "resync-seconds").map(Duration::ofSeconds))),
+                new Resync(
+                    percent,
+                    number(values, "resync-seconds").map(Duration::ofSeconds),
+                    "RESYNC_PAUSED".equals(values.get("fault")))),
         values.getOrDefault("stalled", ""),
         values.containsKey("marked"),
         Stream.of(Staleness.values())

@@ -111,4 +111,51 @@ public interface ReplicaProblems {
       return true;
     }
   }
+
+  /** The source of a resynchronization could not be read. */
+  record ResyncPaused(ResourceId resource, NodeName node) implements ProblemKind {
+    @Override
+    public String text() {
+      return "the resynchronization of %s is paused, probably because of a bad sector on %s"
+          .formatted(resource, node);
+    }
+
+    @Override
+    public String next() {
+      return "the cluster retries it; until it completes, the volume has only one usable copy";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          Fix.run("journalctl", "-k").after("back up the data; then, on " + node + ", run"));
+    }
+  }
+
+  /** No replica may have every acknowledged write. */
+  record WritesLost(ResourceId resource) implements ProblemKind {
+    @Override
+    public String text() {
+      return resource
+          + " may have lost its last writes: the only complete disk failed during a"
+          + " resynchronization";
+    }
+
+    @Override
+    public String next() {
+      return "it is not promoted again until you accept the loss";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          Fix.hactl("drbd", "resolve", resource, "--keep", "NODE")
+              .after("reboot the node with that disk, and then run there"));
+    }
+
+    @Override
+    public boolean needsAction() {
+      return true;
+    }
+  }
 }

@@ -10,13 +10,16 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.AgentSettings;
+import ha.agents.ClusterView;
 import ha.agents.Operation;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.agents.drbd.DrbdAgent;
 import ha.model.MonoTime;
+import ha.model.NodeName;
 import ha.model.Term;
 import ha.model.definition.AgentRef;
+import ha.model.ledger.OutdatedCause;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.ResyncRates;
 import ha.storage.host.DrbdSettings;
@@ -63,6 +66,7 @@ final class RealDiskFaultsTest {
 
   private final TestLeader leader = new TestLeader();
   private final List<EmulatedHost> hosts = new ArrayList<>();
+  private final List<OutdatedCause> marks = new ArrayList<>();
   private EmulatedHost alice;
   private EmulatedHost bob;
   private DrbdAgent agent;
@@ -82,7 +86,20 @@ final class RealDiskFaultsTest {
     }
     String file = TestVolumes.file("web-format5.res");
     Files.writeString(system.resolve(FILE.substring(1)), file);
-    agent = new DrbdAgent(AgentSettings.nowhere(), system);
+    ClusterView cluster =
+        new ClusterView() {
+          @Override
+          public Facts facts() {
+            return Facts.UNKNOWN;
+          }
+
+          @Override
+          public Optional<String> markOutdated(String device, NodeName node, OutdatedCause cause) {
+            marks.add(cause);
+            return Optional.empty();
+          }
+        };
+    agent = new DrbdAgent(AgentSettings.nowhere().with(cluster), system);
     try (DatagramSocket one = new DatagramSocket(0, InetAddress.getLoopbackAddress());
         DatagramSocket two = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
       alice = new EmulatedHost("alice", 1, directory, one.getLocalPort(), two.getLocalPort());
@@ -152,6 +169,7 @@ final class RealDiskFaultsTest {
   @Order(4)
   void aRedundantVolumeDetachesItsDiskAndNeverReturnsToItsOldData() throws Exception {
     mapDisk(BAD_SECTOR);
+    assertThat(marks).isEmpty();
     startWrite(BAD_BLOCK, "only on bob");
     assertThat(requestSucceeded()).isTrue();
     awaitState("Diskless/UpToDate");
@@ -215,6 +233,7 @@ final class RealDiskFaultsTest {
     startWrite(BAD_BLOCK, "only on bob");
     recover();
     assertThat(monitor(1)).contains("may lack the last writes", "disk Diskless");
+    assertThat(marks).containsOnly(OutdatedCause.WRITES_LOST);
     mapDisk(GOOD);
     alice.must("drbdadm attach web");
     awaitState("PausedSyncS");

@@ -7,6 +7,7 @@ import ha.agents.AgentResult.Promoted;
 import ha.agents.ClusterView;
 import ha.agents.Operation;
 import ha.agents.drbd.LastCopy.LastCopyFault;
+import ha.model.ledger.OutdatedCause;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,7 +61,8 @@ final class BackingDisks {
     this.system = system;
   }
 
-  DiskReport check(AgentCall call, Drbd drbd, DrbdState state) throws InterruptedException {
+  DiskReport check(AgentCall call, Drbd drbd, DrbdState state, boolean mayRepair)
+      throws InterruptedException {
     WatchedDisk disk = disks.computeIfAbsent(state.resource(), _ -> new WatchedDisk());
     disk.minor = state.volumes().isEmpty() ? -1 : state.volumes().getFirst().minor();
     // Other operations are on the path of a failover, and probes also run in maintenance mode.
@@ -68,11 +70,15 @@ final class BackingDisks {
 
     if (statistics.isPresent()) {
       disk.stalls.sample(statistics.get(), call.clock().now());
-      if (ManagedDrbdFile.isManaged(read(ManagedDrbdFile.path(state.resource())))) {
+      if (mayRepair && ManagedDrbdFile.isManaged(read(ManagedDrbdFile.path(state.resource())))) {
         boolean outdated = cluster.outdatedReplicas(call.resource()).containsKey(call.node());
         disk.fault =
             disk.lastCopy.recover(
                 new DiskCommands(call, state.resource(), disk.minor), statistics.get(), outdated);
+        if (disk.fault.equals(Optional.of(LastCopyFault.MISSED_WRITES))) {
+          // The fault is reported again until the mark exists.
+          var _ = cluster.markOutdated(state.resource(), call.node(), OutdatedCause.WRITES_LOST);
+        }
       }
     }
     boolean busy = statistics.filter(now -> now.io().diskPending() > 0).isPresent();
@@ -107,6 +113,7 @@ final class BackingDisks {
     if (!role.find()) {
       return failure;
     }
+    ReplicaAttributes.onlyRoleKnown(call, resource, role.group(1));
     String reason =
         "drbdsetup does not respond, so the replication state is unknown; a disk of this node may"
             + " hang";

@@ -83,15 +83,18 @@ public final class DrbdAgent implements ResourceAgent {
         yield AgentResult.NOT_RUNNING;
       }
       case Found.There there -> {
-        BackingDisks.DiskReport disk = disks.check(call, drbd, there.state());
+        // A probe also runs while the whole cluster is in maintenance mode.
+        boolean mayRepair =
+            !call.interval().isZero()
+                && (there.state().isInSync() || !settings.cluster().isUnmanaged(call.resource()));
+        BackingDisks.DiskReport disk = disks.check(call, drbd, there.state(), mayRepair);
         String resync = resyncs.words(drbd, there.state(), call.clock().now());
         new ReplicaAttributes(call, drbd, facts).publish(there.state(), resync + disk.words());
         new TwoPrimaries(call, drbd).disallowIfUnused(there.state());
         writingAlone.see(call, drbd, facts, there.state());
         DrbdPeers peers = DrbdPeers.of(facts, call, drbd.configuration(there.state()));
         marks.update(there.state(), peers);
-        // Not in a probe, which also runs in maintenance mode.
-        if (!call.interval().isZero()) {
+        if (mayRepair) {
           // A metadata write to a hanging disk would block all DRBD commands on this node.
           if (!disk.busy()) {
             marks.outdateDisk(there.state(), peers);

@@ -25,9 +25,7 @@ final class LastCopy {
   /** A problem to report. Its name is the value of {@code fault} in the replica's attribute. */
   enum LastCopyFault {
     NO_DISK("no up-to-date disk is accessible"),
-    MISSED_WRITES(
-        "the disk failed during a resynchronization, and may lack the last writes; to accept that,"
-            + " restart the volume with 'hactl restart'"),
+    MISSED_WRITES("the disk failed during a resynchronization, and may lack the last writes"),
     RESYNC_PAUSED(
         "the resynchronization is paused and will be retried; check this node's kernel log for bad"
             + " sectors"),
@@ -72,17 +70,17 @@ final class LastCopy {
   /** The kernel also refuses a disk of another data generation than the Primary has last used. */
   private LastCopyFault attach(DiskCommands commands, DrbdStatistics state, MonoTime now)
       throws InterruptedException {
+    boolean resyncing = state.peerDisk().equals(DrbdState.INCONSISTENT);
     if (!commands.isAheadOfPeer()) {
       // This is no bad sector: the whole disk is missing or stale.
       wasMissing = true;
       attachedAt = Optional.empty();
-      if (!commands.refreshLogicalVolume() || !commands.isAheadOfPeer()) {
+      if (!resyncing && (!commands.refreshLogicalVolume() || !commands.isAheadOfPeer())) {
         return LastCopyFault.NO_DISK;
       }
     }
     // Even while suspended, DRBD acknowledges a write that has reached only an Inconsistent peer.
     // The log is rate-limited, so it proves nothing after a failure of the whole disk.
-    boolean resyncing = state.peerDisk().equals("Inconsistent");
     if (resyncing && (wasMissing || !commands.loggedNoWriteError())) {
       failWaitingRequests(commands);
       return LastCopyFault.MISSED_WRITES;

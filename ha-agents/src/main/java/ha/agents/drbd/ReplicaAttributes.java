@@ -31,6 +31,13 @@ record ReplicaAttributes(AgentCall call, Drbd drbd, Facts facts) {
     forgetState(call);
   }
 
+  static void onlyRoleKnown(AgentCall call, String resource, String role) {
+    call.attributes()
+        .set(
+            STATE + call.resource().base(),
+            Optional.of("resource=" + resource + " role=" + role + " disk=Unknown"));
+  }
+
   static void forgetState(AgentCall call) {
     call.attributes().set(STATE + call.resource().base(), Optional.empty());
     call.attributes().set(ReplicaEvidence.ownAttribute(call.resource()), Optional.empty());

@@ -30,6 +30,7 @@ final class DrbdCluster implements ClusterView {
 
   boolean hasLeader = true;
   boolean splitBrain;
+  boolean unmanaged;
 
   @Override
   public Facts facts() {
@@ -65,5 +66,10 @@ final class DrbdCluster implements ClusterView {
   @Override
   public boolean hasSplitBrain(ResourceId resource) {
     return splitBrain;
+  }
+
+  @Override
+  public boolean isUnmanaged(ResourceId resource) {
+    return unmanaged;
   }
 }

@@ -146,12 +146,15 @@ class ReplicaMarksTest {
   }
 
   @Test
-  void standAloneIsReconnectedExceptAfterASplitBrain() throws Exception {
+  void standAloneIsReconnectedExceptAfterASplitBrainOrInMaintenance() throws Exception {
     drbd.cut("StandAlone");
     cluster.splitBrain = true;
     run(Operation.MONITOR);
-    assertThat(drbd.asked).doesNotContain("drbdadm connect r0");
     cluster.splitBrain = false;
+    cluster.unmanaged = true;
+    run(Operation.MONITOR);
+    assertThat(drbd.asked).doesNotContain("drbdadm connect r0");
+    cluster.unmanaged = false;
     run(Operation.MONITOR);
     assertThat(drbd.asked).contains("drbdadm connect r0");
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import ha.api.ClusterStatus;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
+import ha.api.FencePeerRequest;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.api.OutageReport;
@@ -19,6 +20,8 @@ import ha.daemon.controller.event.CoreEvent;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.json.Json;
+import ha.model.ledger.OutdatedCause;
+import ha.model.ledger.ReplicaEvidence;
 import ha.model.outage.Outage;
 import ha.policy.Scheduler;
 import java.time.Duration;
@@ -218,5 +221,51 @@ final class ReplicaViewsTest {
     order(new Order.FenceConfirmOrder(BOB, "unplugged"));
     assertThat(ask(Endpoints.STATUS).errors())
         .anyMatch(p -> p.is(ReplicaProblems.AllReplicasMarked.class));
+  }
+
+  @Test
+  void lostWritesOutlastAResynchronizationUntilTheyAreAccepted() {
+    ResourceId disk = new ResourceId("web-disk");
+    startOn(ALICE);
+    for (OutdatedCause cause : List.of(OutdatedCause.WRITES_LOST, OutdatedCause.UNCLEAN_STOP)) {
+      bus.call(
+          ALICE,
+          Endpoints.FENCE_PEER,
+          "",
+          Json.text(
+              new FencePeerRequest(
+                  Optional.of("web-disk"),
+                  ALICE,
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.of(cause))));
+      pass(2);
+    }
+    var marks = bus.core(ALICE).situation().record().outdatedReplicas(disk);
+    bus.step(
+        ALICE,
+        new CoreEvent.AttributeSet(
+            ReplicaEvidence.ownAttribute(disk), Optional.of("" + marks.get(ALICE))));
+    bus.step(
+        BOB,
+        new CoreEvent.AttributeSet(
+            ReplicaEvidence.peersAttribute(disk), ReplicaEvidence.peersValue(marks)));
+    pass(5);
+    assertThat(ask(Endpoints.STATUS).errors())
+        .anyMatch(p -> p.is(ReplicaProblems.WritesLost.class));
+
+    order(new Order.ReplicaCurrentOrder(disk, ALICE, "checked"));
+    assertThat(ask(Endpoints.STATUS).errors()).isEmpty();
+  }
+
+  @Test
+  void aPausedResynchronizationIsAProblem() {
+    startOn(ALICE);
+    report(
+        ALICE,
+        "role=Primary disk=UpToDate peer=peer,Connected,Secondary,Inconsistent resync=27"
+            + " fault=RESYNC_PAUSED");
+    assertThat(ask(Endpoints.STATUS).errors())
+        .anyMatch(p -> p.is(ReplicaProblems.ResyncPaused.class));
   }
 }

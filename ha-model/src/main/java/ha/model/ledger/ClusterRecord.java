@@ -175,6 +175,15 @@ public record ClusterRecord(
     return epochs;
   }
 
+  /** Whether every replica of the resource may lack an acknowledged write. */
+  public boolean hasLostWrites(ResourceId resource) {
+    return overrides.stream()
+        .anyMatch(fact ->
+            fact.override() instanceof OperatorOverride.ReplicaBehind mark
+                && mark.resource().equals(resource)
+                && mark.writesLost().isPresent());
+  }
+
   /** How that operation failed on the node, if it did. */
   public Optional<FailureFact> failure(
       ResourceId resource, NodeName node, String operation, Duration interval) {

@@ -162,8 +162,19 @@ public sealed interface OperatorOverride {
    * promoted. The leader lifts the mark on {@link ReplicaEvidence} from both sides.
    *
    * @param epoch the log index at which the mark was last set
+   * @param writesLost present if no replica may have every write, so that only an administrator can
+   *     lift the marks of this resource
    */
-  record ReplicaBehind(ResourceId resource, NodeName node, long epoch) implements OperatorOverride {
+  record ReplicaBehind(
+      ResourceId resource,
+      NodeName node,
+      long epoch,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> writesLost)
+      implements OperatorOverride {
+    public ReplicaBehind(ResourceId resource, NodeName node, long epoch) {
+      this(resource, node, epoch, Optional.empty());
+    }
+
     /** The key of such an override. */
     public static String key(ResourceId resource, NodeName node) {
       return "replica-behind/" + resource + "/" + node;

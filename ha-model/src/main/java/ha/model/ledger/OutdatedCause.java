@@ -7,5 +7,7 @@ public enum OutdatedCause {
   /** The replica is connected, but its disk has failed or is still being resynchronized. */
   DISK_NOT_CURRENT,
   /** The replica's node crashed or its disk failed, so it cannot know about later writes. */
-  UNCLEAN_STOP
+  UNCLEAN_STOP,
+  /** The source of a resynchronization failed. The last writes may be on no complete replica. */
+  WRITES_LOST
 }

@@ -31,7 +31,8 @@ public record RestoredStorage(List<ManagedVolume> volumes, List<OverrideFact> ma
     List<LedgerEntry> entries = new ArrayList<>();
     for (OverrideFact fact : marks) {
       if (fact.override() instanceof ReplicaBehind old) {
-        ReplicaBehind mark = new ReplicaBehind(old.resource(), old.node(), last.index() + 1);
+        ReplicaBehind mark =
+            new ReplicaBehind(old.resource(), old.node(), last.index() + 1, old.writesLost());
         entries.add(new LedgerEntry.OverrideSet(fact.since(), mark, fact.author(), fact.reason()));
       }
     }

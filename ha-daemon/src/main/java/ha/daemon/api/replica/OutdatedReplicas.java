@@ -3,6 +3,7 @@ package ha.daemon.api.replica;
 import ha.api.ApiError.Kind;
 import ha.api.Order;
 import ha.api.Refusal;
+import ha.api.Replica;
 import ha.api.RequestError;
 import ha.daemon.api.view.ApiView;
 import ha.model.NodeName;
@@ -18,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -47,18 +49,19 @@ public record OutdatedReplicas(ApiView situation, Definitions definitions) {
       entries.add(new LedgerEntry.OverrideLifted(situation.at(), key, author, order.reason()));
     }
     long epoch = situation.record().position().index() + 1;
-    situation
-        .record()
-        .attributes()
-        .forEach((node, said) -> {
-          String state = said.getOrDefault(STATE + order.resource().base(), "");
-          boolean apart = !state.isEmpty() && !state.contains("role=Primary");
-          if (apart && !node.equals(order.node())) {
-            OperatorOverride behind = new ReplicaBehind(order.resource(), node, epoch);
-            entries.add(
-                new LedgerEntry.OverrideSet(situation.at(), behind, author, order.reason()));
-          }
-        });
+    // Renewing a mark also records that the loss of writes is accepted.
+    Set<NodeName> others =
+        new TreeSet<>(situation.record().outdatedReplicas(order.resource()).keySet());
+    var attributes = situation.record().attributes();
+    attributes.keySet().stream()
+        .flatMap(node -> Replica.of(attributes, order.resource(), node).stream())
+        .filter(side -> !side.isPrimary())
+        .forEach(side -> others.add(side.node()));
+    others.remove(order.node());
+    for (NodeName node : others) {
+      OperatorOverride behind = new ReplicaBehind(order.resource(), node, epoch);
+      entries.add(new LedgerEntry.OverrideSet(situation.at(), behind, author, order.reason()));
+    }
     return entries;
   }
 

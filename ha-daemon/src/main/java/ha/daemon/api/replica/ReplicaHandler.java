@@ -183,14 +183,18 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
           Fix.advice("retry in a few seconds"));
     }
     String reason = reason(node, cause);
-    return new Considered.ToRecord(
-        List.of(set(new ReplicaBehind(resource, node, epoch()), reason)), wait(epoch(), reason));
+    boolean lost = cause == OutdatedCause.WRITES_LOST || situation.record().hasLostWrites(resource);
+    ReplicaBehind mark =
+        new ReplicaBehind(resource, node, epoch(), Optional.of(true).filter(_ -> lost));
+    return new Considered.ToRecord(List.of(set(mark, reason)), wait(epoch(), reason));
   }
 
   private String reason(NodeName node, OutdatedCause cause) {
     return switch (cause) {
       case DISCONNECTED -> "DRBD on " + call.askedAt() + " lost the connection to " + node;
       case DISK_NOT_CURRENT -> "the disk on " + node + " has failed or is being resynchronized";
+      case WRITES_LOST ->
+          "the only complete disk, on " + node + ", failed during a resynchronization";
       case UNCLEAN_STOP -> node + " crashed or lost its disk, and may have missed the last writes";
     };
   }

@@ -39,10 +39,17 @@ final class VolumeProblems {
           found.add(
               error(volume, node, new ReplicaProblems.DiskNotResponding(volume, side.node())));
         }
+        if (side.resync().filter(Replica.Resync::paused).isPresent()) {
+          found.add(error(volume, node, new ReplicaProblems.ResyncPaused(volume, side.node())));
+        }
         if (side.stale().isPresent()) {
           all.removeIf(p ->
               isGeneral(p) && p.node().equals(node) && p.resource().equals(Optional.of(volume)));
         }
+      }
+      if (!sides.isEmpty() && view.record().hasLostWrites(volume)) {
+        found.add(error(volume, Optional.empty(), new ReplicaProblems.WritesLost(volume)));
+        continue;
       }
       // Until the cluster has settled, an unmarked replica may still be starting.
       ReplicaProblems.AllReplicasMarked.of(volume, sides)

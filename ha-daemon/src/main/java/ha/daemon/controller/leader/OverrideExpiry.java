@@ -145,6 +145,7 @@ public final class OverrideExpiry {
   private static boolean hasCaughtUp(
       OperatorOverride.ReplicaBehind mark, ClusterRecord record, int format) {
     return ReplicaEvidence.isConfirmedByOwnNode(mark, record)
+        && !record.hasLostWrites(mark.resource())
         && (ReplicaEvidence.isConfirmedByPeer(mark, record)
             || (format < Build.REPLICA_SAFETY && isPeerInSync(mark, record)));
   }

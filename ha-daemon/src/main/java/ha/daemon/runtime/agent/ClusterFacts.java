@@ -239,4 +239,14 @@ public record ClusterFacts(
     return Replica.splitBrain(Replica.all(attributes).getOrDefault(resource.base(), List.of()))
         .isPresent();
   }
+
+  @Override
+  public boolean isUnmanaged(ResourceId resource) {
+    return ask(Endpoints.STATUS).stream()
+        .flatMap(status -> status.allResources().stream())
+        .anyMatch(one ->
+            !one.managed()
+                && one.instances().stream()
+                    .anyMatch(instance -> instance.id().base().equals(resource.base())));
+  }
 }
