@@ -34,6 +34,7 @@ import ha.policy.ordering.PendingStarts;
 import ha.policy.ordering.ProbeOrderings;
 import ha.policy.ordering.Propagation;
 import ha.policy.ordering.RemoteOrderings;
+import ha.policy.ordering.VolumesInUse;
 import ha.policy.placement.ColocationReader;
 import ha.policy.placement.Locations;
 import ha.policy.placement.NodeCriteria;
@@ -143,6 +144,7 @@ public final class Scheduler {
     ProbeOrderings.apply(graph);
     Migrations.mark(graph);
     Propagation.run(graph);
+    VolumesInUse.keep(graph);
     HandoverOrderings.excludeRestarts(graph);
     PendingStarts.mark(graph);
     Reloads.drop(graph);
