@@ -248,6 +248,7 @@ final class RealDrbdTest {
     host(ALICE).awaitBoot();
     assertThat(agent(ALICE, WEB, Operation.START, false)).isInstanceOf(AgentResult.Ok.class);
     runUntil(JobAction.USE_NEW_SPACE);
+    assertThat(host(BOB).must("cat /sys/block/drbd100/size")).isEqualTo("40880");
     // Without the size limit, DRBD would grow and copy the new space now.
     host(ALICE)
         .must("drbdadm disconnect web; drbdadm connect web; drbdsetup wait-sync 100; dmesg -C");

@@ -72,13 +72,13 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
       zeroNewSpace(); // A crash may have released the space again.
       if (limited) {
         limitSize();
+      } else {
+        drbd.saveBackingSize();
       }
-      drbd.saveBackingSize();
       lvm.append(drbd.volume(), replica, replica.newSpace());
     }
     if (limited) {
       limitSize();
-      drbd.saveBackingSize();
       zeroBeyondDevice(Math.min(before, usableBytes(after)));
     }
   }
@@ -91,6 +91,9 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
     resize(
         state -> state.isInSync() && hasPrimary(state),
         state -> List.of("--size=" + state.sizeKib() + "K"));
+    // That has also saved the size of the logical volume. 'drbdadm check-resize' would remove the
+    // limit.
+    drbd.tools().run("sync", "-f", "/var/lib/drbd");
   }
 
   private void zeroBeyondDevice(long end) throws IOException, InterruptedException {
