@@ -43,7 +43,7 @@ public enum JobAction {
   DELETE_REPLACED("delete the old logical volume of %s, if it is still accessible", Trait.PLAIN),
   ADD_DISK("add the new disk to the volume group of %s", Trait.PLAIN),
   MOVE("move the logical volume of %s to the new disk", Trait.INTERRUPTIBLE),
-  CHANGE_ADDRESSES("connect %s through the current link addresses", Trait.PLAIN),
+  CHANGE_ADDRESSES("connect %s through the current link addresses", Trait.INTERRUPTIBLE),
   REPAIR("overwrite the differing blocks of %s with those of the Primary", Trait.INTERRUPTIBLE),
   VERIFY("compare the replicas of %s, and repeat that if they differ", Trait.INTERRUPTIBLE),
   RECORD_VERIFICATION("record the result for %s", Trait.PLAIN),

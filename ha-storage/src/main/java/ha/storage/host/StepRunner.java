@@ -244,6 +244,11 @@ public final class StepRunner {
   }
 
   private void awaitSync() throws IOException, InterruptedException {
+    awaitResync(state -> state.filter(DrbdStatistics::isInSync).isPresent());
+  }
+
+  private void awaitResync(Predicate<Optional<DrbdStatistics>> done)
+      throws IOException, InterruptedException {
     ResyncStall stall = new ResyncStall(MonoClock.SYSTEM.now());
     StorageTools.await(() -> {
       Optional<DrbdStatistics> state = drbd.statistics();
@@ -260,7 +265,7 @@ public final class StepRunner {
                     .map(old -> "; the old replica " + old.path() + " was not deleted")
                     .orElse(""));
       }
-      return state.filter(DrbdStatistics::isInSync).isPresent();
+      return done.test(state);
     });
   }
 
@@ -282,6 +287,8 @@ public final class StepRunner {
 
   /** Two primaries keep their connection, because a disconnection would get a node fenced. */
   private void changeAddresses() throws IOException, InterruptedException {
+    // If the old addresses still work, a Primary may need the connection until it is in sync.
+    awaitResync(state -> state.map(now -> !now.isConnected() || now.isInSync()).orElse(true));
     if (drbd.is(state -> !(state.isPrimary() && state.peerRole().equals("Primary")))
         && !tools.succeeds("drbdadm", "adjust", drbd.name())) {
       // The agent may have connected the replica at that moment.
