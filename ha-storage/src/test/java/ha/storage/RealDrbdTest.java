@@ -300,7 +300,7 @@ final class RealDrbdTest {
 
   @Test
   @Order(9)
-  void growsAMountedFileSystem() throws Exception {
+  void growsAMountedFileSystemAcrossADisconnection() throws Exception {
     ResourceId data = new ResourceId("data");
     submit(
         create(
@@ -310,6 +310,10 @@ final class RealDrbdTest {
             Optional.of(new VolumeFileSystem(VolumeFileSystem.Type.EXT4, "/srv/data"))));
     assertDone();
     submit(new VolumeRequest.GrowVolume(data, 32 * MIB));
+    runUntil(JobAction.USE_NEW_SPACE);
+    host(BOB).must("drbdadm disconnect data");
+    runUntil(JobAction.RECORD);
+    host(BOB).must("drbdadm connect data");
     assertDone();
     assertThat(Integer.parseInt(host(ALICE).must("df -m /srv/data | awk 'END { print $2 }'")))
         .isGreaterThan(28);

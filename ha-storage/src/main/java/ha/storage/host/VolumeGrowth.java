@@ -115,7 +115,8 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
     StorageTools.await(() -> {
       resize(
           state -> state.isConnected() ? state.isInSync() && hasPrimary(state) : zeroed,
-          _ -> zeroed ? List.of("--assume-clean") : List.of());
+          // DRBD refuses this option while it waits for the peer.
+          state -> zeroed && state.isConnected() ? List.of("--assume-clean") : List.of());
       // The command succeeds even if the peer's disk is too small, so the size is read back.
       drbd.awaitPeer(
           "DRBD did not grow the device; compare the sizes of the logical volumes on both nodes",
