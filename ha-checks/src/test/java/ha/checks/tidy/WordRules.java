@@ -40,7 +40,7 @@ record WordRules(Pattern word, String advice, List<Pattern> exceptions) implemen
               Pattern.compile(".*/(Cib|Pacemaker)\\w*\\.java"),
               Pattern.compile("lab/make-cib|lab/(peer|vm/stack)/pacemaker\\.py"),
               // What ip(8) calls the bridge of a link.
-              Pattern.compile("lab/nslab/network\\.py"),
+              Pattern.compile("lab/(nslab/network|vm/stack/wire_bridges)\\.py"),
               Pattern.compile(".*/FenceSuccessor\\.java"),
               // The names of the bonding driver's files in sysfs.
               Pattern.compile("ha-agents/.*/(KernelSensors|HostSensorsTest)\\.java"),
