@@ -117,3 +117,4 @@ nav:
           - docs/adr/0007-rolling-upgrade.md
           - docs/adr/0008-a-command-that-starts-at-once.md
           - docs/adr/0009-a-key-for-each-node.md
+          - docs/adr/0010-typed-vms-and-recorded-operations.md
