@@ -24,6 +24,8 @@ final class MetricCounters {
           .filter(kind -> !kind.equals(LedgerEntry.ServicesChanged.class))
           .filter(kind -> !kind.equals(LedgerEntry.JobChanged.class))
           .filter(kind -> !kind.equals(LedgerEntry.VolumeChanged.class))
+          .filter(kind -> !kind.equals(LedgerEntry.VmOperationChanged.class))
+          .filter(kind -> !kind.equals(LedgerEntry.VmOperationEnded.class))
           .collect(
               Collectors.toMap(
                   kind -> kind, MetricCounters::name, (a, _) -> a, LinkedHashMap::new));

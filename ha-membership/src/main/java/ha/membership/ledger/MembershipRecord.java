@@ -70,6 +70,8 @@ public record MembershipRecord(
       case LedgerEntry.Noted _,
           LedgerEntry.ServicesChanged _,
           LedgerEntry.JobChanged _,
+          LedgerEntry.VmOperationChanged _,
+          LedgerEntry.VmOperationEnded _,
           LedgerEntry.VolumeChanged _ ->
           this;
     };

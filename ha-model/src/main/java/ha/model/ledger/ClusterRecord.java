@@ -13,6 +13,9 @@ import ha.model.outage.OutageLog;
 import ha.model.snapshot.FailureBan;
 import ha.model.snapshot.NodeState.FailureCount;
 import ha.model.snapshot.Standing;
+import ha.model.vm.VmOperation;
+import ha.model.vm.VmOperation.JobLock;
+import ha.model.vm.VmOperation.VmMigration;
 import ha.model.volume.ManagedVolume;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The cluster state: the result of applying the entries of the replicated log in order. Immutable.
@@ -41,6 +45,7 @@ import java.util.TreeMap;
  *     state that an older version stored
  * @param jobs the active ones and the latest finished ones, oldest first
  * @param volumes those that jobs have created
+ * @param operations on VMs, including those that wait for a lock
  */
 public record ClusterRecord(
     Position position,
@@ -61,7 +66,8 @@ public record ClusterRecord(
     Optional<OutageLog> outageLog,
     Optional<Boolean> legacyHistory,
     List<Job> jobs,
-    List<ManagedVolume> volumes) {
+    List<ManagedVolume> volumes,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VmOperation> operations) {
   public static final int HISTORY_KEPT = 1000;
   static final int REVISIONS_KEPT = 50;
 
@@ -85,6 +91,7 @@ public record ClusterRecord(
           Optional.empty(),
           Optional.of(false),
           List.of(),
+          List.of(),
           List.of());
 
   public ClusterRecord {
@@ -101,6 +108,25 @@ public record ClusterRecord(
     removals = List.copyOf(removals);
     jobs = List.copyOf(jobs);
     volumes = List.copyOf(volumes);
+    operations = List.copyOf(operations);
+  }
+
+  /** The holder of the VM's lock: a migration that has started, or else the oldest job. */
+  public Optional<VmOperation> operation(ResourceId vm) {
+    return Stream.concat(
+            operations.stream().filter(o -> o instanceof VmMigration m && m.holdsLock()),
+            operations.stream().filter(o -> o instanceof JobLock))
+        .filter(o -> o.resource().equals(vm))
+        .findFirst();
+  }
+
+  /** Whether the job has requested a lock that another operation still holds. */
+  public boolean waitsForLock(long job) {
+    return operations.stream()
+        .anyMatch(o ->
+            o instanceof JobLock lock
+                && lock.job() == job
+                && !operation(lock.resource()).equals(Optional.of(o)));
   }
 
   public Optional<Job> job(long id) {
@@ -246,7 +272,16 @@ public record ClusterRecord(
 
   /** An override in force, who set it, when and why. */
   public record OverrideFact(
-      OperatorOverride override, Instant since, String author, String reason) {
+      OperatorOverride override,
+      Instant since,
+      String author,
+      String reason,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> job) {
+    /** An override that no job has set. */
+    public OverrideFact(OperatorOverride override, Instant since, String author, String reason) {
+      this(override, since, author, reason, Optional.empty());
+    }
+
     /** Whether this requests a fence only to test the fencing. */
     public boolean requestsFenceTest() {
       return override instanceof OperatorOverride.FenceWanted wanted

@@ -98,6 +98,8 @@ final class EntryEvents implements OutageUpdate.Listener {
       case LedgerEntry.JobChanged e -> jobChanged(e.job(), e.reason());
       case LedgerEntry.DetectionReviewed _,
           LedgerEntry.ServicesChanged _,
+          LedgerEntry.VmOperationChanged _,
+          LedgerEntry.VmOperationEnded _,
           LedgerEntry.VolumeChanged _ -> {}
     }
   }

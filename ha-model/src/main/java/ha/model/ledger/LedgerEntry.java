@@ -11,6 +11,7 @@ import ha.model.job.Job;
 import ha.model.message.Code;
 import ha.model.message.Described;
 import ha.model.outage.ServiceChange;
+import ha.model.vm.VmOperation;
 import ha.model.volume.ManagedVolume;
 import java.time.Duration;
 import java.time.Instant;
@@ -247,9 +248,22 @@ public sealed interface LedgerEntry {
     }
   }
 
-  /** An operator's order that overrides definitions until lifted or expired. */
-  record OverrideSet(Instant at, OperatorOverride override, String author, String reason)
-      implements LedgerEntry {}
+  /**
+   * An override takes precedence over the configuration until it is lifted or expires.
+   *
+   * @param job the job that set it
+   */
+  record OverrideSet(
+      Instant at,
+      OperatorOverride override,
+      String author,
+      String reason,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> job)
+      implements LedgerEntry {
+    public OverrideSet(Instant at, OperatorOverride override, String author, String reason) {
+      this(at, override, author, reason, Optional.empty());
+    }
+  }
 
   /**
    * An override ended.
@@ -302,6 +316,12 @@ public sealed interface LedgerEntry {
    * @param reason the administrator's reason for starting it; empty in later entries
    */
   record JobChanged(Instant at, Job job, String reason) implements LedgerEntry {}
+
+  /** An operation has begun or has reached a new phase. From format 7 on. */
+  record VmOperationChanged(Instant at, VmOperation operation) implements LedgerEntry {}
+
+  /** An operation is over. From format 7 on. */
+  record VmOperationEnded(Instant at, VmOperation operation) implements LedgerEntry {}
 
   /** The new state of a managed volume, or (absent) its removal. From format 5 on. */
   record VolumeChanged(Instant at, ResourceId name, Optional<ManagedVolume> volume)

@@ -47,6 +47,8 @@ final class LegacyHistoryText {
           LedgerEntry.FailureCausedFence _,
           LedgerEntry.Noted _,
           LedgerEntry.JobChanged _,
+          LedgerEntry.VmOperationChanged _,
+          LedgerEntry.VmOperationEnded _,
           LedgerEntry.VolumeChanged _,
           LedgerEntry.ServicesChanged _ ->
           current;

@@ -96,8 +96,12 @@ final class RecordUpdate {
       case LedgerEntry.DetectionReviewed e -> experience = Optional.of(e.experience());
       case LedgerEntry.JobChanged e -> jobChanged(e.job());
       case LedgerEntry.VolumeChanged e -> volumeChanged(e);
-      case LedgerEntry.FormatRaised _, LedgerEntry.Noted _, LedgerEntry.ServicesChanged _ -> {
-        // These change only the history and the outages.
+      case LedgerEntry.VmOperationChanged _,
+          LedgerEntry.VmOperationEnded _,
+          LedgerEntry.FormatRaised _,
+          LedgerEntry.Noted _,
+          LedgerEntry.ServicesChanged _ -> {
+        // These change only the operations, the history and the outages.
       }
     }
     EntryEvents events = new EntryEvents(former, at, entry);
@@ -125,7 +129,8 @@ final class RecordUpdate {
         outages,
         Optional.of(legacy),
         jobs,
-        volumes);
+        volumes,
+        EntryOperations.after(former, entry));
   }
 
   private void jobChanged(Job job) {
@@ -417,7 +422,8 @@ final class RecordUpdate {
             .override(e.override().key())
             .filter(old -> old.override() instanceof OperatorOverride.ReplicaBehind)
             .map(old -> new OverrideFact(e.override(), old.since(), old.author(), old.reason()))
-            .orElseGet(() -> new OverrideFact(e.override(), e.at(), e.author(), e.reason()));
+            .orElseGet(
+                () -> new OverrideFact(e.override(), e.at(), e.author(), e.reason(), e.job()));
     overrides = replaced(overrides, o -> o.override().key().equals(e.override().key()), fact);
   }
 
