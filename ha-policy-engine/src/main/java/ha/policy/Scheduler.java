@@ -1,5 +1,6 @@
 package ha.policy;
 
+import ha.policy.placement.RetryPermits;
 import ha.model.definition.Definitions;
 import ha.model.plan.Plan;
 import ha.model.snapshot.CannotRun;
@@ -75,7 +76,11 @@ public final class Scheduler {
   public static Plan decide(Definitions definitions, Snapshot snapshot, Instant now) {
     return UnsuitableNodes.avoid(
         snapshot,
-        bans -> PlanWriter.write(act(place(understand(definitions, snapshot, now), bans))));
+        bans ->
+            PlanWriter.write(
+                act(
+                    RetryPermits.place(
+                        permits -> place(understand(definitions, snapshot, now), bans, permits)))));
   }
 
   /** What is there: nodes, resources, what runs where, what failed. */
@@ -91,10 +96,10 @@ public final class Scheduler {
   }
 
   /** Where everything shall be: wishes first, then the places, most important resources first. */
-  private static Placements place(DecisionFacts facts, List<CannotRun> bans) {
+  private static Placements place(DecisionFacts facts, List<CannotRun> bans, RetryPermits permits) {
     Placements places = new Placements(facts);
     Locations.apply(places);
-    NodeCriteria.apply(places);
+    NodeCriteria.apply(places, permits);
     NodeCriteria.ban(places, bans);
     ShutdownLocks.apply(places);
     Tickets.apply(places);
@@ -108,7 +113,7 @@ public final class Scheduler {
   private static ActionGraph formerGraph(Definitions former, DecisionFacts current) {
     Snapshot snapshot = current.snapshot.withFormerConfigurations(List.of());
     ActionGraph graph =
-        new ActionGraph(place(understand(former, snapshot, current.now), List.of()));
+        new ActionGraph(place(understand(former, snapshot, current.now), List.of(), RetryPermits.NONE));
     PrimitiveActions.create(graph);
     CollectiveActions.create(graph);
     ConstraintOrderings.apply(graph);

@@ -29,13 +29,17 @@ public final class Retries {
 
   /** When it will be tried there again, as things are. */
   public static Optional<Instant> next(DecisionFacts facts, Resource r, Node node) {
-    return isWaiting(facts, r) ? at(facts, r, node) : Optional.empty();
+    return isWaiting(facts, r) && !isDue(facts, r, node) ? at(facts, r, node) : Optional.empty();
   }
 
-  /** Whether its failures do not bar it from the node any longer, or not now. */
-  public static boolean mayRun(DecisionFacts facts, Resource r, Node node) {
+  /**
+   * Whether the resource may run on the node despite its failures.
+   *
+   * @param permitted the retry is due, and no better node can run the resource
+   */
+  public static boolean mayRun(DecisionFacts facts, Resource r, Node node, boolean permitted) {
     return at(facts, r, node).isPresent()
-        && (runsAgain(r, node) || (isDue(facts, r, node) && isWaiting(facts, r)));
+        && (runsAgain(r, node) || (permitted && isWaiting(facts, r)));
   }
 
   /** A failure with a date in the future is due now, because the clock was set back. */
@@ -44,7 +48,7 @@ public final class Retries {
   }
 
   /** Whether that moment has come. */
-  static boolean isDue(DecisionFacts facts, Resource r, Node node) {
+  public static boolean isDue(DecisionFacts facts, Resource r, Node node) {
     return at(facts, r, node).filter(at -> !at.isAfter(facts.now)).isPresent();
   }
 
@@ -77,7 +81,7 @@ public final class Retries {
   }
 
   /** Whether it, or an instance like it, waits for a node: nobody loses what is tried. */
-  public static boolean isWaiting(DecisionFacts facts, Resource r) {
+  private static boolean isWaiting(DecisionFacts facts, Resource r) {
     return alike(r).stream().anyMatch(p -> p.active.stream().allMatch(n -> mustLeave(facts, p, n)));
   }
 

@@ -29,11 +29,11 @@ import java.util.stream.Collectors;
 public final class NodeCriteria {
   private NodeCriteria() {}
 
-  public static void apply(Placements places) {
+  public static void apply(Placements places, RetryPermits permits) {
     for (Resource r : places.facts.primitives) {
       stickiness(places, r);
       fences(places, r);
-      failures(places, r);
+      failures(places, r, permits);
       exclusiveDiscovery(places, r);
     }
     for (Node node : places.facts.nodes) {
@@ -134,7 +134,7 @@ public final class NodeCriteria {
     }
   }
 
-  private static void failures(Placements places, Resource r) {
+  private static void failures(Placements places, Resource r, RetryPermits permits) {
     if (r.migrationThreshold == 0 || r.failureIgnored || (!r.managed && !r.blocked)) {
       return;
     }
@@ -143,7 +143,7 @@ public final class NodeCriteria {
       if (count <= 0
           || count < r.migrationThreshold
           || forgiven(places, r, node)
-          || Retries.mayRun(places.facts, r, node)) {
+          || Retries.mayRun(places.facts, r, node, permits.allow(r, node))) {
         continue;
       }
       ResourceBanned banned =
@@ -177,7 +177,7 @@ public final class NodeCriteria {
     if (Retries.at(places.facts, r, node).isEmpty()) {
       return Retry.NONE;
     }
-    return Retries.isWaiting(places.facts, r) ? Retry.SCHEDULED : Retry.IF_NO_OTHER_NODE;
+    return Retries.next(places.facts, r, node).isPresent() ? Retry.SCHEDULED : Retry.IF_NO_OTHER_NODE;
   }
 
   /** The failures are about to be cleared. */
