@@ -13,11 +13,18 @@ import java.util.Optional;
  * @param gap some events before these are not known any more, or another node leads now
  * @param settled everything up to {@code cursor} is applied, nothing is in flight and the plan is
  *     empty
+ * @param busy the resources with a planned or running operation; absent if the cluster has settled,
+ *     while a plan is computed or a node is fenced, and from older daemons
  */
 public record ProgressPage(
-    String cursor, boolean gap, boolean settled, List<ProgressEvent> events) {
+    String cursor, boolean gap, boolean settled, List<ProgressEvent> events, Optional<List<ResourceId>> busy) {
   public ProgressPage {
     events = List.copyOf(events);
+  }
+
+  /** A page that does not name the busy resources. */
+  public ProgressPage(String cursor, boolean gap, boolean settled, List<ProgressEvent> events) {
+    this(cursor, gap, settled, events, Optional.empty());
   }
 
   /**

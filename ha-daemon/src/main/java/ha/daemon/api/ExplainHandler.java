@@ -203,8 +203,8 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
       }
     }
     for (ProgressEvent event : known) {
-      boolean ended =
-          event.kind() == ProgressPage.Kind.DONE || event.kind() == ProgressPage.Kind.FAILED;
+      // The history already has the failures.
+      boolean ended = event.kind() == ProgressPage.Kind.DONE;
       if (ended && event.resource().map(r -> isOneOf(r, names)).orElse(false)) {
         String detail = event.detail().isEmpty() ? "" : " (" + event.detail() + ")";
         events.add(new Event(event.at(), event.text() + detail));

@@ -1,5 +1,8 @@
 package ha.daemon.api;
 
+import java.util.function.Supplier;
+import java.util.SortedSet;
+import ha.model.ResourceId;
 import ha.api.ProgressPage;
 import ha.api.ProgressPage.ProgressEvent;
 import ha.model.Term;
@@ -19,6 +22,12 @@ public final class ProgressFeed {
   private Term term = Term.NONE;
   private long newest;
   private boolean settled;
+  private Supplier<Optional<SortedSet<ResourceId>>> busy = Optional::empty;
+
+  /** Sets the source of {@link ProgressPage#busy}. It is queried only when a page is requested. */
+  public void busyFrom(Supplier<Optional<SortedSet<ResourceId>>> source) {
+    busy = source;
+  }
 
   /** Another term: cursors of the old one see a gap. */
   public void termBegan(Term began) {
@@ -63,7 +72,7 @@ public final class ProgressFeed {
     boolean gap = seen < oldest || seen > newest || !cursor.get().startsWith(term + ".");
     long from = seen > newest ? oldest : Math.max(seen, oldest);
     List<ProgressEvent> page = events.stream().skip(from - oldest).toList();
-    return new ProgressPage(cursor(), gap, settled, page);
+    return new ProgressPage(cursor(), gap, settled, page, settled ? Optional.empty() : busy.get().map(List::copyOf));
   }
 
   private static long number(String cursor) {

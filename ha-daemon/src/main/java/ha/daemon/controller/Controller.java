@@ -188,6 +188,11 @@ public final class Controller {
     return leadership != null && leadership.isSettled() && !pendingPlans.isWaiting(overrideLifter);
   }
 
+  /** The resources with a planned or running operation, if this node leads and knows them. */
+  public Optional<SortedSet<ResourceId>> busy() {
+    return leadership == null ? Optional.empty() : leadership.busy();
+  }
+
   /** Takes one event in; returns what is to be done, in order. */
   public List<ControllerEffect> step(ControllerEvent event, Now now) {
     Step step = new Step(self, now);

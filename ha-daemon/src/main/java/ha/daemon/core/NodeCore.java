@@ -119,6 +119,7 @@ public final class NodeCore {
     this.agreement =
         new Agreement(config, incarnation, durable, () -> JsonText.of(controller.report()), now);
     agreement.annotateWith(losses::annotate);
+    handler.feed().busyFrom(controller::busy);
     this.ledgerUpkeep = new LedgerUpkeep(seed, controller.record());
   }
 

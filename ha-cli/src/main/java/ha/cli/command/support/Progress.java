@@ -36,10 +36,11 @@ record Progress(Context context, Session session) {
    *
    * @param cursor from where on
    * @param limit how long at most
-   * @return whether the cluster has settled
+   * @param result ends the wait before the whole cluster has settled
+   * @return false if the limit was reached
    * @throws CommandFailure if the daemon refuses to tell
    */
-  boolean awaitSettled(String cursor, Duration limit) {
+  boolean awaitSettled(String cursor, Duration limit, Optional<ResourceResult> result) {
     Map<ResourceId, MigrationProgress> shown = new HashMap<>();
     long end = System.nanoTime() + limit.toNanos();
     String since = cursor;
@@ -50,12 +51,12 @@ record Progress(Context context, Session session) {
         return false;
       }
       Duration patience = Durations.min(left, longest);
-      longest = isWatched() ? BETWEEN_UPDATES : PATIENCE;
+      longest = isWatched() || result.isPresent() ? BETWEEN_UPDATES : PATIENCE;
       Queries.OfProgress query = new Queries.OfProgress(Optional.of(since), Optional.of(patience));
       switch (session.attempt(Endpoints.PROGRESS, query, patience)) {
         case Reply.Done<ProgressPage>(ProgressPage page) -> {
           page.events().forEach(this::show);
-          if (page.settled()) {
+          if (page.settled() || result.filter(named -> named.isFinal(page)).isPresent()) {
             return true;
           }
           since = page.cursor();
@@ -103,9 +104,10 @@ record Progress(Context context, Session session) {
     }
   }
 
-  /** One line an event; nothing where nobody looks on. */
+  /** Prints one line. Without a terminal, only failed operations are printed. */
   private void show(ProgressEvent event) {
-    if (!isWatched()) {
+    boolean failure = event.kind() == ProgressPage.Kind.FAILED && event.resource().isPresent();
+    if (context.json() || !(failure || isWatched())) {
       return;
     }
     Line mark =

@@ -7,7 +7,7 @@ import java.util.List;
  * What came of a command that changes something, as {@code -o json} prints it.
  *
  * @param ok it is as it was wanted, or (without waiting) accepted
- * @param settled the cluster has settled; false also if nobody waited
+ * @param settled the request has a result; false after a timeout, or without waiting
  * @param problems that are left
  */
 public record RequestOutcome(

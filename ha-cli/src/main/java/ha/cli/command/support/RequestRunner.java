@@ -1,5 +1,6 @@
 package ha.cli.command.support;
 
+import java.util.Optional;
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
@@ -120,11 +121,15 @@ public final class RequestRunner {
   /** Orders without asking. */
   public int carryOut(Order order, Verdict.Test test) {
     OrderAccepted accepted = session.order(order);
-    return follow(accepted.cursor(), accepted.text(), test);
+    return follow(accepted.cursor(), accepted.text(), test, ResourceResult.of(session, order, test));
   }
 
   /** Follows what was accepted, if it is to be followed, and says what came of it. */
   public int follow(String cursor, String accepted, Verdict.Test test) {
+    return follow(cursor, accepted, test, Optional.empty());
+  }
+
+  private int follow(String cursor, String accepted, Verdict.Test test, Optional<ResourceResult> result) {
     if (!options.waits()) {
       return finish(new RequestOutcome(true, false, accepted, cursor, List.of()), Duration.ZERO);
     }
@@ -137,7 +142,7 @@ public final class RequestRunner {
             context, "The cluster continues with the request. To follow it, run: hactl status -w");
     boolean settled;
     try {
-      settled = new Progress(context, session).awaitSettled(cursor, options.timeout());
+      settled = new Progress(context, session).awaitSettled(cursor, options.timeout(), result);
     } finally {
       notice.cancel();
     }

@@ -1,5 +1,6 @@
 package ha.daemon.controller.leader;
 
+import java.util.SortedSet;
 import ha.api.ProgressPage.Kind;
 import ha.daemon.controller.event.ControllerMessage;
 import ha.daemon.controller.event.Step;
@@ -87,6 +88,10 @@ final class Execution {
 
   boolean isComplete() {
     return transition.isComplete();
+  }
+
+  Optional<SortedSet<ResourceId>> busy() {
+    return ResourceProgress.busy(transition, members.values());
   }
 
   boolean awaitsStops() {

@@ -1,5 +1,6 @@
 package ha.daemon.controller.leader;
 
+import java.util.SortedSet;
 import ha.daemon.controller.event.ControllerMessage;
 import ha.daemon.controller.event.ControllerMessage.Change;
 import ha.daemon.controller.event.PendingPlans;
@@ -176,6 +177,10 @@ public final class Leadership {
         && nothingInFlight(prepared()::leavesStopped);
   }
 
+  public Optional<SortedSet<ResourceId>> busy() {
+    return isPlanCurrent() ? execution.busy() : Optional.empty();
+  }
+
   private boolean isPlanCurrent() {
     return !dirty && !pendingPlans.isWaiting(this) && entries.isEmpty();
   }
@@ -298,6 +303,7 @@ public final class Leadership {
       FailureRules.failure(result, ended.operationId().isPresent(), from, streak, view, step.wall())
           .ifPresent(entry -> entries.append(entry, step));
     }
+    ResourceProgress.reportFailure(from, result, step);
     services.operationEnded(result, commanded, view, step);
   }
 
