@@ -1,5 +1,7 @@
 package ha.agents.executor;
 
+import java.util.Set;
+import ha.agents.VmStorageFlag;
 import ha.agents.AgentCall;
 import ha.agents.AgentMetadata;
 import ha.agents.AgentResult;
@@ -48,6 +50,8 @@ public final class Executor implements AutoCloseable {
   private final Alarm alarm = new Alarm("operations");
   private final AtomicReference<PressureReading> pressure =
       new AtomicReference<>(new PressureReading(Pressure.now(), now()));
+
+  private volatile Set<String> vmStorage = Set.of();
 
   public Executor(ExecutorSettings settings) {
     this(settings, _ -> {});
@@ -113,6 +117,12 @@ public final class Executor implements AutoCloseable {
   /** From now on, any number of resources may be changed at the same time. */
   public void removeLimit() {
     post(new ExecutorEvent.LimitRemoved());
+  }
+
+  /** Sets the base names of the storage resources that VMs depend on. */
+  public void vmStorage(Set<String> resources) {
+    vmStorage = resources;
+    post(new ExecutorEvent.VmStorageChanged(resources));
   }
 
   /** Runs the recurring monitor of each active instance of the resource now. */
@@ -232,7 +242,7 @@ public final class Executor implements AutoCloseable {
         operation,
         action.interval(),
         settings.parameters().apply(action),
-        action.environment(),
+        vmStorage.contains(action.resource().base()) ? VmStorageFlag.addedTo(action.environment()) : action.environment(),
         limit,
         now().plus(limit),
         term,

@@ -1,5 +1,6 @@
 package ha.agents.executor;
 
+import java.util.Set;
 import ha.agents.AgentResult;
 import ha.agents.executor.OperationResult.Finished;
 import ha.model.OperationKey;
@@ -24,6 +25,9 @@ public sealed interface ExecutorEvent {
 
   /** From now on, any number of resources may be changed at the same time. */
   record LimitRemoved() implements ExecutorEvent {}
+
+  /** From now on, these are the base names of the storage resources that VMs depend on. */
+  record VmStorageChanged(Set<String> resources) implements ExecutorEvent {}
 
   /** Nothing more is to begin. */
   record Closed() implements ExecutorEvent {}

@@ -1,5 +1,6 @@
 package ha.agents.executor;
 
+import ha.model.plan.PlannedAction;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.Promoted;
@@ -48,6 +49,7 @@ import java.util.TreeMap;
  */
 public final class ExecutorMachine {
   private final ResourceTurns turns;
+  private final SlowMonitors slowMonitors = new SlowMonitors();
   private final DueTimes dueTimes = new DueTimes();
   private final Map<ResourceId, ResourceQueue> queues = new TreeMap<>();
 
@@ -96,6 +98,7 @@ public final class ExecutorMachine {
           queue(key.resource()).recurring(key).ifPresent(r -> cancel(queue(key.resource()), r));
       case ExecutorEvent.QueueCancelled(String reason) -> cancelQueued(reason);
       case ExecutorEvent.LimitRemoved ignored -> turns.removeLimit();
+      case ExecutorEvent.VmStorageChanged e -> slowMonitors.vmStorage(e.resources());
       case ExecutorEvent.Closed ignored -> close();
       case ExecutorEvent.AboutToBegin e -> begin(queue(e.job()), e.job(), e.permitted());
       case ExecutorEvent.Ended e -> ended(queue(e.job()), e.job(), e.result());
@@ -130,6 +133,9 @@ public final class ExecutorMachine {
   }
 
   private void tell(OperationResult result) {
+    if (result instanceof Finished finished) {
+      slowMonitors.ended(finished.request().action(), finished.result());
+    }
     effects.add(new Tell(result));
   }
 
@@ -202,7 +208,9 @@ public final class ExecutorMachine {
               + queue.hanging.get().operation()
               + "'";
       job.recurring().ifPresent(r -> r.schedule(now));
-      tell(new Finished(job.request(), new TimedOut(why), "", wall, Duration.ZERO, ""));
+      AgentResult late = new TimedOut(why);
+      AgentResult result = slowMonitors.substitute(job.request().action(), late).orElse(late);
+      tell(new Finished(job.request(), result, "", wall, Duration.ZERO, ""));
     }
   }
 
@@ -303,12 +311,25 @@ public final class ExecutorMachine {
       return;
     }
     Recurring recurring = job.recurring().get();
+    PlannedAction.Operation action = job.request().action();
+    Optional<AgentResult> degraded = slowMonitors.substitute(action, result);
     boolean excused = recurring.excuses(result) && !recurring.cancelled();
     if (excused && result instanceof TimedOut timedOut) {
       tell(new Excused(job.request(), timedOut));
-      return;
     }
-    boolean news = recurring.took(result, true);
+    if (degraded.isPresent()) {
+      // Also after an excused timeout, because an agent that hangs is not called again.
+      report(
+          job,
+          new Finished(job.request(), degraded.get(), "", finished.began(), finished.took(), ""));
+    } else if (!excused && !(job.repeat() && slowMonitors.isUnansweredOnSpare(action, result))) {
+      report(job, finished);
+    }
+  }
+
+  private void report(ExecutorJob job, Finished finished) {
+    Recurring recurring = job.recurring().orElseThrow();
+    boolean news = recurring.took(finished.result(), true);
     if (recurring.cancelled() ? !job.repeat() : news) {
       tell(finished);
     }
@@ -321,6 +342,7 @@ public final class ExecutorMachine {
     if (closed || ending || result instanceof Ok || result instanceof Promoted) {
       return;
     }
+    slowMonitors.forget(queue.resource);
     Optional<Recurring> monitor = queue.closestMonitor();
     monitor.ifPresent(told -> told.took(result, false));
     tell(

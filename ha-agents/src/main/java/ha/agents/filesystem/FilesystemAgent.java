@@ -1,5 +1,7 @@
 package ha.agents.filesystem;
 
+import ha.agents.Operation;
+import ha.agents.VmStorageFlag;
 import ha.agents.AgentCall;
 import ha.agents.AgentDescription;
 import ha.agents.AgentResult;
@@ -267,6 +269,10 @@ public final class FilesystemAgent implements ResourceAgent {
       silentSince.remove(call.resource());
       return new Ok(
           true, silent.reason() + "; the file system is waiting for a lost node to be fenced");
+    }
+    if (VmStorageFlag.isSet(call) && call.operation() == Operation.MONITOR && p.recoveryTime().isEmpty()) {
+      // It is mounted and has reported no error, and a recovery would restart the VMs.
+      return silent;
     }
     MonoTime earlier = silentSince.putIfAbsent(call.resource(), began);
     Duration lasted = call.clock().now().since(earlier == null ? began : earlier);

@@ -131,6 +131,7 @@ public final class AgentAdapter implements AutoCloseable {
     newest.set(Optional.of(definitions));
     validating.execute(() -> {
       synchronized (newest) {
+        newest.get().map(VmStorageResources::of).ifPresent(executor::vmStorage);
         newest.get().ifPresent(prerequisites::use);
       }
     });

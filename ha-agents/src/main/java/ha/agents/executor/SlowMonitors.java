@@ -1,0 +1,87 @@
+package ha.agents.executor;
+
+import ha.model.snapshot.OcfExitCode;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.Optional;
+import ha.model.ResourceId;
+import ha.agents.AgentResult;
+import ha.agents.AgentResult.Ok;
+import ha.agents.AgentResult.Promoted;
+import ha.agents.AgentResult.NotRunning;
+import ha.agents.AgentResult.TimedOut;
+import ha.agents.AgentResult.Unknown;
+import ha.model.definition.AgentTrait;
+import ha.model.plan.PlannedAction;
+import ha.agents.Operation;
+
+/**
+ * Keeps a recurring monitor without an answer from failing a VM or its storage (safety rule S16).
+ * The resource keeps the role that its agent confirmed last, and is reported as degraded.
+ */
+final class SlowMonitors {
+  private static final String REASON =
+      "its monitor gets no answer, so its current state is unknown; the cluster leaves it running";
+
+  private final Map<ResourceId, AgentResult> confirmed = new TreeMap<>();
+  private Set<String> vmStorage = Set.of();
+
+  void vmStorage(Set<String> resources) {
+    vmStorage = resources;
+  }
+
+  /** Records the result of any operation, as it is reported to the cluster. */
+  void ended(PlannedAction.Operation action, AgentResult result) {
+    ResourceId resource = action.resource();
+    boolean ok = result instanceof Ok;
+    switch (Operation.named(action.operation()).orElse(Operation.NOTIFY)) {
+      case MONITOR, START, DEMOTE, MIGRATE_FROM -> confirmed.put(resource, result);
+      case PROMOTE -> confirmed.put(resource, ok ? AgentResult.PROMOTED : result);
+      case STOP, FORCE_STOP -> confirmed.remove(resource);
+      case MIGRATE_TO -> {
+        // An agent reports a plain failure only if the VM still runs here.
+        if (!(result instanceof AgentResult.Failed)) {
+          confirmed.remove(resource);
+        }
+      }
+      case NOTIFY, RELOAD, VALIDATE -> {}
+    }
+  }
+
+  /** The agent has noticed that the resource has ended. */
+  void forget(ResourceId resource) {
+    confirmed.remove(resource);
+  }
+
+  /** The result to report instead of a missing answer. Empty if the usual rules apply. */
+  Optional<AgentResult> substitute(PlannedAction.Operation action, AgentResult result) {
+    if (!isUnanswered(action, result)) {
+      return Optional.empty();
+    }
+    return switch (confirmed.getOrDefault(action.resource(), result)) {
+      case Ok _ -> Optional.of(new Ok(true, REASON));
+      case Promoted _ -> Optional.of(new Promoted(true, REASON));
+      case AgentResult _ -> Optional.empty();
+    };
+  }
+
+  /**
+   * Whether a monitor for the stopped role got no answer. As a failure, that would count as a second
+   * copy, and restart the VM on its own node.
+   */
+  boolean isUnansweredOnSpare(PlannedAction.Operation action, AgentResult result) {
+    return isUnanswered(action, result)
+        && action.expectedExitCode() == OcfExitCode.NOT_RUNNING
+        && confirmed.get(action.resource()) instanceof NotRunning;
+  }
+
+  private boolean isUnanswered(PlannedAction.Operation action, AgentResult result) {
+    return (result instanceof TimedOut || result instanceof Unknown)
+        && action.key().recurs()
+        && (action.agent().has(AgentTrait.VIRTUAL_MACHINE)
+            || action.agent().has(AgentTrait.DRBD)
+            || vmStorage.contains(action.resource().base()));
+  }
+}
