@@ -1,16 +1,16 @@
 package ha.api;
 
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.Deque;
-import java.util.ArrayDeque;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import ha.model.ResourceId;
 import ha.model.definition.SourcePosition;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * What stands on what: the constraints between resources as pairs, with tags and sets taken apart.

@@ -17,7 +17,11 @@ import java.util.Optional;
  *     while a plan is computed or a node is fenced, and from older daemons
  */
 public record ProgressPage(
-    String cursor, boolean gap, boolean settled, List<ProgressEvent> events, Optional<List<ResourceId>> busy) {
+    String cursor,
+    boolean gap,
+    boolean settled,
+    List<ProgressEvent> events,
+    Optional<List<ResourceId>> busy) {
   public ProgressPage {
     events = List.copyOf(events);
   }

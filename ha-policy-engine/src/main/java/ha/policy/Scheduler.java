@@ -1,6 +1,5 @@
 package ha.policy;
 
-import ha.policy.placement.RetryPermits;
 import ha.model.definition.Definitions;
 import ha.model.plan.Plan;
 import ha.model.snapshot.CannotRun;
@@ -42,6 +41,7 @@ import ha.policy.placement.NodeCriteria;
 import ha.policy.placement.Placements;
 import ha.policy.placement.Placer;
 import ha.policy.placement.RemotePlacement;
+import ha.policy.placement.RetryPermits;
 import ha.policy.placement.ShutdownLocks;
 import ha.policy.placement.Tickets;
 import ha.policy.plan.PlanWriter;
@@ -113,7 +113,8 @@ public final class Scheduler {
   private static ActionGraph formerGraph(Definitions former, DecisionFacts current) {
     Snapshot snapshot = current.snapshot.withFormerConfigurations(List.of());
     ActionGraph graph =
-        new ActionGraph(place(understand(former, snapshot, current.now), List.of(), RetryPermits.NONE));
+        new ActionGraph(
+            place(understand(former, snapshot, current.now), List.of(), RetryPermits.NONE));
     PrimitiveActions.create(graph);
     CollectiveActions.create(graph);
     ConstraintOrderings.apply(graph);

@@ -1,7 +1,5 @@
 package ha.agents.executor;
 
-import java.util.Set;
-import ha.agents.VmStorageFlag;
 import ha.agents.AgentCall;
 import ha.agents.AgentMetadata;
 import ha.agents.AgentResult;
@@ -11,6 +9,7 @@ import ha.agents.Operation;
 import ha.agents.ResourceAgent;
 import ha.agents.SecretFiles;
 import ha.agents.SecretParameters;
+import ha.agents.VmStorageFlag;
 import ha.agents.command.Commands;
 import ha.agents.command.MonoClock;
 import ha.agents.command.Pressure;
@@ -29,6 +28,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -242,7 +242,9 @@ public final class Executor implements AutoCloseable {
         operation,
         action.interval(),
         settings.parameters().apply(action),
-        vmStorage.contains(action.resource().base()) ? VmStorageFlag.addedTo(action.environment()) : action.environment(),
+        vmStorage.contains(action.resource().base())
+            ? VmStorageFlag.addedTo(action.environment())
+            : action.environment(),
         limit,
         now().plus(limit),
         term,

@@ -1,6 +1,5 @@
 package ha.agents.executor;
 
-import java.util.Set;
 import ha.agents.AgentResult;
 import ha.agents.executor.OperationResult.Finished;
 import ha.model.OperationKey;
@@ -8,6 +7,7 @@ import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.definition.AgentRef;
 import java.util.Optional;
+import java.util.Set;
 
 /** What happens to an {@link ExecutorMachine}. */
 public sealed interface ExecutorEvent {

@@ -1,6 +1,5 @@
 package ha.agents.executor;
 
-import ha.model.plan.PlannedAction;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.Promoted;
@@ -16,6 +15,7 @@ import ha.model.MonoTime;
 import ha.model.OperationKey;
 import ha.model.ResourceId;
 import ha.model.Term;
+import ha.model.plan.PlannedAction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,21 +1,20 @@
 package ha.agents.executor;
 
-import ha.model.snapshot.OcfExitCode;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.Optional;
-import ha.model.ResourceId;
 import ha.agents.AgentResult;
+import ha.agents.AgentResult.NotRunning;
 import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.Promoted;
-import ha.agents.AgentResult.NotRunning;
 import ha.agents.AgentResult.TimedOut;
 import ha.agents.AgentResult.Unknown;
+import ha.agents.Operation;
+import ha.model.ResourceId;
 import ha.model.definition.AgentTrait;
 import ha.model.plan.PlannedAction;
-import ha.agents.Operation;
+import ha.model.snapshot.OcfExitCode;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Keeps a recurring monitor without an answer from failing a VM or its storage (safety rule S16).
@@ -41,7 +40,7 @@ final class SlowMonitors {
       case PROMOTE -> confirmed.put(resource, ok ? AgentResult.PROMOTED : result);
       case STOP, FORCE_STOP -> confirmed.remove(resource);
       case MIGRATE_TO -> {
-        // An agent reports a plain failure only if the VM still runs here.
+        // After a success or without an answer, the VM may have left.
         if (!(result instanceof AgentResult.Failed)) {
           confirmed.remove(resource);
         }
@@ -68,8 +67,8 @@ final class SlowMonitors {
   }
 
   /**
-   * Whether a monitor for the stopped role got no answer. As a failure, that would count as a second
-   * copy, and restart the VM on its own node.
+   * Whether a monitor for the stopped role got no answer. As a failure, that would count as a
+   * second copy, and restart the VM on its own node.
    */
   boolean isUnansweredOnSpare(PlannedAction.Operation action, AgentResult result) {
     return isUnanswered(action, result)

@@ -1,7 +1,5 @@
 package ha.agents.filesystem;
 
-import ha.agents.Operation;
-import ha.agents.VmStorageFlag;
 import ha.agents.AgentCall;
 import ha.agents.AgentDescription;
 import ha.agents.AgentResult;
@@ -11,10 +9,12 @@ import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.Unknown;
 import ha.agents.AgentSettings;
 import ha.agents.ClusterView;
+import ha.agents.Operation;
 import ha.agents.ParameterValues;
 import ha.agents.ResourceAgent;
 import ha.agents.ResourceNotes;
 import ha.agents.Tools;
+import ha.agents.VmStorageFlag;
 import ha.agents.WrongParameter;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
@@ -270,7 +270,9 @@ public final class FilesystemAgent implements ResourceAgent {
       return new Ok(
           true, silent.reason() + "; the file system is waiting for a lost node to be fenced");
     }
-    if (VmStorageFlag.isSet(call) && call.operation() == Operation.MONITOR && p.recoveryTime().isEmpty()) {
+    if (VmStorageFlag.isSet(call)
+        && call.operation() == Operation.MONITOR
+        && p.recoveryTime().isEmpty()) {
       // It is mounted and has reported no error, and a recovery would restart the VMs.
       return silent;
     }

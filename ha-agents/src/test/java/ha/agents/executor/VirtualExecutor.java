@@ -7,6 +7,7 @@ import ha.agents.executor.OperationResult.Forcing;
 import ha.agents.executor.OperationResult.Refused;
 import ha.agents.executor.OperationResult.Unsolicited;
 import ha.model.MonoTime;
+import ha.model.definition.AgentRef;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,6 +34,12 @@ final class VirtualExecutor {
   private MonoTime now = new MonoTime(0);
   private long sequence;
   private long orders;
+
+  /** The agent of later requests. */
+  AgentRef agent = ScriptedAgent.NAME;
+
+  /** The results that were reported. */
+  final List<AgentResult> results = new ArrayList<>();
 
   /** What an operation of a resource answers from now on, after a second. */
   void answer(String operation, AgentResult result) {
@@ -63,8 +70,7 @@ final class VirtualExecutor {
 
   void order(String operation, Duration interval, int timeoutsAllowed) {
     String[] words = operation.split(" ");
-    PlainOrders scripted =
-        new PlainOrders(ScriptedAgent.NAME, Map.of(), timeoutsAllowed, false, false);
+    PlainOrders scripted = new PlainOrders(agent, Map.of(), timeoutsAllowed, false, false);
     step(
         new ExecutorEvent.Requested(
             scripted.of(
@@ -97,6 +103,9 @@ final class VirtualExecutor {
   }
 
   private void told(OperationResult result) {
+    if (result instanceof Finished finished) {
+      results.add(finished.result());
+    }
     note(
         switch (result) {
           case Finished f -> name(f.request()) + ": " + f.result().getClass().getSimpleName();

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.Failed;
 import ha.agents.AgentResult.Kind;
+import ha.agents.OcfCodes;
 import ha.agents.Operation;
+import ha.agents.VmStorageFlag;
+import ha.model.snapshot.OcfExitCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -15,6 +18,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -175,5 +179,18 @@ class NfsTest extends MountContract {
     assertThat(Nfs.server("nas:/x", List.of("vers=3"))).isEmpty();
     assertThat(Nfs.server("nas:/x", List.of("proto=udp"))).isEmpty();
     assertThat(Nfs.server("a,b:/x", List.of())).isEmpty();
+  }
+
+  @Test
+  void aSlowServerDoesNotFailTheFileSystemOfAVm() throws Exception {
+    assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
+    calls.withEnvironment(VmStorageFlag.addedTo(new TreeMap<>()));
+    machine.silent = true;
+    assertThat(OcfCodes.exitCode(perform(Operation.MONITOR))).isEqualTo(OcfExitCode.DEGRADED);
+    Map<String, String> limited = parameters("");
+    limited.put("recovery-time", "0s");
+    calls.with(limited);
+    assertFailed(Operation.MONITOR, "did not respond within");
+    machine.silent = false;
   }
 }

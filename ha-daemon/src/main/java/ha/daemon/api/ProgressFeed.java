@@ -1,15 +1,15 @@
 package ha.daemon.api;
 
-import java.util.function.Supplier;
-import java.util.SortedSet;
-import ha.model.ResourceId;
 import ha.api.ProgressPage;
 import ha.api.ProgressPage.ProgressEvent;
+import ha.model.ResourceId;
 import ha.model.Term;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.Supplier;
 
 /**
  * What happened lately, for those who watch; a cursor is {@code TERM.NUMBER}, or {@code
@@ -72,7 +72,8 @@ public final class ProgressFeed {
     boolean gap = seen < oldest || seen > newest || !cursor.get().startsWith(term + ".");
     long from = seen > newest ? oldest : Math.max(seen, oldest);
     List<ProgressEvent> page = events.stream().skip(from - oldest).toList();
-    return new ProgressPage(cursor(), gap, settled, page, settled ? Optional.empty() : busy.get().map(List::copyOf));
+    return new ProgressPage(
+        cursor(), gap, settled, page, settled ? Optional.empty() : busy.get().map(List::copyOf));
   }
 
   private static long number(String cursor) {

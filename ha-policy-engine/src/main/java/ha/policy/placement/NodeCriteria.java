@@ -177,7 +177,9 @@ public final class NodeCriteria {
     if (Retries.at(places.facts, r, node).isEmpty()) {
       return Retry.NONE;
     }
-    return Retries.next(places.facts, r, node).isPresent() ? Retry.SCHEDULED : Retry.IF_NO_OTHER_NODE;
+    return Retries.next(places.facts, r, node).isPresent()
+        ? Retry.SCHEDULED
+        : Retry.IF_NO_OTHER_NODE;
   }
 
   /** The failures are about to be cleared. */

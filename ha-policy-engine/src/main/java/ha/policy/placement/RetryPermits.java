@@ -1,16 +1,15 @@
 package ha.policy.placement;
 
-import java.util.Set;
-import java.util.Map;
-import java.util.List;
-import java.util.HashMap;
-import java.util.Comparator;
-import java.util.function.Function;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 import ha.policy.facts.Retries;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 
 /**
  * The nodes on which a placement may retry resources that have failed there. A retry is the last

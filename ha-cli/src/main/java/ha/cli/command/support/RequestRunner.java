@@ -1,6 +1,5 @@
 package ha.cli.command.support;
 
-import java.util.Optional;
 import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
@@ -26,6 +25,7 @@ import ha.model.message.Fix;
 import ha.model.plan.Problem.Severity;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Runs a request: shows its consequences, asks, sends it, waits, and reports the result. */
 public final class RequestRunner {
@@ -121,7 +121,8 @@ public final class RequestRunner {
   /** Orders without asking. */
   public int carryOut(Order order, Verdict.Test test) {
     OrderAccepted accepted = session.order(order);
-    return follow(accepted.cursor(), accepted.text(), test, ResourceResult.of(session, order, test));
+    return follow(
+        accepted.cursor(), accepted.text(), test, ResourceResult.of(session, order, test));
   }
 
   /** Follows what was accepted, if it is to be followed, and says what came of it. */
@@ -129,7 +130,8 @@ public final class RequestRunner {
     return follow(cursor, accepted, test, Optional.empty());
   }
 
-  private int follow(String cursor, String accepted, Verdict.Test test, Optional<ResourceResult> result) {
+  private int follow(
+      String cursor, String accepted, Verdict.Test test, Optional<ResourceResult> result) {
     if (!options.waits()) {
       return finish(new RequestOutcome(true, false, accepted, cursor, List.of()), Duration.ZERO);
     }

@@ -1,20 +1,20 @@
 package ha.cli.command.support;
 
-import java.util.Set;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.List;
-import java.util.Optional;
-import ha.model.ResourceId;
-import ha.api.Order;
-import ha.api.ProgressPage;
 import ha.api.ClusterStatus;
-import ha.api.ResourceStatus;
 import ha.api.Dependencies;
 import ha.api.Endpoints;
+import ha.api.Order;
+import ha.api.ProgressPage;
 import ha.api.Reply;
+import ha.api.ResourceStatus;
 import ha.cli.Session;
+import ha.model.ResourceId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Detects that a request about one resource has a result while unrelated resources are busy. */
 final class ResourceResult {

@@ -1,6 +1,5 @@
 package ha.daemon.controller.leader;
 
-import java.util.SortedSet;
 import ha.api.ProgressPage.Kind;
 import ha.daemon.controller.event.ControllerMessage;
 import ha.daemon.controller.event.Step;
@@ -34,6 +33,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 

@@ -1,6 +1,5 @@
 package ha.daemon.controller.leader;
 
-import java.util.SortedSet;
 import ha.daemon.controller.event.ControllerMessage;
 import ha.daemon.controller.event.ControllerMessage.Change;
 import ha.daemon.controller.event.PendingPlans;
@@ -39,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;

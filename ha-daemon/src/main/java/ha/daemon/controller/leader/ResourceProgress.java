@@ -1,18 +1,18 @@
 package ha.daemon.controller.leader;
 
+import ha.api.ProgressPage.Kind;
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.plan.Transition;
+import ha.daemon.controller.state.ResultText;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.history.OperationOutcome;
+import ha.model.plan.PlannedAction;
+import ha.model.snapshot.OperationRecord;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.Collection;
-import ha.model.ResourceId;
-import ha.model.NodeName;
-import ha.model.snapshot.OperationRecord;
-import ha.model.history.OperationOutcome;
-import ha.model.plan.PlannedAction;
-import ha.daemon.controller.plan.Transition;
-import ha.daemon.controller.event.Step;
-import ha.daemon.controller.state.ResultText;
-import ha.api.ProgressPage.Kind;
 
 /** The progress of single resources, for commands that wait for a result. */
 final class ResourceProgress {

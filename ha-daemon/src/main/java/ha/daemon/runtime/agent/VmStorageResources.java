@@ -1,19 +1,17 @@
 package ha.daemon.runtime.agent;
 
-import java.util.Set;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import ha.daemon.controller.state.DependencyPairs;
 import ha.model.ResourceId;
+import ha.model.definition.AgentTrait;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition.Primitive;
-import ha.model.definition.AgentTrait;
-import ha.model.definition.Foundations;
-import ha.daemon.controller.state.DependencyPairs;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the file systems, logical volumes and lock managers that VMs depend on. */
 final class VmStorageResources {
