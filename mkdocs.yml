@@ -50,6 +50,7 @@ nav:
           - docs/STORAGE.md
           - docs/VM-COMMANDS.md
           - docs/VIRTUAL-MACHINES.md
+          - docs/VM-CHECKS.md
           - docs/PACEMAKER.md
       - Operate:
           - docs/OPERATING.md

@@ -22,7 +22,10 @@ public record FailoverReadiness(Survival verdict, List<PredictedLoss> losses, St
   /** From the best to the worst. */
   public enum Survival {
     READY,
-    /** Nothing is known to be wrong, but the memory that a VM needs could not be checked. */
+    /**
+     * Nothing is known to be wrong, but a service is down or the memory for a VM could not be
+     * checked.
+     */
     UNKNOWN,
     AT_RISK
   }
@@ -83,10 +86,19 @@ public record FailoverReadiness(Survival verdict, List<PredictedLoss> losses, St
     }
     List<PredictedLoss> worst = losses.stream().filter(loss -> loss.verdict() == verdict).toList();
     List<NodeName> others = worst.stream().skip(1).map(PredictedLoss::node).toList();
-    return (verdict == Survival.AT_RISK ? "failover is at risk: " : "failover is not verified: ")
+    return heading(verdict)
         + worst.stream().findFirst().map(PredictedLoss::text).orElse("")
         + (others.isEmpty()
             ? ""
             : "; likewise for the loss of " + Phrases.few(others, MAX_NAMED, ", "));
+  }
+
+  /** The same predictions with a worse verdict, whose cause is the current state. */
+  public FailoverReadiness limitedBy(Survival worse, String cause) {
+    return new FailoverReadiness(worse, losses, heading(worse) + cause);
+  }
+
+  private static String heading(Survival verdict) {
+    return verdict == Survival.AT_RISK ? "failover is at risk: " : "failover is not verified: ";
   }
 }

@@ -3,6 +3,8 @@ package ha.api;
 import ha.model.FixedMap;
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
+import ha.model.snapshot.GuestDigest;
+import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -10,6 +12,12 @@ import java.util.SortedMap;
 public record NodeNeeds(List<Need> needs) {
   public NodeNeeds {
     needs = List.copyOf(needs);
+  }
+
+  /** How long a node may take for its checks. A hypervisor needs longer than other agents. */
+  public Duration timeLimit() {
+    return Duration.ofMillis(
+        needs.stream().anyMatch(need -> GuestDigest.appliesTo(need.agent())) ? 12_000 : 2500);
   }
 
   /**

@@ -142,7 +142,11 @@ class VmCommandsTest extends CommandTest {
   @Test
   void createNamesThisNodeAndTheFormat() throws IOException {
     Path key =
-        Files.writeString(directory().resolve("key.pub"), "# mine\r\nssh-ed25519 AAAAC3 me\r\n");
+        Files.writeString(
+            directory().resolve("key.pub"),
+            "# mine\r\n"
+                + "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
+                + " me\r\n");
     assertThat(
             vm("create web --image /var/tmp/d.QCOW2 --disk 40G --disk bob=/dev/sdb --ssh-key "
                     + key)
@@ -154,7 +158,8 @@ class VmCommandsTest extends CommandTest {
     assertThat(request.diskBytes()).contains(40L << 30);
     assertThat(request.target().disk(Samples.BOB)).contains("/dev/sdb");
     assertThat(request.cloudInit().orElseThrow().sshKeys())
-        .containsExactly("ssh-ed25519 AAAAC3 me");
+        .containsExactly(
+            "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA me");
   }
 
   @ParameterizedTest

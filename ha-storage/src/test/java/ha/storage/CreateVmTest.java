@@ -43,7 +43,9 @@ import org.junit.jupiter.api.Test;
 final class CreateVmTest {
   private static final long GIB = 1L << 30;
   private static final ResourceId DISK = new ResourceId("web-disk");
-  private static final String KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5 \"quoted\": me@home";
+  private static final String KEY =
+      "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA \"quoted\":"
+          + " me@home";
 
   private final TestLeader leader = new TestLeader();
 
@@ -197,7 +199,7 @@ final class CreateVmTest {
 
   @Test
   void refusesMoreKeysThanTheLogWouldStore() {
-    List<String> keys = Collections.nCopies(12, "ssh-rsa " + "A".repeat(716));
+    List<String> keys = Collections.nCopies(12, KEY + "A".repeat(716));
     cloudInit =
         Optional.of(
             new CloudInitSettings(

@@ -30,7 +30,7 @@ record DomainXml(String text, LibvirtXml root) {
   }
 
   /** In the form that libvirt prints. In XML, upper case is allowed and hyphens are optional. */
-  private Optional<String> uuid() {
+  Optional<String> uuid() {
     return root.text("uuid")
         .map(uuid -> uuid.replaceAll("[- ]", "").toLowerCase(Locale.ROOT))
         .filter(digits -> digits.matches("[0-9a-f]{32}"))
@@ -102,7 +102,7 @@ record DomainXml(String text, LibvirtXml root) {
     return root.attributes("os/nvram", "type").contains("network");
   }
 
-  private Optional<Path> uefiVariables() {
+  Optional<Path> uefiVariables() {
     return root.text("os/nvram")
         .or(() -> root.attributes("os/nvram/source", "file").stream().findFirst())
         .or(() -> root.attributes("os/nvram/source", "dev").stream().findFirst())

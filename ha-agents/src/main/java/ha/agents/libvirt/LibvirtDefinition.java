@@ -1,7 +1,11 @@
 package ha.agents.libvirt;
 
 import ha.agents.vm.VmDefinition;
+import ha.model.vm.StartObstacle;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLStreamException;
 
@@ -49,7 +53,60 @@ public final class LibvirtDefinition implements VmDefinition {
   }
 
   @Override
-  public List<String> problems(String name) {
+  public Optional<String> uuid() {
+    return xml.uuid();
+  }
+
+  @Override
+  public Optional<StartObstacle> localState() {
+    return xml.uefiStorageProblem()
+        .flatMap(problem ->
+            xml.uefiVariables().map(file -> StartObstacle.missing(file.toString(), problem)));
+  }
+
+  @Override
+  public List<StartObstacle> requiredPaths() {
+    LibvirtXml root = xml.root();
+    List<StartObstacle> paths = new ArrayList<>();
+    for (LibvirtXml source : root.all("devices/disk/source")) {
+      if (!source.attribute("startupPolicy").equals(Optional.of("optional"))) {
+        source
+            .attribute("file")
+            .or(() -> source.attribute("dev"))
+            .ifPresent(path -> paths.add(StartObstacle.missingFile("disk", path)));
+      }
+    }
+    root.attributes("devices/disk/backingStore/source", "file")
+        .forEach(path -> paths.add(StartObstacle.missingFile("backing file", path)));
+    root.text("os/loader")
+        .ifPresent(path -> paths.add(StartObstacle.missingFile("firmware", path)));
+    Stream.of("os/kernel", "os/initrd", "os/dtb", "os/acpi/table", "devices/emulator")
+        .flatMap(element -> root.text(element).stream())
+        .forEach(path -> paths.add(StartObstacle.missingFile("file", path)));
+    root.attributes("devices/filesystem/source", "dir")
+        .forEach(path -> paths.add(StartObstacle.missingFile("directory", Path.of(path) + "/")));
+    interfaces("bridge", "bridge")
+        .forEach(name -> paths.add(StartObstacle.missingInterface("bridge", name)));
+    interfaces("direct", "dev")
+        .forEach(name -> paths.add(StartObstacle.missingInterface("network interface", name)));
+    paths.removeIf(path -> !path.subject().startsWith("/"));
+    return paths;
+  }
+
+  /** The libvirt networks that must be active. */
+  public List<String> networks() {
+    return interfaces("network", "network");
+  }
+
+  private List<String> interfaces(String type, String attribute) {
+    return xml.root().all("devices/interface").stream()
+        .filter(nic -> nic.attribute("type").equals(Optional.of(type)))
+        .flatMap(nic -> nic.attributes("source", attribute).stream())
+        .toList();
+  }
+
+  @Override
+  public List<String> errors(String name) {
     return xml.problems(name);
   }
 

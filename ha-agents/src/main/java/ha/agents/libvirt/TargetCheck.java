@@ -1,6 +1,7 @@
 package ha.agents.libvirt;
 
 import ha.model.system.PrivateFiles;
+import ha.model.vm.HostReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {
   private static final List<String> MEMORY = List.of("nodememstats");
   private static final List<String> NETWORKS = List.of("net-list", "--name");
   private static final List<String> INTERFACES = List.of("iface-list", "--all");
+  private static final List<String> HOST = List.of("capabilities");
   private static final List<String> DOMAINS = List.of("list", "--all", "--uuid", "--name");
 
   /** Empty if nothing prevents the migration. */
@@ -44,7 +46,8 @@ record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {
         new TargetAnswers(
             target,
             target.readAll(
-                List.of(MEMORY, NETWORKS, INTERFACES, capabilities(), cpuComparison(), DOMAINS)));
+                List.of(
+                    HOST, MEMORY, NETWORKS, INTERFACES, capabilities(), cpuComparison(), DOMAINS)));
     DomainStatus status = answers.status(domain);
     if (!(status instanceof DomainStatus.Inactive(Optional<String> clash))) {
       return List.of(status.describe());
@@ -53,6 +56,11 @@ record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {
     clash.ifPresent(uuid -> problems.add("another domain has the same name and the UUID " + uuid));
     if (checkMemory) {
       checkMemory(answers, problems);
+    }
+    Optional<String> host = answers.read(HOST).flatMap(LibvirtQueries::hostUuid);
+    if (host.isPresent()
+        && host.equals(source.read(HOST.getFirst()).flatMap(LibvirtQueries::hostUuid))) {
+      problems.add(HostReport.SAME_UUID + "; " + HostReport.UUID_FIX);
     }
     checkNetworks(answers, problems);
     checkHypervisor(answers, ours, problems);

@@ -1,6 +1,9 @@
 package ha.agents.vm;
 
+import ha.model.vm.StartObstacle;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The text that defines a VM for its hypervisor. A change keeps the rest of the text as it is. */
 public interface VmDefinition {
@@ -16,8 +19,28 @@ public interface VmDefinition {
   /** The files and block devices to which the guest can write. */
   List<String> writableDisks();
 
-  /** The reasons why the cluster cannot manage this VM under that name. */
-  List<String> problems(String name);
+  /** In lower case. */
+  Optional<String> uuid();
+
+  /** The mistakes in the text that prevent a start under that name on any node. */
+  List<String> errors(String name);
+
+  /**
+   * The obstacle that each path of the definition would be if it did not exist. A directory ends
+   * with a slash.
+   */
+  List<StartObstacle> requiredPaths();
+
+  /** Present if this node would keep firmware state where a failover loses it. */
+  default Optional<StartObstacle> localState() {
+    return Optional.empty();
+  }
+
+  /** The reasons why the cluster cannot manage this VM, whose file systems are mounted here. */
+  default List<String> problems(String name) {
+    return Stream.concat(errors(name).stream(), localState().map(StartObstacle::text).stream())
+        .toList();
+  }
 
   /** True if the text contains a VNC or SPICE password. */
   boolean hasPassword();

@@ -1,18 +1,63 @@
 package ha.agents.xen;
 
 import ha.agents.vm.VmDefinition;
+import ha.model.vm.StartObstacle;
+import ha.model.vm.XlSettings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** An {@code xl} configuration, for {@code hactl vm}. */
 public record XenDefinition(String text) implements VmDefinition {
   private static final Pattern RUNNING_DISK = Pattern.compile("\"pdev_path\": *\"([^\"]+)\"");
-  private static final Pattern MAC_ADDRESS = Pattern.compile("(?m)mac *= *([\\p{XDigit}:]{17})");
+
+  private XlSettings settings() {
+    return XlSettings.read(text);
+  }
+
+  private Stream<XlDisk> disks() {
+    return settings().list("disk").stream()
+        .map(XlDisk::read)
+        .filter(disk -> !disk.target().isEmpty());
+  }
+
+  @Override
+  public Optional<String> uuid() {
+    return DomainConfig.read(text).uuid();
+  }
+
+  @Override
+  public List<StartObstacle> requiredPaths() {
+    XlSettings settings = settings();
+    List<StartObstacle> paths = new ArrayList<>();
+    disks()
+        .filter(XlDisk::isLocalPath)
+        .forEach(disk -> paths.add(StartObstacle.missingFile("disk", disk.target())));
+    // With a boot loader, the kernel and the ramdisk are files of the guest.
+    Stream<String> boot =
+        settings.value("bootloader").isPresent()
+            ? Stream.of("bootloader")
+            : Stream.of("kernel", "ramdisk");
+    Stream.concat(
+            boot,
+            Stream.of(
+                "firmware", "firmware_override", "bios_path_override", "device_model_override"))
+        .flatMap(key -> settings.value(key).stream())
+        .filter(path -> path.startsWith("/"))
+        .forEach(path -> paths.add(StartObstacle.missingFile("file", path)));
+    if (settings.options("vif", "backend").isEmpty()) {
+      settings
+          .options("vif", "bridge")
+          .forEach(name -> paths.add(StartObstacle.missingInterface("bridge", name)));
+    }
+    return paths;
+  }
 
   @Override
   public List<String> macAddresses() {
-    return MAC_ADDRESS.matcher(text).results().map(match -> match.group(1)).toList();
+    return settings().options("vif", "mac");
   }
 
   @Override
@@ -22,16 +67,36 @@ public record XenDefinition(String text) implements VmDefinition {
 
   @Override
   public int cpus() {
-    return Math.clamp(DomainConfig.cpus(text), 1, Integer.MAX_VALUE);
+    return Math.clamp(settings().number("vcpus").orElse(1L), 1, Integer.MAX_VALUE);
   }
 
   @Override
   public List<String> writableDisks() {
-    return DomainConfig.writableDisks(text);
+    return disks().filter(XlDisk::writable).map(XlDisk::target).toList();
   }
 
   @Override
   public List<String> problems(String name) {
+    return Stream.concat(
+            errors(name).stream(),
+            disks()
+                .filter(XlDisk::switchesDrbdRole)
+                .map(disk ->
+                    "the disk %s uses the script block-drbd, which changes DRBD's roles without the cluster; use phy:/dev/drbd/by-res/%s/0"
+                        .formatted(disk.target(), disk.target())))
+        .toList();
+  }
+
+  @Override
+  public List<String> errors(String name) {
+    Optional<Integer> line = settings().errorLine();
+    if (line.isPresent()) {
+      return List.of(
+          "line "
+              + line.get()
+              + " of the xl configuration is not KEY = VALUE; check its quotes, commas and"
+              + " brackets");
+    }
     return DomainConfig.read(text).name().equals(Optional.of(name))
         ? List.of()
         : List.of("the configuration does not set name = \"" + name + "\"");
@@ -39,7 +104,10 @@ public record XenDefinition(String text) implements VmDefinition {
 
   @Override
   public boolean hasPassword() {
-    return text.contains("vncpasswd") || text.contains("spicepasswd");
+    XlSettings settings = settings();
+    return !settings.options("vfb", "vncpasswd").isEmpty()
+        || Stream.of("vncpasswd", "spicepasswd")
+            .anyMatch(key -> !settings.value(key).orElse("").isEmpty());
   }
 
   @Override
@@ -68,7 +136,7 @@ public record XenDefinition(String text) implements VmDefinition {
                 .matcher(running)
                 .results()
                 .map(match -> match.group(1))
-                .filter(disk -> !config.disks().contains(disk))
+                .filter(disk -> disks().map(XlDisk::target).noneMatch(disk::equals))
                 .findFirst()
                 .map(disk -> "the running VM also has the disk " + disk));
   }

@@ -3,6 +3,8 @@ package ha.agents.xen;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reading the output of xl and its configuration files. */
 class XlFormatsTest {
@@ -36,5 +38,36 @@ class XlFormatsTest {
         .containsExactly("/dev/vg/a", "/srv/b.img", "/srv/c.img", "/srv/d,e.img");
     assertThat(config.name()).contains("n");
     assertThat(config.memoryMib()).contains(1024L);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          drbd:web,xvda,w | web
+          vdev=xvda,script=block-drbd,target=web | web
+          tap:aio:/srv/web.raw,xvda,w | /srv/web.raw
+          tap2:tapdisk:vhd:/srv/[a].vhd,ioemu:hda,w | /srv/[a].vhd
+          format=qcow2,file:/srv/web.qcow2,xvda,w | /srv/web.qcow2
+          discard, /dev/vg/a, raw, xvda, rw | /dev/vg/a
+          phy:vg/a,xvda,w | vg/a
+          ,hdc:cdrom,r | ''
+          access=ro,target=/seed | ''
+          """)
+  void noWritableDiskIsDropped(String disk, String target) {
+    XenDefinition vm =
+        new XenDefinition("name = 'web'\r\ndisk = ['/old']\ndisk = []\ndisk += ['" + disk + "']");
+    assertThat(String.join(" ", vm.writableDisks())).isEqualTo(target);
+    assertThat(vm.problems("web")).hasSize(disk.contains("drbd") ? 1 : 0);
+  }
+
+  @Test
+  void commentsAreNoSettings() {
+    String text = "# vif = ['mac=00:16:3e:00:00:01']\n# vfb = ['vnc=1, vncpasswd=x']\n";
+    assertThat(new XenDefinition(text))
+        .matches(vm -> !vm.hasPassword() && vm.macAddresses().isEmpty());
+    assertThat(new XenDefinition(text.replace("#", "")))
+        .matches(vm -> vm.hasPassword() && vm.macAddresses().size() == 1);
   }
 }

@@ -1,8 +1,8 @@
 package ha.api.job;
 
+import ha.model.vm.SshPublicKeys;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The cloud-init settings of a new guest.
@@ -20,15 +20,12 @@ public record CloudInitSettings(
       new CloudInitSettings(
           Optional.empty(), List.of(), Optional.empty(), Optional.empty(), List.of());
 
-  private static final Pattern PUBLIC_KEY =
-      Pattern.compile("(ssh|ecdsa|sk)-[\\w@.-]+ AAAA[A-Za-z0-9+/]+={0,2}( \\P{Cc}*)?");
-
   public CloudInitSettings {
     sshKeys = List.copyOf(sshKeys);
     nameServers = List.copyOf(nameServers);
   }
 
   public static boolean isPublicKey(String line) {
-    return PUBLIC_KEY.matcher(line).matches();
+    return SshPublicKeys.isValid(line);
   }
 }

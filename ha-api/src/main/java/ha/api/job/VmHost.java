@@ -75,5 +75,9 @@ public record VmHost(
    * @param bytes the size of the disk that it contains
    * @param obstacle why it cannot be copied, as the end of a sentence
    */
-  public record InspectedImage(long bytes, Optional<String> obstacle) {}
+  public record InspectedImage(long bytes, Optional<String> obstacle, Optional<String> warning) {
+    public InspectedImage(long bytes, Optional<String> obstacle) {
+      this(bytes, obstacle, Optional.empty());
+    }
+  }
 }

@@ -25,7 +25,8 @@ record PlanPrinter(Context context, SimulateCommand.Format format) {
                             decided.facts().definitions(),
                             decided.facts().snapshot(),
                             decided.plan(),
-                            decided.assumptions())
+                            decided.assumptions(),
+                            decided.failingStarts())
                         + "\n");
             case TEXT -> page(page -> new SituationView(decided, context.wide()).onto(page));
             case DOT -> encoded(DotText.of(decided));

@@ -2,7 +2,9 @@ package ha.cli.situation;
 
 import ha.cli.CommandFailure;
 import ha.model.plan.Plan;
+import ha.model.snapshot.CannotRun;
 import ha.policy.Scheduler;
+import ha.policy.whatif.FailingStarts;
 import ha.policy.whatif.Injection;
 import java.util.List;
 
@@ -37,5 +39,10 @@ record SimulatedPlan(SituationFacts facts, Plan plan, List<String> assumptions)
             then, Scheduler.decide(then.definitions(), then.snapshot(), then.at()), List.of());
       }
     };
+  }
+
+  /** The planned starts that will fail. */
+  List<CannotRun> failingStarts() {
+    return new FailingStarts(facts.definitions(), facts.snapshot(), plan).all();
   }
 }

@@ -13,6 +13,7 @@ import ha.model.plan.Placement;
 import ha.model.plan.PlannedAction;
 import ha.model.plan.Problem;
 import ha.model.plan.Reason;
+import ha.model.snapshot.CannotRun;
 import ha.model.snapshot.NodeState;
 import ha.model.snapshot.Standing;
 import java.time.temporal.ChronoUnit;
@@ -88,10 +89,12 @@ record SituationView(SimulatedPlan situation, boolean everything) {
   }
 
   private void problems(Page page) {
-    if (situation.plan().problems().isEmpty()) {
+    List<CannotRun> failing = situation.failingStarts();
+    if (situation.plan().problems().isEmpty() && failing.isEmpty()) {
       return;
     }
     page.heading("Problems");
+    failing.forEach(start -> page.add(Line.of(Tone.BAD, "  ✖ "), start.text()));
     for (Problem problem : situation.plan().problems()) {
       boolean error = problem.severity() == Problem.Severity.ERROR;
       Line mark = error ? Line.of(Tone.BAD, "  ✖ ") : Line.of(Tone.WARNING, "  ▲ ");
@@ -201,6 +204,12 @@ record SituationView(SimulatedPlan situation, boolean everything) {
     for (Placement placement : situation.plan().placement()) {
       List<String> where = places.computeIfAbsent(placement.base(), b -> new ArrayList<>());
       placement.node().ifPresent(node -> where.add(node + role(placement.role())));
+    }
+    for (CannotRun start : situation.failingStarts()) {
+      places
+          .getOrDefault(new ResourceId(start.resource()), new ArrayList<>())
+          .replaceAll(
+              node -> node.equals(start.node().value()) ? "fails to start on " + node : node);
     }
     if (places.isEmpty()) {
       return;

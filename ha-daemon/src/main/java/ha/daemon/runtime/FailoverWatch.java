@@ -23,6 +23,8 @@ final class FailoverWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final Duration MIN_PAUSE = Duration.ofMillis(500);
 
+  private static final Duration AFTER_FAILURE = Duration.ofSeconds(2);
+
   /** The check waits this long for a busy cluster, so that it does not slow down a failover. */
   private static final Duration WHILE_BUSY = Duration.ofSeconds(20);
 
@@ -42,6 +44,7 @@ final class FailoverWatch implements AutoCloseable {
   // Of the loop's thread.
   private Position checked = Position.START;
   private boolean wasSettled;
+  private MonoTime checkedAt = new MonoTime(0);
   private Optional<MonoTime> changedAt = Optional.empty();
 
   FailoverWatch(Decider decider) {
@@ -70,7 +73,9 @@ final class FailoverWatch implements AutoCloseable {
     }
     boolean settled = controller.isSettled();
     if (changedAt.isEmpty()
-        && (settled != wasSettled || !checked.equals(controller.record().position()))) {
+        && (settled != wasSettled
+            || mayHaveExpired(controller, now)
+            || !checked.equals(controller.record().position()))) {
       changedAt = Optional.of(now);
     }
     boolean due =
@@ -79,10 +84,20 @@ final class FailoverWatch implements AutoCloseable {
       changedAt = Optional.empty();
       checked = controller.record().position();
       wasSettled = settled;
+      checkedAt = now;
       idleSince = Optional.empty();
       ApiView view = core.situation();
       thread.execute(() -> check(view));
     }
+  }
+
+  /** A failure stops banning its node after some time, and no log entry marks that moment. */
+  private boolean mayHaveExpired(Controller controller, MonoTime now) {
+    Optional<FailoverReadiness> known = latest.readiness();
+    return known.isPresent()
+        && known.get().verdict() != FailoverReadiness.Survival.READY
+        && !controller.record().failures().isEmpty()
+        && now.since(checkedAt).compareTo(AFTER_FAILURE) >= 0;
   }
 
   private void check(ApiView view) {

@@ -57,8 +57,8 @@ final class NodeFactsAdapter implements AutoCloseable {
   private static final long MEBIBYTE = 1 << 20;
   private static final Logger LOG = LoggerFactory.getLogger(NodeFactsAdapter.class);
 
-  /** With other nodes; longer than these take for what they can tell. */
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  /** For the messages to and from another node. */
+  private static final Duration TRANSIT = Duration.ofMillis(500);
 
   private static final ApiReply SILENT =
       ApiReply.failed(ApiError.Kind.TIMED_OUT, RequestError.DAEMON_TIMEOUT, "no answer");
@@ -173,7 +173,8 @@ final class NodeFactsAdapter implements AutoCloseable {
     needs.forEach((node, all) ->
         asked.add(
             loop.call(ApiCall.toNode(node, Endpoints.NODE_LACKS, all, "had@" + config.node()))
-                .completeOnTimeout(SILENT, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)));
+                .completeOnTimeout(
+                    SILENT, all.timeLimit().plus(TRANSIT).toMillis(), TimeUnit.MILLISECONDS)));
     return asked.stream()
         .map(CompletableFuture::join)
         .filter(ApiReply::succeeded)

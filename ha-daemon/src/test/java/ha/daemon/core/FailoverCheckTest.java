@@ -11,6 +11,11 @@ import ha.api.FailoverReadiness.Survival;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.api.PlanSummary;
+import ha.api.WhatIfAnswer;
+import ha.api.WhatIfRequest;
+import ha.daemon.api.InlineVmSamples;
+import ha.daemon.api.status.DuplicateHostUuid;
+import ha.daemon.api.status.StatusBuilder;
 import ha.daemon.api.whatif.FailoverCheck;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.event.CoreEvent;
@@ -18,6 +23,7 @@ import ha.daemon.controller.state.FenceCheckResult;
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.json.Json;
+import ha.model.vm.HostReport;
 import ha.policy.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,5 +126,54 @@ final class FailoverCheckTest {
         .singleElement()
         .asString()
         .startsWith("after this change, if alice fails, web would stay down");
+  }
+
+  private static void report(Bus bus, NodeName node, String name, String value) {
+    bus.step(node, new CoreEvent.AttributeSet(name, Optional.of(value)));
+    bus.pass(Duration.ofSeconds(2));
+  }
+
+  @Test
+  void usesTheReportsOfTheSpareNode() {
+    Bus bus = running(InlineVmSamples.yaml("libvirt"));
+    report(bus, ALICE, "utilization-memory-web", "4294967296");
+    assertThat(check(bus).verdict()).isEqualTo(Survival.UNKNOWN);
+    report(bus, BOB, HostReport.MEMORY, "4000");
+    assertThat(check(bus).summary())
+        .contains("web would stay down", "needs 4096 MiB", "only 4000 MiB");
+    report(bus, BOB, HostReport.MEMORY, "4096");
+    assertThat(check(bus).verdict()).isEqualTo(Survival.READY);
+    report(bus, BOB, "#cannot-run/web", "no ISO");
+    assertThat(check(bus).summary()).endsWith("it cannot run on bob: no ISO");
+    assertThat(
+            ask(bus, Endpoints.WHAT_IF, new WhatIfRequest(List.of(ALICE)), WhatIfAnswer.class)
+                .summary())
+        .contains("web is down");
+  }
+
+  @Test
+  void isNotReadyWithoutASpareNode() {
+    Bus bus = running(CLUSTER);
+    for (NodeName node : List.of(ALICE, BOB)) {
+      bus.call(
+          bus.leader(),
+          Endpoints.ORDER,
+          "",
+          Json.text(new OrderRequest(new Order.StandbyOrder(node, true, Optional.empty(), ""))));
+      bus.pass(Duration.ofSeconds(2));
+    }
+    assertThat(check(bus).summary()).startsWith("failover is at risk: there is no spare node");
+  }
+
+  @Test
+  void warnsOfEqualHostUuids() {
+    Bus bus = running(CLUSTER);
+    report(bus, ALICE, HostReport.UUID, "03000200-0400-0500-0006-000700080009");
+    report(bus, BOB, HostReport.UUID, "03000200-0400-0500-0006-000700080009");
+    assertThat(
+            new StatusBuilder(bus.core(bus.leader()).situation())
+                .build(Optional.empty())
+                .problems())
+        .anyMatch(problem -> problem.is(DuplicateHostUuid.class));
   }
 }

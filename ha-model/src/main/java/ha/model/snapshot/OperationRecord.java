@@ -54,8 +54,20 @@ public record OperationRecord(
         new Answer(status, exitCode, action.expectedExitCode(), exitReason),
         Timing.of(began, took),
         new Migration(action.migrationSource(), action.migrationTarget()),
-        new Given(Fingerprint.of(action.parameters()), "", Optional.empty(), "", List.of()),
+        new Given(
+            Fingerprint.of(action.parameters()),
+            "",
+            Optional.empty(),
+            guestDigest(action),
+            List.of()),
         Imported.NOTHING);
+  }
+
+  /** A recurring monitor has none, so that it is reissued with changed agent settings. */
+  private static String guestDigest(PlannedAction.Operation action) {
+    return action.interval().isZero()
+        ? GuestDigest.of(action.agent(), action.base(), action.parameters())
+        : "";
   }
 
   /** Of an operation that a plan ordered and that never began. */
@@ -97,7 +109,8 @@ public record OperationRecord(
    * @param parametersDigest of all parameters
    * @param restartDigest of those whose change needs a restart
    * @param restartParameters which those are; absent where the agent cannot take over changes
-   * @param openDigest of those that are no secrets
+   * @param openDigest of those that are no secrets, or the {@link GuestDigest} of a VM. If it
+   *     matches, other differences are ignored
    * @param secretParameters which are secrets
    */
   public record Given(

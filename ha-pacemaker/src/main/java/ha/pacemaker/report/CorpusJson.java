@@ -12,6 +12,7 @@ import ha.model.plan.Placement;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
 import ha.model.plan.Reason;
+import ha.model.snapshot.CannotRun;
 import ha.model.snapshot.Snapshot;
 import ha.policy.actions.Unfencing;
 import ha.policy.placement.ShutdownLocks;
@@ -37,21 +38,28 @@ public final class CorpusJson {
 
   /** The line for a plan, which was made for a snapshot. */
   public static String line(String test, Definitions definitions, Snapshot snapshot, Plan plan) {
-    return line(test, definitions, snapshot, plan, List.of());
+    return line(test, definitions, snapshot, plan, List.of(), List.of());
   }
 
-  /** The same, with what was assumed for it. */
+  /** The same, with what was assumed for it and the starts that will fail. */
   public static String line(
       String test,
       Definitions definitions,
       Snapshot snapshot,
       Plan plan,
-      List<String> assumptions) {
+      List<String> assumptions,
+      List<CannotRun> failing) {
     SimulatedAfter simulated = new SimulatedAfter(definitions, snapshot, plan);
-    return new CorpusJson(new BundleNames(definitions)).line(test, simulated, plan, assumptions);
+    return new CorpusJson(new BundleNames(definitions))
+        .line(test, simulated, plan, assumptions, failing);
   }
 
-  private String line(String test, SimulatedAfter simulated, Plan plan, List<String> assumptions) {
+  private String line(
+      String test,
+      SimulatedAfter simulated,
+      Plan plan,
+      List<String> assumptions,
+      List<CannotRun> failing) {
     Map<String, Object> line = object("test", test);
     line.put("after", Map.of("multiset", multiset(plan, simulated)));
     line.put("actions", actions(plan));
@@ -60,6 +68,9 @@ public final class CorpusJson {
         "precedence", plan.orders().stream().map(o -> List.of(o.before(), o.after())).toList());
     if (!assumptions.isEmpty()) {
       line.put("assumptions", assumptions);
+    }
+    if (!failing.isEmpty()) {
+      line.put("failures", failing.stream().map(CannotRun::text).toList());
     }
     return JsonLine.write(line);
   }

@@ -1,6 +1,7 @@
 package ha.policy.facts;
 
 import ha.model.snapshot.Fingerprint;
+import ha.model.snapshot.GuestDigest;
 import ha.model.snapshot.OperationRecord;
 import java.time.Duration;
 import java.util.Map;
@@ -59,6 +60,11 @@ public final class ParameterComparison {
   private boolean openOnesAreSame() {
     if (op.given().openDigest().isEmpty()) {
       return false;
+    }
+    if (GuestDigest.appliesTo(op.agent())) {
+      // The first test avoids parsing an unchanged definition.
+      return facts.fingerprints.matches(op.given().parametersDigest(), given)
+          || GuestDigest.matches(op.given().openDigest(), op.agent(), op.resource(), given);
     }
     TreeMap<String, String> open = new TreeMap<>(given);
     for (String secret : op.given().secretParameters()) {

@@ -14,7 +14,7 @@ public final class ReportedMemory {
   public static final String KIND = "memory";
 
   /** Nobody counts a node's memory in MiB and has a PiB, or in bytes and has less than a GiB. */
-  private static final long LEAST_IN_BYTES = 1L << 30;
+  public static final long LEAST_IN_BYTES = 1L << 30;
 
   private static final long MEBIBYTE = 1L << 20;
 
@@ -46,11 +46,16 @@ public final class ReportedMemory {
 
   static OptionalLong largest(
       String kind, ResourceId resource, Collection<? extends Map<String, String>> attributes) {
-    String name = "utilization-" + kind + "-" + resource.base();
+    String name = attribute(kind, resource);
     return attributes.stream()
         .map(all -> all.getOrDefault(name, ""))
         .filter(text -> text.matches("[0-9]{1,18}"))
         .mapToLong(Long::parseLong)
         .max();
+  }
+
+  /** The node attribute that reports how much of a capacity a resource needs. */
+  public static String attribute(String kind, ResourceId resource) {
+    return "utilization-" + kind + "-" + resource.base();
   }
 }

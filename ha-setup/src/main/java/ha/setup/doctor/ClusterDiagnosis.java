@@ -112,7 +112,10 @@ final class ClusterDiagnosis {
               notChecked(
                       DoctorCode.FAILOVER_NOT_CHECKED,
                       loss.text(),
-                      Fix.hactl("config", "edit").after("set the memory under 'utilization'"))
+                      Fix.hactl("config", "edit")
+                          .after(
+                              "check that the hypervisor responds, or set the memory under"
+                                  + " 'utilization'"))
                   .on(loss.node()));
       case AT_RISK ->
           found.add(

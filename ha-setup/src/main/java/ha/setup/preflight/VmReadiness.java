@@ -1,11 +1,13 @@
 package ha.setup.preflight;
 
+import ha.model.system.HostPackages;
 import ha.model.vm.NetworkBridges;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reports what a server needs to run VMs. It never stops a setup, because VMs are optional. */
@@ -40,13 +42,18 @@ public final class VmReadiness {
     hypervisor();
     storage();
     bridge();
-    require("drbdadm", "drbd-utils", "drbd-utils");
-    require("qemu-img", "qemu-utils", "qemu-img");
-    require("xorrisofs", "xorriso", "xorriso");
+    require("drbdadm", "drbd-utils");
+    require("qemu-img", "qemu-utils");
+    require("xorrisofs", "xorriso");
 
     if (!packages.isEmpty()) {
       String install = usesDnf() ? "dnf install " : "apt install ";
-      advice.addFirst("Install the missing packages: " + install + String.join(" ", packages));
+      advice.addFirst(
+          "Install the missing packages: "
+              + install
+              + packages.stream()
+                  .map(name -> usesDnf() ? HostPackages.onRedHat(name) : name)
+                  .collect(Collectors.joining(" ")));
     }
     List<String> lines = new ArrayList<>();
     if (!found.isEmpty()) {
@@ -66,7 +73,7 @@ public final class VmReadiness {
   private void hypervisor() {
     if (isXenHost(source)) {
       found.add("Xen dom0");
-      require("xl", "xen-utils-common", "xen");
+      require("xl", "xen-utils-common");
       return;
     }
     if (Files.exists(source.at("/dev/kvm"))) {
@@ -79,12 +86,12 @@ public final class VmReadiness {
       advice.add("The CPU has no vmx or svm flag. Enable virtualization in the firmware.");
     }
     if (!Files.exists(source.at("/usr/libexec/qemu-kvm"))) {
-      require("qemu-system-x86_64", "qemu-system-x86", "qemu-kvm");
+      require("qemu-system-x86_64", "qemu-system-x86");
     }
     // Debian has the daemon's program and its service files in separate packages.
     if (Stream.of("libvirtd", "virtqemud")
         .noneMatch(unit -> Files.exists(source.at("/lib/systemd/system/" + unit + ".service")))) {
-      packages.add(usesDnf() ? "libvirt" : "libvirt-daemon-system");
+      packages.add("libvirt-daemon-system");
     }
     if (Files.isSymbolicLink(
         source.at("/etc/systemd/system/multi-user.target.wants/libvirt-guests.service"))) {
@@ -96,7 +103,7 @@ public final class VmReadiness {
 
   private void storage() {
     try {
-      if (require("vgs", "lvm2", "lvm2")) {
+      if (require("vgs", "lvm2")) {
         String output = source.output("vgs", "--noheadings", "-o", "vg_name,vg_free_count");
         List<String> groups = firstColumn(FREE_GROUP, output);
         if (!groups.isEmpty()) {
@@ -132,10 +139,10 @@ public final class VmReadiness {
   }
 
   /** Looks for the file instead of running it, so that a slow program is never called missing. */
-  private boolean require(String program, String aptPackage, String dnfPackage) {
+  private boolean require(String program, String aptPackage) {
     boolean installed = isInstalled(program);
     if (!installed) {
-      packages.add(usesDnf() ? dnfPackage : aptPackage);
+      packages.add(aptPackage);
     }
     return installed;
   }

@@ -23,6 +23,22 @@ record ImageTools(StorageTools tools, DiskImage image) {
   /** The other kinds of VMDK consist of a text file that can name any file of the host. */
   private static final Set<String> SINGLE_FILE_VMDK = Set.of("monolithicSparse", "streamOptimized");
 
+  private static final String UNPACK = ". Unpack it first";
+
+  /** The first bytes of files that are mistaken for raw images, in hexadecimal. */
+  private static final Map<String, String> SIGNATURES =
+      Map.ofEntries(
+          Map.entry("514649fb", "a qcow2 image. Set the format to qcow2"),
+          Map.entry("4b444d56", "a VMDK image. Set the format to vmdk"),
+          Map.entry("7668647866696c65", "a VHDX image. Set the format to vhdx"),
+          Map.entry("636f6e6563746978", "a VHD image. Set the format to vhd"),
+          Map.entry("3c3c3c20", "a VDI image. Set the format to vdi"),
+          Map.entry("1f8b08", "a gzip file" + UNPACK),
+          Map.entry("fd377a585a", "an xz file" + UNPACK),
+          Map.entry("425a68", "a bzip2 file" + UNPACK),
+          Map.entry("28b52ffd", "a zstd file" + UNPACK),
+          Map.entry("504b0304", "a ZIP archive" + UNPACK));
+
   /** An image that refers to another file could copy the host's secrets into the guest. */
   InspectedImage inspect() throws InterruptedException {
     try {
@@ -42,10 +58,25 @@ record ImageTools(StorageTools tools, DiskImage image) {
                   "qemu-img", "info", "--output=json", "-f", image.format().driver(), image.path()),
               Map.class);
       long bytes = info.get("virtual-size") instanceof Number size ? size.longValue() : 0;
-      return new InspectedImage(bytes, bytes == 0 ? Optional.of("it is empty") : obstacle(info));
+      return new InspectedImage(
+          bytes, bytes == 0 ? Optional.of("it is empty") : obstacle(info), formatWarning());
     } catch (IOException e) {
       return new InspectedImage(0, Optional.of("it cannot be read: " + e.getMessage()));
     }
+  }
+
+  /** Only a warning, because a guest can write any bytes to the start of its raw disk. */
+  private Optional<String> formatWarning() throws IOException, InterruptedException {
+    if (image.format() != DiskImage.ImageFormat.RAW) {
+      return Optional.empty();
+    }
+    String head = tools.query("od", "-An", "-tx1", "-N8", "--", image.path()).replaceAll("\\s", "");
+    return SIGNATURES.entrySet().stream()
+        .filter(signature -> head.startsWith(signature.getKey()))
+        .findFirst()
+        .map(signature ->
+            "%s is used as a raw image, but starts like %s, or the VM may not boot."
+                .formatted(image.path(), signature.getValue()));
   }
 
   /**

@@ -1,34 +1,12 @@
 package ha.storage.host;
 
-import ha.agents.command.Command;
-import ha.agents.command.CommandOutcome;
-import java.io.IOException;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
+import ha.agents.vm.CheckedHost;
 
 /** The programs and files of one node. */
-public interface StorageHost {
-  /** Runs a program, and kills it at the timeout or when the thread is interrupted. */
-  CommandOutcome run(Command command, Duration timeout) throws InterruptedException;
-
+public interface StorageHost extends CheckedHost {
   /** True if the program, given by its name or path, can be run. */
   boolean hasProgram(String program) throws InterruptedException;
 
   /** The path of {@code had-fence-peer}. */
   String fenceHandler();
-
-  /** Empty if the file does not exist. */
-  Optional<String> read(String path) throws IOException, InterruptedException;
-
-  /** Replaces a file atomically and durably, and creates its directory. */
-  void write(String path, String text) throws IOException, InterruptedException;
-
-  /** Deletes a file durably, if it exists. */
-  void delete(String path) throws IOException, InterruptedException;
-
-  /**
-   * The names in a directory; empty if it does not exist. A file that is no directory lists itself.
-   */
-  List<String> list(String directory) throws IOException, InterruptedException;
 }

@@ -237,4 +237,14 @@ final class ImageToolsTest {
   private String path(String name) {
     return directory.resolve(name).toString();
   }
+
+  @Test
+  void warnsIfARawImageLooksLikeAnotherFormat() throws Exception {
+    for (ImageFormat format : ImageFormat.values()) {
+      tools.run("qemu-img", "create", "-f", format.driver(), path("image"), "1M");
+      String warning =
+          image(path("image"), ImageFormat.RAW).inspect().warning().orElse("format to raw,");
+      assertThat(warning).contains("format to " + format.text() + ",");
+    }
+  }
 }

@@ -3,6 +3,7 @@ package ha.cli.command.vm;
 import ha.api.job.CloudInitSettings;
 import ha.cli.command.volume.StorageOptions;
 import ha.model.system.TextFile;
+import ha.model.vm.SshPublicKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,20 +64,13 @@ final class CloudInitOptions {
   /** Checked here, so that a private key is never sent to the daemon or printed. */
   private static List<String> keys(Path file) {
     String advice = "use a public key, such as --ssh-key ~/.ssh/id_ed25519.pub";
-    List<String> keys;
     try {
-      keys =
-          TextFile.readAny(file)
-              .lines()
-              .map(String::strip)
-              .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-              .toList();
+      return SshPublicKeys.read(TextFile.readAny(file));
     } catch (IOException e) {
       throw StorageOptions.usage("cannot read the SSH key file " + file, advice);
+    } catch (IllegalArgumentException e) {
+      throw StorageOptions.usage(
+          file + " is not a list of public OpenSSH keys: " + e.getMessage(), advice);
     }
-    if (keys.isEmpty() || !keys.stream().allMatch(CloudInitSettings::isPublicKey)) {
-      throw StorageOptions.usage(file + " is not a list of public OpenSSH keys", advice);
-    }
-    return keys;
   }
 }

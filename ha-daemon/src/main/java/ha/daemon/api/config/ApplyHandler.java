@@ -213,7 +213,7 @@ public final class ApplyHandler {
           PlanSummary plan = unmet.replanned(answer.plan(), s, decider, d -> planned(next, s, d));
           List<String> failures = omitted.stream().map(Finding::message).toList();
           return answer.with(
-              unmet.findings(),
+              unmet.findings(already, s),
               unmet.in(plan, already).withWarnings(warnings).withFailures(failures));
         });
   }

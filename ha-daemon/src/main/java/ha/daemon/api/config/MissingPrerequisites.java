@@ -9,15 +9,19 @@ import ha.api.PlanSummary.Downtime;
 import ha.api.PlanSummary.Step;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.controller.plan.Decider;
+import ha.daemon.controller.state.NodeReport;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.definition.SourcePosition;
+import ha.model.message.Fix;
 import ha.model.snapshot.CannotRun;
+import ha.model.snapshot.GuestDigest;
 import ha.model.snapshot.NodeState;
 import ha.model.snapshot.Snapshot;
+import ha.model.vm.StartObstacle;
 import ha.model.yaml.syntax.Finding;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,21 +62,51 @@ public final class MissingPrerequisites {
     }
   }
 
-  /** Warnings, each at its resource. */
-  List<Finding> findings() {
+  /**
+   * One finding for each lack, at its resource. It is an error if it would cost a running VM.
+   *
+   * @param already the needs of the active configuration
+   */
+  List<Finding> findings(Map<NodeName, NodeNeeds> already, ApiView s) {
     Map<ResourceId, SourcePosition> positions =
         definitions.primitives().stream()
             .collect(Collectors.toMap(Primitive::id, Primitive::position, (a, b) -> a));
-    return found.entrySet().stream()
-        .map(e ->
-            new Finding(
-                ApplyWarning.PREREQUISITE_MISSING,
-                Finding.Severity.WARNING,
-                positions.getOrDefault(e.getKey().resource(), SourcePosition.NONE),
-                sentence(e.getKey(), e.getValue()),
-                "",
-                ""))
-        .toList();
+    List<Finding> findings = new ArrayList<>();
+    found.forEach((lack, nodes) -> {
+      boolean losesVm = nodes.stream().anyMatch(node -> restartsVm(lack, node, already, s));
+      findings.add(
+          new Finding(
+              ApplyWarning.PREREQUISITE_MISSING,
+              losesVm || lack.is(StartObstacle.Cause.DUPLICATE)
+                  ? Finding.Severity.ERROR
+                  : Finding.Severity.WARNING,
+              positions.getOrDefault(lack.resource(), SourcePosition.NONE),
+              sentence(lack, nodes),
+              "",
+              losesVm
+                  ? "fix this first, because the change restarts the VM; to apply it anyway, first"
+                      + " run: "
+                      + Fix.hactl("stop", lack.resource()).text()
+                  : ""));
+    });
+    return findings;
+  }
+
+  private boolean restartsVm(
+      Lack lack, NodeName node, Map<NodeName, NodeNeeds> already, ApiView s) {
+    Optional<Need> before = need(already, node, lack);
+    return before.isPresent()
+        && need(needs, node, lack)
+            .filter(next ->
+                GuestDigest.appliesTo(next.agent())
+                    && !GuestDigest.isSameGuest(
+                        next.agent(),
+                        next.resource(),
+                        before.get().parameters(),
+                        next.parameters()))
+            .isPresent()
+        && ResourceChanges.mayRun(
+            lack.resource(), s.reports().getOrDefault(node, NodeReport.EMPTY));
   }
 
   /**

@@ -62,6 +62,7 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
           .flatMap(r -> unpromoted(r).stream())
           .forEach(found::add);
       found.addAll(unsuitableNodes());
+      found.addAll(DuplicateHostUuid.in(situation));
     }
     return found;
   }

@@ -6,35 +6,37 @@ import ha.api.FailoverReadiness.Survival;
 import ha.api.WhatIfAnswer.Fate;
 import ha.api.WhatIfAnswer.ResourceFate;
 import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.CurrentState;
 import ha.daemon.api.view.ForbiddenNodes;
 import ha.daemon.api.view.PlanSummaries;
 import ha.daemon.controller.plan.Decider;
 import ha.daemon.controller.plan.PlanInputs;
 import ha.daemon.controller.state.IndexedDefinitions;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.Score;
 import ha.model.definition.AgentTrait;
 import ha.model.definition.Definitions;
 import ha.model.ledger.LedgerEntry;
+import ha.model.outage.Outage;
 import ha.model.plan.Placement;
 import ha.model.plan.Plan;
+import ha.model.plan.Problem;
 import ha.model.plan.Reason;
-import ha.model.snapshot.CannotRun;
 import ha.model.snapshot.Snapshot;
 import ha.policy.whatif.LookAhead;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Predicts whether the services would survive the loss of each node. It makes one plan per node, so
@@ -106,8 +108,39 @@ public final class FailoverCheck {
 
   private FailoverReadiness readiness() {
     Set<NodeName> nodes = definitions.withoutWitnesses().nodes().keySet();
-    return FailoverReadiness.of(
-        view.reports().keySet().stream().filter(nodes::contains).map(this::lossOf).toList());
+    FailoverReadiness predicted =
+        FailoverReadiness.of(
+            view.reports().keySet().stream().filter(nodes::contains).map(this::lossOf).toList());
+    if (predicted.verdict() != Survival.READY) {
+      return predicted;
+    }
+    // A service that is down already survives no failure, although no prediction loses it.
+    List<NodeName> unavailable = nodes.stream().filter(node -> !isAvailable(node)).toList();
+    if (nodes.size() - unavailable.size() < 2) {
+      return predicted.limitedBy(
+          Survival.AT_RISK,
+          "there is no spare node (offline or on standby: " + Phrases.list(unavailable) + ")");
+    }
+    Set<ResourceId> running = placed(withoutLoss, Role::isActive, _ -> true);
+    List<ResourceId> down =
+        Stream.concat(
+                CurrentState.openOutages(view).stream()
+                    .filter(outage -> !outage.cause().isPlanned())
+                    .map(Outage::service),
+                withoutLoss.problems().stream()
+                    .filter(problem -> problem.severity() == Problem.Severity.ERROR)
+                    .flatMap(problem -> problem.resource().stream()))
+            .map(id -> new ResourceId(id.base()))
+            .filter(id -> indexed.primitive(id).isPresent() && !running.contains(id))
+            .distinct()
+            .toList();
+    return down.isEmpty()
+        ? predicted
+        : predicted.limitedBy(Survival.UNKNOWN, Phrases.few(down, 3, ", ") + " cannot run now");
+  }
+
+  private boolean isAvailable(NodeName node) {
+    return view.reports().containsKey(node) && view.record().override("standby/" + node).isEmpty();
   }
 
   private PredictedLoss lossOf(NodeName node) {
@@ -128,7 +161,7 @@ public final class FailoverCheck {
               ? Optional.of(cause(fate, loss))
               : lostRoles.contains(fate.name())
                   ? Optional.of(loss.recovers() ? noReplica(fate.name()) : fate.why())
-                  : missingPrerequisite(fate);
+                  : Optional.empty();
       if (cause.isPresent() && running.contains(fate.name())) {
         if (isExpendable(fate.name(), node)) {
           expendable.add(fate.name());
@@ -164,6 +197,7 @@ public final class FailoverCheck {
   private String cause(ResourceFate fate, WhatIfHandler loss) {
     return loss.plan().decisions().stream()
         .filter(decision -> loss.recovers() && decision.base().equals(fate.name()))
+        .filter(decision -> loss.failure(decision).isEmpty())
         .flatMap(decision -> decision.nodes().stream())
         .filter(verdict -> !fate.from().contains(verdict.node()))
         .flatMap(verdict -> verdict.contributions().stream())
@@ -177,16 +211,6 @@ public final class FailoverCheck {
     return "no other instance of " + resource + " is ready to be promoted";
   }
 
-  /** The scheduler would try the node anyway, because it has no better one. */
-  private Optional<String> missingPrerequisite(ResourceFate fate) {
-    return fate.to().stream()
-        .filter(node -> !fate.from().contains(node))
-        .flatMap(node -> CannotRun.in(node, attributes(node)).stream())
-        .filter(report -> report.resource().equals(fate.name().value()))
-        .map(report -> "it cannot run on " + report.node() + ": " + report.why())
-        .findFirst();
-  }
-
   private boolean isExpendable(ResourceId resource, NodeName lost) {
     return indexed.priorities().of(resource) < 0
         || definitions.withoutWitnesses().nodes().keySet().stream()
@@ -197,10 +221,6 @@ public final class FailoverCheck {
     return indexed
         .primitive(fate.name())
         .filter(resource -> resource.agent().has(AgentTrait.VIRTUAL_MACHINE))
-        .flatMap(vm -> MemoryCapacity.whyUnknown(vm, definitions, view));
-  }
-
-  private SortedMap<String, String> attributes(NodeName node) {
-    return view.record().attributes().getOrDefault(node, Collections.emptySortedMap());
+        .flatMap(vm -> MemoryCapacity.whyUnknown(vm, fate.to(), definitions, view));
   }
 }

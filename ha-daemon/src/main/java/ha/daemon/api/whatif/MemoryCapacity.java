@@ -2,14 +2,18 @@ package ha.daemon.api.whatif;
 
 import ha.daemon.api.view.ApiView;
 import ha.daemon.controller.plan.PlanInputs;
+import ha.model.NodeName;
 import ha.model.Score;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.snapshot.GuestDigest;
+import ha.model.vm.HostReport;
 import ha.policy.facts.ReportedMemory;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,11 +46,27 @@ public final class MemoryCapacity {
         : inputs;
   }
 
-  /** The missing setting that prevents a prediction. */
+  /** The missing fact that prevents a prediction for some online node. */
   public static Optional<String> whyUnknown(Primitive vm, Definitions definitions, ApiView view) {
+    return whyUnknown(vm, view.reports().keySet(), definitions, view);
+  }
+
+  static Optional<String> whyUnknown(
+      Primitive vm, Collection<NodeName> targets, Definitions definitions, ApiView view) {
     for (NodeDefinition node : definitions.withoutWitnesses().nodes().values()) {
-      if (AttributeSet.first(node.utilization(), ReportedMemory.KIND).isEmpty()) {
-        return Optional.of("the node " + node.name() + " has no 'utilization: {memory: …}'");
+      boolean measured =
+          GuestDigest.appliesTo(vm.agent())
+              && Optional.ofNullable(view.record().attributes().get(node.name()))
+                  .flatMap(HostReport::memoryMib)
+                  .isPresent();
+      if (targets.contains(node.name())
+          && !measured
+          && AttributeSet.first(node.utilization(), ReportedMemory.KIND).isEmpty()) {
+        return Optional.of(
+            "the node "
+                + node.name()
+                + " has no 'utilization: {memory: …}', and its hypervisor has not reported its"
+                + " memory");
       }
     }
     List<SortedMap<String, String>> reported =

@@ -20,7 +20,9 @@ import ha.model.plan.Decision;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
 import ha.model.plan.Reason;
+import ha.model.snapshot.CannotRun;
 import ha.model.snapshot.Snapshot;
+import ha.policy.whatif.FailingStarts;
 import ha.policy.whatif.Injection;
 import ha.policy.whatif.WhatIf;
 import java.util.ArrayList;
@@ -47,11 +49,14 @@ public final class WhatIfHandler {
 
   private final SurvivingNodes survivors;
   private final Plan plan;
+  private final List<CannotRun> failing;
 
   /** Nobody does anything: the plan says only where things run now. */
   private final boolean frozen;
 
-  private WhatIfHandler(SurvivingNodes survivors, Plan plan, boolean frozen) {
+  private WhatIfHandler(
+      SurvivingNodes survivors, Plan plan, List<CannotRun> failing, boolean frozen) {
+    this.failing = failing;
     this.frozen = frozen;
     this.survivors = survivors;
     this.plan = plan;
@@ -91,7 +96,8 @@ public final class WhatIfHandler {
     Optional<PlanInputs> acting =
         survivors.noQuorum().isEmpty() ? Optional.of(led) : led.withoutQuorum(definitions);
     Plan plan = acting.orElse(led).decide(decider);
-    return new WhatIfHandler(survivors, plan, acting.isEmpty());
+    return new WhatIfHandler(
+        survivors, plan, new FailingStarts(now.definitions(), then, plan).all(), acting.isEmpty());
   }
 
   Plan plan() {
@@ -155,7 +161,18 @@ public final class WhatIfHandler {
   /** Where a copy runs in the end. */
   private Optional<NodeName> place(Decision decision) {
     return (isDone(decision) ? decision.to() : decision.from())
-        .filter(node -> !survivors.dead().contains(node));
+        .filter(node -> !survivors.dead().contains(node) && failure(decision).isEmpty());
+  }
+
+  /** Why the planned start will fail. */
+  Optional<String> failure(Decision decision) {
+    return failing.stream()
+        .filter(start ->
+            start.resource().equals(decision.base().value())
+                && decision.to().equals(Optional.of(start.node()))
+                && isDone(decision))
+        .map(start -> "it cannot run on " + start.node() + ": " + start.why())
+        .findFirst();
   }
 
   /** Whether what the plan says of a copy comes true. Without quorum nothing is begun. */
@@ -182,6 +199,7 @@ public final class WhatIfHandler {
       return decision.to().map(node -> "promoted on " + node).orElse("");
     }
     return unfenced(decision)
+        .or(() -> failure(decision))
         .or(() -> decision.reasons().stream().findFirst().map(Reason::text))
         .orElse("");
   }

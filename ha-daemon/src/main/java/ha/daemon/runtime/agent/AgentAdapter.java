@@ -30,6 +30,7 @@ import ha.model.snapshot.PromotionScore;
 import ha.model.yaml.NodeConfig;
 import ha.model.yaml.read.AgentCatalog;
 import ha.policy.whatif.LookAhead;
+import ha.storage.host.LocalStorageHost;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -101,7 +102,9 @@ public final class AgentAdapter implements AutoCloseable {
         new StartParameters(config.runDirectory().resolve("agents").resolve("started-with"));
     journal = new OperationJournal(config.runDirectory().resolve("agents").resolve("unfinished"));
     loop.accept(new CoreEvent.Inherited(journal.interrupted(), startParameters.leftovers()));
-    prerequisites = new Prerequisites(need -> validations().validate(need), validating, loop);
+    prerequisites =
+        new Prerequisites(
+            need -> validations().validate(need), vmChecks(settings), validating, loop);
     executor =
         new Executor(
             new ExecutorSettings(
@@ -137,6 +140,14 @@ public final class AgentAdapter implements AutoCloseable {
     });
   }
 
+  private VmChecks vmChecks(AgentSettings settings) {
+    return new VmChecks(
+        new LocalStorageHost(settings.commands(), ""),
+        settings.runDirectory().resolve("checks"),
+        _ -> Optional.empty(),
+        loop);
+  }
+
   private Validations validations() {
     return new Validations(executor, node);
   }
@@ -156,9 +167,7 @@ public final class AgentAdapter implements AutoCloseable {
 
   /** What this node lacks of what resources need, as its agents find out in a short time. */
   public List<Lack> lacks(NodeNeeds needs) {
-    List<Lack> lacks = validations().lacks(needs);
-    prerequisites.previewed(needs, lacks);
-    return lacks;
+    return prerequisites.preview(needs, validations());
   }
 
   /** Has the executor told something, after all that it was told before. */

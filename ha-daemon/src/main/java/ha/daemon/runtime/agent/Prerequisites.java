@@ -12,6 +12,7 @@ import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.CannotRun;
+import ha.model.vm.StartObstacle;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -23,14 +24,16 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Reports the resources that this node {@linkplain CannotRun cannot run}, so that the planner
  * prefers other nodes. Thread-safe.
  */
 final class Prerequisites {
-  /** Between two checks of a resource that cannot run. */
+  /** Between two checks of a VM, or of another resource that cannot run. */
   static final Duration RECHECK = Duration.ofSeconds(30);
 
   /** How long the result of a probe waits for the validation. */
@@ -39,7 +42,7 @@ final class Prerequisites {
   /** Reports are part of the cluster state, so their number and length are limited. */
   private static final int MAX_REPORTS = 200;
 
-  private static final int MAX_LENGTH = 200;
+  private static final int MAX_LENGTH = 300;
 
   /** Runs an agent's validation. */
   interface Validator {
@@ -47,17 +50,23 @@ final class Prerequisites {
   }
 
   private final Validator validator;
+  private final VmChecks vms;
   private final Executor threads;
   private final Consumer<CoreEvent> loop;
 
   /** The agent and parameters of each resource on this node, from its latest probe. */
-  private final Map<ResourceId, Need> needs = new HashMap<>();
+  private final Map<ResourceId, Need> needs = new TreeMap<>();
 
-  private final Set<ResourceId> reported = new TreeSet<>();
+  /** A report about a running VM would make an older leader move it. */
+  private final Set<ResourceId> runningVms = new TreeSet<>();
+
+  private final AtomicBoolean measurementQueued = new AtomicBoolean();
+  private final Map<ResourceId, String> reported = new TreeMap<>();
   private final Map<ResourceId, Primitive> defined = new HashMap<>();
-  private ClusterMounts mounts = new ClusterMounts(List.of());
+  private ClusterMounts mounts = ClusterMounts.NONE;
 
-  Prerequisites(Validator validator, Executor threads, Consumer<CoreEvent> loop) {
+  Prerequisites(Validator validator, VmChecks vms, Executor threads, Consumer<CoreEvent> loop) {
+    this.vms = vms;
     this.validator = validator;
     this.threads = threads;
     this.loop = loop;
@@ -78,6 +87,9 @@ final class Prerequisites {
     if (result instanceof AgentResult.Ok && (probe || action.operation().equals("start"))) {
       withdraw(need.resource());
     }
+    if (VmChecks.isVm(need)) {
+      track(action, result);
+    }
     // An OCF script reports missing software in its probe, and a second call would be expensive.
     if (probe
         && result instanceof AgentResult.NotRunning
@@ -91,24 +103,65 @@ final class Prerequisites {
     }
   }
 
+  private synchronized void track(PlannedAction.Operation action, AgentResult result) {
+    boolean ok = result instanceof AgentResult.Ok;
+    if (result instanceof AgentResult.NotRunning || (ok && action.operation().equals("stop"))) {
+      runningVms.remove(action.base());
+    } else if (ok && List.of("start", "migrate_from", "monitor").contains(action.operation())) {
+      runningVms.add(action.base());
+      withdraw(action.base());
+    }
+    if (action.key().probes() && measurementQueued.compareAndSet(false, true)) {
+      threads.execute(this::measure);
+    }
+  }
+
+  private void measure() {
+    try {
+      vms.round().measure(allVms());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      measurementQueued.set(false);
+    }
+  }
+
+  /** Checks the resources of a preview. */
+  List<Lack> preview(NodeNeeds asked, Validations validations) {
+    List<Lack> lacks = validations.lacks(asked, vms.round());
+    previewed(asked, lacks);
+    return lacks;
+  }
+
   /** Uses the findings of a preview, as far as they are about the active configuration. */
   synchronized void previewed(NodeNeeds asked, List<Lack> lacks) {
-    Map<ResourceId, Lack> found = new TreeMap<>();
-    lacks.forEach(lack -> found.put(lack.resource(), lack));
+    // A duplicate may exist only in the previewed configuration.
+    Map<ResourceId, List<Lack>> found =
+        lacks.stream()
+            .filter(lack -> !lack.is(StartObstacle.Cause.DUPLICATE))
+            .collect(Collectors.groupingBy(Lack::resource));
     for (Need need : asked.needs()) {
-      Lack lack = found.get(need.resource());
-      if (lack != null) {
-        publish(need, Optional.of(lack));
-      } else if (reported.contains(need.resource()) && isCurrent(need)) {
+      List<Lack> own = found.get(need.resource());
+      if (own != null) {
+        publish(need, own);
+      } else if (reported.containsKey(need.resource()) && isCurrent(need)) {
         checkSoon(need.resource());
       }
     }
   }
 
-  /** Validates the reported resources again. */
+  /** Validates the reported resources again, and all VMs that could fail over to this node. */
   void recheck() {
-    for (Need need : unmet()) {
-      check(need);
+    VmChecks.CheckRound round = vms.round();
+    try {
+      boolean answers = round.measure(allVms());
+      for (Need need : due()) {
+        if (answers || !VmChecks.isVm(need)) {
+          check(need, round);
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 
@@ -119,7 +172,7 @@ final class Prerequisites {
     definitions.primitives().forEach(primitive -> defined.put(primitive.id(), primitive));
     mounts = ClusterMounts.of(definitions);
     before.forEach(this::follow);
-    List.copyOf(reported).forEach(this::checkSoon);
+    List.copyOf(reported.keySet()).forEach(this::checkSoon);
   }
 
   private void follow(ResourceId id, Primitive old) {
@@ -150,32 +203,50 @@ final class Prerequisites {
   }
 
   private void check(Need need) {
+    check(need, vms.round());
+  }
+
+  private void check(Need need, VmChecks.CheckRound round) {
     try {
       AgentResult result = validator.validate(need);
       if (result instanceof AgentResult.Ok || result instanceof AgentResult.Failed) {
-        publish(need, Validations.lack(need, result));
+        publish(need, Validations.lacks(need, result, round));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private synchronized void publish(Need need, Optional<Lack> lack) {
-    if (!isCurrent(need)) {
+  private synchronized void publish(Need need, List<Lack> lacks) {
+    ResourceId id = need.resource();
+    if (!isCurrent(need) || runningVms.contains(id)) {
       return;
     }
-    Optional<String> why =
-        lack.filter(found -> found.prevents() && !mounts.provide(found))
-            .map(found -> found.text().substring(0, Math.min(found.text().length(), MAX_LENGTH)));
+    String all =
+        lacks.stream()
+            .filter(lack -> lack.prevents() && !mounts.provide(lack))
+            .map(Lack::text)
+            .collect(Collectors.joining("; "));
+    String why = all.substring(0, Math.min(all.length(), MAX_LENGTH));
     if (why.isEmpty()) {
-      withdraw(need.resource());
-    } else if (reported.size() < MAX_REPORTS && reported.add(need.resource())) {
-      loop.accept(new CoreEvent.AttributeSet(CannotRun.attribute(need.resource()), why));
+      if (lacks.stream().noneMatch(lack -> lack.is(StartObstacle.Cause.UNCHECKED))) {
+        withdraw(id);
+      }
+      return;
+    }
+    // The text of other agents may differ in each run, and every change is a log entry.
+    boolean news =
+        reported.containsKey(id)
+            ? VmChecks.isVm(need) && !why.equals(reported.get(id))
+            : reported.size() < MAX_REPORTS;
+    if (news) {
+      reported.put(id, why);
+      loop.accept(new CoreEvent.AttributeSet(CannotRun.attribute(id), Optional.of(why)));
     }
   }
 
   private synchronized void withdraw(ResourceId id) {
-    if (reported.remove(id)) {
+    if (reported.remove(id) != null) {
       loop.accept(new CoreEvent.AttributeSet(CannotRun.attribute(id), Optional.empty()));
     }
   }
@@ -184,8 +255,17 @@ final class Prerequisites {
     needs.put(need.resource(), need);
   }
 
-  private synchronized List<Need> unmet() {
-    return reported.stream().flatMap(id -> Optional.ofNullable(needs.get(id)).stream()).toList();
+  private synchronized List<Need> allVms() {
+    return needs.values().stream().filter(VmChecks::isVm).toList();
+  }
+
+  private synchronized List<Need> due() {
+    return needs.values().stream()
+        .filter(need ->
+            VmChecks.isVm(need)
+                ? !runningVms.contains(need.resource())
+                : reported.containsKey(need.resource()))
+        .toList();
   }
 
   private boolean isCurrent(Need need) {

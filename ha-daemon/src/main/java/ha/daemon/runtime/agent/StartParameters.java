@@ -7,6 +7,7 @@ import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
 import ha.model.json.Json;
 import ha.model.plan.PlannedAction;
+import ha.model.snapshot.GuestDigest;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
 import ha.policy.actions.Reloads;
@@ -125,6 +126,10 @@ final class StartParameters {
         .of(action.base())
         .map(text -> Json.read(text, Started.class))
         .filter(started -> started.agent().equals(action.agent()))
+        // A VM takes over changed agent settings without a restart.
+        .filter(started ->
+            !GuestDigest.isSameGuest(
+                action.agent(), action.base(), started.common(), action.parameters()))
         .map(started -> {
           // What the start had of its own may have hidden what all are given: that is as it is
           // defined now, or as it was where nothing is defined any more.

@@ -10,7 +10,9 @@ import ha.model.NodeName;
 import ha.model.plan.PlannedAction;
 import ha.model.plan.Reason;
 import ha.model.snapshot.OcfExitCode;
+import ha.model.vm.StartObstacle;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -27,18 +29,28 @@ record Validations(Executor executor, NodeName node) {
   /** What has no answer by then is not known. */
   private static final Duration PATIENCE = Duration.ofMillis(2500);
 
-  List<Lack> lacks(NodeNeeds needs) {
+  List<Lack> lacks(NodeNeeds needs, VmChecks.CheckRound vms) {
     // Not virtual ones: secrets are read from files, and one that hangs holds on to its carrier.
     ExecutorService threads =
         Executors.newFixedThreadPool(
             AT_ONCE, Thread.ofPlatform().daemon().name("validation-", 0).factory());
     try {
-      List<Callable<Optional<Lack>>> all =
-          needs.needs().stream().<Callable<Optional<Lack>>>map(need -> () -> lack(need)).toList();
-      return threads.invokeAll(all, PATIENCE.toMillis(), TimeUnit.MILLISECONDS).stream()
-          .filter(one -> one.state() == Future.State.SUCCESS)
-          .flatMap(one -> one.resultNow().stream())
-          .toList();
+      List<Callable<List<Lack>>> all =
+          needs.needs().stream()
+              .<Callable<List<Lack>>>map(need -> () -> lacks(need, validate(need), vms))
+              .toList();
+      List<Future<List<Lack>>> results =
+          threads.invokeAll(all, needs.timeLimit().toMillis(), TimeUnit.MILLISECONDS);
+      List<Lack> lacks = new ArrayList<>();
+      for (int i = 0; i < results.size(); i++) {
+        Need need = needs.needs().get(i);
+        if (results.get(i).state() == Future.State.SUCCESS) {
+          lacks.addAll(results.get(i).resultNow());
+        } else if (VmChecks.isVm(need)) {
+          lacks.add(Lack.of(need.resource(), StartObstacle.unchecked("the check timed out")));
+        }
+      }
+      return lacks;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return List.of();
@@ -47,8 +59,11 @@ record Validations(Executor executor, NodeName node) {
     }
   }
 
-  private Optional<Lack> lack(Need need) throws InterruptedException {
-    return lack(need, validate(need));
+  /** The agent's objection, or else the findings of the host check. */
+  static List<Lack> lacks(Need need, AgentResult result, VmChecks.CheckRound vms)
+      throws InterruptedException {
+    Optional<Lack> lack = lack(need, result);
+    return lack.isPresent() ? List.of(lack.get()) : vms.lacks(need);
   }
 
   AgentResult validate(Need need) throws InterruptedException {
@@ -73,7 +88,7 @@ record Validations(Executor executor, NodeName node) {
             Reason.of("validation", "checking this node's prerequisites")));
   }
 
-  static Optional<Lack> lack(Need need, AgentResult result) {
+  private static Optional<Lack> lack(Need need, AgentResult result) {
     boolean prevents = result instanceof AgentResult.Failed failed && prevents(failed.kind());
     boolean doubtful = result instanceof AgentResult.Ok ok && ok.degraded();
     return prevents || doubtful

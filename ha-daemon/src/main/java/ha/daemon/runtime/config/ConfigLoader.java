@@ -1,6 +1,7 @@
 package ha.daemon.runtime.config;
 
 import ha.agents.DefaultTimeouts;
+import ha.agents.guest.VmFindings;
 import ha.membership.ledger.Electorate;
 import ha.model.definition.Definitions;
 import ha.model.yaml.ReadResult;
@@ -37,7 +38,7 @@ public final class ConfigLoader {
 
   /** Definitions that somebody wants to apply, held against the agents of this node. */
   public static ReadResult read(String label, String yaml, AgentCatalog agents) {
-    return timed(READER.knowing(agents).read(label, yaml));
+    return timed(VmFindings.addedTo(READER.knowing(agents).read(label, yaml)));
   }
 
   private static ReadResult timed(ReadResult read) {

@@ -12,10 +12,12 @@ import ha.model.plan.PlannedAction.Operation;
 import ha.model.yaml.YamlReader;
 import ha.policy.Scheduler;
 import ha.policy.whatif.WhatIf;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -29,7 +31,11 @@ class PrerequisitesTest {
   private final Set<String> installed = new TreeSet<>();
   private final List<String> events = new ArrayList<>();
   private final Prerequisites prerequisites =
-      new Prerequisites(this::validate, Runnable::run, this::sent);
+      new Prerequisites(
+          this::validate,
+          new VmChecks(new SpareHost(), Path.of("/run"), _ -> Optional.empty(), this::sent),
+          Runnable::run,
+          this::sent);
 
   private AgentResult validate(Need need) {
     String program = need.parameters().getOrDefault("command", "");

@@ -16,6 +16,7 @@ import ha.model.plan.PlannedAction;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,7 +49,11 @@ class ValidationsTest {
                 PlannedAction.Operation::parameters,
                 result -> {}))) {
       return new Validations(executor, ALICE)
-          .lacks(new NodeNeeds(List.of(needs))).stream()
+              .lacks(
+                  new NodeNeeds(List.of(needs)),
+                  new VmChecks(new SpareHost(), Path.of("/run"), _ -> Optional.empty(), _ -> {})
+                      .round())
+              .stream()
               .map(l -> l.resource() + (l.prevents() ? ": " : "? ") + l.text())
               .toList();
     }

@@ -1,0 +1,127 @@
+package ha.daemon.runtime.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.agents.AgentResult;
+import ha.api.NodeNeeds.Need;
+import ha.daemon.api.InlineVmSamples;
+import ha.daemon.controller.event.CoreEvent;
+import ha.model.ResourceId;
+import ha.model.definition.AgentRef;
+import ha.model.definition.Definitions;
+import ha.model.plan.PlannedAction;
+import ha.model.vm.HostReport;
+import ha.model.vm.StartObstacle;
+import ha.policy.Scheduler;
+import ha.policy.whatif.WhatIf;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The regular check of the VMs that could fail over to a node. */
+final class VmChecksTest {
+  private static final String REPORT = "#cannot-run/web";
+  private static final String YAML = InlineVmSamples.yaml("libvirt");
+
+  private final SpareHost host = new SpareHost();
+  private final Map<String, String> attributes = new HashMap<>();
+  private final VmChecks checks =
+      new VmChecks(host, Path.of("/run"), _ -> Optional.of(InlineVmSamples.XML), this::sent);
+  private final Prerequisites prerequisites =
+      new Prerequisites(_ -> AgentResult.OK, checks, Runnable::run, this::sent);
+
+  private void sent(CoreEvent event) {
+    CoreEvent.AttributeSet set = (CoreEvent.AttributeSet) event;
+    set.value()
+        .ifPresentOrElse(
+            value -> attributes.put(set.attribute(), value),
+            () -> attributes.remove(set.attribute()));
+  }
+
+  private void probe(String yaml, AgentResult result) {
+    Definitions definitions = InlineVmSamples.read(yaml);
+    prerequisites.use(definitions);
+    for (PlannedAction action :
+        Scheduler.decide(definitions, WhatIf.allUp(definitions), Instant.EPOCH).actions()) {
+      if (action instanceof PlannedAction.Operation op && op.key().probes()) {
+        prerequisites.ended(op, result, () -> {});
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"libvirt", "xen"})
+  void reportsWhatDisappearsLater(String agent) {
+    probe(InlineVmSamples.yaml(agent), AgentResult.NOT_RUNNING);
+    assertThat(attributes).doesNotContainKey(REPORT).containsEntry(HostReport.MEMORY, "8192");
+    host.files.remove("/iso/a.iso");
+    prerequisites.recheck();
+    assertThat(attributes).containsEntry(REPORT, "the disk /iso/a.iso does not exist");
+    host.files.put("/iso/a.iso", "");
+    host.files.remove("/sys/class/net/br0");
+    prerequisites.recheck();
+    assertThat(attributes).containsEntry(REPORT, "the bridge br0 does not exist");
+    host.files.put("/sys/class/net/br0", "");
+    prerequisites.recheck();
+    assertThat(attributes).doesNotContainKey(REPORT);
+    assertThat(host.dryRuns).isOne();
+    assertThat(host.list("/run")).isEmpty();
+  }
+
+  @Test
+  void doesNotReportARunningVm() {
+    host.files.remove("/iso/a.iso");
+    probe(YAML, AgentResult.OK);
+    prerequisites.recheck();
+    prerequisites.use(InlineVmSamples.read(YAML.replace("<name>", " <name>")));
+    assertThat(attributes).doesNotContainKey(REPORT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"filesystem, with: {device: /dev/drbd1, directory: /iso}", "'systemd:storage'"})
+  void aDependencyMayProvideAFileButExcusesNoTypo(String agent) {
+    host.files.remove("/iso/a.iso");
+    String yaml = YAML + "    depends-on: store\n  store: {agent: " + agent + "}\n";
+    probe(yaml, AgentResult.NOT_RUNNING);
+    assertThat(attributes).doesNotContainKey(REPORT);
+    prerequisites.use(InlineVmSamples.read(yaml.replace("virtio", "virtoi")));
+    assertThat(attributes.get(REPORT)).startsWith("the hypervisor rejects").contains("virtoi");
+  }
+
+  @Test
+  void aHungHypervisorIsUnknown() {
+    probe(YAML, AgentResult.NOT_RUNNING);
+    host.hung = true;
+    prerequisites.recheck();
+    assertThat(attributes).doesNotContainKeys(REPORT, HostReport.MEMORY);
+  }
+
+  @Test
+  void findsAFileWithTheUuidOfATypedVm(@TempDir Path directory) throws Exception {
+    Path file =
+        Files.writeString(
+            directory.resolve("copy.xml"), InlineVmSamples.XML.replace("web", "copy"));
+    VmChecks.CheckRound round = checks.round();
+    assertThat(round.lacks(need("web", "vm", "web"))).isEmpty();
+    assertThat(round.lacks(need("copy", "config", file.toString())))
+        .singleElement()
+        .matches(lack -> lack.is(StartObstacle.Cause.DUPLICATE));
+  }
+
+  private static Need need(String name, String key, String value) {
+    return new Need(
+        new ResourceId(name),
+        AgentRef.builtIn("libvirt"),
+        new TreeMap<>(Map.of(key, value)),
+        new TreeMap<>());
+  }
+}

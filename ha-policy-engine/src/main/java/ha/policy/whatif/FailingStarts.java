@@ -1,0 +1,107 @@
+package ha.policy.whatif;
+
+import ha.model.ResourceId;
+import ha.model.definition.AgentTrait;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.Definitions;
+import ha.model.definition.OptionNames;
+import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.plan.Decision;
+import ha.model.plan.Plan;
+import ha.model.snapshot.CannotRun;
+import ha.model.snapshot.NodeState;
+import ha.model.snapshot.Snapshot;
+import ha.model.vm.HostReport;
+import ha.policy.facts.ReportedMemory;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+
+/**
+ * Predicts which starts and migrations of a plan will fail. The scheduler still tries a node that
+ * lacks a prerequisite or memory, if it has no better one.
+ */
+public record FailingStarts(Definitions definitions, Snapshot snapshot, Plan plan) {
+  public List<CannotRun> all() {
+    Map<ResourceId, Primitive> vms = new HashMap<>();
+    definitions.primitives().stream()
+        .filter(FailingStarts::needsMemory)
+        .forEach(vm -> vms.put(vm.id(), vm));
+    List<CannotRun> failing = new ArrayList<>();
+    for (NodeState node : snapshot.nodes().values()) {
+      List<Primitive> staying = new ArrayList<>();
+      List<Primitive> arriving = new ArrayList<>();
+      for (Decision decision : plan.decisions()) {
+        if (decision.to().equals(Optional.of(node.name()))) {
+          boolean stays = decision.activeOn().contains(node.name());
+          String lack = node.attributes().get(CannotRun.attribute(decision.base()));
+          if (lack != null && !stays) {
+            failing.add(new CannotRun(decision.base().value(), node.name(), lack));
+          } else if (vms.containsKey(decision.base())) {
+            (stays ? staying : arriving).add(vms.get(decision.base()));
+          }
+        }
+      }
+      failing.addAll(withoutMemory(node, staying, arriving));
+    }
+    return failing;
+  }
+
+  /** False for other resources, and for a VM whose memory may be overcommitted. */
+  private static boolean needsMemory(Primitive resource) {
+    return resource.agent().has(AgentTrait.VIRTUAL_MACHINE)
+        && !AttributeSet.says(resource.parameters(), "check-memory", "false");
+  }
+
+  /** A configured capacity overrides the measured one. */
+  private List<CannotRun> withoutMemory(
+      NodeState node, List<Primitive> staying, List<Primitive> arriving) {
+    Optional<Long> configured =
+        Optional.ofNullable(definitions.nodes().get(node.name()))
+            .flatMap(defined -> number(defined.utilization(), ReportedMemory.KIND));
+    Optional<Long> capacity = configured.or(() -> HostReport.memoryMib(node.attributes()));
+    if (capacity.isEmpty() || arriving.isEmpty()) {
+      return List.of();
+    }
+    var attributes = snapshot.nodes().values().stream().map(NodeState::attributes).toList();
+    ToLongFunction<Primitive> size =
+        vm ->
+            configured
+                .flatMap(_ -> number(vm.utilization(), ReportedMemory.KIND))
+                .orElseGet(() ->
+                    ReportedMemory.of(vm.id(), attributes, List.of(capacity.get())).orElse(0));
+    int shift = capacity.get() >= ReportedMemory.LEAST_IN_BYTES ? 20 : 0;
+    long free = Math.max(0, capacity.get() - staying.stream().mapToLong(size).sum());
+    List<CannotRun> failing = new ArrayList<>();
+    arriving.sort(
+        Comparator.comparingLong(
+            vm -> -number(vm.options(), OptionNames.Resource.PRIORITY).orElse(0L)));
+    for (Primitive vm : arriving) {
+      long needed = size.applyAsLong(vm);
+      if (needed > free) {
+        failing.add(
+            new CannotRun(
+                vm.id().value(),
+                node.name(),
+                "it needs "
+                    + (needed >> shift)
+                    + " MiB of memory, but only "
+                    + (free >> shift)
+                    + " MiB would be left"));
+      } else {
+        free -= needed;
+      }
+    }
+    return failing;
+  }
+
+  private static Optional<Long> number(List<AttributeSet> sets, String name) {
+    return AttributeSet.first(sets, name)
+        .filter(text -> text.matches("-?\\d{1,18}"))
+        .map(Long::valueOf);
+  }
+}
