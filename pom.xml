@@ -19,6 +19,7 @@
   <modules>
     <module>ha-picocli</module>
     <module>ha-model</module>
+    <module>ha-vm</module>
     <module>ha-posix</module>
     <module>ha-policy-engine</module>
     <module>ha-membership</module>
@@ -84,6 +85,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>ha</groupId><artifactId>ha-model</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>ha</groupId><artifactId>ha-vm</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-posix</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-policy-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>ha</groupId><artifactId>ha-membership</artifactId><version>${project.version}</version></dependency>

@@ -15,11 +15,17 @@ import ha.cli.command.backup.Backup;
 import ha.model.ResourceId;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
+import ha.model.ledger.Position;
 import ha.model.ledger.RestoredStorage;
 import ha.model.ledger.Revision;
+import ha.model.vm.VmPlatform;
+import ha.model.vm.VmRecord;
+import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
+import ha.vm.InlineVms;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -172,10 +178,14 @@ class BackupTest extends CommandTest {
             List.of(Samples.primitive("web-disk", "drbd", replica)),
             List.of(mark),
             List.of()));
-    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(volume)));
+    VmRecord vm = vmOn(volume);
+    daemon()
+        .on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(volume), List.of(vm)));
     assertThat(backup().code()).isZero();
     RestoredStorage restored = restoredStorage();
     assertThat(restored.volumes()).containsExactly(volume);
+    assertThat(restored.entries(Position.START, Instant.EPOCH))
+        .contains(new LedgerEntry.VmChanged(Instant.EPOCH, vm.name(), Optional.of(vm)));
     assertThat(restored.marks())
         .contains(mark)
         .extracting(fact -> fact.override().key())
@@ -186,6 +196,14 @@ class BackupTest extends CommandTest {
     Files.delete(file);
     older.write(file);
     assertThat(restoredStorage()).isEqualTo(new RestoredStorage(List.of(), restored.marks()));
+  }
+
+  private static VmRecord vmOn(ManagedVolume volume) {
+    VmSpec spec =
+        new VmSpec(List.of("root"), List.of("lan"), false, new TreeMap<>())
+            .with("networks.lan.bridge", "br0");
+    return InlineVms.record(
+        new ResourceId("web"), spec, new VmPlatform("pc-q35-7.2", "EPYC", List.of()), volume);
   }
 
   private RestoredStorage restoredStorage() throws IOException {

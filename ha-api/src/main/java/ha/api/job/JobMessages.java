@@ -4,6 +4,7 @@ import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.job.Job;
 import ha.model.job.JobResult;
+import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import java.util.List;
 import java.util.Optional;
@@ -36,9 +37,14 @@ public interface JobMessages {
   /** With {@code force}, the job ends without a rollback. That needs its nodes to be offline. */
   record JobCancel(long id, boolean force) {}
 
-  /** The volumes that the cluster has created. */
-  record ManagedVolumeList(List<ManagedVolume> volumes) {
+  /** The volumes that the cluster has created, and the typed VMs on them. */
+  record ManagedVolumeList(List<ManagedVolume> volumes, List<VmRecord> vms) {
+    public ManagedVolumeList(List<ManagedVolume> volumes) {
+      this(volumes, List.of());
+    }
+
     public ManagedVolumeList {
+      vms = List.copyOf(vms);
       volumes = List.copyOf(volumes);
     }
   }

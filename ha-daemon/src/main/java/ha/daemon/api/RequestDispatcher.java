@@ -180,7 +180,7 @@ final class RequestDispatcher {
     } else if (endpoint.equals(Endpoints.VOLUMES)) {
       return new CurrentReplicas(s).all();
     } else if (endpoint.equals(Endpoints.MANAGED_VOLUMES)) {
-      return new ManagedVolumeList(s.record().volumes());
+      return new ManagedVolumeList(s.record().volumes(), s.record().vms());
     } else if (endpoint.equals(Endpoints.JOBS)) {
       return new JobList(s.record().jobs());
     } else if (endpoint.equals(Endpoints.DEPENDENCIES)) {

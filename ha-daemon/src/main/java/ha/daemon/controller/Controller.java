@@ -386,6 +386,7 @@ public final class Controller {
       case LedgerEntry.Noted _,
           LedgerEntry.ServicesChanged _,
           LedgerEntry.JobChanged _,
+          LedgerEntry.VmChanged _,
           LedgerEntry.VolumeChanged _ -> {
         // No plan depends on these.
         return;

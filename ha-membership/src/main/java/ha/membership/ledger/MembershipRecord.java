@@ -72,6 +72,7 @@ public record MembershipRecord(
           LedgerEntry.JobChanged _,
           LedgerEntry.VmOperationChanged _,
           LedgerEntry.VmOperationEnded _,
+          LedgerEntry.VmChanged _,
           LedgerEntry.VolumeChanged _ ->
           this;
     };

@@ -1,13 +1,13 @@
 package ha.model.definition;
 
 import ha.model.key.Keys;
+import ha.model.vm.VmKeyGroup;
 import java.util.Map;
 import java.util.Objects;
 
 /** The tables of everything that may stand in definitions, from {@code definitions.keys}. */
 public final class DefinitionKeys {
-  private static final Map<String, Keys> TABLES =
-      Keys.read(DefinitionKeys.class, "definitions.keys");
+  private static final Map<String, Keys> TABLES = read();
 
   public static final Keys CLUSTER_OPTIONS = of("cluster options");
   public static final Keys RESOURCE_OPTIONS = of("resource options");
@@ -24,5 +24,11 @@ public final class DefinitionKeys {
   /** The table of that name. */
   public static Keys of(String table) {
     return Objects.requireNonNull(TABLES.get(table), table);
+  }
+
+  private static Map<String, Keys> read() {
+    Map<String, Keys> tables = Keys.read(DefinitionKeys.class, "definitions.keys");
+    tables.putAll(VmKeyGroup.tables());
+    return tables;
   }
 }

@@ -5,6 +5,7 @@ import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Constraint.Preference.ScoredRule;
+import ha.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  * @param tags names for several resources
  * @param access who may do what beside root: {@code user:NAME} and {@code group:NAME}
  * @param alerts who is told when something happens, by name
+ * @param vms the typed VMs; {@code resources} includes the resources that they expand to
  */
 public record Definitions(
     ClusterSettings cluster,
@@ -39,7 +41,8 @@ public record Definitions(
     List<AttributeSet> operationDefaults,
     SortedMap<String, List<ResourceId>> tags,
     SortedMap<AccessRole, List<String>> access,
-    SortedMap<String, AlertDefinition> alerts) {
+    SortedMap<String, AlertDefinition> alerts,
+    SortedMap<ResourceId, VmSpec> vms) {
   public Definitions {
     clusterOptions = List.copyOf(clusterOptions);
     nodes = FixedMap.copyOf(nodes);
@@ -52,6 +55,37 @@ public record Definitions(
     tags = FixedMap.copyOf(tags);
     access = FixedMap.copyOf(access);
     alerts = FixedMap.copyOf(alerts);
+    vms = FixedMap.copyOf(vms);
+  }
+
+  /** A configuration without typed VMs. */
+  public Definitions(
+      ClusterSettings cluster,
+      List<AttributeSet> clusterOptions,
+      SortedMap<NodeName, NodeDefinition> nodes,
+      Map<ResourceId, ResourceDefinition> resources,
+      List<Constraint> constraints,
+      SortedMap<DeviceId, FenceDeviceDefinition> fenceDevices,
+      List<FencingLevel> fencingTopology,
+      List<AttributeSet> resourceDefaults,
+      List<AttributeSet> operationDefaults,
+      SortedMap<String, List<ResourceId>> tags,
+      SortedMap<AccessRole, List<String>> access,
+      SortedMap<String, AlertDefinition> alerts) {
+    this(
+        cluster,
+        clusterOptions,
+        nodes,
+        resources,
+        constraints,
+        fenceDevices,
+        fencingTopology,
+        resourceDefaults,
+        operationDefaults,
+        tags,
+        access,
+        alerts,
+        new TreeMap<>());
   }
 
   /** Every primitive, also those in groups, clones and bundles, in the order written. */
@@ -114,6 +148,15 @@ public record Definitions(
 
   /** The same with other constraints. */
   public Definitions withConstraints(List<Constraint> others) {
+    return withPlacement(resources, others);
+  }
+
+  public Definitions withResources(Map<ResourceId, ResourceDefinition> others) {
+    return withPlacement(others, constraints);
+  }
+
+  private Definitions withPlacement(
+      Map<ResourceId, ResourceDefinition> resources, List<Constraint> others) {
     return new Definitions(
         cluster,
         clusterOptions,
@@ -126,7 +169,8 @@ public record Definitions(
         operationDefaults,
         tags,
         access,
-        alerts);
+        alerts,
+        vms);
   }
 
   /** The same without the alerts, which affect no plan and whose URLs are secrets. */
@@ -143,7 +187,8 @@ public record Definitions(
         operationDefaults,
         tags,
         access,
-        new TreeMap<>());
+        new TreeMap<>(),
+        vms);
   }
 
   /** The same with other defaults of operations. */
@@ -189,7 +234,8 @@ public record Definitions(
         operationDefaults,
         tags,
         access,
-        alerts);
+        alerts,
+        vms);
   }
 
   /** An option of the cluster as it is first set, whatever rule it stands under; empty: nowhere. */

@@ -301,7 +301,7 @@ public sealed interface Kind {
               "a date, a time and an offset from UTC",
               "2026-03-01T02:00:00Z or 2026-03-01T02:00:00+01:00");
       case "text", "path", "address" -> new Text();
-      default -> new Structure();
+      default -> TextForms.named(written).orElseGet(Structure::new);
     };
   }
 }

@@ -16,6 +16,7 @@ import ha.model.snapshot.Standing;
 import ha.model.vm.VmOperation;
 import ha.model.vm.VmOperation.JobLock;
 import ha.model.vm.VmOperation.VmMigration;
+import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,6 +47,7 @@ import java.util.stream.Stream;
  * @param jobs the active ones and the latest finished ones, oldest first
  * @param volumes those that jobs have created
  * @param operations on VMs, including those that wait for a lock
+ * @param vms the typed VMs that jobs have created or converted
  */
 public record ClusterRecord(
     Position position,
@@ -67,7 +69,8 @@ public record ClusterRecord(
     Optional<Boolean> legacyHistory,
     List<Job> jobs,
     List<ManagedVolume> volumes,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VmOperation> operations) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VmOperation> operations,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VmRecord> vms) {
   public static final int HISTORY_KEPT = 1000;
   static final int REVISIONS_KEPT = 50;
 
@@ -92,6 +95,7 @@ public record ClusterRecord(
           Optional.of(false),
           List.of(),
           List.of(),
+          List.of(),
           List.of());
 
   public ClusterRecord {
@@ -108,6 +112,7 @@ public record ClusterRecord(
     removals = List.copyOf(removals);
     jobs = List.copyOf(jobs);
     volumes = List.copyOf(volumes);
+    vms = List.copyOf(vms);
     operations = List.copyOf(operations);
   }
 
@@ -142,6 +147,10 @@ public record ClusterRecord(
 
   public Optional<ManagedVolume> volume(ResourceId name) {
     return volumes.stream().filter(volume -> volume.name().equals(name)).findFirst();
+  }
+
+  public Optional<VmRecord> vm(ResourceId name) {
+    return vms.stream().filter(vm -> vm.name().equals(name)).findFirst();
   }
 
   public OutageLog outages() {

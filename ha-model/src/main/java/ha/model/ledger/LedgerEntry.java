@@ -12,6 +12,7 @@ import ha.model.message.Code;
 import ha.model.message.Described;
 import ha.model.outage.ServiceChange;
 import ha.model.vm.VmOperation;
+import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import java.time.Duration;
 import java.time.Instant;
@@ -322,6 +323,9 @@ public sealed interface LedgerEntry {
 
   /** An operation is over. From format 7 on. */
   record VmOperationEnded(Instant at, VmOperation operation) implements LedgerEntry {}
+
+  /** The new record of a typed VM, or (absent) its removal. From format 7 on. */
+  record VmChanged(Instant at, ResourceId name, Optional<VmRecord> vm) implements LedgerEntry {}
 
   /** The new state of a managed volume, or (absent) its removal. From format 5 on. */
   record VolumeChanged(Instant at, ResourceId name, Optional<ManagedVolume> volume)

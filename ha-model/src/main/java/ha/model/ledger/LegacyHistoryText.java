@@ -49,6 +49,7 @@ final class LegacyHistoryText {
           LedgerEntry.JobChanged _,
           LedgerEntry.VmOperationChanged _,
           LedgerEntry.VmOperationEnded _,
+          LedgerEntry.VmChanged _,
           LedgerEntry.VolumeChanged _,
           LedgerEntry.ServicesChanged _ ->
           current;

@@ -14,6 +14,7 @@ import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.ClusterRecord.TimeoutFact;
 import ha.model.outage.OutageLog;
 import ha.model.snapshot.Standing;
+import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,6 +53,7 @@ final class RecordUpdate {
   private List<Removal> removals;
   private List<Job> jobs;
   private List<ManagedVolume> volumes;
+  private List<VmRecord> vms;
 
   RecordUpdate(ClusterRecord before) {
     former = before;
@@ -70,6 +72,7 @@ final class RecordUpdate {
     removals = before.removals();
     jobs = before.jobs();
     volumes = before.volumes();
+    vms = before.vms();
   }
 
   ClusterRecord apply(Position at, LedgerEntry entry) {
@@ -96,6 +99,7 @@ final class RecordUpdate {
       case LedgerEntry.DetectionReviewed e -> experience = Optional.of(e.experience());
       case LedgerEntry.JobChanged e -> jobChanged(e.job());
       case LedgerEntry.VolumeChanged e -> volumeChanged(e);
+      case LedgerEntry.VmChanged e -> vmChanged(e);
       case LedgerEntry.VmOperationChanged _,
           LedgerEntry.VmOperationEnded _,
           LedgerEntry.FormatRaised _,
@@ -130,7 +134,8 @@ final class RecordUpdate {
         Optional.of(legacy),
         jobs,
         volumes,
-        EntryOperations.after(former, entry));
+        EntryOperations.after(former, entry),
+        vms);
   }
 
   private void jobChanged(Job job) {
@@ -142,6 +147,12 @@ final class RecordUpdate {
       all.remove(finished.getFirst());
     }
     jobs = all;
+  }
+
+  private void vmChanged(LedgerEntry.VmChanged e) {
+    vms =
+        Stream.concat(without(vms, vm -> vm.name().equals(e.name())).stream(), e.vm().stream())
+            .toList();
   }
 
   private void volumeChanged(LedgerEntry.VolumeChanged e) {

@@ -2,6 +2,7 @@ package ha.model.ledger;
 
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
+import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,7 +14,8 @@ import java.util.Optional;
  *
  * @param marks the outdated marks; other overrides are ignored
  */
-public record RestoredStorage(List<ManagedVolume> volumes, List<OverrideFact> marks) {
+public record RestoredStorage(
+    List<ManagedVolume> volumes, List<OverrideFact> marks, List<VmRecord> vms) {
   /** In the state directory. */
   public static final String FILE = "restored-storage.json";
 
@@ -22,6 +24,11 @@ public record RestoredStorage(List<ManagedVolume> volumes, List<OverrideFact> ma
   public RestoredStorage {
     volumes = List.copyOf(volumes);
     marks = List.copyOf(marks);
+    vms = List.copyOf(vms);
+  }
+
+  public RestoredStorage(List<ManagedVolume> volumes, List<OverrideFact> marks) {
+    this(volumes, marks, List.of());
   }
 
   /**
@@ -38,6 +45,7 @@ public record RestoredStorage(List<ManagedVolume> volumes, List<OverrideFact> ma
     }
     volumes.forEach(volume ->
         entries.add(new LedgerEntry.VolumeChanged(at, volume.name(), Optional.of(volume))));
+    vms.forEach(vm -> entries.add(new LedgerEntry.VmChanged(at, vm.name(), Optional.of(vm))));
     return entries;
   }
 }

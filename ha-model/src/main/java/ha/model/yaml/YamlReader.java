@@ -14,6 +14,7 @@ import ha.model.yaml.read.DefinitionsReader;
 import ha.model.yaml.read.MisspeltKeys;
 import ha.model.yaml.read.ReadContext;
 import ha.model.yaml.read.ResourceReader;
+import ha.model.yaml.read.VmExpansion;
 import ha.model.yaml.syntax.DuplicateKeys;
 import ha.model.yaml.syntax.ExpandedSize;
 import ha.model.yaml.syntax.Finding;
@@ -137,7 +138,10 @@ public final class YamlReader {
         lenient
             ? YamlParser.parseRecorded(file, text, findings)
             : withinLimits(file, text, findings);
-    Optional<Yaml> root = parsed.map(new MisspeltKeys(ResourceReader.WHOLE, findings)::mended);
+    Optional<Yaml> root =
+        parsed
+            .map(new MisspeltKeys(ResourceReader.WHOLE, findings)::mended)
+            .map(VmExpansion::expanded);
     if (root.isEmpty()) {
       return new ReadResult(Optional.empty(), findings.sorted());
     }

@@ -3,7 +3,7 @@ package ha.storage.host;
 import ha.api.job.VmHost.HypervisorFacts;
 import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
-import ha.storage.vm.CpuModels;
+import ha.vm.CpuModels;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

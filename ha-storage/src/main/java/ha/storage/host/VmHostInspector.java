@@ -6,8 +6,8 @@ import ha.api.job.VmHost.VmQuery;
 import ha.model.NodeName;
 import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
-import ha.storage.vm.CpuModels;
-import ha.storage.vm.NewDomain;
+import ha.vm.CpuModels;
+import ha.vm.XenRenderer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +67,7 @@ record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
     }
     if (type == HypervisorType.XEN
         && query.iso().isEmpty()
-        && !tools.succeeds("test", "-f", NewDomain.XEN_BOOT_LOADER)) {
+        && !tools.succeeds("test", "-f", XenRenderer.BOOT_LOADER)) {
       missing.add("grub-xen-host");
     }
     if (hasImage && !host.hasProgram("qemu-img")) {

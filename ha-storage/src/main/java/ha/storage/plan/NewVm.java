@@ -1,20 +1,23 @@
 package ha.storage.plan;
 
 import ha.api.Refusal;
+import ha.api.job.CloudInitSettings;
 import ha.api.job.VolumeRequest.CreateVm;
 import ha.model.ResourceId;
 import ha.model.Sizes;
 import ha.model.ledger.EntryLimits;
-import ha.model.ownership.GuestIdentity;
-import ha.model.vm.CloudInitSeed;
 import ha.model.vm.PlannedVm;
+import ha.model.vm.VmPlatform;
+import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
 import ha.storage.job.JobContext;
-import ha.storage.vm.CloudInitFiles;
-import ha.storage.vm.NewDomain;
+import ha.vm.CloudInitFiles;
+import ha.vm.InlineVms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** A VM and its volume, as a job would create them. */
 record NewVm(PlannedVm vm, ManagedVolume volume, List<String> warnings) {
@@ -39,12 +42,13 @@ record NewVm(PlannedVm vm, ManagedVolume volume, List<String> warnings) {
                     diskBytes(request, hosts),
                     Optional.empty(),
                     Optional.empty());
-    // The guest on the volume knows its MAC address, so a later VM on it must get the same one.
-    String id = GuestIdentity.of(disk).digits();
+    VmSpec spec = spec(request, hosts);
+    VmPlatform platform = new VmPlatform(hosts.machineType(), hosts.cpuModel(), List.of());
     ManagedVolume volume =
         request
             .cloudInit()
-            .map(settings -> new CloudInitFiles(hosts.hypervisor(), name, id, settings).seed())
+            .map(_ ->
+                new CloudInitFiles(InlineVms.record(request.name(), spec, platform, disk)).seed())
             .map(seed -> disk.withSeed(Optional.of(seed)))
             .orElse(disk);
     if (!EntryLimits.FIELDS.clamp(volume).equals(volume)) {
@@ -52,19 +56,6 @@ record NewVm(PlannedVm vm, ManagedVolume volume, List<String> warnings) {
           "the SSH keys and the other cloud-init settings exceed 8 KiB",
           "give fewer keys with --ssh-key, and add the others in the guest");
     }
-    NewDomain domain =
-        new NewDomain(
-            hosts.hypervisor(),
-            name,
-            id,
-            request.memoryBytes() / MIB,
-            request.cpus(),
-            hosts.machineType(),
-            hosts.cpuModel(),
-            hosts.bridge(),
-            volume.device(),
-            volume.seed().map(CloudInitSeed::path),
-            request.iso());
     List<String> warnings = new ArrayList<>(hosts.capacityWarnings());
     if (request.cloudInit().filter(settings -> settings.sshKeys().isEmpty()).isPresent()) {
       warnings.add("Without --ssh-key, you cannot log in to a cloud image, which has no password.");
@@ -73,11 +64,31 @@ record NewVm(PlannedVm vm, ManagedVolume volume, List<String> warnings) {
         new PlannedVm(
             request.name(),
             hosts.hypervisor(),
-            domain.definition(),
+            InlineVms.definition(InlineVms.record(request.name(), spec, platform, volume)),
             request.image(),
             request.start()),
         volume,
         warnings);
+  }
+
+  private static VmSpec spec(CreateVm request, VmHosts hosts) throws Refusal {
+    SortedMap<String, String> values = new TreeMap<>();
+    values.put("hypervisor", hosts.hypervisor().text());
+    values.put(VmSpec.MEMORY, Sizes.text(request.memoryBytes()));
+    values.put(VmSpec.CPUS, String.valueOf(request.cpus()));
+    values.put("networks.lan.bridge", hosts.bridge());
+    request.iso().ifPresent(iso -> values.put("iso", iso));
+    CloudInitSettings guest = request.cloudInit().orElse(CloudInitSettings.NONE);
+    guest.user().ifPresent(user -> values.put("cloud-init.user", user));
+    guest.address().ifPresent(address -> values.put("cloud-init.address", address));
+    guest.gateway().ifPresent(gateway -> values.put("cloud-init.gateway", gateway));
+    values.put("cloud-init.ssh-keys", String.join("\n", guest.sshKeys()));
+    values.put("cloud-init.dns", String.join("\n", guest.nameServers()));
+    return new VmSpec(
+        List.of(InlineVms.DISK),
+        List.of(InlineVms.NETWORK),
+        request.cloudInit().isPresent(),
+        values);
   }
 
   private static long diskBytes(CreateVm request, VmHosts hosts) throws Refusal {

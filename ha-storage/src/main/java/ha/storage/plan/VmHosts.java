@@ -16,7 +16,7 @@ import ha.model.message.Fix;
 import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.NetworkBridges;
-import ha.storage.vm.CpuModels;
+import ha.vm.CpuModels;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.model.vm.HypervisorType;
-import ha.storage.vm.CpuModels;
-import ha.storage.vm.NewDomain;
+import ha.vm.CpuModels;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,22 +34,8 @@ final class CpuModelCheckTest implements StorageHost {
 
   @Test
   void iceLakeIsAcceptedWithTheElementThatTheVmGets() throws Exception {
-    NewDomain domain =
-        new NewDomain(
-            HypervisorType.KVM,
-            "web",
-            "0".repeat(32),
-            256,
-            1,
-            "pc-q35-7.2",
-            ICE_LAKE,
-            "br0",
-            "/dev/drbd100",
-            Optional.empty(),
-            Optional.empty());
-
     assertThat(models()).containsExactly("Westmere", ICE_LAKE);
-    assertThat(accepted).anyMatch(domain.definition()::contains);
+    assertThat(accepted).contains(CpuModels.element(ICE_LAKE));
   }
 
   @Test

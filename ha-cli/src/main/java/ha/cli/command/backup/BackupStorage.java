@@ -22,7 +22,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Reads the volumes and the outdated marks from a backup. Older backups have only the marks. */
+/** Reads the volumes, VMs and outdated marks from a backup. Older backups have only the marks. */
 final class BackupStorage {
   static final String VOLUMES = "record/volumes.json";
   static final String STATUS = "record/status.json";
@@ -40,7 +40,8 @@ final class BackupStorage {
    * @throws CommandFailure if the records are invalid
    */
   static RestoredStorage of(Backup backup) {
-    List<ManagedVolume> volumes = read(backup, VOLUMES, ManagedVolumeList.class).volumes();
+    ManagedVolumeList saved = read(backup, VOLUMES, ManagedVolumeList.class);
+    List<ManagedVolume> volumes = saved.volumes();
     SavedStatus status = read(backup, STATUS, SavedStatus.class);
     SortedMap<String, OverrideFact> marks = new TreeMap<>();
     SortedMap<ResourceId, Set<NodeName>> replicas = new TreeMap<>();
@@ -63,7 +64,7 @@ final class BackupStorage {
             mark.key(), new OverrideFact(mark, backup.about().at(), LedgerEntry.CLUSTER, REASON));
       }
     });
-    return new RestoredStorage(volumes, List.copyOf(marks.values()));
+    return new RestoredStorage(volumes, List.copyOf(marks.values()), saved.vms());
   }
 
   /** Only the built-in agent reports the evidence that clears a mark. */

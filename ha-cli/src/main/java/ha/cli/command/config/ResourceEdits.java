@@ -7,6 +7,7 @@ import ha.cli.command.support.SimilarNames;
 import ha.model.definition.AgentRef;
 import ha.model.definition.ParameterKeys;
 import ha.model.message.Fix;
+import ha.model.vm.VmSpec;
 import ha.model.yaml.read.CloneReader;
 import ha.model.yaml.syntax.Yaml;
 import ha.model.yaml.syntax.YamlEdit;
@@ -140,6 +141,13 @@ public final class ResourceEdits {
    */
   public boolean remove(String name) throws UnsafeEdit {
     List<String> path = require(name).path();
+    if (path.getFirst().equals(VmSpec.SECTION)) {
+      throw new CommandFailure(
+          Kind.USAGE,
+          RequestError.INVALID_ARGUMENT,
+          "'" + name + "' is a VM of the section 'vms'",
+          Fix.hactl("vm", "remove", name));
+    }
     Located top = require(path.get(1));
     if (path.size() > 2 && top.value().entries(path.get(2)).size() == 1) {
       path = path.get(2).equals(GROUP) ? top.path() : top.at(path.get(2));
@@ -180,7 +188,9 @@ public final class ResourceEdits {
   }
 
   private Stream<Located> all() {
-    return edit.root().entries(RESOURCES).stream().flatMap(top -> located(List.of(RESOURCES), top));
+    return Stream.of(RESOURCES, VmSpec.SECTION)
+        .flatMap(section ->
+            edit.root().entries(section).stream().flatMap(top -> located(List.of(section), top)));
   }
 
   /** A resource, followed by the members of its group or bundle. */

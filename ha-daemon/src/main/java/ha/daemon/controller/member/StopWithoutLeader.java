@@ -9,6 +9,7 @@ import ha.daemon.controller.plan.PlanInputs;
 import ha.daemon.controller.plan.PreparedPlan;
 import ha.daemon.controller.plan.SnapshotBuilder;
 import ha.daemon.controller.plan.Transition;
+import ha.daemon.controller.plan.UnfinishedVms;
 import ha.daemon.controller.state.ControllerView;
 import ha.daemon.controller.state.Now;
 import ha.daemon.controller.state.OrphanedResource;
@@ -145,6 +146,8 @@ public final class StopWithoutLeader {
       definitions = EffectiveConfig.apply(definitions, view.record().overrides(), now.wall());
       attributes = new SnapshotBuilder(definitions, view.record(), now.wall()).attributes(self);
     }
+    definitions =
+        UnfinishedVms.apply(definitions, view.record(), local.activeOrExpected().stream());
     boolean onlyDemotes = !local.isLeaving() && NoQuorumPolicy.onlyDemotes(view.definitions());
     // The policy says itself what is demoted; for all else everything is to be stopped.
     Definitions meant = NoQuorumPolicy.withoutQuorum(definitions, !onlyDemotes);

@@ -74,7 +74,8 @@ public final class EffectiveConfig {
         definitions.operationDefaults(),
         definitions.tags(),
         definitions.access(),
-        definitions.alerts());
+        definitions.alerts(),
+        definitions.vms());
   }
 
   /**

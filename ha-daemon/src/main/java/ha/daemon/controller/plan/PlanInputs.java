@@ -50,7 +50,13 @@ public record PlanInputs(Definitions definitions, Snapshot snapshot, Instant at)
             .filter(order -> !without.equals(Optional.of(order)))
             .toList();
     Definitions overlaid =
-        WrongVolumeGuard.apply(EffectiveConfig.apply(definitions, orders, at), record, members);
+        WrongVolumeGuard.apply(
+            UnfinishedVms.apply(
+                EffectiveConfig.apply(definitions, orders, at),
+                record,
+                members.values().stream().flatMap(member -> member.history().active().stream())),
+            record,
+            members);
     return new PlanInputs(overlaid, new SnapshotBuilder(overlaid, record, at).build(members), at);
   }
 

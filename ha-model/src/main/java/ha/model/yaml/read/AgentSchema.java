@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * What an agent takes, as far as a file can be checked for it.
@@ -22,7 +23,7 @@ public record AgentSchema(List<Parameter> parameters, boolean binding, boolean p
   /**
    * One parameter.
    *
-   * @param unless another parameter that does as well where this one is required
+   * @param unless the parameters that can replace this one, separated by "or"
    * @param uniqueGroup resources of the agent must differ in the parameters of one group
    * @param check says what is wrong with a value; empty if it is good
    */
@@ -33,7 +34,9 @@ public record AgentSchema(List<Parameter> parameters, boolean binding, boolean p
       Optional<String> uniqueGroup,
       Function<String, Optional<WrongValue>> check) {
     public boolean lacking(Set<String> given) {
-      return required && !given.contains(name) && unless.filter(given::contains).isEmpty();
+      return required
+          && !given.contains(name)
+          && Stream.of(unless.orElse("").split(" or ")).noneMatch(given::contains);
     }
   }
 

@@ -93,7 +93,8 @@ public final class DefinitionsReader {
         file.inside("access", "access", ACCESS)
             .map(DefinitionsReader::access)
             .orElseGet(TreeMap::new),
-        new AlertReader(context).read(file.entries("alerts")));
+        new AlertReader(context).read(file.entries("alerts")),
+        VmReader.read(file, resources.values()));
   }
 
   private static SortedMap<String, List<ResourceId>> tags(

@@ -28,7 +28,8 @@ import java.util.TreeMap;
 
 /**
  * Writes definitions as the operator's YAML, shortest spelling first. Reading the result gives
- * equal definitions, except for positions; equal definitions give equal text.
+ * equal definitions, except for positions; equal definitions give equal text. It serves imports,
+ * which have no typed VMs; {@link ha.model.vm.VmSpec#toYaml} writes those.
  */
 public final class YamlWriter {
   private final Definitions definitions;

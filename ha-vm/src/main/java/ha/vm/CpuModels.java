@@ -1,4 +1,4 @@
-package ha.storage.vm;
+package ha.vm;
 
 import java.util.List;
 
@@ -13,6 +13,9 @@ public final class CpuModels {
                   + " Nehalem Opteron_G3 qemu64 kvm64")
               .split(" ", -1));
 
+  /** Guests need these for the MDS, SSB and Meltdown mitigations, but many models lack them. */
+  private static final List<String> MITIGATIONS = List.of("md-clear", "ssbd", "pcid", "amd-ssbd");
+
   private CpuModels() {}
 
   /**
@@ -20,8 +23,21 @@ public final class CpuModels {
    * Lake, but libvirt 9.0 requires it for Skylake and later models unless it is disabled.
    */
   public static String element(String model) {
+    return element(model, "");
+  }
+
+  static String element(String model, String children) {
     return "<cpu mode='custom' match='exact'><model fallback='forbid'>"
         + model
-        + "</model><feature policy='disable' name='mpx'/></cpu>";
+        + "</model><feature policy='disable' name='mpx'/>"
+        + children
+        + "</cpu>";
+  }
+
+  /** The mitigations that a host adds to its model, from {@code virsh domcapabilities}. */
+  public static List<String> features(String capabilities) {
+    return MITIGATIONS.stream()
+        .filter(name -> capabilities.contains("<feature policy='require' name='" + name + "'/>"))
+        .toList();
   }
 }

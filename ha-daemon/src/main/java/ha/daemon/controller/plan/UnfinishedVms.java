@@ -1,0 +1,82 @@
+package ha.daemon.controller.plan;
+
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Role;
+import ha.model.Score;
+import ha.model.definition.Constraint;
+import ha.model.definition.Definitions;
+import ha.model.definition.SourcePosition;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
+import ha.model.vm.VmRecord;
+import ha.model.volume.ManagedVolume;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the scheduler away from the resources of a typed VM until its job has handed them over. A
+ * probe would fail, or would find and stop the volume that the job is filling.
+ */
+public final class UnfinishedVms {
+  private UnfinishedVms() {}
+
+  /** Also limits each VM's volume to the nodes of its replicas, which only the log knows. */
+  public static Definitions apply(
+      Definitions definitions, ClusterRecord record, Stream<ResourceId> active) {
+    if (definitions.vms().isEmpty()) {
+      return definitions;
+    }
+    List<Constraint> constraints = new ArrayList<>(definitions.constraints());
+    List<ResourceId> held = new ArrayList<>();
+    definitions
+        .vms()
+        .forEach((vm, spec) -> {
+          if (record.vm(vm).filter(VmRecord::complete).isEmpty()) {
+            held.add(vm);
+          }
+          if (spec.existingVolume().isEmpty()) {
+            record
+                .volume(spec.volume(vm))
+                .filter(ManagedVolume::complete)
+                .ifPresentOrElse(
+                    volume ->
+                        constraints.addAll(onlyOn(volume.name(), volume.nodes(), definitions)),
+                    () -> held.add(spec.volume(vm)));
+          }
+        });
+    // A missing record is no reason to stop a resource that is already running.
+    active.forEach(id -> held.remove(new ResourceId(id.base())));
+    List<OverrideFact> stops = new ArrayList<>();
+    for (ResourceId resource : held) {
+      constraints.addAll(onlyOn(resource, List.of(), definitions));
+      stops.add(
+          new OverrideFact(
+              new OperatorOverride.TargetRole(resource, Role.STOPPED, Optional.empty()),
+              Instant.EPOCH,
+              LedgerEntry.CLUSTER,
+              ""));
+    }
+    return EffectiveConfig.apply(definitions.withConstraints(constraints), stops, Instant.EPOCH);
+  }
+
+  private static List<Constraint.Location> onlyOn(
+      ResourceId resource, List<NodeName> nodes, Definitions definitions) {
+    return definitions.nodes().keySet().stream()
+        .filter(node -> !nodes.contains(node))
+        .map(node ->
+            new Constraint.Location(
+                resource + "-not-created-on-" + node,
+                new Constraint.Selector.Ids(List.of(resource)),
+                Optional.empty(),
+                new Constraint.Preference.OfNode(node, Score.MINUS_INFINITY),
+                nodes.isEmpty() ? Constraint.Discovery.NEVER : Constraint.Discovery.ALWAYS,
+                SourcePosition.NONE))
+        .toList();
+  }
+}

@@ -1,0 +1,178 @@
+package ha.model.vm;
+
+import ha.model.FixedMap;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Sizes;
+import ha.model.key.Key;
+import ha.model.key.Kind;
+import ha.model.key.Spelling;
+import ha.model.vm.DiskImage.ImageFormat;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The VM that the user wants: an entry of the section {@code vms}, without its resource options.
+ *
+ * @param disks the names, in the order written
+ * @param networks the names, in the order written
+ * @param cloudInit whether a new VM gets a cloud-init seed
+ * @param values the validated values by their {@link VmKeyGroup path}, without defaults; a list has
+ *     one line per element
+ */
+public record VmSpec(
+    List<String> disks,
+    List<String> networks,
+    boolean cloudInit,
+    SortedMap<String, String> values) {
+  public static final String SECTION = "vms";
+
+  /** The agent parameter that names the {@link VmRecord} of a resource. */
+  public static final String PARAMETER = "vm";
+
+  public static final String MEMORY = "memory";
+  public static final String CPUS = "cpus";
+  public static final String RAW = "raw";
+
+  public VmSpec {
+    disks = List.copyOf(disks);
+    networks = List.copyOf(networks);
+    values = FixedMap.copyOf(values);
+  }
+
+  /** The value or its default. The path must be declared. */
+  public Optional<String> value(String path) {
+    return Optional.ofNullable(values.get(path))
+        .or(() -> VmKeyGroup.key(path).orElseThrow().usual());
+  }
+
+  public boolean flag(String path) {
+    return value(path).filter("true"::equals).isPresent();
+  }
+
+  public List<String> list(String path) {
+    return value(path).orElse("").lines().filter(line -> !line.isBlank()).toList();
+  }
+
+  /** The value is not validated. */
+  public VmSpec with(String path, String value) {
+    SortedMap<String, String> changed = new TreeMap<>(values);
+    changed.put(path, value);
+    return new VmSpec(disks, networks, cloudInit, changed);
+  }
+
+  public HypervisorType hypervisor() {
+    return Spelling.constant(HypervisorType.class, value("hypervisor").orElseThrow());
+  }
+
+  public long memoryBytes() {
+    return value(MEMORY).flatMap(Sizes::read).orElseThrow();
+  }
+
+  public int cpus() {
+    return Integer.parseInt(value(CPUS).orElseThrow());
+  }
+
+  public Optional<String> iso() {
+    return value("iso");
+  }
+
+  public Optional<String> cpuModel() {
+    return value("cpu-model");
+  }
+
+  /** Present if the section {@code resources} defines the VM's volume. */
+  public Optional<ResourceId> existingVolume() {
+    return value("volume").map(ResourceId::new);
+  }
+
+  public ResourceId volume(ResourceId vm) {
+    return existingVolume().orElseGet(() -> new ResourceId(defaultVolume(vm.value())));
+  }
+
+  public static String defaultVolume(String vm) {
+    return vm + "-disk";
+  }
+
+  public List<NodeName> storageNodes() {
+    return list("storage.nodes").stream().map(NodeName::new).toList();
+  }
+
+  /** Disks with an image come first, because tools that write YAML often sort its keys. */
+  public List<String> disksInBootOrder() {
+    return disks.stream().sorted(Comparator.comparing(disk -> image(disk).isEmpty())).toList();
+  }
+
+  public Optional<Long> diskBytes(String disk) {
+    return value("disks." + disk + ".size").flatMap(Sizes::read);
+  }
+
+  public Optional<String> image(String disk) {
+    return value("disks." + disk + ".image");
+  }
+
+  public Optional<NodeName> imageNode(String disk) {
+    return value("disks." + disk + ".image-node").map(NodeName::new);
+  }
+
+  /** In a valid configuration, it is present for every image. */
+  public Optional<ImageFormat> imageFormat(String disk) {
+    String path = image(disk).orElse("");
+    String name =
+        value("disks." + disk + ".format").orElse(path.substring(path.lastIndexOf('.') + 1));
+    return Stream.of(ImageFormat.values()).filter(f -> f.text().equalsIgnoreCase(name)).findFirst();
+  }
+
+  public String bridge(String network) {
+    return value("networks." + network + ".bridge").orElseThrow();
+  }
+
+  public Optional<String> mac(String network) {
+    return value("networks." + network + ".mac").map(mac -> mac.toLowerCase(Locale.ROOT));
+  }
+
+  /** The VM's entry as nested maps, for writing YAML. */
+  public Map<String, Object> toYaml() {
+    Map<String, Object> vm = mapping("", VmKeyGroup.CREATION, VmKeyGroup.SETTINGS);
+    vm.put("disks", devices("disks.", disks, VmKeyGroup.DISK, VmKeyGroup.DISK_IMAGE));
+    vm.put("networks", devices("networks.", networks, VmKeyGroup.NETWORK));
+    vm.put("storage", mapping("storage.", VmKeyGroup.STORAGE));
+    vm.put("cloud-init", mapping("cloud-init.", VmKeyGroup.CLOUD_INIT));
+    vm.values().removeIf(Map.of()::equals);
+    if (cloudInit != hasImage()) {
+      vm.putIfAbsent("cloud-init", String.valueOf(cloudInit));
+    }
+    return vm;
+  }
+
+  public boolean hasImage() {
+    return disks.stream().anyMatch(disk -> image(disk).isPresent());
+  }
+
+  private Map<String, Object> devices(String prefix, List<String> names, VmKeyGroup... groups) {
+    Map<String, Object> devices = new LinkedHashMap<>();
+    names.forEach(name -> devices.put(name, mapping(prefix + name + ".", groups)));
+    return devices;
+  }
+
+  private Map<String, Object> mapping(String prefix, VmKeyGroup... groups) {
+    Map<String, Object> mapping = new LinkedHashMap<>();
+    for (VmKeyGroup group : groups) {
+      for (Key key : group.keys().byName().values()) {
+        String value = values.get(prefix + key.name());
+        if (value != null) {
+          boolean isList = key.kind() instanceof Kind.Structure;
+          mapping.put(key.name(), isList ? value.lines().toList() : value);
+        }
+      }
+    }
+    return mapping;
+  }
+}

@@ -1,0 +1,116 @@
+package ha.model.yaml.read;
+
+import ha.model.definition.OptionNames;
+import ha.model.vm.HypervisorType;
+import ha.model.vm.VmSpec;
+import ha.model.yaml.syntax.Yaml;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Adds the resources of each typed VM to the section {@code resources}. The copied values keep
+ * their positions, so the resource reader reports errors at the VM.
+ */
+public final class VmExpansion {
+  private static final String RESOURCES = "resources";
+
+  private final Yaml.Entry vm;
+
+  private VmExpansion(Yaml.Entry vm) {
+    this.vm = vm;
+  }
+
+  public static Yaml expanded(Yaml root) {
+    List<Yaml.Entry> vms = root.entries(VmSpec.SECTION);
+    boolean invalid =
+        root.get(RESOURCES)
+            .filter(all -> !all.isNull() && !(all instanceof Yaml.Mapping))
+            .isPresent();
+    if (vms.isEmpty() || invalid) {
+      return root;
+    }
+    List<Yaml.Entry> resources = new ArrayList<>(root.entries(RESOURCES));
+    for (Yaml.Entry vm : vms) {
+      if (VmReader.isName(vm.key())) {
+        VmExpansion expansion = new VmExpansion(vm);
+        if (!vm.value().has("volume")) {
+          resources.add(expansion.volume());
+        }
+        resources.add(expansion.guest());
+      }
+    }
+    List<Yaml.Entry> sections = new ArrayList<>(root.entries());
+    sections.removeIf(section -> section.key().equals(RESOURCES));
+    sections.add(
+        new Yaml.Entry(RESOURCES, root.position(), new Yaml.Mapping(resources, root.position())));
+    return new Yaml.Mapping(sections, root.position());
+  }
+
+  private Yaml.Entry volume() {
+    String name = VmSpec.defaultVolume(vm.key());
+    return entry(
+        name,
+        entry("agent", "drbd"),
+        entry("with", entry("resource", name)),
+        entry(
+            OptionNames.Resource.PROMOTABLE,
+            entry(OptionNames.Resource.CLONE_MAX, "2"),
+            entry(OptionNames.Resource.NOTIFY, "true"),
+            entry(OptionNames.Resource.PROMOTE_FOR_MIGRATION, "true")));
+  }
+
+  private Yaml.Entry guest() {
+    Yaml written = vm.value();
+    boolean xen = written.text("hypervisor").equals(Optional.of(HypervisorType.XEN.text()));
+    Yaml volume = written.get("volume").orElse(scalar(VmSpec.defaultVolume(vm.key())));
+    List<Yaml> needs = new ArrayList<>(List.of(volume));
+    written.get(ConstraintKeys.DEPENDS_ON).stream()
+        .flatMap(value -> value.items().stream())
+        .filter(other -> !other.asText().equals(volume.asText()))
+        .forEach(needs::add);
+    Yaml.Entry defaults =
+        entry(
+            vm.key(),
+            entry("agent", xen ? HypervisorType.XEN_AGENT : HypervisorType.LIBVIRT_AGENT),
+            entry("with", entry(VmSpec.PARAMETER, vm.key())),
+            new Yaml.Entry(
+                ConstraintKeys.DEPENDS_ON, vm.position(), new Yaml.Sequence(needs, vm.position())),
+            entry("live-migration", "true"),
+            entry("operations", entry("migrate_to", entry("on-fail", "stay"))));
+    Yaml.Entry[] own =
+        written.entries().stream()
+            .filter(e ->
+                VmReader.KEYS.find(e.key()).isPresent()
+                    && ResourceReader.WHOLE.find(e.key()).isPresent())
+            .filter(e -> !e.key().equals(ConstraintKeys.DEPENDS_ON))
+            .toArray(Yaml.Entry[]::new);
+    return merged(defaults, entry(vm.key(), own));
+  }
+
+  /** Mappings are merged key by key. Any other value replaces the default. */
+  private static Yaml.Entry merged(Yaml.Entry defaults, Yaml.Entry own) {
+    if (!(own.value() instanceof Yaml.Mapping mapping)) {
+      return own;
+    }
+    Map<String, Yaml.Entry> all = new LinkedHashMap<>();
+    defaults.value().entries().forEach(entry -> all.put(entry.key(), entry));
+    mapping.entries().forEach(entry -> all.merge(entry.key(), entry, VmExpansion::merged));
+    return new Yaml.Entry(
+        own.key(), own.position(), new Yaml.Mapping(List.copyOf(all.values()), mapping.position()));
+  }
+
+  private Yaml scalar(String text) {
+    return new Yaml.Scalar(text, false, vm.position());
+  }
+
+  private Yaml.Entry entry(String key, String text) {
+    return new Yaml.Entry(key, vm.position(), scalar(text));
+  }
+
+  private Yaml.Entry entry(String key, Yaml.Entry... entries) {
+    return new Yaml.Entry(key, vm.position(), new Yaml.Mapping(List.of(entries), vm.position()));
+  }
+}

@@ -1,0 +1,145 @@
+package ha.storage.host;
+
+import ha.model.key.Spelling;
+import ha.model.vm.HypervisorType;
+import ha.model.vm.VmDevice;
+import ha.model.vm.VmDevice.DeviceType;
+import ha.model.vm.VmRecord;
+import ha.vm.RunningVm;
+import ha.vm.VmRenderer;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Makes the disks and networks of a guest on this node match its record. Every call can be
+ * repeated. A device that is not in the record is left alone, and no removal is forced.
+ */
+record VmHotplug(StorageTools tools, VmRecord vm) {
+  private static final String CONNECT = "--connect=qemu:///system";
+
+  /**
+   * Does nothing if the VM does not run here.
+   *
+   * @return a reason for each change that stays pending
+   * @throws IOException if the hypervisor cannot be queried
+   */
+  List<String> apply() throws IOException, InterruptedException {
+    List<VmDevice> removalsFirst =
+        vm.devices().stream()
+            .filter(device -> device.type() != DeviceType.SEED)
+            .sorted(Comparator.comparing(device -> !device.detached()))
+            .toList();
+    List<String> pending = new ArrayList<>();
+    Optional<RunningVm> guest = running();
+    for (VmDevice device : removalsFirst) {
+      if (guest.isEmpty() || guest.get().matches(device)) {
+        continue;
+      }
+      // virsh also succeeds if the guest ignores the request to release a device.
+      String reason = "the guest has not completed the change";
+      try {
+        change(device, guest.get().source(device));
+      } catch (IOException e) {
+        reason = String.valueOf(e.getMessage());
+      }
+      guest = running();
+      if (guest.isPresent() && !guest.get().matches(device)) {
+        pending.add(
+            "the change of the %s '%s' is pending: %s"
+                .formatted(Spelling.of(device.type()), device.name(), reason));
+      }
+    }
+    return pending;
+  }
+
+  /** Fails while the guest on this node has the disk. */
+  void requireReleased(String disk) throws IOException, InterruptedException {
+    if (running().flatMap(guest -> vm.disk(disk).flatMap(guest::source)).isPresent()) {
+      throw new IOException(
+          "the guest still has the disk '%s'; unmount the disk in the guest or stop the VM, and try again"
+              .formatted(disk));
+    }
+  }
+
+  private void change(VmDevice device, Optional<String> current)
+      throws IOException, InterruptedException {
+    if (current.isEmpty()) {
+      attach(device);
+    } else if (device.type() == DeviceType.DISK && !current.get().equals(device.source())) {
+      // This may be the overlay of a backup, which has the newest data.
+      throw new IOException("the guest uses " + current.get() + " as " + device.address());
+    } else if (isXen()) {
+      tools.run(
+          "xl",
+          device.type() == DeviceType.DISK ? "block-detach" : "network-detach",
+          vm.name().value(),
+          device.address());
+      if (!device.detached()) {
+        attach(device);
+      }
+    } else {
+      virsh(device.detached() ? "detach-device" : "update-device", device);
+    }
+  }
+
+  private void attach(VmDevice device) throws IOException, InterruptedException {
+    if (!isXen()) {
+      virsh("attach-device", device);
+    } else if (device.type() == DeviceType.DISK) {
+      tools.run("xl", "block-attach", vm.name().value(), text(device));
+    } else {
+      // Unlike a configuration file, this command takes one setting per argument.
+      tools.run(
+          Stream.concat(
+                  Stream.of("xl", "network-attach", vm.name().value()),
+                  Stream.of(text(device).split(",")))
+              .toArray(String[]::new));
+    }
+  }
+
+  private void virsh(String command, VmDevice device) throws IOException, InterruptedException {
+    tools.run(
+        "sh",
+        "-c",
+        "printf %s \"$0\" | \"$@\"",
+        text(device),
+        "virsh",
+        CONNECT,
+        "--quiet",
+        command,
+        vm.uuid(),
+        "/dev/stdin",
+        "--live");
+  }
+
+  private Optional<RunningVm> running() throws IOException, InterruptedException {
+    String domains =
+        isXen()
+            ? tools.query("xl", "list", "-v")
+            : tools.query("virsh", CONNECT, "--quiet", "list", "--uuid");
+    if (!domains.contains(vm.uuid())) {
+      return Optional.empty();
+    }
+    String output =
+        isXen()
+            ? tools.query("xl", "list", "--long", vm.name().value())
+            : tools.query("virsh", CONNECT, "--quiet", "dumpxml", vm.uuid());
+    return Optional.of(
+        VmRenderer.of(vm.hypervisor())
+            .observe(output)
+            .orElseThrow(() ->
+                new IOException("the hypervisor's description of '" + vm.name() + "' is invalid")));
+  }
+
+  private String text(VmDevice device) {
+    return VmRenderer.of(vm.hypervisor()).device(vm, device);
+  }
+
+  private boolean isXen() {
+    return vm.hypervisor() == HypervisorType.XEN;
+  }
+}

@@ -1,0 +1,16 @@
+package ha.vm;
+
+import java.util.Optional;
+
+/**
+ * A difference between a running guest and its record, which the next start removes.
+ *
+ * @param key a path such as {@code memory} or {@code disks.data}
+ * @param running absent if the guest does not have the setting or device
+ * @param configured absent if the record does not have it
+ */
+public record PendingChange(String key, Optional<String> running, Optional<String> configured) {
+  public String text() {
+    return key + ": " + running.orElse("none") + " -> " + configured.orElse("none");
+  }
+}

@@ -1,0 +1,87 @@
+package ha.vm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ha.model.definition.AttributeSet;
+import ha.model.definition.Definitions;
+import ha.model.json.Json;
+import ha.model.vm.VmRecord;
+import ha.model.volume.ManagedVolume;
+import ha.model.yaml.syntax.Emitter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class VmRendererTest {
+  private static final String DISK = "disks: {root: {size: 1G}}\n";
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kvm", "kvm-raw", "xen", "xen-iso"})
+  void matchesTheGoldenFile(String name) throws Exception {
+    VmRecord vm = SampleVms.create(SampleVms.file("golden/" + name + ".yaml"));
+    Path golden = SampleVms.RESOURCES.resolve("golden/" + name + ".txt");
+    if (Boolean.getBoolean("rewrite")) {
+      Files.writeString(golden, VmRenderer.render(vm));
+    }
+    assertThat(golden).hasContent(VmRenderer.render(vm));
+    assertThat(Json.read(Json.text(vm), VmRecord.class)).isEqualTo(vm);
+    assertThat(SampleVms.spec(Emitter.document(vm.spec().toYaml()))).isEqualTo(vm.spec());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kvm, <clock>, not valid XML: line 1",
+    "kvm, vnc = 1, outside of an element",
+    "kvm, <uuid>1</uuid>, writes <uuid> itself",
+    "xen, vnc = 1; disk = [], writes 'disk' itself"
+  })
+  void refusesABadRawFragment(String hypervisor, String raw, String message) {
+    assertThatThrownBy(() -> SampleVms.create(DISK + "hypervisor: " + hypervisor + "\nraw: " + raw))
+        .hasMessageContaining(message);
+  }
+
+  @Test
+  void aXenGuestStaysHvmWithoutItsIso() throws Exception {
+    VmRecord installed = SampleVms.create(SampleVms.file("golden/xen-iso.yaml"));
+    assertThat(VmRenderer.render(SampleVms.update(installed, DISK + "hypervisor: xen")))
+        .contains("type = \"hvm\"");
+  }
+
+  @Test
+  void listsThePendingChanges() throws Exception {
+    VmRecord vm = SampleVms.create(DISK + "networks: {lan: {bridge: br0}}");
+    RunningVm guest =
+        VmRenderer.of(vm.hypervisor())
+            .observe(VmRenderer.render(vm))
+            .flatMap(seen -> RunningVm.parse(seen.text()))
+            .orElseThrow();
+    assertThat(guest.pending(vm)).isEmpty();
+    assertThat(guest.pending(SampleVms.update(vm, DISK + "memory: 2048M\ncpus: 4\ndiscard: true")))
+        .extracting(PendingChange::text)
+        .containsExactly("cpus: 2 -> 4", "discard: false -> true", "networks.lan: br0 -> none");
+  }
+
+  @Test
+  void onlyACompleteRecordWithItsVolumeGivesADefinition() throws Exception {
+    Definitions config = SampleVms.definitions(DISK);
+    VmRecord vm = SampleVms.create(DISK);
+    List<VmRecord> complete = List.of(vm.withComplete(true));
+    List<ManagedVolume> volumes = List.of(SampleVms.VOLUME);
+    assertThat(new TypedVms(List.of(vm), volumes).resolve(config)).isEqualTo(config);
+    assertThat(new TypedVms(complete, List.of()).resolve(config)).isEqualTo(config);
+    assertThat(
+            AttributeSet.withoutRule(
+                new TypedVms(complete, volumes)
+                    .resolve(config)
+                    .primitives()
+                    .getLast()
+                    .parameters()))
+        .containsEntry("definition", VmRenderer.render(vm))
+        .containsEntry("migration-hosts", "alice=127.0.0.1 bob=127.0.0.2");
+  }
+}
