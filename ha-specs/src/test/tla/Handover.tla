@@ -2,8 +2,9 @@
 (* A VM migrates live on its own DRBD volume, which has two primaries only meanwhile.
    See docs/SPECIFICATIONS.md.
 
-   The controller has no memory of a migration. Each of its actions depends only on the
-   current state, so the model also covers a new leader, or a restarted daemon, at any step.
+   The log records the migration, and a job takes the same record as its lock. The leader has no
+   other memory, so the model also covers a new leader at any step. The record may lag behind
+   the hypervisors. A request is a standby of the node that is not wanted.
    Fencing is one atomic step here; Fencing.tla covers how it is done. *)
 EXTENDS Integers, FiniteSets
 
@@ -25,8 +26,15 @@ VARIABLES
   current,   \* the replicas that have every acknowledged write
   vm,        \* on each node: "absent", "incoming" (paused) or "running"
   wanted,    \* the node on which the VM should run
-  budget
-vars == <<power, primary, allows, link, frozen, outdated, current, vm, wanted, budget>>
+  budget,
+  op         \* the recorded operation
+world == <<power, primary, allows, link, frozen, outdated, current, vm, wanted, budget>>
+vars == <<world, op>>
+
+Idle == [phase |-> "queued", target |-> None]
+Job == [phase |-> "job", target |-> None]
+In(phase, n) == [phase |-> phase, target |-> n]
+Held == op.phase \in {"sending", "finishing"}
 
 On(n) == power[n] = "on"
 Connected == link = "up"
@@ -40,12 +48,12 @@ Init ==
   /\ primary = {"a"} /\ allows = {} /\ link = "up"
   /\ frozen = {} /\ outdated = {} /\ current = Nodes
   /\ vm = [n \in Nodes |-> IF n = "a" THEN "running" ELSE "absent"]
-  /\ wanted = "b" /\ budget = Faults
+  /\ wanted = "b" /\ budget = Faults /\ op = Idle
 
 \* The node that the scheduler promotes. A migration in progress is allowed to finish.
 Usable(n) == On(n) /\ n \notin outdated /\ (n \in primary \/ Connected \/ ~On(Peer(n)))
 Chosen ==
-  IF Migrating /\ Rule("IgnoreMigration") THEN CHOOSE n \in Nodes : vm[n] = "incoming"
+  IF Held /\ Rule("IgnoreMigration") THEN op.target
   ELSE IF Usable(wanted) THEN wanted
   ELSE IF Usable(Peer(wanted)) THEN Peer(wanted)
   ELSE None
@@ -61,12 +69,13 @@ Allow(n) ==
 
 \* This may come from a plan that was made before the link was cut.
 PromoteForMigration(n) ==
-  /\ On(n) /\ n = wanted /\ primary = {Peer(n)} /\ Guest = {Peer(n)}
+  /\ On(n) /\ op = In("preparing", n) /\ primary = {Peer(n)} /\ Guest = {Peer(n)}
   /\ (Connected /\ n \in allows) \/ ~Rule("PromoteDisconnected")
   /\ primary' = Nodes
   /\ UNCHANGED <<power, allows, link, frozen, outdated, current, vm, wanted, budget>>
 
 Send(n) ==
+  /\ op = In("preparing", n) /\ op' = In("sending", n)
   /\ Settled /\ n = Chosen /\ Guest = {Peer(n)} /\ vm[n] = "absent"
   /\ n \in primary \/ ~Rule("SendBeforePromote")
   /\ vm' = [vm EXCEPT ![n] = "incoming"]
@@ -85,7 +94,7 @@ Abort(n) ==
   /\ UNCHANGED <<power, primary, allows, link, frozen, outdated, current, wanted>>
 
 Demote(n) ==
-  /\ n \in primary /\ n # Chosen
+  /\ n \in primary /\ n # Chosen /\ (~Held \/ ~Rule("IgnoreMigration"))
   /\ vm[n] # "running" \/ ~Rule("DemoteBeforeVmLeft")
   /\ primary' = primary \ {n} /\ frozen' = frozen \ {n}
   /\ UNCHANGED <<power, allows, link, outdated, current, vm, wanted, budget>>
@@ -98,16 +107,39 @@ Disallow(n) ==
   /\ UNCHANGED <<power, primary, link, frozen, outdated, current, vm, wanted, budget>>
 
 -----------------------------------------------------------------------------
+(* The record *)
+
+Begin(n) ==
+  /\ op = Idle /\ Settled /\ n = Chosen /\ Guest = {Peer(n)}
+  /\ op' = In("preparing", n)
+
+Advance(n) ==
+  \/ op = In("preparing", n) /\ (n # Chosen \/ Guest # {Peer(n)}) /\ op' = Idle
+  \/ op = In("sending", n) /\ ~Migrating
+       /\ op' = IF Guest = {n} THEN In("finishing", n) ELSE Idle
+  \/ op = In("finishing", n) /\ op' = Idle
+
+Lock == (op = Idle \/ ~Rule("JobIgnoresLock")) /\ op' = Job
+Unlock == op = Job /\ op' = Idle
+Elect == ~Rule("LeaderForgets") /\ op' = Idle
+
+\* A standby without a usable target would stop the VM, but the migration is live-only.
+StopForStandby(n) ==
+  /\ ~Rule("NotLiveOnly") /\ Guest = {n} /\ n # wanted /\ ~Usable(wanted)
+  /\ vm' = [vm EXCEPT ![n] = "absent"]
+  /\ UNCHANGED <<power, primary, allows, link, frozen, outdated, current, wanted, budget>>
+
+-----------------------------------------------------------------------------
 (* Failover *)
 
 Promote(n) ==
-  /\ Settled /\ n = Chosen /\ primary = {}
+  /\ Settled /\ ~Held /\ n = Chosen /\ primary = {}
   /\ primary' = {n}
   /\ frozen' = IF Connected THEN {} ELSE {n}
   /\ UNCHANGED <<power, allows, link, outdated, current, vm, wanted, budget>>
 
 Start(n) ==
-  /\ Settled /\ n = Chosen /\ primary = {n} /\ \A m \in Nodes : vm[m] = "absent"
+  /\ Settled /\ ~Held /\ n = Chosen /\ primary = {n} /\ \A m \in Nodes : vm[m] = "absent"
   /\ vm' = [vm EXCEPT ![n] = "running"]
   /\ UNCHANGED <<power, primary, allows, link, frozen, outdated, current, wanted, budget>>
 
@@ -177,14 +209,22 @@ ChangeRequest ==
   /\ Spend /\ wanted' = Peer(wanted)
   /\ UNCHANGED <<power, primary, allows, link, frozen, outdated, current, vm>>
 
-Progress ==
+Act ==
   \/ Repair \/ Reconnect
   \/ \E n \in Nodes :
-       \/ Allow(n) \/ PromoteForMigration(n) \/ Send(n) \/ Switch(n) \/ Abort(n)
+       \/ Allow(n) \/ PromoteForMigration(n) \/ StopForStandby(n) \/ Switch(n) \/ Abort(n)
        \/ Demote(n) \/ Disallow(n) \/ Promote(n) \/ Start(n)
        \/ Resume(n) \/ FenceLoser(n) \/ ConfirmOff(n) \/ Boot(n)
 
-Next == Progress \/ Cut \/ ChangeRequest \/ \E n \in Nodes : Write(n) \/ LosePower(n)
+Progress ==
+  \/ Act /\ UNCHANGED op
+  \/ \E n \in Nodes : Send(n)
+  \/ (Unlock \/ \E n \in Nodes : Begin(n) \/ Advance(n)) /\ UNCHANGED world
+
+Next ==
+  \/ Progress
+  \/ (Lock \/ Elect) /\ UNCHANGED world
+  \/ (Cut \/ ChangeRequest \/ \E n \in Nodes : Write(n) \/ LosePower(n)) /\ UNCHANGED op
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
@@ -193,6 +233,7 @@ Spec == Init /\ [][Next]_vars
 Writable == primary \ frozen
 NoSplitBrain == Writable = Nodes => Connected
 NothingLost == Guest \cap Writable \subseteq current
+JobIsAlone == op = Job => ~Migrating
 VmHasDisk == \A n \in Nodes : vm[n] # "absent" => n \in primary
 
 \* Only a power loss ends the VM. In particular, the cluster never fences the node that runs it.
@@ -201,7 +242,7 @@ VmSurvives == [][Guest # {} /\ Guest' = {} => budget' < budget]_vars
 \* The only state in which nothing more can happen is the goal.
 EndsClean ==
   ENABLED (Progress /\ budget' = budget)
-    \/ (Guest = {wanted} /\ primary = {wanted} /\ allows = {} /\ Connected)
+    \/ (Guest = {wanted} /\ primary = {wanted} /\ allows = {} /\ Connected /\ op = Idle)
 
 \* Reachability: TLC must violate these.
 NeverArrives == Guest # {"b"} \/ budget < Faults
