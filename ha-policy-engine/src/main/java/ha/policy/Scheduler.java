@@ -1,9 +1,11 @@
 package ha.policy;
 
+import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.plan.Plan;
 import ha.model.snapshot.CannotRun;
 import ha.model.snapshot.Snapshot;
+import ha.model.vm.VmOperation.VmMigration;
 import ha.policy.actions.ActionGraph;
 import ha.policy.actions.BundleActions;
 import ha.policy.actions.ChangedDefinitions;
@@ -21,6 +23,7 @@ import ha.policy.facts.FormerResources;
 import ha.policy.facts.HistoryReader;
 import ha.policy.facts.LostTickets;
 import ha.policy.facts.NodeStandings;
+import ha.policy.facts.RecordedOperations;
 import ha.policy.ordering.Circles;
 import ha.policy.ordering.ColocationOrderings;
 import ha.policy.ordering.ConstraintOrderings;
@@ -47,6 +50,8 @@ import ha.policy.placement.Tickets;
 import ha.policy.plan.PlanWriter;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Decides what runs where and what has to be done for it, in stages. Each gives a value, and sees
@@ -74,22 +79,35 @@ public final class Scheduler {
 
   /** The plan for this cluster at this moment. */
   public static Plan decide(Definitions definitions, Snapshot snapshot, Instant now) {
+    return MigrationGuard.plan(
+        definitions,
+        snapshot,
+        (effective, ignoredStandby, endangered) ->
+            plan(snapshot, () -> understand(effective, snapshot, now, ignoredStandby, endangered)));
+  }
+
+  private static Plan plan(Snapshot snapshot, Supplier<DecisionFacts> facts) {
     return UnsuitableNodes.avoid(
         snapshot,
         bans ->
             PlanWriter.write(
-                act(
-                    RetryPermits.place(
-                        permits -> place(understand(definitions, snapshot, now), bans, permits)))));
+                act(RetryPermits.place(permits -> place(facts.get(), bans, permits)))));
   }
 
   /** What is there: nodes, resources, what runs where, what failed. */
-  private static DecisionFacts understand(Definitions definitions, Snapshot snapshot, Instant now) {
+  private static DecisionFacts understand(
+      Definitions definitions,
+      Snapshot snapshot,
+      Instant now,
+      Set<NodeName> ignoredStandby,
+      Set<VmMigration> endangered) {
     DecisionFacts facts = new DecisionFacts(definitions, snapshot, now);
     NodeStandings.read(facts);
+    facts.nodes.forEach(node -> node.standby &= !ignoredStandby.contains(node.name));
     DefinedResources.read(facts);
     FormerResources.read(facts);
     HistoryReader.read(facts);
+    RecordedOperations.read(facts, endangered);
     LostTickets.read(facts);
     DefinedResources.sort(facts);
     return facts;
@@ -114,7 +132,10 @@ public final class Scheduler {
     Snapshot snapshot = current.snapshot.withFormerConfigurations(List.of());
     ActionGraph graph =
         new ActionGraph(
-            place(understand(former, snapshot, current.now), List.of(), RetryPermits.NONE));
+            place(
+                understand(former, snapshot, current.now, Set.of(), Set.of()),
+                List.of(),
+                RetryPermits.NONE));
     PrimitiveActions.create(graph);
     CollectiveActions.create(graph);
     ConstraintOrderings.apply(graph);

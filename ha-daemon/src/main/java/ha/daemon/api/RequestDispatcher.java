@@ -31,6 +31,7 @@ import ha.daemon.api.replica.CurrentReplicas;
 import ha.daemon.api.replica.ReplicaHandler;
 import ha.daemon.api.request.LeaderlessRequests;
 import ha.daemon.api.request.OperatorRequestHandler;
+import ha.daemon.api.request.PromisedMigrations;
 import ha.daemon.api.status.FenceHistoryBuilder;
 import ha.daemon.api.status.FenceView;
 import ha.daemon.api.status.HistoryHandler;
@@ -245,7 +246,7 @@ final class RequestDispatcher {
 
   // ---- orders --------------------------------------------------------------------------------
 
-  private static Considered order(Order order, ApiCall call, ApiView s) throws Refusal {
+  private Considered order(Order order, ApiCall call, ApiView s) throws Refusal {
     String author = call.author();
     if (s.leading().isEmpty()) {
       if (order instanceof Order.ShutdownOrder
@@ -255,7 +256,8 @@ final class RequestDispatcher {
       return new LeaderlessRequests(s, author).take(order);
     }
     Definitions definitions = s.definitions().orElseThrow(() -> noConfiguration(Kind.REFUSED));
-    return new OperatorRequestHandler(s, definitions, author).take(order);
+    return PromisedMigrations.addTo(
+        new OperatorRequestHandler(s, definitions, author).take(order), s, decider);
   }
 
   private Considered preview(Order order, String author, ApiView s) throws Refusal {

@@ -41,6 +41,7 @@ import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.OwedPower;
 import ha.model.ledger.Position;
 import ha.model.vm.MigrationProgress;
+import ha.model.vm.VmOperation.VmMigration;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -205,6 +206,10 @@ public final class Controller {
       leadership.advance(view, step);
       overrideLifter.keep(leadership, view, pendingPlans, step);
       receiveOwn(step);
+      if (leadership.isReadyToReceive()) {
+        leadership.advance(view, step); // Its own confirmation causes no further event.
+        receiveOwn(step);
+      }
     } else if (leader.isEmpty() && !awaitsLeader) {
       withoutLeader.consider(local, viewOnDisk.orElse(view), self, pendingPlans, step);
     }
@@ -383,7 +388,11 @@ public final class Controller {
           hold.saw(e.members().keySet());
         }
       }
+      case LedgerEntry.VmOperationChanged e when e.operation() instanceof VmMigration -> {
+        return; // The leader has already planned with this phase.
+      }
       case LedgerEntry.Noted _,
+          LedgerEntry.VmOperationEnded _,
           LedgerEntry.ServicesChanged _,
           LedgerEntry.JobChanged _,
           LedgerEntry.VmChanged _,

@@ -13,6 +13,8 @@ import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.Term;
 import ha.model.definition.AgentRef;
+import ha.model.job.Job;
+import ha.model.json.Json;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.Removal;
@@ -22,6 +24,7 @@ import ha.model.outage.OutageLog;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
+import ha.model.vm.VmOperation.JobLock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -74,6 +77,7 @@ final class Scenario {
       case "dies" -> dies(new ResourceId(words[1]), new NodeName(words[3]));
       case "missed" -> missed(new ResourceId(words[1]), new NodeName(words[3]));
       case "lost" -> lost(new NodeName(words[1]));
+      case "job" -> job(Long.parseLong(words[1]), words[2], new ResourceId(words[3]));
       case "problems" -> problems();
       case "rename" -> rename(words[1], words[2]);
       case "remove" -> remove(Arrays.asList(words).subList(1, words.length));
@@ -181,6 +185,7 @@ final class Scenario {
   /** {@code reboot bob}: a new daemon, and nothing runs there. */
   private void reboot(NodeName node) {
     cluster.on(node).clear();
+    cluster.promoted.removeIf(copy -> copy.endsWith("@" + node));
     cluster.restart(node);
   }
 
@@ -205,6 +210,21 @@ final class Scenario {
         new OperationRecord.Answer(
             OperationRecord.Status.DONE, OcfExitCode.NOT_RUNNING, OcfExitCode.OK, "it has died");
     cluster.step(node, new CoreEvent.OperationEnded(Optional.empty(), monitor.answered(gone)));
+  }
+
+  /** {@code job 1 running web}, {@code job 1 done web}: a job that locks the VM. */
+  private void job(long id, String state, ResourceId vm) {
+    String job =
+        """
+        {"id": %d, "plan": {"kind": "GROW", "pointOfNoReturn": 0}, "author": "root", "state": "%s",
+         "started": "%s", "changed": "%s", "position": 0, "result": {}}
+        """
+            .formatted(id, state.toUpperCase(Locale.ROOT), wall(), wall());
+    commit(new LedgerEntry.JobChanged(wall(), Json.read(job, Job.class), ""));
+    commit(new LedgerEntry.VmOperationChanged(wall(), new JobLock(vm, id)));
+    if (cluster.record().waitsForLock(id)) {
+      say("job " + id + " waits for the lock");
+    }
   }
 
   /** {@code problems}: those of the leader's plan. */

@@ -68,7 +68,7 @@ public final class Together {
   private final TreeMap<NodeName, Controller> nodes = new TreeMap<>();
   private final TreeMap<NodeName, TreeSet<ResourceId>> running = new TreeMap<>();
   private final TreeMap<NodeName, Incarnation> incarnations = new TreeMap<>();
-  private final Set<String> promoted = new HashSet<>();
+  final Set<String> promoted = new HashSet<>();
   private final Deque<Runnable> waiting = new ArrayDeque<>();
   private final TreeMap<NodeName, Instant> wakes = new TreeMap<>();
   private MonoTime mono = new MonoTime(1_000_000_000L);

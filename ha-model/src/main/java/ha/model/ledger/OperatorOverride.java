@@ -140,6 +140,11 @@ public sealed interface OperatorOverride {
 
     @Override
     public String key() {
+      return key(resource);
+    }
+
+    /** The key of such an override, and the ID of its constraint. */
+    public static String key(ResourceId resource) {
       return KIND + resource;
     }
 

@@ -31,6 +31,14 @@ public record Decision(
     nodes = List.copyOf(nodes);
   }
 
+  /** The rule of the reason for {@link #awaitsMigration}. */
+  public static final String AWAITS_MIGRATION = "awaits-migration";
+
+  /** Whether the resource is left as it is until a migration ends. A new plan must follow then. */
+  public boolean awaitsMigration() {
+    return reasons.stream().anyMatch(reason -> reason.rule().equals(AWAITS_MIGRATION));
+  }
+
   /** What changes. */
   public enum Kind {
     STAY,

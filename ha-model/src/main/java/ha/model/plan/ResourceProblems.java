@@ -103,6 +103,32 @@ public interface ResourceProblems {
     }
   }
 
+  /** A move was planned as a live migration, and would now need a stop. */
+  record MigrationImpossible(ResourceId resource, NodeName node, NodeName target)
+      implements ProblemKind {
+    @Override
+    public String text() {
+      return resource + " cannot migrate live to " + target + " now, and keeps running on " + node;
+    }
+
+    @Override
+    public String next() {
+      return "the migration starts when it is possible again, unless the standby or move has ended";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          Fix.hactl("status", "--node", target).after("check the target"),
+          Fix.hactl("stop", resource.base()).after("stop the resource"));
+    }
+
+    @Override
+    public boolean needsAction() {
+      return true;
+    }
+  }
+
   /** The result of {@code on-fail: block}, or of a failed stop without fencing. */
   record ResourceBlocked(ResourceId resource, NodeName node, String operation, String result)
       implements AfterFailure {

@@ -38,7 +38,7 @@ public final class RecurringActions {
 
   /** Monitors for the role "stopped" run wherever the resource shall not be. */
   private void elsewhere(Resource r) {
-    if (!r.unique || r.blocked) {
+    if (!r.unique || r.blocked || r.heldFor != null) {
       return;
     }
     for (OperationDefinition operation : OperationOptions.operations(r)) {
@@ -71,7 +71,7 @@ public final class RecurringActions {
     Node node = graph.assigned(r);
     Role next = graph.nextRole(r);
     boolean lost = node != null && node.unclean && !node.remote();
-    if (node == null || lost || !next.isActive() || r.blocked) {
+    if (node == null || lost || !next.isActive() || r.blocked || r.heldFor != null) {
       return;
     }
     for (OperationDefinition operation : OperationOptions.operations(r)) {

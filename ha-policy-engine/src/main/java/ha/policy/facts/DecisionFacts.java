@@ -72,7 +72,7 @@ public final class DecisionFacts {
   /** Whose history each node has, in the order read. */
   public final List<History> histories = new ArrayList<>();
 
-  final List<FailedMigrations.FailedSource> failedMigrations = new ArrayList<>();
+  final List<MigrationHolds.FailedSource> failedMigrations = new ArrayList<>();
 
   /** Rules that see only the time. */
   public final RuleContext rules;

@@ -110,7 +110,7 @@ final class FailureReaction {
       return;
     }
     var problem = new LiveMigrationFailed(r.id, node.name, operation(reader), result(reader));
-    facts.failedMigrations.add(new FailedMigrations.FailedSource(r, node, problem));
+    facts.failedMigrations.add(new MigrationHolds.FailedSource(r, node, problem));
   }
 
   private static void block(DecisionFacts facts, Resource r, Node node, OperationResults reader) {

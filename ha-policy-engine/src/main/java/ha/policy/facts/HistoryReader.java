@@ -78,7 +78,6 @@ public final class HistoryReader {
         NodeStandings.forgetFormerLife(facts, node);
       }
     }
-    FailedMigrations.spread(facts);
     leaveAlone(facts);
   }
 

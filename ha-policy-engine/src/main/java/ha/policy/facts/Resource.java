@@ -10,6 +10,7 @@ import ha.model.definition.ResourceDefinition;
 import ha.model.definition.SourcePosition;
 import ha.model.plan.Reason;
 import ha.model.plan.ResourceProblems.MultipleActive;
+import ha.model.vm.VmOperation.VmMigration;
 import ha.policy.options.AttributeSets;
 import ha.policy.options.RuleContext;
 import java.time.Duration;
@@ -137,8 +138,14 @@ public final class Resource {
   public boolean failureIgnored;
   public boolean blocked;
 
-  /** Where a migration that failed has left it, or what stands on it. */
-  public @Nullable Node staysOn;
+  /** Why it is left as it is because of a migration; see {@link MigrationHolds}. */
+  public @Nullable Reason held;
+
+  /** The running migration for which this VM is held. */
+  public @Nullable VmMigration heldFor;
+
+  /** The next operation of that migration, once the VM has been sent. */
+  public @Nullable String finishingStep;
 
   public @Nullable String blockReason;
 

@@ -71,6 +71,28 @@ public final class Migrations {
         migrating.stream().flatMap(r -> Stream.ofNullable(r.parent)).distinct().toList();
     wholes.forEach(migrations::startsBeforeItStopped);
     wholes.stream().filter(Resource::isGroup).forEach(migrations::passes);
+    graph.facts.primitives.forEach(migrations::finish);
+  }
+
+  /**
+   * Adds the next step of a held migration. It does not affect the guest, so it has no ordering.
+   */
+  private void finish(Resource r) {
+    if (r.finishingStep == null || r.heldFor == null || r.held == null) {
+      return;
+    }
+    Node source = graph.facts.node(r.heldFor.source());
+    Node target = graph.facts.node(r.heldFor.target());
+    if (graph.probes(r).stream().anyMatch(probe -> probe.node == target && probe.planned())) {
+      return;
+    }
+    boolean arrived = r.finishingStep.equals("stop");
+    Action step = graph.operation(r, r.finishingStep, arrived ? source : target);
+    if (!arrived) {
+      step.migrationSource = source;
+      step.migrationTarget = target;
+    }
+    step.require(r.held);
   }
 
   private boolean possible(Resource r) {

@@ -133,7 +133,7 @@ final class ColocationScores {
 
   /** What is only held where it is, for what stands on it, is in order. */
   private static boolean serves(Resource primitive) {
-    return !primitive.blocked || primitive.staysOn != null;
+    return !primitive.blocked || primitive.held != null;
   }
 
   /**

@@ -208,6 +208,9 @@ public final class Placer {
   }
 
   private Reason leftAlone(Resource r) {
+    if (r.held != null) {
+      return r.held;
+    }
     if (r.blocked) {
       return r.whyBlocked();
     }
@@ -225,6 +228,10 @@ public final class Placer {
         places.of(r).assigned = r.current(); // one too many does not make its node fuller
       } else {
         give(places, r, r.current());
+      }
+      Node target = r.heldFor == null ? null : places.facts.node(r.heldFor.target());
+      if (target != null && target != r.current()) {
+        places.room(target).take(r.utilization);
       }
       return;
     }

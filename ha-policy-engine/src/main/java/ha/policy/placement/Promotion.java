@@ -105,7 +105,7 @@ final class Promotion {
       if (places.of(r).becomes(Role.STOPPED) && places.assigned(r) == null) {
         return;
       }
-      places.of(r).setNextRole(role, why);
+      places.of(r).setNextRole(role, r.held == null ? why : r.held);
     }
     r.children.forEach(child -> setRole(child, role, why));
   }
@@ -218,6 +218,9 @@ final class Promotion {
   /** Why the instance cannot be promoted; empty if it can. */
   private Optional<Reason> refusal(
       Resource clone, Resource instance, Scores wanted, int promoted, int[] promotedOn) {
+    if (instance.held != null && instance.role == Role.PROMOTED) {
+      return Optional.empty(); // A migrating VM needs its volume on both nodes.
+    }
     if (promoted >= clone.limits.promoted()) {
       return Optional.of(
           Reason.of(

@@ -25,7 +25,7 @@ final class DecisionProblems {
 
   static void find(ActionGraph graph, Resource r, Decision decision) {
     boolean wanted = !r.targetRole.equals(Optional.of(Role.STOPPED)) && !r.orphan;
-    if (r.blocked && !r.managed) {
+    if ((r.blocked && !r.managed) || r.held != null) {
       return; // Already reported when it was blocked.
     }
     if (decision.blocked()) {

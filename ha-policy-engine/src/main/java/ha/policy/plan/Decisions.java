@@ -97,7 +97,9 @@ final class Decisions {
 
   private Verdict verdict() {
     if (!r.managed) {
-      return new Verdict(from.isActive() ? Kind.STAY : Kind.REMAIN_STOPPED, r.blocked, null);
+      boolean stuck = r.held != null && !r.held.rule().equals(Decision.AWAITS_MIGRATION);
+      return new Verdict(
+          from.isActive() ? Kind.STAY : Kind.REMAIN_STOPPED, r.blocked || stuck, null);
     }
     if (!from.isActive() && !to.isActive()) {
       return new Verdict(Kind.REMAIN_STOPPED, false, start);

@@ -58,7 +58,12 @@ public final class WhatIf {
     WhatIf whatIf = new WhatIf(definitions, snapshot, now);
     injections.forEach(whatIf::inject);
     return new Outcome(
-        new Snapshot(whatIf.quorate, whatIf.nodes, whatIf.tickets, snapshot.formerConfigurations()),
+        new Snapshot(
+            whatIf.quorate,
+            whatIf.nodes,
+            whatIf.tickets,
+            snapshot.formerConfigurations(),
+            snapshot.operations()),
         whatIf.unknown);
   }
 

@@ -61,6 +61,7 @@ public record PlanProblems(Plan plan, ClusterRecord record, Instant at) {
     record.failures().stream()
         .filter(f -> f.count().compareTo(MANY_FAILURES) >= 0 && !f.count().isInfinite())
         .filter(f -> Duration.between(f.last(), at).abs().compareTo(RECENT) < 0)
+        .filter(f -> !f.operation().equals("migrate_to"))
         .filter(f -> !byResource.containsKey(f.resource().base()))
         .forEach(f -> found.add(keepsFailing(f)));
     return found;

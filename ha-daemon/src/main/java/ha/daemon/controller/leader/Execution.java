@@ -17,6 +17,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.history.OperationOutcome;
+import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.NodeFact;
 import ha.model.ledger.OperatorOverride;
@@ -25,6 +26,8 @@ import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.Standing;
+import ha.model.vm.VmOperation.JobLock;
+import ha.model.vm.VmOperation.VmMigration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -57,6 +60,7 @@ final class Execution {
   private final SortedMap<NodeName, MonoTime> released = new TreeMap<>();
   private final LeaderFencings fences;
   private final PendingEntries entries;
+  private final MigrationTracker migrations;
   private final PreNotifications preNotifications = new PreNotifications();
   private Transition transition = new Transition(new PreparedPlan(Plan.EMPTY));
   private boolean overtaken;
@@ -68,7 +72,9 @@ final class Execution {
       AgreementEffect.Leading leading,
       SortedMap<NodeName, MemberState> members,
       LeaderFencings fences,
-      PendingEntries entries) {
+      PendingEntries entries,
+      MigrationTracker migrations) {
+    this.migrations = migrations;
     this.self = self;
     this.members = members;
     this.term = leading.term();
@@ -188,17 +194,21 @@ final class Execution {
       if (transition.isComplete()) {
         return;
       }
-      StartPreconditions preconditions = new StartPreconditions(view, transition, members);
+      StartPreconditions preconditions =
+          new StartPreconditions(view, transition, members, migrations.awaited());
       InFlightLimit limit = new InFlightLimit(transition.prepared(), members);
       BitSet ready = transition.ready();
-      List<Integer> queued = new ArrayList<>();
+      List<MigrationStep> queued = new ArrayList<>();
       for (int index = ready.nextSetBit(0); index >= 0; index = ready.nextSetBit(index + 1)) {
         if (!limit.allows(index)) {
           continue;
         }
-        if (transition.action(index) instanceof PlannedAction.Operation o
-            && MigrationSlots.needsSlot(o)) {
-          queued.add(index);
+        Optional<VmMigration> migration =
+            transition.action(index) instanceof PlannedAction.Operation o
+                ? MigrationSlots.neededBy(o, prepared(), view.indexed().orElseThrow())
+                : Optional.empty();
+        if (migration.isPresent()) {
+          queued.add(new MigrationStep(index, migration.get()));
         } else if (begin(index, view, preconditions, step)) {
           progressed = true;
           limit.given(index);
@@ -211,20 +221,37 @@ final class Execution {
     }
   }
 
-  /** Begins at most one of the actions. A VM whose volume is already promoted goes first. */
+  private record MigrationStep(int index, VmMigration migration) {}
+
+  /** Begins at most one of the actions. A migration that has already started goes first. */
   private boolean beginMigrationStep(
-      List<Integer> queued, ControllerView view, StartPreconditions preconditions, Step step) {
-    MigrationSlots slots = new MigrationSlots(view.definitions(), members.values());
-    queued.sort(Comparator.comparing(index -> !MigrationSlots.isMigration(operation(index))));
-    for (int index : queued) {
-      if (slots.isFreeFor(operation(index))) {
-        int blocked = held.size();
-        if (begin(index, view, preconditions, step)) {
-          return true;
-        }
-        if (held.size() == blocked) {
-          slots.occupy(operation(index)); // It only waits for a node's reply.
-        }
+      List<MigrationStep> queued,
+      ControllerView view,
+      StartPreconditions preconditions,
+      Step step) {
+    ClusterRecord record = view.record();
+    MigrationSlots slots =
+        new MigrationSlots(
+            view.indexed().orElseThrow(), migrations.migrations(record).values(), members.values());
+    queued.sort(Comparator.comparing(next -> !slots.hasStarted(next.migration())));
+    for (MigrationStep next : queued) {
+      VmMigration migration = next.migration();
+      if (!slots.isFreeFor(migration)) {
+        continue;
+      }
+      int blocked = held.size();
+      if (record.operation(migration.resource()).orElse(null) instanceof JobLock lock) {
+        String why = "job " + lock.job() + " is changing " + lock.resource();
+        held.add(
+            new DeferredAction(
+                operation(next.index()), why, Fix.hactl("jobs", "show", lock.job())));
+      } else if (migrations.acquire(migration, record, step)
+          && begin(next.index(), view, preconditions, step)) {
+        migrations.advance(migration.resource(), record, step);
+        return true;
+      }
+      if (held.size() == blocked) {
+        slots.occupy(migration); // It only waits for the log or for a node's reply.
       }
     }
     return false;
@@ -390,6 +417,7 @@ final class Execution {
     if (overtaken
         || transition.awaitsProbeOn(node)
         || isChanging(node)
+        || migrations.awaited().stream().anyMatch(migration -> migration.involves(node))
         || awaitsClusterShutdown(node, view)
         || awaitsLostSource(member, view)
         || mayHaveReceived(member, step)) {
@@ -434,6 +462,7 @@ final class Execution {
     SortedMap<NodeName, MemberState> servers = new TreeMap<>(members);
     servers.keySet().removeAll(view.definitions().witnesses());
     return transition.awaitsOperationOrFence()
+        || !migrations.awaited().isEmpty()
         || !servers.values().stream().allMatch(MemberState::isLeaving)
         || servers.keySet().stream().anyMatch(this::isChanging)
         || (node.equals(self)

@@ -11,7 +11,6 @@ import ha.daemon.controller.state.CrashLoops;
 import ha.daemon.controller.state.DeferredAction;
 import ha.daemon.controller.state.FailureRules;
 import ha.daemon.controller.state.InFlight;
-import ha.daemon.controller.state.IncomingMigration;
 import ha.daemon.controller.state.MemberFacts;
 import ha.daemon.controller.state.NodeReport;
 import ha.daemon.controller.state.Now;
@@ -22,7 +21,6 @@ import ha.membership.agreement.Build;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
-import ha.model.history.OperationOutcome;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.LastingAttributes;
@@ -31,7 +29,7 @@ import ha.model.plan.Plan;
 import ha.model.snapshot.CannotRun;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.OperationRecord.Status;
-import ha.model.snapshot.Standing;
+import ha.model.vm.VmOperation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +56,8 @@ public final class Leadership {
   private final MemberAttributes attributes;
   private final LeaderFencings fences;
   private final Execution execution;
+  private final MigrationTracker migrations;
+  private final ArrivalNotes arrivals = new ArrivalNotes(members);
   private final ServiceTracker services;
   private final StartupHold hold;
   private final int format;
@@ -90,7 +90,8 @@ public final class Leadership {
     this.entries = new PendingEntries(term);
     this.attributes = new MemberAttributes(members, entries);
     this.fences = new LeaderFencings(term, entries);
-    this.execution = new Execution(self, leading, members, fences, entries);
+    this.migrations = new MigrationTracker(format, members, entries);
+    this.execution = new Execution(self, leading, members, fences, entries, migrations);
     this.services = new ServiceTracker(leading.format(), members, entries, execution::plan);
   }
 
@@ -118,19 +119,7 @@ public final class Leadership {
           Optional.ofNullable(report.attributes().get(WatchdogReport.ATTRIBUTE)),
           step);
     });
-    members.values().forEach(member -> resumeMigrations(member, step));
-  }
-
-  /** Takes over the migrations that an earlier leader started. */
-  private void resumeMigrations(MemberState source, Step step) {
-    for (InFlight operation : source.inFlight()) {
-      MemberState target =
-          operation.action().migrationTarget().map(node -> members.get(node)).orElse(null);
-      if (operation.operation().equals("migrate_to") && target != null) {
-        target.expectAgain(IncomingMigration.of(operation.action(), source.incarnation()), step);
-        target.assumeNotArrived(operation.action());
-      }
-    }
+    arrivals.renew(step);
   }
 
   NodeName self() {
@@ -206,7 +195,14 @@ public final class Leadership {
   }
 
   public void appendEnded(long token) {
+    migrations.appendEnded(token);
     dirty |= entries.ended(token);
+  }
+
+  /** Whether this node has confirmed that it expects a VM whose transfer has not started. */
+  public boolean isReadyToReceive() {
+    MemberState own = members.get(self);
+    return own != null && !own.prepared().isEmpty();
   }
 
   public void somethingChanged() {
@@ -283,7 +279,9 @@ public final class Leadership {
     if (result.status() != Status.CANCELLED) {
       member.add(result);
     }
-    migrationEnded(result, step);
+    arrivals.migrationEnded(result, step);
+    migrations.advance(result.resource(), view.record(), step);
+    dirty |= prepared().awaitingMigration().contains(result.resource());
     RemovedResources.stopped(result, member, view, step);
     step.say(
         result.operation()
@@ -305,22 +303,6 @@ public final class Leadership {
     }
     ResourceProgress.reportFailure(from, result, step);
     services.operationEnded(result, commanded, view, step);
-  }
-
-  /**
-   * A migration makes the target's earlier results outdated. Unless the migration succeeded, the
-   * target is probed, because it may have an incomplete copy of the resource.
-   */
-  private void migrationEnded(OperationRecord result, Step step) {
-    MemberState member = result.migrationTarget().map(target -> members.get(target)).orElse(null);
-    if (!result.operation().equals("migrate_to") || member == null) {
-      return;
-    }
-    if (OperationOutcome.isAsPlanned(result)) {
-      member.history().undate(result.resource());
-    } else {
-      member.forget(result.resource(), step);
-    }
   }
 
   /**
@@ -402,7 +384,8 @@ public final class Leadership {
     dirty = false;
     fresh = false;
     replanLimit.asked(view.record());
-    forgetWhatMayHaveArrived(view.record(), step);
+    migrations.review(view.record(), step);
+    arrivals.forgetWhatMayHaveArrived(view.record(), step);
     members.values().forEach(member -> member.adoptLeftovers(view.indexed().orElseThrow()));
     pendingPlans.ask(
         this,
@@ -415,8 +398,9 @@ public final class Leadership {
   Supplier<PlanInputs> inputs(ControllerView view, Optional<OverrideFact> without, Instant at) {
     TreeMap<NodeName, MemberFacts> facts = new TreeMap<>();
     members.forEach((node, member) -> facts.put(node, member.facts()));
+    List<VmOperation> operations = migrations.operations(view.record());
     return () ->
-        PlanInputs.of(view.definitions(), view.record(), facts, without, at)
+        PlanInputs.of(view.definitions(), view.record(), facts, operations, without, at)
             .withFormer(view.former(), view.record());
   }
 
@@ -424,55 +408,13 @@ public final class Leadership {
     decisions++;
     services.beforePlanChange(view.record());
     execution.replace(plan, step);
+    migrations.planned(plan, view.record(), step);
     services.planChanged();
     if (!plan.plan().actions().isEmpty() && !plan.summary().equals(saidLast)) {
       step.say(plan.summary());
     }
     saidLast = plan.summary();
     fresh = true;
-  }
-
-  /**
-   * Where a migration's source cannot tell any more whether it has sent the resource, what the
-   * target knew is worth nothing: from now on a probe tells the truth, and it is asked for.
-   */
-  private void forgetWhatMayHaveArrived(ClusterRecord record, Step step) {
-    if (!step.mayAct()) {
-      return;
-    }
-    members.forEach((node, member) -> {
-      for (IncomingMigration arrival : member.arrivals().list()) {
-        boolean begun = !member.prepared().contains(arrival.resource());
-        if (begun && !canSourceTell(arrival, node, record)) {
-          step.say(
-              arrival.resource()
-                  + " may have migrated to "
-                  + node
-                  + " and will be probed on that node");
-          member.forget(arrival.resource(), step);
-        }
-      }
-    });
-  }
-
-  /**
-   * Whether its source is still sending it, or remembers that it has. It does not in another life,
-   * nor once it has stopped the resource, as where a new plan wanted that in the midst.
-   */
-  private boolean canSourceTell(IncomingMigration arrival, NodeName target, ClusterRecord record) {
-    MemberState source = members.get(arrival.source());
-    if (source == null) {
-      Standing standing = record.node(arrival.source()).standing();
-      return standing != Standing.FENCED && standing != Standing.LEFT;
-    }
-    boolean sending = source.isSending(arrival.resource());
-    boolean remembers =
-        source.history().records().stream()
-            .anyMatch(r ->
-                r.operation().equals("migrate_to")
-                    && r.resource().equals(arrival.resource())
-                    && r.migrationTarget().equals(Optional.of(target)));
-    return sending || (remembers && source.incarnation().equals(arrival.incarnation()));
   }
 
   public void tick(ControllerView view, Step step) {

@@ -3,7 +3,6 @@ package ha.daemon.controller.leader;
 import ha.daemon.controller.event.ControllerMessage;
 import ha.daemon.controller.event.Step;
 import ha.daemon.controller.plan.PreparedPlan;
-import ha.daemon.controller.state.AssumedProbe;
 import ha.daemon.controller.state.InFlight;
 import ha.daemon.controller.state.IncomingMigration;
 import ha.daemon.controller.state.IncomingMigrations;
@@ -20,7 +19,6 @@ import ha.model.OperationKey;
 import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.plan.PlannedAction;
-import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
 import java.time.Duration;
 import java.util.Collection;
@@ -224,18 +222,6 @@ public final class MemberState {
       history.forget(arrival.resource());
       announcedLate.add(arrival.resource());
       expect(arrival, step);
-    }
-  }
-
-  /**
-   * Restores what the leader that started this migration knew. Otherwise the target would be
-   * probed, and a partly received VM would count as a second copy. The migration's result ends the
-   * assumption.
-   */
-  void assumeNotArrived(PlannedAction.Operation migrateTo) {
-    if (history.latest(migrateTo.resource()).isEmpty()) {
-      history.add(
-          AssumedProbe.of(migrateTo.resource(), migrateTo.agent(), OcfExitCode.NOT_RUNNING));
     }
   }
 

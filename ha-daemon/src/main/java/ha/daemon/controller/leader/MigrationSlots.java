@@ -1,20 +1,18 @@
 package ha.daemon.controller.leader;
 
-import ha.daemon.controller.state.InFlight;
-import ha.model.NodeName;
+import ha.daemon.controller.plan.PreparedPlan;
+import ha.daemon.controller.state.IndexedDefinitions;
 import ha.model.ResourceId;
-import ha.model.definition.Definitions;
-import ha.model.definition.MigrationVolumes;
 import ha.model.definition.OptionNames;
 import ha.model.plan.PlannedAction.Operation;
+import ha.model.vm.VmOperation.VmMigration;
 import ha.policy.options.OptionValues;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,63 +21,55 @@ import java.util.stream.Stream;
  */
 final class MigrationSlots {
   private final long limit;
-  private final Map<NodeName, Set<ResourceId>> migrating = new HashMap<>();
+  private final Collection<VmMigration> recorded;
+  private final Map<String, VmMigration> occupied = new TreeMap<>();
 
-  /** The steps before and after a transfer. They delay only the next promotion. */
-  private final Map<NodeName, Set<ResourceId>> preparing = new HashMap<>();
-
-  MigrationSlots(Definitions definitions, Collection<MemberState> members) {
-    limit =
+  MigrationSlots(
+      IndexedDefinitions indexed,
+      Collection<VmMigration> recorded,
+      Collection<MemberState> members) {
+    this.limit =
         OptionValues.amount(
-            definitions.clusterOptionWithoutRule(OptionNames.Cluster.MIGRATION_LIMIT));
-    for (MemberState member : members) {
-      member.inFlight().stream()
-          .map(InFlight::action)
-          .filter(action ->
-              needsSlot(action)
-                  || notifiesVolume(action)
-                  || action.operation().equals("migrate_from"))
-          .forEach(this::occupy);
+            indexed.definitions().clusterOptionWithoutRule(OptionNames.Cluster.MIGRATION_LIMIT));
+    this.recorded = recorded.stream().filter(VmMigration::holdsLock).toList();
+    // An idle migration takes no slot, because an ordering may make it wait for another migration.
+    Set<ResourceId> busy =
+        members.stream()
+            .flatMap(member -> member.inFlight().stream())
+            .filter(operation -> operation.interval().isZero())
+            .map(operation -> indexed.vmOf(operation.resource()).orElse(operation.resource()))
+            .collect(Collectors.toSet());
+    this.recorded.stream().filter(m -> busy.contains(m.resource())).forEach(this::occupy);
+  }
+
+  /** The migration that the action prepares or performs. */
+  static Optional<VmMigration> neededBy(
+      Operation action, PreparedPlan plan, IndexedDefinitions indexed) {
+    if (!action.operation().equals("promote")) {
+      return PreparedPlan.migrationOf(action);
     }
+    return indexed
+        .vmOf(action.resource())
+        .flatMap(vm ->
+            plan.migrations().stream()
+                .filter(m -> m.resource().equals(vm) && m.target().equals(action.node()))
+                .findFirst());
   }
 
-  static boolean needsSlot(Operation action) {
-    return isMigration(action) || action.environment().containsKey(MigrationVolumes.BESIDE_SOURCE);
+  boolean hasStarted(VmMigration migration) {
+    return recorded.stream().anyMatch(other -> other.key().equals(migration.key()));
   }
 
-  static boolean isMigration(Operation action) {
-    return action.operation().equals("migrate_to");
-  }
-
-  /** A notification comes between the promotion and the migration. */
-  private static boolean notifiesVolume(Operation action) {
-    return "post".equals(action.environment().get(Operation.NOTIFY_TYPE))
-        && action.environment().containsKey(MigrationVolumes.ENABLED);
-  }
-
-  boolean isFreeFor(Operation action) {
-    return nodes(action).stream()
+  boolean isFreeFor(VmMigration migration) {
+    return Stream.of(migration.source(), migration.target())
         .allMatch(node ->
-            count(migrating, node) + (isMigration(action) ? 0 : count(preparing, node)) < limit);
+            occupied.values().stream()
+                    .filter(other -> other.involves(node) && !other.key().equals(migration.key()))
+                    .count()
+                < limit);
   }
 
-  void occupy(Operation action) {
-    for (NodeName node : nodes(action)) {
-      (isMigration(action) ? migrating : preparing)
-          .computeIfAbsent(node, _ -> new HashSet<>())
-          .add(action.resource());
-    }
-  }
-
-  private static int count(Map<NodeName, Set<ResourceId>> resources, NodeName node) {
-    return resources.getOrDefault(node, Set.of()).size();
-  }
-
-  private static List<NodeName> nodes(Operation action) {
-    Optional<NodeName> peer =
-        Optional.ofNullable(action.environment().get(MigrationVolumes.BESIDE_SOURCE))
-            .map(NodeName::new)
-            .or(action::migrationTarget);
-    return Stream.concat(Stream.of(action.node()), peer.stream()).toList();
+  void occupy(VmMigration migration) {
+    occupied.put(migration.key(), migration);
   }
 }

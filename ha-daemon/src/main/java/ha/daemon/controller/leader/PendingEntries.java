@@ -32,6 +32,11 @@ public final class PendingEntries {
     }
   }
 
+  /** The same for one entry. Returns the token with which the append ends. */
+  long note(LedgerEntry entry, Step step) {
+    return step.append(++lastToken, List.of(entry));
+  }
+
   /** Whether these were entries of this leadership. */
   boolean ended(long token) {
     return tokens.remove(token);

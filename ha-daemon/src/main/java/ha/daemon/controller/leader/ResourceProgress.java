@@ -35,7 +35,7 @@ final class ResourceProgress {
     if (!transition.prepared().fenced().isEmpty()) {
       return Optional.empty();
     }
-    SortedSet<ResourceId> busy = new TreeSet<>();
+    SortedSet<ResourceId> busy = new TreeSet<>(transition.prepared().awaitingMigration());
     for (int i = 0; i < transition.plan().actions().size(); i++) {
       if (transition.action(i) instanceof PlannedAction.Operation operation
           && transition.progress(i) != Transition.Progress.DONE) {

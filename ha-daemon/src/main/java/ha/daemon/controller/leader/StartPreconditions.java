@@ -9,16 +9,20 @@ import ha.daemon.controller.state.InFlight;
 import ha.daemon.controller.state.IncomingMigration;
 import ha.daemon.controller.state.IndexedDefinitions;
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.definition.MigrationVolumes;
 import ha.model.definition.ResourceDefinition.Clone;
 import ha.model.ledger.ClusterRecord;
 import ha.model.message.Fix;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.Standing;
+import ha.model.vm.VmOperation.VmMigration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -32,13 +36,17 @@ final class StartPreconditions {
   private final RemovedResources removed;
   private final SortedMap<NodeName, MemberState> members;
 
-  /** Found once, for all that may begin in one step: what begins is of the plan. */
-  private Optional<String> unplanned = Optional.empty();
+  private final List<VmMigration> awaited;
 
-  private boolean looked;
+  /** By node; computed once per step, because only actions of the plan begin meanwhile. */
+  private final Map<NodeName, Predicate<ResourceId>> unsettled = new HashMap<>();
 
   StartPreconditions(
-      ControllerView view, Transition transition, SortedMap<NodeName, MemberState> members) {
+      ControllerView view,
+      Transition transition,
+      SortedMap<NodeName, MemberState> members,
+      List<VmMigration> awaited) {
+    this.awaited = awaited;
     this.indexed = view.indexed().orElseThrow();
     this.removed = new RemovedResources(view, members);
     this.record = view.record();
@@ -62,9 +70,9 @@ final class StartPreconditions {
   private Optional<String> why(PlannedAction.Operation action) {
     return switch (action.operation()) {
       case "start" ->
-          unplanned().or(() -> isOfCopies(action) ? Optional.empty() : elsewhere(action));
-      case "promote" -> unplanned().or(() -> unseen(action)).or(() -> tooMany(action));
-      case "migrate_to" -> unplanned();
+          unplanned(action).or(() -> isOfCopies(action) ? Optional.empty() : elsewhere(action));
+      case "promote" -> unplanned(action).or(() -> unseen(action)).or(() -> tooMany(action));
+      case "migrate_to" -> unplanned(action);
       case "stop" -> stillArriving(action);
       case "demote" -> carriesMigration(action);
       case "monitor" ->
@@ -79,25 +87,30 @@ final class StartPreconditions {
     return members.entrySet().stream().filter(e -> !e.getKey().equals(action.node()));
   }
 
-  /**
-   * What is going down, or up, without this plan knowing of it: the plan was made as if it were as
-   * it was before. The one after its end will know.
-   */
-  private Optional<String> unplanned() {
-    if (!looked) {
-      looked = true;
-      unplanned = findUnplanned();
-    }
-    return unplanned;
-  }
-
-  private Optional<String> findUnplanned() {
+  /** The plan is unreliable for resources related to an operation whose outcome it ignores. */
+  private Optional<String> unplanned(PlannedAction.Operation action) {
+    ResourceId resource = new ResourceId(action.resource().base());
     return members.entrySet().stream()
         .filter(e ->
-            e.getValue().inFlight().stream()
-                .anyMatch(f -> changesState(f) && !transition.isRunning(e.getKey(), f.key())))
+            unsettled
+                .computeIfAbsent(e.getKey(), node -> unsettledBy(node, e.getValue()))
+                .test(resource))
         .findFirst()
         .map(e -> "an operation of an earlier plan is still running on " + e.getKey());
+  }
+
+  private Predicate<ResourceId> unsettledBy(NodeName node, MemberState member) {
+    List<ResourceId> changing =
+        Stream.concat(
+                member.inFlight().stream()
+                    .filter(f -> changesState(f) && !transition.isRunning(node, f.key()))
+                    .map(InFlight::resource),
+                awaited.stream().filter(m -> m.source().equals(node)).map(VmMigration::resource))
+            .toList();
+    // The configuration no longer shows the relations of a removed resource.
+    return changing.stream().anyMatch(id -> indexed.primitive(id).isEmpty())
+        ? _ -> true
+        : indexed.related().of(changing)::contains;
   }
 
   /** A look at what is just being changed would say how it was, or how it is not yet. */

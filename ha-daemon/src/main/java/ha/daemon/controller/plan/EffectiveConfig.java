@@ -34,6 +34,9 @@ import java.util.stream.Collectors;
 
 /** Lays what operators ordered over what they defined. */
 public final class EffectiveConfig {
+  /** Outweighs stickiness and ordinary preferences, but yields to pins and manual moves. */
+  private static final Score STRONG_PREFERENCE = new Score(100_000);
+
   private final List<AttributeSet> clusterOptions;
   private final Map<ResourceId, ResourceDefinition> resources;
   private final List<Constraint> constraints;
@@ -228,7 +231,7 @@ public final class EffectiveConfig {
   private void move(OperatorOverride.Move move) {
     Optional<Role> role =
         isPromotable(move.resource()) ? Optional.of(Role.PROMOTED) : Optional.empty();
-    Score attraction = move.evacuates() ? EvacuationGuard.SCORE : Score.INFINITY;
+    Score attraction = move.evacuates() ? STRONG_PREFERENCE : Score.INFINITY;
     Score score = move.to().isPresent() ? attraction : Score.MINUS_INFINITY;
     move.to()
         .or(move::from)

@@ -1,12 +1,7 @@
 package ha.daemon.controller.plan;
 
-import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.Score;
 import ha.model.definition.Constraint;
-import ha.model.definition.Constraint.Location;
-import ha.model.definition.Constraint.Preference;
-import ha.model.definition.Constraint.Selector;
 import ha.model.definition.Definitions;
 import ha.model.definition.MigrationVolumes;
 import ha.model.ledger.ClusterRecord;
@@ -14,6 +9,7 @@ import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.OperatorOverride;
 import ha.model.plan.Decision;
 import ha.model.plan.Plan;
+import ha.model.vm.VmOperation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,15 +23,20 @@ import java.util.stream.Collectors;
  * change between the check of an evacuation and its execution.
  */
 public final class EvacuationGuard {
-  /** Higher than ordinary preferences, but finite, so that pins and manual moves win. */
-  static final Score SCORE = new Score(100_000);
-
   private EvacuationGuard() {}
 
-  static Plan plan(Definitions definitions, Function<Definitions, Plan> scheduler) {
+  static Plan plan(
+      Definitions definitions,
+      List<VmOperation> operations,
+      Function<Definitions, Plan> scheduler) {
     Plan plan = scheduler.apply(definitions);
+    Set<String> moves =
+        operations.stream()
+            .filter(o -> o instanceof VmOperation.VmEvacuation e && isUnfinished(e, plan))
+            .map(o -> OperatorOverride.Move.key(o.resource()))
+            .collect(Collectors.toSet());
     List<Constraint> others = new ArrayList<>(definitions.constraints());
-    if (!others.removeIf(constraint -> isUnfinishedEvacuation(constraint, plan))) {
+    if (!others.removeIf(constraint -> moves.contains(constraint.id()))) {
       return plan;
     }
     Set<ResourceId> interrupted = interrupted(plan, definitions);
@@ -46,22 +47,11 @@ public final class EvacuationGuard {
     return interrupted(without, definitions).containsAll(interrupted) ? plan : without;
   }
 
-  private static boolean isUnfinishedEvacuation(Constraint constraint, Plan plan) {
-    return constraint
-            instanceof
-            Location(
-                String id,
-                Selector.Ids(List<ResourceId> vms),
-                _,
-                Preference.OfNode(NodeName target, Score score),
-                _,
-                _)
-        && OperatorOverride.Move.isKey(id)
-        && score.equals(SCORE)
-        && plan.decisions().stream()
-            .filter(decision -> vms.contains(decision.resource()))
-            .flatMap(decision -> decision.activeOn().stream())
-            .anyMatch(node -> !node.equals(target));
+  private static boolean isUnfinished(VmOperation.VmEvacuation evacuation, Plan plan) {
+    return plan.decisions().stream()
+        .filter(decision -> decision.resource().equals(evacuation.resource()))
+        .flatMap(decision -> decision.activeOn().stream())
+        .anyMatch(node -> !node.equals(evacuation.target()));
   }
 
   /** A failed step of a live migration of the VM that has not been cleaned up. */

@@ -7,9 +7,12 @@ import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.OperatorOverride;
 import ha.model.plan.Plan;
 import ha.model.snapshot.Snapshot;
+import ha.model.vm.VmOperation;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -29,7 +32,8 @@ public record PlanInputs(Definitions definitions, Snapshot snapshot, Instant at)
     SortedMap<NodeName, MemberFacts> members = new TreeMap<>();
     leading.members().forEach((node, report) -> members.put(node, MemberFacts.of(report)));
     PlanInputs all =
-        of(definitions, record, members, Optional.empty(), at).withFormer(leading.former(), record);
+        of(definitions, record, members, record.operations(), Optional.empty(), at)
+            .withFormer(leading.former(), record);
     return new PlanInputs(
         all.definitions.withoutWitnesses(), all.snapshot.without(all.definitions.witnesses()), at);
   }
@@ -43,6 +47,7 @@ public record PlanInputs(Definitions definitions, Snapshot snapshot, Instant at)
       Definitions definitions,
       ClusterRecord record,
       SortedMap<NodeName, MemberFacts> members,
+      List<VmOperation> operations,
       Optional<OverrideFact> without,
       Instant at) {
     List<OverrideFact> orders =
@@ -57,7 +62,14 @@ public record PlanInputs(Definitions definitions, Snapshot snapshot, Instant at)
                 members.values().stream().flatMap(member -> member.history().active().stream())),
             record,
             members);
-    return new PlanInputs(overlaid, new SnapshotBuilder(overlaid, record, at).build(members), at);
+    Snapshot snapshot = new SnapshotBuilder(overlaid, record, at).build(members);
+    List<VmOperation> all = new ArrayList<>(operations);
+    for (OverrideFact fact : orders) {
+      if (fact.override() instanceof OperatorOverride.Move move && move.evacuates()) {
+        all.add(new VmOperation.VmEvacuation(move.resource(), move.to().orElseThrow()));
+      }
+    }
+    return new PlanInputs(overlaid, snapshot.withOperations(all), at);
   }
 
   /** Adds the former definitions of removed resources; see {@link FormerConfigurations#addTo}. */
@@ -67,7 +79,8 @@ public record PlanInputs(Definitions definitions, Snapshot snapshot, Instant at)
 
   /** The plan; the same whoever makes it, and wherever. */
   public Plan decide(Decider decider) {
-    return EvacuationGuard.plan(definitions, d -> decider.decide(d, snapshot, at));
+    return EvacuationGuard.plan(
+        definitions, snapshot.operations(), d -> decider.decide(d, snapshot, at));
   }
 
   /**
@@ -84,7 +97,11 @@ public record PlanInputs(Definitions definitions, Snapshot snapshot, Instant at)
         new PlanInputs(
             NoQuorumPolicy.withoutQuorum(definitions, stopsAll),
             new Snapshot(
-                stopsAll, snapshot.nodes(), snapshot.tickets(), snapshot.formerConfigurations()),
+                stopsAll,
+                snapshot.nodes(),
+                snapshot.tickets(),
+                snapshot.formerConfigurations(),
+                List.of()),
             at));
   }
 }

@@ -4,15 +4,20 @@ import ha.daemon.controller.state.ResultText;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
+import ha.model.plan.Decision;
 import ha.model.plan.Placement;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
+import ha.model.vm.VmOperation.MigrationPhase;
+import ha.model.vm.VmOperation.VmMigration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -35,6 +40,9 @@ public final class PreparedPlan {
   private final Set<String> stopped = new HashSet<>();
   private final int[] operationsOnStopped;
   private final SortedSet<NodeName> fenced = new TreeSet<>();
+  private final List<VmMigration> migrations;
+  private final Set<ResourceId> blocked = new HashSet<>();
+  private final Set<ResourceId> awaitingMigration = new HashSet<>();
 
   public PreparedPlan(Plan plan) {
     this.plan = plan;
@@ -63,6 +71,14 @@ public final class PreparedPlan {
         copied.add(placement.base());
       }
       (placement.role() == Role.STOPPED ? stopped : active).add(placement.resource().base());
+    }
+    this.migrations = migrationsIn(plan);
+    for (Decision decision : plan.decisions()) {
+      if (decision.awaitsMigration()) {
+        awaitingMigration.add(decision.base());
+      } else if (decision.blocked()) {
+        blocked.add(decision.base());
+      }
     }
     this.operationsOnStopped =
         IntStream.range(0, size)
@@ -166,5 +182,38 @@ public final class PreparedPlan {
 
   public static boolean isMonitor(String operation) {
     return operation.equals("monitor");
+  }
+
+  /** The live migrations of a plan, as they are first recorded. */
+  public static List<VmMigration> migrationsIn(Plan plan) {
+    List<VmMigration> all = new ArrayList<>();
+    for (PlannedAction action : plan.actions()) {
+      if (action instanceof PlannedAction.Operation o) {
+        migrationOf(o).ifPresent(all::add);
+      }
+    }
+    return List.copyOf(all);
+  }
+
+  /** The migration whose VM this action sends, as it is first recorded. */
+  public static Optional<VmMigration> migrationOf(PlannedAction.Operation action) {
+    return action
+        .migrationTarget()
+        .filter(_ -> action.operation().equals("migrate_to"))
+        .map(to ->
+            new VmMigration(action.resource(), action.node(), to, MigrationPhase.QUEUED, true));
+  }
+
+  public List<VmMigration> migrations() {
+    return migrations;
+  }
+
+  public boolean isBlocked(ResourceId resource) {
+    return blocked.contains(resource);
+  }
+
+  /** See {@link Decision#awaitsMigration}. */
+  public Set<ResourceId> awaitingMigration() {
+    return Collections.unmodifiableSet(awaitingMigration);
   }
 }

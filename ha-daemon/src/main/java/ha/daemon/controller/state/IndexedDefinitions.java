@@ -31,6 +31,7 @@ public final class IndexedDefinitions {
   private final Map<ResourceId, ResourceDefinition> topLevel = new HashMap<>();
   private final Map<String, Integer> promotedMax = new HashMap<>();
   private final Priorities priorities;
+  private final RelatedResources related;
   private final Map<ResourceId, ResourceId> vmOfVolume;
 
   /** By primitive: the options of itself, its group and its clone that set migration-threshold. */
@@ -39,6 +40,7 @@ public final class IndexedDefinitions {
   public IndexedDefinitions(Definitions definitions) {
     this.definitions = definitions;
     this.priorities = Priorities.in(definitions);
+    this.related = new RelatedResources(definitions);
     this.vmOfVolume = MigrationVolumes.of(definitions);
     definitions.primitives().forEach(p -> primitives.putIfAbsent(p.id().value(), p));
     for (ResourceDefinition resource : definitions.resources().values()) {
@@ -76,6 +78,10 @@ public final class IndexedDefinitions {
 
   public Definitions definitions() {
     return definitions;
+  }
+
+  public RelatedResources related() {
+    return related;
   }
 
   public Priorities priorities() {

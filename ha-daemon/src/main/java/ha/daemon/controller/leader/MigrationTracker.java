@@ -1,0 +1,191 @@
+package ha.daemon.controller.leader;
+
+import ha.daemon.controller.event.Step;
+import ha.daemon.controller.plan.PreparedPlan;
+import ha.daemon.controller.state.InFlight;
+import ha.membership.agreement.Build;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.history.OperationOutcome;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
+import ha.model.snapshot.OperationRecord;
+import ha.model.vm.VmOperation;
+import ha.model.vm.VmOperation.MigrationPhase;
+import ha.model.vm.VmOperation.VmMigration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Records each live migration and advances its phase. Only the first action waits for the log,
+ * because it needs the VM's lock. Below format 7, the records stay in the leader's memory.
+ */
+final class MigrationTracker {
+  private static final long NOT_LOGGED = -1;
+
+  private final SortedMap<NodeName, MemberState> members;
+  private final PendingEntries entries;
+  private final boolean logged;
+  private final SortedMap<String, Uncommitted> uncommitted = new TreeMap<>();
+  private List<VmMigration> awaited = List.of();
+
+  /** The newest state of a migration; empty if it has ended. */
+  private record Uncommitted(Optional<VmMigration> migration, long token) {}
+
+  MigrationTracker(int format, SortedMap<NodeName, MemberState> members, PendingEntries entries) {
+    this.members = members;
+    this.entries = entries;
+    this.logged = format >= Build.TYPED_VMS;
+  }
+
+  /** All operations, including this leader's uncommitted changes. */
+  List<VmOperation> operations(ClusterRecord record) {
+    List<VmOperation> all = new ArrayList<>(record.operations());
+    all.removeIf(operation -> uncommitted.containsKey(operation.key()));
+    uncommitted.values().forEach(change -> change.migration().ifPresent(all::add));
+    return all;
+  }
+
+  SortedMap<String, VmMigration> migrations(ClusterRecord record) {
+    SortedMap<String, VmMigration> all = new TreeMap<>();
+    for (VmOperation operation : operations(record)) {
+      if (operation instanceof VmMigration migration) {
+        all.put(migration.key(), migration);
+      }
+    }
+    return all;
+  }
+
+  /** The migrations for which the current plan postpones its decisions. */
+  List<VmMigration> awaited() {
+    return awaited;
+  }
+
+  void appendEnded(long token) {
+    uncommitted.values().removeIf(change -> change.token() == token);
+  }
+
+  /** Brings all records up to date. A migration that began below format 7 gets its record here. */
+  void review(ClusterRecord record, Step step) {
+    SortedMap<String, VmMigration> known = migrations(record);
+    known.values().forEach(migration -> change(migration, next(migration), step));
+    for (MemberState member : members.values()) {
+      for (InFlight operation : member.inFlight()) {
+        PreparedPlan.migrationOf(operation.action())
+            .filter(migration -> !known.containsKey(migration.key()))
+            .ifPresent(migration -> put(migration.in(MigrationPhase.SENDING), step));
+      }
+    }
+  }
+
+  /** An operation on the resource has begun or ended. */
+  void advance(ResourceId resource, ClusterRecord record, Step step) {
+    for (VmOperation operation : operations(record)) {
+      if (operation instanceof VmMigration migration && migration.resource().equals(resource)) {
+        change(migration, next(migration), step);
+      }
+    }
+  }
+
+  private Optional<VmMigration> next(VmMigration migration) {
+    MemberState source = members.get(migration.source());
+    if (source == null) {
+      return Optional.empty();
+    }
+    if (source.isSending(migration.resource())) {
+      return Optional.of(migration.in(MigrationPhase.SENDING));
+    }
+    List<OperationRecord> results = source.history().latest(migration.resource());
+    if (!results.isEmpty() && !source.history().active().contains(migration.resource())) {
+      return Optional.empty();
+    }
+    Optional<OperationRecord> transfer =
+        results.stream().filter(result -> result.operation().equals("migrate_to")).findFirst();
+    if (transfer.filter(OperationOutcome::isAsPlanned).isPresent()) {
+      return Optional.of(migration.in(MigrationPhase.FINISHING))
+          .filter(_ -> members.containsKey(migration.target()));
+    }
+    return switch (migration.phase()) {
+      case QUEUED, PREPARING -> Optional.of(migration);
+      case SENDING ->
+          Optional.of(
+              migration.in(
+                  transfer.isEmpty() || migration.liveOnly()
+                      ? MigrationPhase.QUEUED
+                      : MigrationPhase.FAILED));
+      case FINISHING -> Optional.empty();
+      case FAILED -> Optional.of(migration).filter(_ -> source.isLeaving());
+    };
+  }
+
+  /**
+   * Queues the plan's migrations, and withdraws those that have not sent anything and are not in
+   * it.
+   */
+  void planned(PreparedPlan plan, ClusterRecord record, Step step) {
+    SortedMap<String, VmMigration> others = migrations(record);
+    awaited =
+        others.values().stream()
+            .filter(m -> m.holdsLock() && plan.awaitingMigration().contains(m.resource()))
+            .toList();
+    for (VmMigration migration : plan.migrations()) {
+      if (others.remove(migration.key()) == null) {
+        put(migration, step);
+      }
+    }
+    for (VmMigration other : others.values()) {
+      if (other.phase() == MigrationPhase.QUEUED || other.phase() == MigrationPhase.PREPARING) {
+        boolean wanted = plan.isBlocked(other.resource()) || isRequested(other, record);
+        change(other, Optional.of(other.in(MigrationPhase.QUEUED)).filter(_ -> wanted), step);
+      }
+    }
+  }
+
+  private static boolean isRequested(VmMigration migration, ClusterRecord record) {
+    String standby = new OperatorOverride.Standby(migration.source(), Optional.empty()).key();
+    return record.override(standby).isPresent()
+        || record.override(OperatorOverride.Move.key(migration.resource())).isPresent();
+  }
+
+  /** Requests the VM's lock for a planned migration, and returns whether the migration has it. */
+  boolean acquire(VmMigration planned, ClusterRecord record, Step step) {
+    VmMigration known = migrations(record).get(planned.key());
+    if (known == null || !known.holdsLock() || !known.target().equals(planned.target())) {
+      MemberState source = members.get(planned.source());
+      boolean liveOnly = source == null || !source.isLeaving();
+      put(
+          new VmMigration(
+              planned.resource(),
+              planned.source(),
+              planned.target(),
+              MigrationPhase.PREPARING,
+              liveOnly),
+          step);
+    }
+    return !logged || !uncommitted.containsKey(planned.key());
+  }
+
+  private void change(VmMigration old, Optional<VmMigration> next, Step step) {
+    if (next.isEmpty()) {
+      write(old.key(), next, new LedgerEntry.VmOperationEnded(step.wall(), old), step);
+    } else if (!next.get().equals(old)) {
+      put(next.get(), step);
+    }
+  }
+
+  private void put(VmMigration migration, Step step) {
+    write(
+        migration.key(),
+        Optional.of(migration),
+        new LedgerEntry.VmOperationChanged(step.wall(), migration),
+        step);
+  }
+
+  private void write(String key, Optional<VmMigration> state, LedgerEntry entry, Step step) {
+    uncommitted.put(key, new Uncommitted(state, logged ? entries.note(entry, step) : NOT_LOGGED));
+  }
+}
