@@ -1,5 +1,6 @@
 package ha.simulation;
 
+import ha.model.key.Spelling;
 import java.util.Optional;
 
 /**
@@ -9,7 +10,6 @@ import java.util.Optional;
  * @param one only this seed
  * @param nodes 0: by chance
  * @param witness the last of three nodes is a witness
- * @param volume the resources are a volume with contents and its user
  * @param variants all broken variants, each until it is caught
  * @param rough hours on bad machines, in which nobody is to be fenced
  * @param shrink whether to cut schedules of violations down
@@ -21,7 +21,7 @@ record Arguments(
     boolean traced,
     int nodes,
     boolean witness,
-    boolean volume,
+    RunKind kind,
     Variant variant,
     boolean variants,
     boolean rough,
@@ -31,8 +31,9 @@ record Arguments(
   static final String USAGE =
       """
       Usage: simulate [--seeds N] [--from SEED] [--nodes 2..32 | --witness] [--threads N]
-                      [--volume] [--variant NAME] [--keep-going] [--no-shrink]
-             simulate --seed SEED [--trace] [--nodes 2..32 | --witness] [--volume] [--variant NAME]
+                      [--volume | --vms] [--variant NAME] [--keep-going] [--no-shrink]
+             simulate --seed SEED [--trace] [--nodes 2..32 | --witness]
+                      [--volume | --vms] [--variant NAME]
              simulate --variants [--seeds N]
              simulate --rough [--seeds N] [--from SEED] [--nodes N]
       """;
@@ -49,7 +50,7 @@ record Arguments(
     boolean traced = false;
     int nodes = 0;
     boolean witness = false;
-    boolean volume = false;
+    RunKind kind = RunKind.SERVICES;
     Variant variant = Variant.SOUND;
     boolean variants = false;
     boolean rough = false;
@@ -61,7 +62,8 @@ record Arguments(
       switch (arg) {
         case "--trace" -> traced = true;
         case "--witness" -> witness = true;
-        case "--volume" -> volume = true;
+        case "--volume" -> kind = RunKind.VOLUME;
+        case "--vms" -> kind = RunKind.VMS;
         case "--variants" -> variants = true;
         case "--rough" -> rough = true;
         case "--no-shrink" -> shrink = false;
@@ -75,8 +77,11 @@ record Arguments(
         default -> throw new IllegalArgumentException("unknown argument " + arg);
       }
     }
+    if (witness && kind == RunKind.VMS) {
+      throw new IllegalArgumentException("--vms cannot be combined with --witness");
+    }
     return new Arguments(
-        seeds, from, one, traced, nodes, witness, volume, variant, variants, rough, threads, shrink,
+        seeds, from, one, traced, nodes, witness, kind, variant, variants, rough, threads, shrink,
         keepGoing);
   }
 
@@ -86,7 +91,7 @@ record Arguments(
         + seed
         + " --trace"
         + (witness ? " --witness" : "")
-        + (volume ? " --volume" : "")
+        + (kind == RunKind.SERVICES ? "" : " --" + Spelling.of(kind))
         + (nodes > 0 ? " --nodes " + nodes : "")
         + (variant.equals(Variant.SOUND) ? "" : " --variant " + variant.name());
   }

@@ -57,7 +57,16 @@ final class Campaign {
         variant,
         traced,
         Optional.empty(),
-        arguments.volume() || variant.weaknesses().stream().anyMatch(Weakness::needsVolume));
+        kind(arguments, variant));
+  }
+
+  private static RunKind kind(Arguments arguments, Variant variant) {
+    if (variant.weaknesses().stream().anyMatch(Weakness::needsVms)) {
+      return RunKind.VMS;
+    }
+    return variant.weaknesses().stream().anyMatch(Weakness::needsVolume)
+        ? RunKind.VOLUME
+        : arguments.kind();
   }
 
   private int one(Arguments arguments) {
@@ -152,7 +161,9 @@ final class Campaign {
   }
 
   private static void inParallel(int threads, Runnable what) {
-    try (ExecutorService pool = Executors.newFixedThreadPool(threads)) {
+    // A run and its agents take turns. On one carrier thread, that needs no system call.
+    System.setProperty("jdk.virtualThreadScheduler.parallelism", Integer.toString(threads));
+    try (ExecutorService pool = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<?>> parts = new ArrayList<>();
       for (int i = 0; i < threads; i++) {
         parts.add(pool.submit(what));

@@ -95,7 +95,10 @@ record ServiceCheck(World world) {
       return Optional.of("a watchdog reset is pending");
     }
     return whyNotRunning(Set.of())
-        .or(() -> world.volume().flatMap(volume -> whyNotRedundant(volume, leader.get())))
+        .or(() ->
+            world.volumes().stream()
+                .flatMap(volume -> whyNotRedundant(volume, leader.get()).stream())
+                .findFirst())
         .or(() -> removedButActive(leader.get().definitions()))
         .or(() ->
             view.settled()

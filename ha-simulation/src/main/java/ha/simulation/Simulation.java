@@ -11,13 +11,13 @@ import ha.simulation.fault.Fault;
 import ha.simulation.fault.FaultPlanner;
 import ha.simulation.fault.Injector;
 import ha.simulation.fault.Operators;
+import ha.simulation.oracle.HealthyVmRule;
 import ha.simulation.oracle.Oracle;
 import ha.simulation.oracle.RunVerdict;
 import ha.simulation.oracle.Violation;
 import ha.simulation.time.Dice;
 import ha.simulation.world.Machine;
 import ha.simulation.world.SimulatedDaemon;
-import ha.simulation.world.SimulatedVolume;
 import ha.simulation.world.World;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +37,7 @@ final class Simulation {
   private static final Duration STEADY = Duration.ofMillis(1500);
 
   private final long seed;
+  private final RunKind kind;
   private final World world;
   private final RunVerdict verdict;
   private final Pacer pacer;
@@ -56,7 +57,6 @@ final class Simulation {
    * @param nodes 0: by chance
    * @param witness two nodes, and a third daemon that only votes; {@code nodes} does not count
    * @param schedule instead of the seed's own
-   * @param volume whether the resources are a volume with contents and its user
    */
   record Order(
       long seed,
@@ -65,7 +65,7 @@ final class Simulation {
       Variant variant,
       boolean traced,
       Optional<List<Fault>> schedule,
-      boolean volume) {
+      RunKind kind) {
     Order(
         long seed,
         int nodes,
@@ -73,12 +73,12 @@ final class Simulation {
         Variant variant,
         boolean traced,
         Optional<List<Fault>> schedule) {
-      this(seed, nodes, witness, variant, traced, schedule, false);
+      this(seed, nodes, witness, variant, traced, schedule, RunKind.SERVICES);
     }
 
     /** The same with these faults. */
     Order with(List<Fault> faults) {
-      return new Order(seed, nodes, witness, variant, traced, Optional.of(faults), volume);
+      return new Order(seed, nodes, witness, variant, traced, Optional.of(faults), kind);
     }
   }
 
@@ -90,17 +90,10 @@ final class Simulation {
   Simulation(Order order, UnaryOperator<Blueprint> changed) {
     this.seed = order.seed();
     Dice all = new Dice(order.seed());
-    Optional<VolumeWorkload> workload =
-        order.volume()
-            ? Optional.of(all.chance(0.8) ? VolumeWorkload.VM : VolumeWorkload.FILE_SYSTEM)
-            : Optional.empty();
-    int nodes = order.volume() && order.nodes() == 0 ? all.pick(List.of(2, 2, 3)) : order.nodes();
-    Blueprint random =
-        changed.apply(
-            order.witness()
-                ? BlueprintWriter.withWitness(all.split())
-                : BlueprintWriter.write(all.split(), nodes));
-    Blueprint blueprint = workload.map(chosen -> chosen.emptied(random)).orElse(random);
+    this.kind = order.kind();
+    List<VolumeWorkload> workloads = kind.workloads(all);
+    Blueprint random = changed.apply(cluster(order, all));
+    Blueprint blueprint = workloads.isEmpty() ? random : VolumeWorkload.emptied(random, workloads);
     Dice faultDice = all.split();
     World.Setup setup =
         new World.Setup(
@@ -114,6 +107,9 @@ final class Simulation {
               made[0] = new Oracle(w);
               return made[0];
             });
+    if (kind == RunKind.VMS) {
+      world.speedUpJobs();
+    }
     this.verdict = made[0].verdict();
     this.pacer = new Pacer(world.timeline(), verdict);
     this.health = new ServiceCheck(world);
@@ -121,21 +117,42 @@ final class Simulation {
     this.injector = new Injector(world, operators);
     this.dice = all.split();
     this.volume =
-        workload.map(chosen -> new VolumeRun(world, pacer, operators, chosen, all.split()));
+        Optional.of(workloads)
+            .filter(chosen -> !chosen.isEmpty())
+            .map(chosen -> new VolumeRun(world, pacer, operators, chosen, all.split()));
     // Without an outage, the random faults begin while the cluster is still forming.
     this.outage =
-        order.volume() || faultDice.chance(0.15)
+        volume.isPresent() || faultDice.chance(0.15)
             ? Optional.empty()
             : Optional.of(new OutageRun(world, pacer, operators, all.split()));
     this.chaosLength =
-        order.volume() ? faultDice.millis(120_000, 240_000) : faultDice.millis(20_000, 150_000);
-    this.faults =
-        order
-            .schedule()
-            .orElseGet(() ->
-                order.volume()
-                    ? FaultPlanner.planForVolume(faultDice, world.settings(), chaosLength)
-                    : FaultPlanner.plan(faultDice, world.settings(), chaosLength));
+        switch (kind) {
+          case SERVICES -> faultDice.millis(20_000, 150_000);
+          case VOLUME -> faultDice.millis(120_000, 240_000);
+          case VMS -> faultDice.millis(90_000, 150_000);
+        };
+    this.faults = order.schedule().orElseGet(() -> randomFaults(faultDice));
+  }
+
+  private static Blueprint cluster(Order order, Dice all) {
+    int nodes =
+        order.kind() != RunKind.SERVICES && order.nodes() == 0
+            ? all.pick(List.of(2, 2, 3))
+            : order.nodes();
+    if (order.witness()) {
+      return BlueprintWriter.withWitness(all.split());
+    }
+    return order.kind() == RunKind.VMS
+        ? BlueprintWriter.forVms(all.split(), nodes)
+        : BlueprintWriter.write(all.split(), nodes);
+  }
+
+  private List<Fault> randomFaults(Dice faultDice) {
+    return switch (kind) {
+      case SERVICES -> FaultPlanner.plan(faultDice, world.settings(), chaosLength);
+      case VOLUME -> FaultPlanner.planForVolume(faultDice, world.settings(), chaosLength);
+      case VMS -> FaultPlanner.planForVms(faultDice, world.blueprint().definitions(), chaosLength);
+    };
   }
 
   /** The outage that this seed has drawn. */
@@ -161,7 +178,7 @@ final class Simulation {
         runRandomFaults();
       }
     } finally {
-      world.volume().ifPresent(SimulatedVolume::close);
+      world.close();
     }
     return new Run(
         seed,
@@ -193,7 +210,9 @@ final class Simulation {
     if (!pacer.isStopped()) {
       steps.create();
     }
-    if (!pacer.isStopped() && dice.chance(0.25)) {
+    if (kind == RunKind.VMS) {
+      HealthyVmRule.install(world, verdict);
+    } else if (!pacer.isStopped() && dice.chance(0.25)) {
       steps.loseServer();
       recover();
     }
@@ -296,7 +315,7 @@ final class Simulation {
     if (world.counters().of("applied stickiness") == acknowledged) {
       verdict.report("LIVENESS", "a change of the configuration is not acknowledged");
     }
-    pacer.advance(Duration.ofSeconds(25));
+    pacer.advance(Duration.ofSeconds(kind == RunKind.VMS ? 5 : 25));
     if (world.fences() != fences) {
       verdict.report("S8", "a node of a healthy cluster is fenced");
     }

@@ -20,9 +20,15 @@ import java.util.Optional;
 
 /** The parts of a run that only a cluster with a volume has. */
 record VolumeRun(
-    World world, Pacer pacer, Operators operators, VolumeWorkload workload, Dice dice) {
+    World world, Pacer pacer, Operators operators, List<VolumeWorkload> workloads, Dice dice) {
   /** Runs the product's job in a healthy cluster. Its revisions are the targets of rollbacks. */
   void create() {
+    for (int i = 0; i < workloads.size() && !pacer.isStopped(); i++) {
+      create(workloads.get(i), i);
+    }
+  }
+
+  private void create(VolumeWorkload workload, int earlier) {
     ServiceCheck health = new ServiceCheck(world);
     SimulatedDaemon leader = health.leader().orElseThrow();
     List<NodeName> hosts = health.hosts().stream().map(Machine::name).toList();
@@ -40,14 +46,14 @@ record VolumeRun(
         () -> {
           operators.rememberRevision(leader);
           ClusterRecord state = leader.core().controller().record();
-          if (world.volume().isEmpty() && !state.volumes().isEmpty()) {
+          if (world.volumes().size() == earlier && state.volumes().size() > earlier) {
             world.addVolume(
-                state.volumes().getFirst(),
+                state.volume(workload.volume()).orElseThrow(),
                 workload.user(),
                 dice.split(),
                 new VolumeRule(pacer.verdict(), workload.user()));
           }
-          return state.jobs().stream().anyMatch(one -> one.state() == JobState.DONE)
+          return state.jobs().stream().filter(one -> one.state() == JobState.DONE).count() > earlier
               ? health.whyNotWell()
               : Optional.of("the job is not done");
         });
@@ -55,7 +61,7 @@ record VolumeRun(
 
   /** Either server dies, and the writes must continue without it. */
   void loseServer() {
-    dice.pick(world.volume().orElseThrow().servers()).machine().breakDown();
+    dice.pick(world.volumes().getFirst().servers()).machine().breakDown();
     long before = world.counters().of(SimulatedVolume.WRITES);
     pacer.require(
         Duration.ofSeconds(90),
@@ -63,6 +69,6 @@ record VolumeRun(
         () ->
             world.counters().of(SimulatedVolume.WRITES) > before
                 ? Optional.empty()
-                : Optional.of("nothing is written: " + world.volume().orElseThrow().servers()));
+                : Optional.of("nothing is written: " + world.volumes().getFirst().servers()));
   }
 }

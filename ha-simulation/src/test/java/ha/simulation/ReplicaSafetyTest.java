@@ -20,7 +20,7 @@ final class ReplicaSafetyTest {
   private static final int MAX_SEEDS = 40;
 
   private static Simulation.Order order(long seed, Variant variant) {
-    return new Simulation.Order(seed, 2, false, variant, false, Optional.empty(), true);
+    return new Simulation.Order(seed, 2, false, variant, false, Optional.empty(), RunKind.VOLUME);
   }
 
   private static Fault fault(Kind kind, int atSeconds, int node, int spanSeconds) {

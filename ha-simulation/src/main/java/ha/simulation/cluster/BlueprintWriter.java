@@ -60,6 +60,22 @@ public final class BlueprintWriter {
     return Blueprint.of(writer.text.toString(), writer.needs, Hardware.PLAIN);
   }
 
+  /** A cluster for runs with several VMs. Most have rare heartbeats, which make a run cheap. */
+  public static Blueprint forVms(Dice dice, int size) {
+    List<String> options = new ArrayList<>(TIMES.get(dice.chance(0.1) ? 2 : 3));
+    if (dice.chance(0.35)) {
+      options.addAll(List.of("evacuation: true", "hardware-interval: 2s", "evacuation-delay: 5s"));
+    }
+    if (dice.chance(0.2)) {
+      options.add("migration-limit: 2");
+    }
+    String yaml = timed(dice, size, options).yaml();
+    return Blueprint.of(
+        yaml.replace("votes: 1", "votes: 1, utilization: {memory: 16384}"),
+        List.of(),
+        Hardware.PLAIN);
+  }
+
   /** A random cluster of two nodes and a witness. */
   public static Blueprint withWitness(Dice dice) {
     return new BlueprintWriter(dice).random(2, true);

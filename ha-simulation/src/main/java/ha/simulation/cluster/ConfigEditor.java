@@ -25,7 +25,9 @@ public final class ConfigEditor {
     RENAME,
     REMOVE,
     TIMING,
-    VOTES
+    VOTES,
+    /** A change of the VMs that must not restart them. */
+    VM
   }
 
   public ConfigEditor(Dice dice) {
@@ -48,12 +50,19 @@ public final class ConfigEditor {
           case RENAME -> anyJob(yaml).map(job -> rename(yaml, job)).orElse(yaml);
           case REMOVE ->
               anyJob(yaml).map(job -> yaml.replaceAll("(?m)^  " + job + ":.*\n", "")).orElse(yaml);
+          case VM -> editVms(yaml);
           case TIMING -> timing(yaml);
           case VOTES ->
               yaml.replaceAll(
                   "(?m)^(  " + node + ": .*votes: )[0-9]+", "$1" + dice.pick(List.of(0, 1, 1, 2)));
         };
     return edited + "# change " + edits + "\n";
+  }
+
+  private String editVms(String yaml) {
+    String line = dice.pick(List.of("", "<!-- edit " + edits + " -->"));
+    return yaml.replaceAll("(?m)^( +)<devices>", "$1" + line + "\n$0")
+        .replaceAll("(?m)^( +memory: ).*", "$1" + dice.between(1, 3) + "G");
   }
 
   private static List<String> jobs(String yaml) {

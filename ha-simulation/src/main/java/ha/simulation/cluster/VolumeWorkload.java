@@ -13,13 +13,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The command that creates the volume of a run, and with it the resource that writes to it. */
 public enum VolumeWorkload {
   /** {@code hactl vm create web}. */
   VM("web-disk", "web"),
   /** {@code hactl volume create data} with a file system. */
-  FILE_SYSTEM("data", "data-fs");
+  FILE_SYSTEM("data", "data-fs"),
+  SECOND_VM("db-disk", "db"),
+  THIRD_VM("mail-disk", "mail");
 
   private static final long GIB = 1L << 30;
 
@@ -31,21 +34,28 @@ public enum VolumeWorkload {
     this.user = user;
   }
 
+  public ResourceId volume() {
+    return new ResourceId(volume);
+  }
+
   public String user() {
     return user;
   }
 
   /** The cluster without any resource, but with the oracle's rules for the ones to be created. */
-  public Blueprint emptied(Blueprint cluster) {
+  public static Blueprint emptied(Blueprint cluster, List<VolumeWorkload> workloads) {
     String yaml = cluster.yaml().substring(0, cluster.yaml().indexOf("\nresources:") + 1);
     return new Blueprint(
         cluster.nodes(),
         yaml,
         Blueprint.read(yaml).definitions().orElseThrow(),
-        List.of(
-            new Blueprint.Duty(volume, volume, Blueprint.Spread.PAIR),
-            new Blueprint.Duty(user, user, Blueprint.Spread.ONCE)),
-        List.of(new Blueprint.Need(user, volume, true, true)),
+        workloads.stream()
+            .flatMap(w ->
+                Stream.of(
+                    new Blueprint.Duty(w.volume, w.volume, Blueprint.Spread.PAIR),
+                    new Blueprint.Duty(w.user, w.user, Blueprint.Spread.ONCE)))
+            .toList(),
+        workloads.stream().map(w -> new Blueprint.Need(w.user, w.volume, true, true)).toList(),
         cluster.hardware());
   }
 
@@ -56,7 +66,7 @@ public enum VolumeWorkload {
             pair, Optional.empty(), new TreeMap<>(Map.of("*", "/dev/sdb")), Optional.empty());
     VolumeRequest request =
         switch (this) {
-          case VM ->
+          case VM, SECOND_VM, THIRD_VM ->
               new VolumeRequest.CreateVm(
                   new ResourceId(user),
                   GIB,

@@ -65,6 +65,12 @@ public record Fault(Kind kind, Duration at, int a, int b, Duration span, long sa
     REPLICA_DISK_FAILS(8),
     REPLICATION_CUT(8),
     REPLICA_HOST_DIES(8),
+    SLOW_HOST(3),
+    UNMIGRATABLE(3),
+    FAN_FAILS(5),
+    MIGRATION_TARGET_DIES(2),
+    ELECTION(4),
+    ELECTION_IN_MIGRATION(3),
     STANDBY(3),
     UNSTANDBY(3),
     MIGRATE(5),
@@ -81,6 +87,8 @@ public record Fault(Kind kind, Duration at, int a, int b, Duration span, long sa
     CHANGE_TIMING(2),
     CHANGE_VOTES(1),
     LEAVE(3),
+    HOST_REBOOT(3),
+    EDIT_VM(4),
     ROLLBACK(3),
     SHUTDOWN_ALL(2),
     FENCE_ORDERED(1),
@@ -122,7 +130,22 @@ public record Fault(Kind kind, Duration at, int a, int b, Duration span, long sa
     boolean suitsVolume() {
       return switch (this) {
         case ADD_RESOURCE, RENAME_RESOURCE, REMOVE_RESOURCE, CHANGE_WHILE_AWAY -> false;
-        default -> !isRare();
+        default -> !isRare() && !needsVms();
+      };
+    }
+
+    boolean needsVms() {
+      return switch (this) {
+        case SLOW_HOST,
+            UNMIGRATABLE,
+            FAN_FAILS,
+            MIGRATION_TARGET_DIES,
+            ELECTION,
+            ELECTION_IN_MIGRATION,
+            HOST_REBOOT,
+            EDIT_VM ->
+            true;
+        default -> false;
       };
     }
 

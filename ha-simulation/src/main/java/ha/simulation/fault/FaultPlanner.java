@@ -1,6 +1,8 @@
 package ha.simulation.fault;
 
 import ha.model.definition.ClusterSettings;
+import ha.model.definition.Definitions;
+import ha.model.hardware.HardwareSettings;
 import ha.simulation.fault.Fault.Kind;
 import ha.simulation.time.Dice;
 import java.time.Duration;
@@ -12,6 +14,25 @@ import java.util.Set;
 /** Draws a schedule: some kinds of faults only, at a rate that differs from seed to seed. */
 public final class FaultPlanner {
   private static final double RARE = 0.04;
+
+  private static final Set<Kind> FREQUENT_WITH_VMS =
+      Set.of(Kind.STANDBY, Kind.UNSTANDBY, Kind.MIGRATE);
+  private static final Set<Kind> RARE_WITH_VMS =
+      Set.of(
+          Kind.POWER_LOSS,
+          Kind.DAEMON_KILL,
+          Kind.LEAVE,
+          Kind.REPLICATION_CUT,
+          Kind.MIGRATION_FAILS,
+          Kind.START_FAILS,
+          Kind.SLOW_AGENTS,
+          Kind.LOOK_UNKNOWN,
+          Kind.RESOURCE_DIES,
+          Kind.STOP_RESOURCE,
+          Kind.START_RESOURCE,
+          Kind.RESTART_RESOURCE,
+          Kind.CLEANUP,
+          Kind.APPLY);
 
   private final Dice dice;
   private final ClusterSettings settings;
@@ -31,6 +52,21 @@ public final class FaultPlanner {
   public static List<Fault> planForVolume(Dice dice, ClusterSettings settings, Duration end) {
     FaultPlanner planner = new FaultPlanner(dice, settings);
     return planner.plan(planner.volumeKinds(), List.of(3000L, 8000L, 15_000L), end);
+  }
+
+  /** The same for a cluster with several VMs. Most of these faults are no reason to stop a VM. */
+  public static List<Fault> planForVms(Dice dice, Definitions definitions, Duration end) {
+    List<Kind> enabled = new ArrayList<>();
+    for (Kind kind : Kind.values()) {
+      double usual = kind.needsVms() ? 0.45 : RARE_WITH_VMS.contains(kind) ? 0.15 : 0;
+      if (kind == Kind.FAN_FAILS
+          ? HardwareSettings.of(definitions).evacuation()
+          : dice.chance(FREQUENT_WITH_VMS.contains(kind) ? 0.7 : usual)) {
+        enabled.addAll(Collections.nCopies(kind.weight(), kind));
+      }
+    }
+    return new FaultPlanner(dice, definitions.cluster())
+        .plan(enabled, List.of(6000L, 12_000L, 20_000L), end);
   }
 
   private List<Kind> volumeKinds() {
@@ -54,6 +90,7 @@ public final class FaultPlanner {
     for (Kind kind : Kind.values()) {
       boolean on =
           !kind.needsVolume()
+              && !kind.needsVms()
               && dice.chance(kind.isRare() ? RARE : kind == Kind.APPLY ? 0.7 : share);
       for (int i = 0; on && i < kind.weight(); i++) {
         enabled.add(kind);
@@ -103,6 +140,7 @@ public final class FaultPlanner {
       case DISK_SLOW, DISK_FULL, DEVICE_HELD -> dice.millis(500, 15_000);
       case REPLICA_DISK_FAILS, REPLICATION_CUT, REPLICA_HOST_DIES ->
           dice.millis(500, dice.pick(List.of(8000L, 40_000L, 120_000L)));
+      case SLOW_HOST, UNMIGRATABLE, FAN_FAILS -> dice.millis(20_000, 120_000);
       case LEAVE -> dice.millis(1000, 30_000);
       default -> dice.millis(2000, 40_000);
     };

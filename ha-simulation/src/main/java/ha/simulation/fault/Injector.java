@@ -1,6 +1,7 @@
 package ha.simulation.fault;
 
 import ha.membership.ledger.MemoryDisk;
+import ha.model.definition.MigrationVolumes;
 import ha.simulation.drbd.ModelReplica;
 import ha.simulation.world.Instance;
 import ha.simulation.world.Machine;
@@ -14,6 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Makes the faults of a schedule happen, and mends all at the end. */
 public final class Injector {
@@ -98,7 +101,7 @@ public final class Injector {
         replica.failDisk();
         after(fault.span(), replica::returnDisk);
       }
-      case REPLICATION_CUT -> world.volume().orElseThrow().cut(fault.span());
+      case REPLICATION_CUT -> world.volumes().forEach(volume -> volume.cut(fault.span()));
       case REPLICA_HOST_DIES -> {
         Machine host = replicaServer(fault).machine();
         host.breakDown();
@@ -114,7 +117,7 @@ public final class Injector {
   }
 
   private ReplicaServer replicaServer(Fault fault) {
-    return world.volume().orElseThrow().servers().get(fault.a() % 2);
+    return world.volumes().getFirst().servers().get(fault.a() % 2);
   }
 
   /** Faults of the agents, the disk and the clock of one machine. */
@@ -142,7 +145,47 @@ public final class Injector {
       }
       case DISK_RESTORED -> restore(a, fault.span());
       case CLOCK_JUMP -> a.jump(Duration.ofSeconds(fault.chosen(4000, 0) - 2000L));
+      default -> injectForVms(fault, a);
+    }
+  }
+
+  private void injectForVms(Fault fault, Machine a) {
+    switch (fault.kind()) {
+      case SLOW_HOST -> {
+        for (Machine host : List.of(a, world.machine(fault.b()))) {
+          Stream.of(Trouble.Kind.SLOW, Trouble.Kind.SLOW_TOOLS, Trouble.Kind.LOOK_HANGS)
+              .forEach(kind -> host.trouble().set(kind, "", endNanos(fault)));
+        }
+      }
+      case UNMIGRATABLE ->
+          world.machines().forEach(host -> agents(fault, host, Trouble.Kind.UNMIGRATABLE));
+      case FAN_FAILS -> a.trouble().set(Trouble.Kind.FAN_FAILS, "", endNanos(fault));
+      case MIGRATION_TARGET_DIES ->
+          duringMigration(fault, target -> powerLoss(target, fault.span()));
+      case ELECTION -> pauseLeader(fault);
+      case ELECTION_IN_MIGRATION -> duringMigration(fault, _ -> pauseLeader(fault));
       default -> throw new IllegalStateException("no fault: " + fault);
+    }
+  }
+
+  /** Calls {@code action} with the target, shortly after the next migration's first step. */
+  private void duringMigration(Fault fault, Consumer<Machine> action) {
+    world.setTrap((host, operation) -> {
+      boolean prepares = operation.environment().containsKey(MigrationVolumes.BESIDE_SOURCE);
+      if (prepares) {
+        after(
+            Duration.ofMillis(fault.chosen(fault.a() % 2 == 0 ? 800 : 6000, 0)),
+            () -> action.accept(host));
+      }
+      return prepares;
+    });
+  }
+
+  /** The pause ends the term, but usually not late enough for a fence. */
+  private void pauseLeader(Fault fault) {
+    Duration span = world.settings().detection().plusMillis(fault.chosen(1500, 2) - 1000L);
+    for (Machine host : world.machines()) {
+      host.daemon().filter(d -> d.core().controller().isLeading()).ifPresent(d -> d.pause(span));
     }
   }
 
@@ -347,8 +390,8 @@ public final class Injector {
   // ---- agents --------------------------------------------------------------------------------
 
   private String anyResource(Fault fault) {
-    if (world.volume().isPresent()) {
-      return world.volume().get().user();
+    if (!world.volumes().isEmpty()) {
+      return world.volumes().get(fault.chosen(world.volumes().size(), 1)).user();
     }
     var duties = world.blueprint().duties();
     return duties.get(fault.chosen(duties.size(), 1)).id();
@@ -380,7 +423,7 @@ public final class Injector {
     repairs++;
     world.clearTraps();
     world.sharedDisk().heal();
-    world.volume().ifPresent(SimulatedVolume::heal);
+    world.volumes().forEach(SimulatedVolume::heal);
     world.trace().note("fault", "everything is mended");
     world.network().heal();
     for (Machine machine : world.machines()) {

@@ -53,6 +53,7 @@ public final class Operators {
 
   private final World world;
   private final ConfigEditor editor;
+  private final VmAdministrator vms;
   private final List<Definitions> submitted = new ArrayList<>();
   private final Set<Machine> keptOff = new HashSet<>();
   private final List<String> revisions = new ArrayList<>();
@@ -63,6 +64,7 @@ public final class Operators {
   public Operators(World world, Dice dice) {
     this.world = world;
     this.editor = new ConfigEditor(dice);
+    this.vms = new VmAdministrator(world, this);
     this.yaml = world.blueprint().yaml();
     submitted.add(world.blueprint().definitions());
   }
@@ -81,6 +83,9 @@ public final class Operators {
   }
 
   void order(Fault fault) {
+    if (vms.isInCharge() && vms.handle(fault)) {
+      return;
+    }
     Machine at = world.machine(fault.b());
     Machine about = world.machine(fault.a());
     List<Duty> duties = duties(at);
@@ -182,7 +187,7 @@ public final class Operators {
   }
 
   /** The next tidy-up cancels the action. */
-  private void later(Duration delay, Runnable action) {
+  void later(Duration delay, Runnable action) {
     long planned = round;
     world
         .timeline()
@@ -320,7 +325,9 @@ public final class Operators {
           }
         });
     fenceAbsentDeadNodes(at);
-    world.volume().ifPresent(volume -> restoreVolume(at, volume));
+    if (!vms.isInCharge()) {
+      world.volumes().forEach(volume -> restoreVolume(at, volume));
+    }
     for (Duty duty : duties(at)) {
       ResourceId resource = new ResourceId(duty.handle());
       order(at, new Order.TargetRoleOrder(resource, Role.STARTED, never, why));
@@ -382,6 +389,10 @@ public final class Operators {
 
   /** A move ends by a leader's clock; by that of the present one it may be far away. */
   private void shorten(Machine at, OperatorOverride.Move move) {
+    if (vms.isInCharge()) {
+      order(at, new Order.CancelOrder(move.key(), WHY));
+      return;
+    }
     Duration soon = Duration.ofSeconds(1);
     order(
         at,
@@ -429,7 +440,7 @@ public final class Operators {
     world.counters().count("applied " + change);
   }
 
-  private void order(Machine at, Order order) {
+  void order(Machine at, Order order) {
     call(at, Endpoints.ORDER, new OrderRequest(order), reply -> {});
   }
 
@@ -443,8 +454,7 @@ public final class Operators {
         .orElse(near);
   }
 
-  private void call(
-      Machine near, Endpoint<?, ?> endpoint, Object request, Consumer<ApiReply> answer) {
+  void call(Machine near, Endpoint<?, ?> endpoint, Object request, Consumer<ApiReply> answer) {
     Machine at = commanding(near);
     ApiCall call =
         new ApiCall(

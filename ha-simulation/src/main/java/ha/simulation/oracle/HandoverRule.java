@@ -44,7 +44,7 @@ final class HandoverRule {
 
   void begins(SimulatedDaemon daemon, PlannedAction.Operation action) {
     String service = Blueprint.service(action);
-    if (world.volume().isPresent()) {
+    if (!world.volumes().isEmpty()) {
       vmOfVolume.putAll(MigrationVolumes.of(daemon.definitions()));
     }
     if (source(action).isPresent()) {

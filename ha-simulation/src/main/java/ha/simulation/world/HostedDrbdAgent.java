@@ -157,6 +157,12 @@ final class HostedDrbdAgent implements MonoClock, Commands, AttributeSink {
 
   @Override
   public CommandOutcome run(Command command, MonoTime deadline) throws InterruptedException {
+    if (daemon.machine().trouble().has(Trouble.Kind.SLOW_TOOLS, "", world.timeline().nowNanos())) {
+      sleep(Durations.min(volume.dice().millis(1000, 25_000), deadline.since(now())).plusMillis(5));
+      if (!now().before(deadline)) {
+        return new CommandOutcome.Expired("", List.of(command.arguments().getFirst()), List.of());
+      }
+    }
     sleep(volume.dice().millis(2, volume.dice().chance(0.03) ? 600 : 30));
     return server
         .tools()

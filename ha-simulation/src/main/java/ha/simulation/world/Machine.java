@@ -285,6 +285,7 @@ public final class Machine {
     if (resetting) {
       world.counters().count(FENCED_TWICE);
     }
+    world.guests().fenced(this);
     powerOff("fenced");
     fenced = true;
   }
@@ -322,7 +323,7 @@ public final class Machine {
       crashDisk();
     }
     truth.keySet().stream().toList().forEach(this::vanish);
-    world.volume().flatMap(v -> v.on(this)).ifPresent(server -> server.replica().vanish());
+    world.powerLost(this);
   }
 
   private void vanish(String resource) {
@@ -368,6 +369,7 @@ public final class Machine {
   public void killDaemon(Duration restart) {
     if (daemon != null) {
       note("daemon killed");
+      world.guests().unreachable(this, restart);
       daemon.die(false);
       daemon = null;
       world.network().processGone(this);

@@ -1,5 +1,6 @@
 package ha.simulation.world;
 
+import ha.model.definition.AgentTrait;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.OcfExitCode;
 import ha.simulation.cluster.Blueprint;
@@ -113,7 +114,7 @@ final class Rig {
     return switch (action.operation()) {
       case "monitor" -> dice.millis(5, 60L * slow);
       case "start", "stop" -> dice.millis(20, (dice.chance(0.1) ? 3000L : 400L) * slow);
-      case "migrate_to" -> dice.millis(300, 7000);
+      case "migrate_to" -> dice.millis(300, isVm(action) ? 7000L * slow : 7000);
       default -> dice.millis(10, 200L * slow);
     };
   }
@@ -233,7 +234,7 @@ final class Rig {
   }
 
   private boolean lacksVolume(PlannedAction.Operation action, Machine host) {
-    return world.volume().filter(v -> v.prevents(Blueprint.service(action), host)).isPresent();
+    return world.volumes().stream().anyMatch(v -> v.prevents(Blueprint.service(action), host));
   }
 
   private Outcome look(PlannedAction.Operation action, Instance instance) {
@@ -247,11 +248,20 @@ final class Rig {
   }
 
   private Outcome migrate(Run run, Instance instance) {
+    if (has(Trouble.Kind.UNMIGRATABLE, run.action)) {
+      return Outcome.FAILED;
+    }
     boolean fails = has(Trouble.Kind.MIGRATION_FAILS, run.action);
     if (!instance.isUp() || (fails && dice.chance(0.7)) || !handOver(run)) {
       return Outcome.FAILED;
     }
-    return fails ? Outcome.FAILED : Outcome.OK;
+    // A VM agent reports a plain failure only after it has found the VM running on the source.
+    Outcome failure = isVm(run.action) ? Outcome.UNKNOWN : Outcome.FAILED;
+    return fails ? failure : Outcome.OK;
+  }
+
+  private static boolean isVm(PlannedAction.Operation action) {
+    return action.agent().has(AgentTrait.VIRTUAL_MACHINE);
   }
 
   /** The moment of a live migration at which the source stops for good and the target goes on. */

@@ -114,6 +114,7 @@ public final class SimulatedDaemon {
     use(definitions);
     machine.blackBox().open(machine.wall()).ifPresent(this::deliver);
     tick();
+    SimulatedEvacuation.startIfEnabled(this);
   }
 
   private void use(Definitions current) {
@@ -193,6 +194,7 @@ public final class SimulatedDaemon {
     machine.note("daemon pauses for " + span.toMillis() + " ms");
     pausedUntilNanos = Math.max(pausedUntilNanos, world.timeline().nowNanos() + span.toNanos());
     machine.slept(span);
+    world.guests().unreachable(machine, span);
     if (!stopped) {
       stopped = true;
       world.timeline().at(pausedUntilNanos, this::resume);
@@ -470,6 +472,7 @@ public final class SimulatedDaemon {
   /** Somebody stops the daemon in an orderly way. */
   public void leave() {
     machine.note("is asked to leave");
+    world.guests().shutsDown(this);
     deliver(new CoreEvent.LeaveRequested());
   }
 

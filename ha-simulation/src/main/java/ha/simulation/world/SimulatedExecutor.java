@@ -24,7 +24,9 @@ import ha.simulation.time.Dice;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** One daemon's executor: the real machine, and simulated agents. */
 final class SimulatedExecutor {
@@ -37,7 +39,7 @@ final class SimulatedExecutor {
   private final SimulatedDaemon daemon;
   private final Dice dice;
   private final ExecutorMachine machine = new ExecutorMachine(LIMIT);
-  private Optional<HostedDrbdAgent> drbd = Optional.empty();
+  private final Map<ResourceId, HostedDrbdAgent> drbd = new TreeMap<>();
 
   SimulatedExecutor(World world, SimulatedDaemon daemon, Dice dice) {
     this.world = world;
@@ -56,7 +58,7 @@ final class SimulatedExecutor {
   }
 
   void monitorReplicaNow() {
-    drbd.ifPresent(HostedDrbdAgent::monitorNow);
+    drbd.values().forEach(HostedDrbdAgent::monitorNow);
   }
 
   void cancelQueued() {
@@ -69,6 +71,7 @@ final class SimulatedExecutor {
     OperationRequest request = order.request();
     PlannedAction.Operation action = request.action();
     world.observer().ordered(daemon, action, request.withoutLeader());
+    world.guests().ordered(daemon, action, request.withoutLeader());
     step(new ExecutorEvent.Requested(request));
     if (action.operation().equals("start") || action.operation().equals("promote")) {
       daemon.machine().toldToStart(daemon);
@@ -115,7 +118,7 @@ final class SimulatedExecutor {
       case ExecutorEffect.Begin ignored -> {}
       case ExecutorEffect.Tell(OperationResult result) -> told(result);
       case ExecutorEffect.EndWatch(ResourceId resource) ->
-          drbd.ifPresent(agent -> agent.endWatch(resource));
+          drbd.values().forEach(agent -> agent.endWatch(resource));
       case ExecutorEffect.WakeAt(MonoTime moment) ->
           daemon.later(
               moment.since(daemon.machine().mono()).plus(MOMENT),
@@ -138,6 +141,7 @@ final class SimulatedExecutor {
       world.counters().count("operations");
       note(action, "begins" + (order.withoutLeader() ? " (retreat)" : ""));
       world.observer().operationBegins(daemon, order.term(), action, order.withoutLeader());
+      world.guests().begins(daemon, action);
     }
     daemon.machine().runDirectory().beginning(action);
     MonoTime began = daemon.machine().mono();
@@ -166,16 +170,16 @@ final class SimulatedExecutor {
   }
 
   private Optional<HostedDrbdAgent> realAgent(PlannedAction.Operation action) {
-    if (drbd.isEmpty()) {
-      drbd =
-          world
-              .volume()
-              .flatMap(volume ->
-                  volume
-                      .on(daemon.machine())
-                      .map(server -> new HostedDrbdAgent(daemon, volume, server, this::step)));
+    for (SimulatedVolume volume : world.volumes()) {
+      if (volume.name().value().equals(action.resource().base())) {
+        return volume
+            .on(daemon.machine())
+            .map(server ->
+                drbd.computeIfAbsent(
+                    volume.name(), _ -> new HostedDrbdAgent(daemon, volume, server, this::step)));
+      }
     }
-    return drbd.filter(_ -> action.agent().has(AgentTrait.DRBD));
+    return Optional.empty();
   }
 
   private void ended(
@@ -183,7 +187,14 @@ final class SimulatedExecutor {
     PlannedAction.Operation action = job.request().action();
     note(action, "ends: " + outcome.status() + " " + outcome.exitCode());
     Duration took = daemon.machine().mono().since(began);
-    Finished end = new Finished(job.request(), result, "", wall, took, "");
+    world.guests().ended(daemon, action, outcome);
+    boolean fails =
+        world.has(Weakness.SLOW_MONITOR_FAILS)
+            && job.repeat()
+            && result instanceof AgentResult.TimedOut;
+    Finished end =
+        new Finished(
+            job.request(), fails ? AgentResult.failed("timed out") : result, "", wall, took, "");
     daemon.machine().runDirectory().ended(action, outcome, end.record());
     step(new ExecutorEvent.Ended(job, end));
     daemon.later(dice.millis(0, 4), () -> step(new ExecutorEvent.Released(job, Optional.empty())));

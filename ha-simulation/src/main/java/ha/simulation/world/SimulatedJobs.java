@@ -53,7 +53,7 @@ final class SimulatedJobs {
                       daemon.machine().mono()));
       case WorkerEffect.RunStep(Job job) -> {
         running.add(job.stepId());
-        Duration time = world.storage().begin(daemon, job);
+        Duration time = world.storage().begin(daemon, job).dividedBy(world.jobSpeed());
         daemon.later(
             time.dividedBy(2),
             () ->

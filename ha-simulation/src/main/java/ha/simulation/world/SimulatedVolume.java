@@ -43,7 +43,6 @@ public final class SimulatedVolume implements AutoCloseable {
   private final String configuration;
   private final List<ReplicaServer> servers;
   private final ModelLink link;
-  private final Coroutines tasks = new Coroutines();
   private final Path systemRoot;
   private int acknowledged;
   private long cutUntilNanos;
@@ -105,7 +104,7 @@ public final class SimulatedVolume implements AutoCloseable {
   }
 
   Coroutines tasks() {
-    return tasks;
+    return world.tasks();
   }
 
   VolumeObserver observer() {
@@ -161,7 +160,6 @@ public final class SimulatedVolume implements AutoCloseable {
 
   @Override
   public void close() {
-    tasks.close();
     try (Stream<Path> files = Files.walk(systemRoot)) {
       for (Path file : files.toList().reversed()) {
         Files.delete(file);

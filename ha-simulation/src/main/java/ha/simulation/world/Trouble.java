@@ -22,6 +22,11 @@ public final class Trouble {
     LOOK_UNKNOWN,
     LOOK_HANGS,
     MIGRATION_FAILS,
+    /** Every migration fails, and the VM stays on the source. */
+    UNMIGRATABLE,
+    /** Each DRBD command takes up to 25 s. */
+    SLOW_TOOLS,
+    FAN_FAILS,
     SLOW
   }
 

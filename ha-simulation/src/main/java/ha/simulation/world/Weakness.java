@@ -57,7 +57,14 @@ public enum Weakness {
   /** A mark is lifted on the marked node's report alone, and the Primary does not restore it. */
   ONE_SIDE_LIFTS_MARK,
   /** The planner does not know the dependencies of removed resources. */
-  REMOVAL_FORGETS_ORDER;
+  REMOVAL_FORGETS_ORDER,
+  /** A timeout of a recurring monitor counts as a failure, also for a VM or its volume. */
+  SLOW_MONITOR_FAILS;
+
+  /** Whether only a run with several VMs can reveal it. */
+  public boolean needsVms() {
+    return compareTo(SLOW_MONITOR_FAILS) >= 0;
+  }
 
   /** Whether only a run with a volume can reveal it. */
   public boolean needsVolume() {

@@ -11,12 +11,13 @@ import ha.model.snapshot.Snapshot;
 import ha.model.volume.ManagedVolume;
 import ha.policy.Scheduler;
 import ha.simulation.cluster.Blueprint;
+import ha.simulation.time.Coroutines;
 import ha.simulation.time.Dice;
 import ha.simulation.time.Timeline;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -40,8 +41,11 @@ public final class World {
   private final SimulatedStorage storage = new SimulatedStorage();
   private final List<Machine> machines = new ArrayList<>();
   private final List<BiPredicate<Machine, PlannedAction.Operation>> traps = new ArrayList<>();
-  private Optional<SimulatedVolume> volume = Optional.empty();
+  private final List<SimulatedVolume> volumes = new ArrayList<>();
+  private final Coroutines tasks = new Coroutines();
+  private GuestObserver guests = new GuestObserver() {};
   private long numbers;
+  private int jobSpeed = 1;
 
   /**
    * What a world is made with.
@@ -93,15 +97,46 @@ public final class World {
     return storage;
   }
 
-  /** The volume with contents, if this run has one. */
-  public Optional<SimulatedVolume> volume() {
-    return volume;
+  /** The volumes with contents. */
+  public List<SimulatedVolume> volumes() {
+    return Collections.unmodifiableList(volumes);
   }
 
-  /** From now on, the product's DRBD agent manages this volume. The caller must close it. */
+  /** Shortens the steps of jobs, for a run in which they are only the setup. */
+  public void speedUpJobs() {
+    jobSpeed = 20;
+  }
+
+  int jobSpeed() {
+    return jobSpeed;
+  }
+
+  Coroutines tasks() {
+    return tasks;
+  }
+
+  /** Ends the threads and deletes the files of a run with volumes. */
+  public void close() {
+    tasks.close();
+    volumes.forEach(SimulatedVolume::close);
+  }
+
+  public GuestObserver guests() {
+    return guests;
+  }
+
+  public void observeGuests(GuestObserver rule) {
+    guests = rule;
+  }
+
+  void powerLost(Machine machine) {
+    volumes.forEach(volume -> volume.on(machine).ifPresent(server -> server.replica().vanish()));
+  }
+
+  /** From now on, the product's DRBD agent manages this volume. The caller must close the world. */
   public void addVolume(
       ManagedVolume created, String user, Dice dice, SimulatedVolume.VolumeObserver rule) {
-    volume = Optional.of(new SimulatedVolume(this, created, user, dice, rule));
+    volumes.add(new SimulatedVolume(this, created, user, dice, rule));
   }
 
   public Counters counters() {

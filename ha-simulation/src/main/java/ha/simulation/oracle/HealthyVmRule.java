@@ -1,0 +1,245 @@
+package ha.simulation.oracle;
+
+import ha.model.Durations;
+import ha.model.Role;
+import ha.model.key.Spelling;
+import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.OperatorOverride;
+import ha.model.plan.PlannedAction;
+import ha.model.snapshot.OcfExitCode;
+import ha.model.snapshot.OperationRecord.Status;
+import ha.simulation.world.GuestObserver;
+import ha.simulation.world.Machine;
+import ha.simulation.world.Outcome;
+import ha.simulation.world.SimulatedDaemon;
+import ha.simulation.world.SimulatedVolume;
+import ha.simulation.world.World;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Rule S16: the cluster stops a running VM only for a reason that the section "When the cluster
+ * stops a VM" of {@code docs/LIMITS.md} lists. The reasons come from what happened on the hosts,
+ * and never from the scheduler's explanation.
+ */
+public final class HealthyVmRule implements GuestObserver {
+  /** A command can still arrive this long after its reason has ended. */
+  private static final Duration IN_TRANSIT = Duration.ofSeconds(3);
+
+  /** The longest time from a missed heartbeat to the power-off. */
+  private static final Duration FENCING = Duration.ofSeconds(30);
+
+  private static final Duration POLL = Duration.ofMillis(250);
+  private static final Duration FOREVER = Duration.ofDays(1);
+
+  /** A cleanup or a new leader may cause another attempt. */
+  private static final int MAX_MIGRATIONS_AT_SHUTDOWN = 4;
+
+  private enum StopReason {
+    REQUEST,
+    HOST_SHUTDOWN,
+    NO_QUORUM,
+    FAILED_OPERATION,
+    UNCERTAIN_MIGRATION,
+    FAILED_PROBE
+  }
+
+  /** A resource on a host, until that host loses power. */
+  private record HostedCopy(String resource, Machine host, long boot) {
+    HostedCopy(String resource, Machine host) {
+      this(resource, host, host.powerNumber());
+    }
+  }
+
+  private record RunningCall(SimulatedDaemon daemon, PlannedAction.Operation action) {}
+
+  private record StopPermit(StopReason reason, Duration until) {}
+
+  private final World world;
+  private final RunVerdict verdict;
+  private final Map<String, Duration> requestedUntil = new HashMap<>();
+  private final Map<HostedCopy, RunningCall> running = new LinkedHashMap<>();
+  private final Map<HostedCopy, StopPermit> doubts = new LinkedHashMap<>();
+  private final Map<HostedCopy, Optional<StopReason>> orderedStops = new HashMap<>();
+  private final Map<SimulatedDaemon, Map<String, Integer>> shutdowns = new HashMap<>();
+  private final Map<Machine, Duration> mayBeFencedUntil = new HashMap<>();
+  private final Set<HostedCopy> failedStops = new HashSet<>();
+
+  private HealthyVmRule(World world, RunVerdict verdict) {
+    this.world = world;
+    this.verdict = verdict;
+  }
+
+  /** Checks the users of all volumes from now on. */
+  public static void install(World world, RunVerdict verdict) {
+    HealthyVmRule rule = new HealthyVmRule(world, verdict);
+    world.observeGuests(rule);
+    rule.poll();
+  }
+
+  private void poll() {
+    update();
+    world.timeline().after(POLL, this::poll);
+  }
+
+  /** Notes the active requests, and the operations that the death of a daemon has interrupted. */
+  private void update() {
+    for (Machine host : world.machines()) {
+      host.daemon()
+          .ifPresent(
+              daemon -> daemon.core().controller().record().overrides().forEach(this::noteRequest));
+    }
+    running.forEach((copy, call) -> {
+      if (call.daemon().isDead() && !call.action().key().probes()) {
+        failed(copy, call.action());
+      }
+    });
+    running.values().removeIf(call -> call.daemon().isDead());
+    doubts.values().removeIf(permit -> isOver(permit.until()));
+  }
+
+  private void noteRequest(OverrideFact fact) {
+    if (fact.override() instanceof OperatorOverride.Restart restart) {
+      requestedUntil.put(restart.resource().base(), after(IN_TRANSIT));
+    } else if (fact.override() instanceof OperatorOverride.TargetRole target
+        && target.role() == Role.STOPPED) {
+      requestedUntil.put(target.resource().base(), after(IN_TRANSIT));
+    }
+  }
+
+  @Override
+  public void ordered(
+      SimulatedDaemon daemon, PlannedAction.Operation action, boolean withoutLeader) {
+    for (SimulatedVolume volume : world.volumes()) {
+      if (action.operation().equals("stop") && volume.user().equals(action.resource().base())) {
+        update();
+        orderedStops.put(
+            new HostedCopy(volume.user(), daemon.machine()),
+            withoutLeader ? Optional.of(StopReason.NO_QUORUM) : reason(daemon, volume));
+      }
+    }
+  }
+
+  private Optional<StopReason> reason(SimulatedDaemon daemon, SimulatedVolume volume) {
+    String vm = volume.user();
+    if (!isOver(requestedUntil.getOrDefault(vm, Duration.ZERO))) {
+      return Optional.of(StopReason.REQUEST);
+    }
+    if (shutdowns.containsKey(daemon)) {
+      return Optional.of(StopReason.HOST_SHUTDOWN);
+    }
+    List<HostedCopy> local =
+        List.of(
+            new HostedCopy(vm, daemon.machine()),
+            new HostedCopy(volume.name().value(), daemon.machine()));
+    return doubts.entrySet().stream()
+        .filter(doubt ->
+            local.contains(doubt.getKey())
+                || (doubt.getKey().resource().equals(vm)
+                    && doubt.getValue().reason() != StopReason.FAILED_OPERATION))
+        .map(doubt -> doubt.getValue().reason())
+        .findFirst();
+  }
+
+  @Override
+  public void begins(SimulatedDaemon daemon, PlannedAction.Operation action) {
+    if (action.key().recurs() || action.operation().equals("notify")) {
+      return;
+    }
+    String name = action.resource().base();
+    HostedCopy copy = new HostedCopy(name, daemon.machine());
+    running.put(copy, new RunningCall(daemon, action));
+    Optional<StopReason> reason = orderedStops.get(copy);
+    if (action.operation().equals("stop") && reason != null && copy.host().instance(name).isUp()) {
+      reason.ifPresentOrElse(
+          why -> world.counters().count("VM stops: " + Spelling.of(why)),
+          () ->
+              verdict.report(
+                  "S16",
+                  "the healthy VM %s is stopped on %s: %s"
+                      .formatted(name, copy.host(), action.reason().text())));
+    }
+  }
+
+  @Override
+  public void ended(SimulatedDaemon daemon, PlannedAction.Operation action, Outcome outcome) {
+    HostedCopy copy = new HostedCopy(action.resource().base(), daemon.machine());
+    if (running.remove(copy) == null) {
+      return;
+    }
+    boolean found = outcome.is(OcfExitCode.NOT_RUNNING) || outcome.is(OcfExitCode.RUNNING_PROMOTED);
+    if (action.operation().equals("migrate_to") && outcome.status() == Status.DONE) {
+      migrated(daemon, copy.resource(), outcome.isOk());
+    } else if (!outcome.isOk() && !(action.key().probes() && found)) {
+      failed(copy, action);
+    } else if (action.operation().equals("stop")) {
+      doubts.computeIfPresent(
+          copy, (_, permit) -> new StopPermit(permit.reason(), after(IN_TRANSIT)));
+    } else if (action.operation().equals("start")
+        && world.blueprint().isExclusive(copy.resource())) {
+      doubts.keySet().removeIf(other -> other.resource().equals(copy.resource()));
+    }
+  }
+
+  private void migrated(SimulatedDaemon source, String vm, boolean ok) {
+    world.counters().count(ok ? "live migrations" : "failed migrations");
+    Map<String, Integer> attempts = shutdowns.get(source);
+    if (attempts != null && attempts.merge(vm, 1, Integer::sum) > MAX_MIGRATIONS_AT_SHUTDOWN) {
+      verdict.report(
+          "LIVENESS", "the shutdown of " + source.machine() + " keeps trying to migrate " + vm);
+    }
+  }
+
+  private void failed(HostedCopy copy, PlannedAction.Operation action) {
+    StopReason reason =
+        switch (action.operation()) {
+          case "migrate_to" -> StopReason.UNCERTAIN_MIGRATION;
+          case "monitor" -> StopReason.FAILED_PROBE;
+          default -> StopReason.FAILED_OPERATION;
+        };
+    doubts.put(copy, new StopPermit(reason, after(FOREVER)));
+    if (action.operation().equals("stop")) {
+      failedStops.add(copy);
+    }
+  }
+
+  @Override
+  public void shutsDown(SimulatedDaemon daemon) {
+    shutdowns.putIfAbsent(daemon, new HashMap<>());
+  }
+
+  @Override
+  public void unreachable(Machine host, Duration span) {
+    mayBeFencedUntil.merge(host, after(span.plus(FENCING)), Durations::max);
+  }
+
+  @Override
+  public void fenced(Machine host) {
+    boolean justified =
+        !isOver(mayBeFencedUntil.getOrDefault(host, Duration.ZERO))
+            || failedStops.stream()
+                .anyMatch(copy -> copy.equals(new HostedCopy(copy.resource(), host)));
+    for (SimulatedVolume volume : world.volumes()) {
+      if (host.instance(volume.user()).isUp()) {
+        world.counters().count("VM stops: fence");
+        if (!justified) {
+          verdict.report("S16", "the healthy host " + host + " is fenced with " + volume.user());
+        }
+      }
+    }
+  }
+
+  private Duration after(Duration span) {
+    return world.timeline().now().plus(span);
+  }
+
+  private boolean isOver(Duration moment) {
+    return world.timeline().now().compareTo(moment) > 0;
+  }
+}

@@ -1,0 +1,115 @@
+package ha.simulation.world;
+
+import ha.api.Endpoints;
+import ha.api.NodeHardware.Source;
+import ha.api.Order;
+import ha.api.OrderRequest;
+import ha.api.PlanSummary;
+import ha.api.Refusal;
+import ha.daemon.api.evacuation.Evacuator;
+import ha.daemon.api.status.SensorReport;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.ApiReply;
+import ha.daemon.controller.event.CoreEvent;
+import ha.model.ResourceId;
+import ha.model.hardware.HardwareSettings;
+import ha.model.hardware.SensorReading;
+import ha.model.json.Json;
+import ha.policy.Scheduler;
+import ha.policy.facts.ReportedMemory;
+import ha.simulation.cluster.VolumeWorkload;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** One daemon's fan sensor, and the product's {@link Evacuator} in virtual time. */
+final class SimulatedEvacuation {
+  private static final Duration INTERVAL = Duration.ofSeconds(4);
+
+  private final SimulatedDaemon daemon;
+  private final Evacuator evacuator = new Evacuator(Scheduler::decide, this::preview);
+  private SensorReading.Condition published = SensorReading.Condition.UNKNOWN;
+
+  private SimulatedEvacuation(SimulatedDaemon daemon) {
+    this.daemon = daemon;
+  }
+
+  static void startIfEnabled(SimulatedDaemon daemon) {
+    if (HardwareSettings.of(daemon.definitions()).evacuation()) {
+      SimulatedEvacuation evacuation = new SimulatedEvacuation(daemon);
+      daemon.world().machines().forEach(host -> evacuation.publish(host, Source.BMC, List.of()));
+      for (VolumeWorkload vm : VolumeWorkload.values()) {
+        // The real agents report the memory of their VMs.
+        daemon.deliver(
+            new CoreEvent.AttributeSet(
+                ReportedMemory.attribute(ReportedMemory.KIND, new ResourceId(vm.user())),
+                Optional.of(Long.toString(1L << 30))));
+      }
+      daemon.later(INTERVAL, evacuation::check);
+    }
+  }
+
+  private void publish(Machine host, Source source, List<SensorReading> readings) {
+    daemon.deliver(
+        new CoreEvent.AttributeSet(
+            SensorReport.attribute(host.name(), source),
+            Optional.of(SensorReport.of(readings).write())));
+  }
+
+  private void check() {
+    Machine host = daemon.machine();
+    SensorReading.Condition fan =
+        host.trouble().has(Trouble.Kind.FAN_FAILS, "", daemon.world().timeline().nowNanos())
+            ? SensorReading.Condition.CRITICAL
+            : SensorReading.Condition.OK;
+    if (fan != published) {
+      published = fan;
+      publish(
+          host,
+          Source.KERNEL,
+          List.of(
+              new SensorReading(SensorReading.Component.FAN, "fan", fan, "", Optional.empty())));
+    }
+    if (!daemon.core().controller().isLeading() || daemon.world().volumes().isEmpty()) {
+      daemon.later(INTERVAL, this::check);
+      return;
+    }
+    ApiView view = daemon.core().situation();
+    daemon
+        .world()
+        .tasks()
+        .start(() -> {
+          List<CoreEvent> events = evacuator.check(view, host.mono());
+          daemon.later(Duration.ZERO, () -> events.forEach(daemon::deliver));
+          daemon.later(INTERVAL, this::check);
+        });
+  }
+
+  private PlanSummary preview(Order.MigrateOrder order) throws Refusal {
+    daemon.world().counters().count("evacuation previews");
+    ApiCall call =
+        ApiCall.to(
+            Endpoints.PREVIEW, Json.text(new OrderRequest(order)), "had@" + daemon.machine());
+    List<ApiReply> replies = new ArrayList<>();
+    try {
+      daemon
+          .world()
+          .tasks()
+          .suspend(resume ->
+              daemon.later(
+                  Duration.ZERO,
+                  () ->
+                      daemon.call(
+                          call,
+                          reply -> {
+                            replies.add(reply);
+                            daemon.later(Duration.ZERO, resume);
+                          })));
+    } catch (InterruptedException e) {
+      throw new IllegalStateException("the run has ended", e);
+    }
+    return replies.getFirst().orThrow(PlanSummary.class);
+  }
+}

@@ -1,0 +1,71 @@
+package ha.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.simulation.fault.Fault;
+import ha.simulation.fault.Fault.Kind;
+import ha.simulation.oracle.Violation;
+import ha.simulation.world.Weakness;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs with several VMs. {@code bin/simulate --vms} runs any number of seeds. */
+final class HealthyVmTest {
+  private static Simulation.Order order(long seed, Variant variant) {
+    return new Simulation.Order(
+        seed, 2, false, variant, Boolean.getBoolean("trace"), Optional.empty(), RunKind.VMS);
+  }
+
+  private static Fault fault(Kind kind, int atSeconds, int node) {
+    return new Fault(kind, Duration.ofSeconds(atSeconds), node, node, Duration.ofSeconds(80), 0);
+  }
+
+  private static Run passing(Simulation.Order order) {
+    Run run = new Simulation(order).run();
+    assertThat(run.violation()).as(() -> String.join("\n", run.lines())).isEmpty();
+    return run;
+  }
+
+  private static Run passing(Fault... faults) {
+    return passing(order(1, Variant.SOUND).with(List.of(faults)));
+  }
+
+  @Test
+  void aSlowHostRestartsNoVm() {
+    Fault[] faults = {fault(Kind.SLOW_HOST, 1, 0), fault(Kind.SLOW_HOST, 1, 1)};
+    assertThat(passing(faults).counters().all().keySet()).noneMatch(c -> c.startsWith("VM stops"));
+
+    Variant broken = Variant.named(Weakness.SLOW_MONITOR_FAILS.name()).orElseThrow();
+    Run run = new Simulation(order(1, broken).with(List.of(faults))).run();
+    assertThat(run.violation().map(Violation::rule)).contains("S16");
+  }
+
+  @Test
+  void aStandbyWhoseTargetDiesStopsNoVm() {
+    Run run =
+        passing(
+            fault(Kind.STANDBY, 1, 1),
+            fault(Kind.UNSTANDBY, 30, 1),
+            fault(Kind.MIGRATION_TARGET_DIES, 59, 0),
+            fault(Kind.STANDBY, 60, 0));
+
+    assertThat(run.counters().of("moves declined")).isZero();
+  }
+
+  @Test
+  void aRebootRestartsAVmThatCannotMigrate() {
+    Run run = passing(fault(Kind.UNMIGRATABLE, 1, 0), fault(Kind.HOST_REBOOT, 2, 0));
+
+    assertThat(run.counters().of("VM stops: host-shutdown")).isPositive();
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {1, 2, 3})
+  void randomEventsStopNoHealthyVm(long seed) {
+    passing(order(seed, Variant.SOUND));
+  }
+}

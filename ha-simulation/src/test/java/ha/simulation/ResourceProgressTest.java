@@ -1,0 +1,54 @@
+package ha.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.api.Endpoints;
+import ha.api.Order;
+import ha.api.OrderAccepted;
+import ha.api.OrderRequest;
+import ha.api.ProgressPage;
+import ha.daemon.call.ApiCall;
+import ha.model.ResourceId;
+import ha.simulation.cluster.BlueprintWriter;
+import ha.simulation.world.Trouble;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The progress that the leader reports to a waiting command. */
+final class ResourceProgressTest {
+  private final ScriptedCluster cluster = new ScriptedCluster(1, 2, BlueprintWriter::withVolume);
+
+  @Test
+  void namesTheBusyResourceAndItsFailedOperation() {
+    ResourceId vm = new ResourceId("vm");
+    cluster
+        .world
+        .machines()
+        .forEach(host -> host.trouble().set(Trouble.Kind.START_HANGS, "vm", Long.MAX_VALUE));
+    String cursor =
+        cluster
+            .ask(Endpoints.ORDER, new OrderRequest(new Order.RestartOrder(vm, "")))
+            .read(OrderAccepted.class)
+            .cursor();
+
+    assertThat(progressAfter(6, cursor).busy()).contains(List.of(vm));
+    assertThat(progressAfter(10, cursor).events())
+        .anyMatch(
+            e -> e.kind() == ProgressPage.Kind.FAILED && e.resource().equals(Optional.of(vm)));
+  }
+
+  private ProgressPage progressAfter(int seconds, String cursor) {
+    cluster.pacer.advance(Duration.ofSeconds(seconds));
+    List<ProgressPage> pages = new ArrayList<>();
+    cluster
+        .leader()
+        .call(
+            new ApiCall("GET", Endpoints.PROGRESS.path(), "since=" + cursor, "", "root@alice"),
+            reply -> pages.add(reply.read(ProgressPage.class)));
+    cluster.await("the progress", () -> !pages.isEmpty());
+    return pages.getFirst();
+  }
+}
