@@ -245,7 +245,12 @@ public record Replica(
 
   /** Whether it knows that another one was written on without it; DRBD does not promote it. */
   public boolean isOutdated() {
-    return disk.equals("Outdated");
+    return anyDiskIs("Outdated");
+  }
+
+  /** If the disks of a replica differ, {@link #disk} has the form {@code 0:UpToDate,1:Diskless}. */
+  public boolean anyDiskIs(String state) {
+    return disk.equals(state) || (disk + ",").contains(":" + state + ",");
   }
 
   /**

@@ -64,7 +64,7 @@ public interface ReplicaProblems {
     public static Optional<AllReplicasMarked> of(ResourceId resource, List<Replica> sides) {
       List<Replica> available =
           sides.stream()
-              .filter(side -> !side.disk().equals("Diskless") && !side.disk().equals("Client"))
+              .filter(side -> !side.anyDiskIs("Diskless") && !side.disk().equals("Client"))
               .toList();
       boolean mayBeInUse =
           sides.stream()

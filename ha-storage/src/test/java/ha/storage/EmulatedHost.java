@@ -17,7 +17,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,7 @@ final class EmulatedHost implements StorageHost, AutoCloseable {
   private final Path directory;
   private final int linkPort;
   private final int peerLinkPort;
+  private final Map<String, Boolean> programs = new ConcurrentHashMap<>();
   private int shellPort;
   private String address;
   private @Nullable Process qemu;
@@ -162,7 +165,8 @@ final class EmulatedHost implements StorageHost, AutoCloseable {
 
   @Override
   public boolean hasProgram(String program) {
-    return outputOf("command -v " + quoted(program)).isPresent();
+    return programs.computeIfAbsent(
+        program, _ -> outputOf("command -v " + quoted(program)).isPresent());
   }
 
   @Override

@@ -11,6 +11,7 @@ import ha.agents.Operation;
 import ha.agents.command.Command;
 import ha.agents.command.MonoClock;
 import ha.agents.drbd.DrbdAgent;
+import ha.agents.drbd.ManagedDrbdFile;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -19,8 +20,12 @@ import ha.model.definition.AgentRef;
 import ha.model.definition.MigrationVolumes;
 import ha.model.ledger.OutdatedCause;
 import ha.model.snapshot.Standing;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -33,6 +38,8 @@ record HostedDrbdAgent(TestLeader leader, EmulatedHost host, Path directory) {
     NodeName node = host.name;
     SortedMap<NodeName, Standing> members =
         new TreeMap<>(Map.of(ALICE, Standing.MEMBER, BOB, Standing.MEMBER));
+    members.replaceAll(
+        (name, standing) -> leader.members.contains(name) ? standing : Standing.FENCED);
     ClusterView cluster =
         new ClusterView() {
           @Override
@@ -48,7 +55,7 @@ record HostedDrbdAgent(TestLeader leader, EmulatedHost host, Path directory) {
             return Optional.empty();
           }
         };
-    DrbdAgent agent = new DrbdAgent(AgentSettings.nowhere().with(cluster), directory);
+    DrbdAgent agent = new DrbdAgent(AgentSettings.nowhere().with(cluster), systemFiles(volume));
     SortedMap<String, String> environment =
         new TreeMap<>(
             Map.of(MigrationVolumes.ENABLED, "true", "OCF_RESKEY_CRM_meta_promoted_max", "1"));
@@ -81,5 +88,23 @@ record HostedDrbdAgent(TestLeader leader, EmulatedHost host, Path directory) {
       case DEMOTE -> agent.demote(call);
       case Operation _ -> agent.monitor(call);
     };
+  }
+
+  /** Copies the files that the agent reads directly. They matter only with several disks. */
+  private Path systemFiles(ResourceId volume) {
+    boolean several =
+        leader.record.volume(volume).filter(known -> !known.extraDisks().isEmpty()).isPresent();
+    Path root = directory.resolve(host.name.value());
+    try {
+      Files.createDirectories(root.resolve("sys/module/drbd"));
+      for (String path : List.of("/proc/drbd", ManagedDrbdFile.path(volume.value()))) {
+        Path copy = root.resolve(path.substring(1));
+        Files.createDirectories(copy.getParent());
+        Files.writeString(copy, several ? host.read(path).orElse("") : "");
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return root;
   }
 }

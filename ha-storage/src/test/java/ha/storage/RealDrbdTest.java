@@ -5,100 +5,43 @@ import static ha.storage.TestLeader.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.agents.AgentResult;
 import ha.agents.Operation;
-import ha.api.ResourceStatus.State;
-import ha.api.job.HostInventory;
 import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.VolumeRequest;
-import ha.api.job.VolumeRequest.StorageTarget;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
-import ha.model.job.JobResult;
 import ha.model.job.JobState;
 import ha.model.job.JobStep;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeFileSystem;
 import ha.storage.host.DrbdConfigFile;
-import ha.storage.host.HostInspector;
 import ha.storage.host.StepRunner;
 import ha.storage.job.JobUpdate;
-import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The jobs and the DRBD agent against real DRBD 8.4 and LVM, on two emulated hosts. The tests tell
  * one story and share the hosts. Every step runs twice, as it would after a crash.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-final class RealDrbdTest {
+final class RealDrbdTest extends EmulatedPair {
   private static final long MIB = 1 << 20;
   private static final ResourceId WEB = new ResourceId("web");
   private static final String RECORD = "an acknowledged record";
-
-  private final TestLeader leader = new TestLeader();
-  private final Map<NodeName, EmulatedHost> hosts = new TreeMap<>();
-  private Path directory = Path.of("");
-
-  @BeforeAll
-  void boot(@TempDir Path temporary) throws IOException {
-    String missing = "run lab/drbd/build-host, which needs the packages in .ci/packages";
-    boolean built = Files.exists(EmulatedHost.IMAGE.resolve("initrd"));
-    assertThat(built || !"true".equals(System.getenv("CI"))).as(missing).isTrue();
-    assumeTrue(
-        built
-            && System.getProperty("user.name").equals(Files.getOwner(EmulatedHost.IMAGE).getName()),
-        missing);
-    directory = temporary;
-    Files.createDirectories(directory.resolve("sys/module/drbd"));
-    InetAddress loopback = InetAddress.getLoopbackAddress();
-    try (DatagramSocket one = new DatagramSocket(0, loopback);
-        DatagramSocket two = new DatagramSocket(0, loopback)) {
-      hosts.put(
-          ALICE, new EmulatedHost("alice", 1, directory, one.getLocalPort(), two.getLocalPort()));
-      hosts.put(BOB, new EmulatedHost("bob", 2, directory, two.getLocalPort(), one.getLocalPort()));
-    }
-    for (EmulatedHost host : hosts.values()) {
-      host.powerOn();
-    }
-    hosts.values().forEach(EmulatedHost::awaitBoot);
-  }
-
-  @AfterAll
-  void powerOff() {
-    hosts.values().forEach(EmulatedHost::close);
-  }
 
   @Test
   @Order(1)
@@ -320,7 +263,7 @@ final class RealDrbdTest {
   }
 
   @Test
-  @Order(13)
+  @Order(16)
   void refusesToRemoveAFileSystemThatAProcessUses() {
     String pid = host(ALICE).must("exec 3>/srv/data/log; sleep 600 >&3 2>&3 & echo $!");
     assertThatThrownBy(() -> submit(new VolumeRequest.RemoveVolume(new ResourceId("data"))))
@@ -353,7 +296,7 @@ final class RealDrbdTest {
   }
 
   @Test
-  @Order(12)
+  @Order(15)
   void removesOnlyItsOwnLogicalVolumes() throws Exception {
     host(ALICE).must("lvm lvcreate -y -n foreign -L 4m ha");
     submit(new VolumeRequest.RemoveVolume(WEB));
@@ -363,124 +306,13 @@ final class RealDrbdTest {
     assertThat(leader.yaml()).doesNotContain("web");
   }
 
-  private EmulatedHost host(NodeName node) {
-    return Objects.requireNonNull(hosts.get(node));
-  }
-
   private void assertRecordOn(NodeName node) {
     assertThat(host(node).must("dd if=/dev/drbd100 bs=4k count=1 iflag=direct status=none"))
         .startsWith(RECORD);
   }
 
-  private static StorageTarget disk(String path) {
-    return new StorageTarget(
-        List.of(),
-        Optional.empty(),
-        new TreeMap<>(Map.of(StorageTarget.ALL_NODES, path)),
-        Optional.empty());
-  }
-
   private static VolumeRequest create(
       ResourceId name, long bytes, String disk, Optional<VolumeFileSystem> fileSystem) {
     return new VolumeRequest.CreateVolume(name, bytes, disk(disk), fileSystem, Optional.empty());
-  }
-
-  private void submit(VolumeRequest request) throws Exception {
-    for (ManagedVolume volume : leader.record.volumes()) {
-      for (NodeName node : hosts.keySet()) {
-        agent(node, volume.name(), Operation.MONITOR, false);
-      }
-    }
-    List<HostInventory> inventories =
-        onHosts(
-            hosts.keySet(),
-            host ->
-                new HostInspector(host)
-                    .inventory(
-                        host.name,
-                        List.of(host.address()),
-                        new HostInventory.InventoryQuery(
-                            request.target().disk(host.name), Optional.empty(), Optional.empty())));
-    leader.submit(request, false, inventories);
-  }
-
-  private interface HostTask<T> {
-    T on(EmulatedHost host) throws Exception;
-  }
-
-  private <T> List<T> onHosts(Collection<NodeName> nodes, HostTask<T> task) throws Exception {
-    try (ExecutorService threads = Executors.newCachedThreadPool()) {
-      List<T> results = new ArrayList<>();
-      for (Future<T> result :
-          nodes.stream().map(node -> threads.submit(() -> task.on(host(node)))).toList()) {
-        results.add(result.get());
-      }
-      return results;
-    }
-  }
-
-  private Job assertDone() throws Exception {
-    Job job = finish();
-    assertThat(job.state()).as(job.cause()).isEqualTo(JobState.DONE);
-    return job;
-  }
-
-  private Job finish() throws Exception {
-    while (leader.job().state().isActive()) {
-      runStep();
-    }
-    return leader.job();
-  }
-
-  private void runUntil(JobAction action) throws Exception {
-    while (leader.job().step().orElseThrow(() -> new AssertionError(leader.job().cause())).action()
-        != action) {
-      runStep();
-    }
-  }
-
-  private void runStep() throws Exception {
-    Job job = leader.job();
-    JobStep step = job.step().orElseThrow();
-    if (step.nodes().isEmpty()) {
-      playCluster(step.action(), job.plan().volume(step));
-      leader.report(job.stepId(), ALICE, new StepOutcome.StepReady());
-      return;
-    }
-    List<NodeName> nodes =
-        step.nodes().stream()
-            .filter(node ->
-                !step.action().needsOneNode()
-                    || leader.states.get(List.of(step.volume(), node)) == State.PROMOTED)
-            .toList();
-    HostTask<StepOutcome> task = host -> new StepRunner(host, host.name, job, _ -> {}).run();
-    List<StepOutcome> outcomes = onHosts(nodes, task);
-    if (outcomes.stream().allMatch(new StepOutcome.StepDone(JobResult.NONE)::equals)) {
-      outcomes = onHosts(nodes, task);
-    }
-    for (int i = 0; i < nodes.size(); i++) {
-      leader.report(job.stepId(), nodes.get(i), outcomes.get(i));
-    }
-  }
-
-  private void playCluster(JobAction action, ManagedVolume volume) throws Exception {
-    if (action == JobAction.WAIT_UNTIL_STARTED) {
-      onHosts(hosts.keySet(), host -> agent(host.name, volume.name(), Operation.START, false));
-      assertThat(agent(ALICE, volume.name(), Operation.PROMOTE, false)).isEqualTo(AgentResult.OK);
-      if (volume.fileSystem().isPresent()) {
-        host(ALICE).must("mkdir -p /srv/data; mount " + volume.device() + " /srv/data");
-        leader.states.put(List.of(volume.mountResource(), ALICE), State.STARTED);
-      }
-    } else if (action == JobAction.REMOVE_RESOURCES) {
-      for (NodeName node : hosts.keySet()) {
-        assertThat(agent(node, volume.name(), Operation.STOP, false)).isEqualTo(AgentResult.OK);
-      }
-    }
-  }
-
-  private AgentResult agent(
-      NodeName node, ResourceId volume, Operation operation, boolean forMigration)
-      throws InterruptedException {
-    return new HostedDrbdAgent(leader, host(node), directory).run(volume, operation, forMigration);
   }
 }

@@ -7,16 +7,15 @@ import ha.agents.AgentResult.Promoted;
 import ha.agents.ClusterView;
 import ha.agents.Operation;
 import ha.agents.drbd.LastCopy.LastCopyFault;
+import ha.model.MonoTime;
 import ha.model.ledger.OutdatedCause;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,15 +28,15 @@ final class BackingDisks {
   private static final Logger LOG = LoggerFactory.getLogger(BackingDisks.class);
 
   private final ClusterView cluster;
-  private final Path system;
-  private final Map<String, WatchedDisk> disks = new ConcurrentHashMap<>();
+
+  /** By resource and minor. */
+  private final Map<String, SortedMap<Integer, WatchedDisk>> disks = new ConcurrentHashMap<>();
 
   private static final class WatchedDisk {
     final StallDetector stalls = new StallDetector();
     final LastCopy lastCopy = new LastCopy();
     Optional<LastCopyFault> fault = Optional.empty();
     String logged = "";
-    int minor;
   }
 
   /**
@@ -47,6 +46,13 @@ final class BackingDisks {
    * @param busy whether the local disk has pending requests
    */
   record DiskReport(String words, String problem, boolean busy) {
+    DiskReport plus(DiskReport other) {
+      return new DiskReport(
+          words.contains(other.words) ? words : other.words + words,
+          problem.isEmpty() ? other.problem : problem,
+          busy || other.busy);
+    }
+
     AgentResult addTo(AgentResult running) {
       if (problem.isEmpty()) {
         return running;
@@ -56,25 +62,46 @@ final class BackingDisks {
     }
   }
 
-  BackingDisks(ClusterView cluster, Path system) {
+  BackingDisks(ClusterView cluster) {
     this.cluster = cluster;
-    this.system = system;
   }
 
   DiskReport check(AgentCall call, Drbd drbd, DrbdState state, boolean mayRepair)
       throws InterruptedException {
-    WatchedDisk disk = disks.computeIfAbsent(state.resource(), _ -> new WatchedDisk());
-    disk.minor = state.volumes().isEmpty() ? -1 : state.volumes().getFirst().minor();
+    SortedMap<Integer, WatchedDisk> watched =
+        disks.computeIfAbsent(state.resource(), _ -> new TreeMap<>());
+    watched.keySet().retainAll(state.volumes().stream().map(DrbdState.Volume::minor).toList());
     // Other operations are on the path of a failover, and probes also run in maintenance mode.
-    Optional<DrbdStatistics> statistics = isRecurring(call) ? drbd.statistics() : Optional.empty();
+    String counters = isRecurring(call) ? drbd.counters() : "";
+    boolean repairs = mayRepair && drbd.isManaged();
+    MonoTime deadline = DiskCommands.deadlineOf(call);
+    List<DrbdState.Volume> failedFirst =
+        state.volumes().stream()
+            .sorted(Comparator.comparing(volume -> !volume.disk().equals(DrbdState.DISKLESS)))
+            .toList();
+    DiskReport report = new DiskReport("", "", false);
+    for (DrbdState.Volume volume : failedFirst) {
+      WatchedDisk disk = watched.computeIfAbsent(volume.minor(), _ -> new WatchedDisk());
+      report =
+          report.plus(
+              checkDisk(disk, new DiskCommands(call, state, volume, deadline), counters, repairs));
+    }
+    return report;
+  }
 
+  private DiskReport checkDisk(
+      WatchedDisk disk, DiskCommands commands, String counters, boolean repairs)
+      throws InterruptedException {
+    AgentCall call = commands.call();
+    DrbdState state = commands.state();
+    Optional<DrbdStatistics> statistics =
+        DrbdStatistics.parse(
+            state.resource(), counters, number -> number == commands.volume().number());
     if (statistics.isPresent()) {
       disk.stalls.sample(statistics.get(), call.clock().now());
-      if (mayRepair && ManagedDrbdFile.isManaged(read(ManagedDrbdFile.path(state.resource())))) {
+      if (repairs) {
         boolean outdated = cluster.outdatedReplicas(call.resource()).containsKey(call.node());
-        disk.fault =
-            disk.lastCopy.recover(
-                new DiskCommands(call, state.resource(), disk.minor), statistics.get(), outdated);
+        disk.fault = disk.lastCopy.recover(commands, statistics.get(), outdated);
         if (disk.fault.equals(Optional.of(LastCopyFault.MISSED_WRITES))) {
           // The fault is reported again until the mark exists.
           var _ = cluster.markOutdated(state.resource(), call.node(), OutdatedCause.WRITES_LOST);
@@ -102,22 +129,23 @@ final class BackingDisks {
    * command that waits for a hanging disk blocks the queries for all resources. {@code /proc/drbd}
    * still shows the role then.
    */
-  AgentResult unanswered(AgentCall call, String resource, AgentResult failure) {
-    WatchedDisk disk = disks.get(resource);
-    if (disk == null || !isRecurring(call) || !(failure instanceof AgentResult.TimedOut)) {
+  AgentResult unanswered(AgentCall call, Drbd drbd, AgentResult failure) {
+    SortedMap<Integer, WatchedDisk> watched = disks.get(drbd.name());
+    if (watched == null || !isRecurring(call) || !(failure instanceof AgentResult.TimedOut)) {
       return failure;
     }
-    Matcher role =
-        Pattern.compile("(?m)^ *" + disk.minor + ": cs:\\S+ ro:(Primary|Secondary)/")
-            .matcher(read("/proc/drbd"));
-    if (!role.find()) {
+    ProcDrbd proc = drbd.proc();
+    List<String> roles =
+        watched.keySet().stream().flatMap(minor -> proc.role(minor).stream()).toList();
+    if (roles.isEmpty()) {
       return failure;
     }
-    ReplicaAttributes.onlyRoleKnown(call, resource, role.group(1));
+    boolean primary = roles.contains("Primary");
+    ReplicaAttributes.onlyRoleKnown(call, drbd.name(), primary ? "Primary" : "Secondary");
     String reason =
         "drbdsetup does not respond, so the replication state is unknown; a disk of this node may"
             + " hang";
-    return role.group(1).equals("Primary") ? new Promoted(true, reason) : new Ok(true, reason);
+    return primary ? new Promoted(true, reason) : new Ok(true, reason);
   }
 
   /** Call this when the replica is stopped. */
@@ -127,13 +155,5 @@ final class BackingDisks {
 
   private static boolean isRecurring(AgentCall call) {
     return call.operation() == Operation.MONITOR && !call.interval().isZero();
-  }
-
-  private String read(String path) {
-    try {
-      return Files.readString(system.resolve(path.substring(1)), StandardCharsets.ISO_8859_1);
-    } catch (IOException e) {
-      return "";
-    }
   }
 }

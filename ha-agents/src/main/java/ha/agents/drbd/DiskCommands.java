@@ -9,23 +9,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The commands for a failed disk. Each can hang, so together they get half of a monitor's time. */
-record DiskCommands(AgentCall call, String resource, int minor, MonoTime deadline) {
+record DiskCommands(AgentCall call, DrbdState state, DrbdState.Volume volume, MonoTime deadline) {
   private static final Logger LOG = LoggerFactory.getLogger(DiskCommands.class);
 
   /** Otherwise LVM scans the suspended DRBD device, and hangs. */
   private static final String SKIP_DRBD = "devices{filter=[\"r|^/dev/drbd|\"]}";
 
-  DiskCommands(AgentCall call, String resource, int minor) {
-    this(
-        call,
-        resource,
-        minor,
-        call.clock().now().plus(call.deadline().since(call.clock().now()).dividedBy(2)));
+  static MonoTime deadlineOf(AgentCall call) {
+    return call.clock().now().plus(call.deadline().since(call.clock().now()).dividedBy(2));
   }
 
-  /** Runs {@code drbdadm}, and returns whether it succeeded. */
+  private String target() {
+    return state.resource() + (state.volumes().size() > 1 ? "/" + volume.number() : "");
+  }
+
+  /**
+   * DRBD fails the waiting requests only if the first resumed device is the one without a disk. The
+   * other devices may still have to start a new data generation.
+   */
+  boolean resume() throws InterruptedException {
+    return admin("resume-io")
+        && (state.volumes().size() == 1 || admin("resume-io", state.resource()));
+  }
+
+  /** Runs {@code drbdadm} for this disk, and returns whether it succeeded. */
   boolean admin(String command) throws InterruptedException {
-    List<String> arguments = List.of("drbdadm", command, resource);
+    return admin(command, target());
+  }
+
+  private boolean admin(String command, String target) throws InterruptedException {
+    List<String> arguments = List.of("drbdadm", command, target);
     boolean done = run(arguments).isPresent();
     LOG.warn(
         "recovery from a disk error: '{}' {}",
@@ -36,7 +49,7 @@ record DiskCommands(AgentCall call, String resource, int minor, MonoTime deadlin
 
   /** True if the metadata can be read, and shows that the disk has writes that the peer lacks. */
   boolean isAheadOfPeer() throws InterruptedException {
-    return run(List.of("drbdadm", "get-gi", resource))
+    return run(List.of("drbdadm", "get-gi", target()))
         .flatMap(output -> DrbdGeneration.parse(output).stream().findFirst())
         .filter(generation -> generation.bitmap() != 0)
         .isPresent();
@@ -46,7 +59,7 @@ record DiskCommands(AgentCall call, String resource, int minor, MonoTime deadlin
    * True if the kernel log shows no failed write since the last attach. Only the log has that fact.
    */
   boolean loggedNoWriteError() throws InterruptedException {
-    String device = "drbd" + minor + ": ";
+    String device = "drbd" + volume.minor() + ": ";
     return run(List.of("dmesg"))
         .filter(log ->
             log.lastIndexOf(device + "local WRITE IO error")
@@ -57,7 +70,7 @@ record DiskCommands(AgentCall call, String resource, int minor, MonoTime deadlin
   /** A disk that returns has a new device number, which its logical volumes do not follow. */
   boolean refreshLogicalVolume() throws InterruptedException {
     Optional<String> path =
-        run(List.of("drbdadm", "sh-ll-dev", resource))
+        run(List.of("drbdadm", "sh-ll-dev", target()))
             .flatMap(output -> output.lines().filter(line -> line.startsWith("/dev/")).findFirst());
     return path.isPresent()
         && run(List.of("lvm", "lvchange", "--refresh", "--config", SKIP_DRBD, path.get()))
@@ -69,8 +82,9 @@ record DiskCommands(AgentCall call, String resource, int minor, MonoTime deadlin
    * lost would block it forever, and with it every other DRBD command on this node.
    */
   boolean canAttach() throws InterruptedException {
-    return run(DrbdStatistics.command(resource))
-        .flatMap(output -> DrbdStatistics.parse(resource, output))
+    return run(DrbdStatistics.command(state.resource()))
+        .flatMap(output ->
+            DrbdStatistics.parse(state.resource(), output, number -> number == volume.number()))
         .filter(now -> now.isSuspended() || now.io().userPending() == 0)
         .isPresent();
   }

@@ -7,11 +7,14 @@ import ha.agents.AgentResult.Ok;
 import ha.agents.AgentResult.Unknown;
 import ha.agents.ToolRun;
 import ha.agents.ToolRun.Answer;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 
 /** The tools of DRBD, for one call about one resource. */
@@ -24,11 +27,14 @@ final class Drbd {
   private final String resource;
   private final ToolRun tools;
   private final Path module;
+  private final Path system;
+  private List<Integer> unlistedMinors = List.of();
   private Optional<DrbdConf> configuration = Optional.empty();
 
   Drbd(AgentCall call, String resource, Path system) {
     this.resource = resource;
     this.tools = new ToolRun(call);
+    this.system = system;
     this.module = system.resolve("sys/module/drbd");
   }
 
@@ -58,6 +64,7 @@ final class Drbd {
       // Without the module there is no resource, and looking must not load it.
       return new Found.Absent();
     }
+    String fileBefore = file();
     Answer answer = tools.readWithin(LOOK, List.of("drbdsetup", "events2", "--now", "all"));
     return switch (answer) {
       case Answer.Lost lost when lost.result() instanceof Failed failed ->
@@ -65,8 +72,65 @@ final class Drbd {
       case Answer.Lost lost -> new Found.Unclear(lost.result());
       case Answer.Exited exited when !exited.ok() ->
           Found.unknown(exited.words("drbdsetup events2"));
-      case Answer.Exited exited -> Events2.read(resource, exited.output());
+      case Answer.Exited exited -> listedDisks(exited.output(), fileBefore);
     };
+  }
+
+  /**
+   * Ignores a disk that a job is adding or deleting, because no guest uses it. The job can change
+   * the file during the query, so a disk must be listed both before and after it.
+   */
+  private Found listedDisks(String events, String fileBefore) {
+    Found all = Events2.read(resource, events);
+    if (!(all instanceof Found.There(DrbdState state)) || state.volumes().size() < 2) {
+      unlistedMinors = List.of();
+      return all;
+    }
+    String fileAfter = file();
+    IntPredicate unlisted =
+        disk -> ManagedDrbdFile.omits(fileBefore, disk) || ManagedDrbdFile.omits(fileAfter, disk);
+    unlistedMinors =
+        state.volumes().stream()
+            .filter(volume -> unlisted.test(volume.number()))
+            .map(DrbdState.Volume::minor)
+            .toList();
+    return Events2.read(resource, events, unlisted.negate());
+  }
+
+  boolean isManaged() {
+    return ManagedDrbdFile.isManaged(file());
+  }
+
+  /** True if the resource's own file lists more than one disk. */
+  boolean hasSeveralDisks() {
+    return ManagedDrbdFile.disks(file()).size() > 1;
+  }
+
+  ProcDrbd proc() {
+    return new ProcDrbd(read("/proc/drbd"));
+  }
+
+  private String file() {
+    return read(ManagedDrbdFile.path(resource));
+  }
+
+  private String read(String path) {
+    try {
+      return Files.readString(system.resolve(path.substring(1)), StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      return "";
+    }
+  }
+
+  /** Promotes a disk that a job has added to a Primary. The next monitor retries a failure. */
+  void promoteNewDisks(DrbdState state) throws InterruptedException {
+    if (state.volumes().size() > 1
+        && state.isPrimary()
+        && state.isInSync()
+        && isManaged()
+        && proc().hasMixedRoles(state.volumes().stream().map(DrbdState.Volume::minor).toList())) {
+      adminBriefly("primary");
+    }
   }
 
   /** The settings in {@code drbd.conf}. They are not read while all replicas are in sync. */
@@ -106,10 +170,12 @@ final class Drbd {
   }
 
   Optional<DrbdStatistics> statistics() throws InterruptedException {
-    return tools
-        .readWithin(DUMP, DrbdStatistics.command(resource))
-        .written()
-        .flatMap(output -> DrbdStatistics.parse(resource, output));
+    return DrbdStatistics.parse(resource, counters());
+  }
+
+  /** The input for {@link DrbdStatistics}; empty if the tool does not answer. */
+  String counters() throws InterruptedException {
+    return tools.readWithin(DUMP, DrbdStatistics.command(resource)).written().orElse("");
   }
 
   /** Removes the resource from the kernel; needs no configuration. */
@@ -119,6 +185,9 @@ final class Drbd {
 
   /** To unpromoted; by {@code drbdsetup} where the configuration does not know it any more. */
   AgentResult secondary(DrbdState state) throws InterruptedException {
+    for (int minor : unlistedMinors) {
+      tools.change("drbdsetup", "secondary", Integer.toString(minor));
+    }
     AgentResult result = admin("secondary");
     if (!isUnconfigured(result)) {
       return result;
@@ -141,11 +210,13 @@ final class Drbd {
     return reason.contains("not defined in your config") || reason.contains("Can not open");
   }
 
-  /** The generation of volume 0; empty if the tool does not answer quickly. */
-  Optional<String> generation() throws InterruptedException {
+  /** The combined generation of all volumes; empty if the tool does not answer quickly. */
+  Optional<String> generation(DrbdState state) throws InterruptedException {
     Answer answer = tools.readWithin(GENERATION, List.of("drbdadm", "get-gi", resource));
     return DrbdGeneration.parse(answer.written().orElse("")).stream()
-        .findFirst()
+        // With several peers, the lines of the nodes do not correspond to each other.
+        .limit(state.connections().size() > 1 ? 1 : Math.max(1, state.volumes().size()))
+        .reduce(DrbdGeneration::plus)
         .map(DrbdGeneration::text);
   }
 

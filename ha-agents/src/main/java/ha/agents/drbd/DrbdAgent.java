@@ -41,7 +41,7 @@ public final class DrbdAgent implements ResourceAgent {
   public DrbdAgent(AgentSettings settings, Path system) {
     this.settings = settings;
     this.system = system;
-    this.disks = new BackingDisks(settings.cluster(), system);
+    this.disks = new BackingDisks(settings.cluster());
     this.reconnection = new Reconnection(settings.cluster());
     this.writingAlone = new DisconnectedPrimary(settings.cluster());
   }
@@ -77,7 +77,7 @@ public final class DrbdAgent implements ResourceAgent {
     ReplicaMarks marks = marks(call, drbd);
     Facts facts = settings.cluster().facts();
     return switch (drbd.look()) {
-      case Found.Unclear unclear -> disks.unanswered(call, resource.get(), unclear.result());
+      case Found.Unclear unclear -> disks.unanswered(call, drbd, unclear.result());
       case Found.Absent absent -> {
         ReplicaAttributes.gone(call);
         yield AgentResult.NOT_RUNNING;
@@ -100,6 +100,7 @@ public final class DrbdAgent implements ResourceAgent {
             marks.outdateDisk(there.state(), peers);
           }
           reconnection.attempt(call, drbd, there.state());
+          drbd.promoteNewDisks(there.state());
         }
         yield disk.addTo(role(there.state()));
       }
@@ -243,7 +244,10 @@ public final class DrbdAgent implements ResourceAgent {
         return found.otherwise(AgentResult.NOT_RUNNING);
       }
       if (state.isPrimary()) {
-        return done(call);
+        // DRBD 8.4 promotes one device after another, and reports Primary after the first.
+        return AgentResult.inOrder(
+            () -> state.volumes().size() > 1 ? drbd.admin("primary") : AgentResult.OK,
+            () -> done(call));
       }
       DrbdPeers peers = peers(call, drbd, state);
       Optional<String> rule =

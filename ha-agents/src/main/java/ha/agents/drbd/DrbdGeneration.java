@@ -43,4 +43,9 @@ record DrbdGeneration(long current, long bitmap, boolean inUse) {
   String text() {
     return "%016X,%016X".formatted(current, bitmap);
   }
+
+  /** Combines two volumes, so that a split brain of either one is visible. */
+  DrbdGeneration plus(DrbdGeneration other) {
+    return new DrbdGeneration(current + other.current, bitmap | other.bitmap, inUse || other.inUse);
+  }
 }

@@ -4,11 +4,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
- * The state and the counters of a DRBD resource. Counters are summed over its volumes; the states
- * are those of the last volume and peer.
+ * The state and the counters of a DRBD resource. Counters are summed over its volumes; each state
+ * is that of the first volume and peer that is not healthy.
  *
  * @param replication such as {@code Established}, {@code SyncTarget} or {@code VerifyS}
  * @param suspended the reasons why the I/O is suspended, separated by commas, or {@code no}
@@ -27,6 +31,8 @@ public record DrbdStatistics(
     String suspended,
     String resyncSuspended,
     IoCounters io) {
+  private static final Set<String> HEALTHY =
+      Set.of(DrbdState.UP_TO_DATE, "Connected", "Established", "no");
 
   /**
    * The numbers of pending requests, and counters that change whenever data is transferred.
@@ -43,14 +49,25 @@ public record DrbdStatistics(
 
   /** Empty if the resource does not exist in the kernel. */
   public static Optional<DrbdStatistics> parse(String resource, String output) {
+    return parse(resource, output, _ -> true);
+  }
+
+  /** Includes only the volumes whose number is {@code wanted}. */
+  public static Optional<DrbdStatistics> parse(
+      String resource, String output, IntPredicate wanted) {
     Map<String, String> states = new HashMap<>();
     Map<String, Long> counters = new HashMap<>();
     for (String line : output.lines().toList()) {
       List<String> words = Events2.words(line);
       Map<String, String> values = Events2.values(words);
-      if (words.size() > 2 && resource.equals(values.get("name"))) {
+      if (words.size() > 2
+          && resource.equals(values.get("name"))
+          && Events2.concerns(values, wanted)) {
         values.forEach((key, value) -> {
-          states.put(words.get(1) + " " + key, value);
+          states.merge(
+              words.get(1) + " " + key,
+              value,
+              (first, next) -> HEALTHY.contains(first) ? next : first);
           if (value.matches("[0-9]{1,15}")) {
             counters.merge(key, Long.parseLong(value), Long::sum);
           }
@@ -77,6 +94,15 @@ public record DrbdStatistics(
                     sum(counters, "pending"),
                     sum(counters, "read", "written"),
                     sum(counters, "sent", "received"))));
+  }
+
+  /** The minor of each volume of the resource, by volume number. */
+  public static SortedMap<Integer, Integer> minors(String resource, String output) {
+    SortedMap<Integer, Integer> minors = new TreeMap<>();
+    if (Events2.read(resource, output) instanceof Drbd.Found.There(DrbdState state)) {
+      state.volumes().forEach(volume -> minors.put(volume.number(), volume.minor()));
+    }
+    return minors;
   }
 
   private static long sum(Map<String, Long> counters, String... names) {

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
 
 /**
  * Reads what {@code drbdsetup events2 --now all} writes: a line for each object, then {@code exists
@@ -21,6 +22,7 @@ final class Events2 {
   private static final String YES = "yes";
 
   private final String resource;
+  private final IntPredicate wanted;
   private final List<Volume> volumes = new ArrayList<>();
   private final Map<String, Map<String, String>> connections = new LinkedHashMap<>();
   private final Map<String, List<String>> peerDisks = new LinkedHashMap<>();
@@ -32,12 +34,18 @@ final class Events2 {
   private boolean complete;
   private boolean cut;
 
-  private Events2(String resource) {
+  private Events2(String resource, IntPredicate wanted) {
+    this.wanted = wanted;
     this.resource = resource;
   }
 
   static Found read(String resource, String output) {
-    Events2 events = new Events2(resource);
+    return read(resource, output, _ -> true);
+  }
+
+  /** Ignores the volumes whose number is not {@code wanted}. */
+  static Found read(String resource, String output, IntPredicate wanted) {
+    Events2 events = new Events2(resource, wanted);
     try {
       output.lines().forEach(events::line);
       return events.reading();
@@ -58,7 +66,7 @@ final class Events2 {
       return;
     }
     Map<String, String> values = values(words.subList(2, words.size()));
-    if (!resource.equals(values.get("name"))) {
+    if (!resource.equals(values.get("name")) || !concerns(values, wanted)) {
       return;
     }
     switch (object) {
@@ -87,6 +95,12 @@ final class Events2 {
   static List<String> words(String line) {
     List<String> words = List.of(line.strip().split("\\s+"));
     return words.getFirst().matches("[0-9]+\\*?") ? words.subList(1, words.size()) : words;
+  }
+
+  /** False if the line describes a volume that is not wanted. */
+  static boolean concerns(Map<String, String> values, IntPredicate wanted) {
+    String volume = values.getOrDefault("volume", "");
+    return !volume.matches("[0-9]{1,5}") || wanted.test(Integer.parseInt(volume));
   }
 
   /** {@code key:value}, several times. */

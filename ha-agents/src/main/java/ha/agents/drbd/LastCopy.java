@@ -101,7 +101,7 @@ final class LastCopy {
   }
 
   private void failWaitingRequests(DiskCommands commands) throws InterruptedException {
-    if (suspendedSince.isPresent() && commands.admin("resume-io")) {
+    if (suspendedSince.isPresent() && commands.resume()) {
       suspendedSince = Optional.empty();
     }
   }

@@ -3,6 +3,7 @@ package ha.agents.drbd;
 import ha.agents.drbd.DrbdState.Connection;
 import ha.model.NodeName;
 import ha.model.ledger.OutdatedCause;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -54,10 +55,10 @@ record MarkingRule(DrbdState state, DrbdPeers peers, Set<NodeName> marked) {
     if (state.isUpToDate()
         && (compared
             || state.connections().stream()
-                .anyMatch(c -> c.isConnected() && isWriter(c.isPeerPrimary(), c.disks())))) {
+                .anyMatch(c -> c.isConnected() && isWriter(c.isPeerPrimary(), c.peerDisks())))) {
       current.add(peers.self());
     }
-    if (compared || isWriter(state.isPrimary(), state.disks())) {
+    if (compared || isWriter(state.isPrimary(), ownDisks())) {
       state.connections().stream()
           .filter(c -> c.isConnected() && c.isPeerUpToDate())
           .forEach(c -> current.addAll(peers.at(c).keySet()));
@@ -66,22 +67,31 @@ record MarkingRule(DrbdState state, DrbdPeers peers, Set<NodeName> marked) {
   }
 
   /** A Primary without a disk connects only to the generation of the data that it has used. */
-  private static boolean isWriter(boolean primary, String disk) {
-    return primary && (disk.equals(DrbdState.UP_TO_DATE) || disk.equals(DrbdState.DISKLESS));
+  private static boolean isWriter(boolean primary, List<String> disks) {
+    return primary && areUpToDateOr(DrbdState.DISKLESS, disks);
+  }
+
+  private static boolean areUpToDateOr(String other, List<String> disks) {
+    return !disks.isEmpty()
+        && disks.stream().allMatch(disk -> disk.equals(DrbdState.UP_TO_DATE) || disk.equals(other));
+  }
+
+  private List<String> ownDisks() {
+    return state.volumes().stream().map(DrbdState.Volume::disk).toList();
   }
 
   /** Whether DRBD has compared the generations of all disks, and has chosen the newest. */
   private boolean areAllCompared() {
     return peers.areConnected(state)
-        && isCompared(state.disks(), Set.of(peers.self()))
+        && isCompared(ownDisks(), Set.of(peers.self()))
         && state.connections().stream()
             .filter(c -> c.isConnected() && !c.client())
-            .allMatch(c -> isCompared(c.disks(), peers.at(c).keySet()));
+            .allMatch(c -> isCompared(c.peerDisks(), peers.at(c).keySet()));
   }
 
   /** If all replicas are marked, the source of a resynchronization need not wait for its end. */
-  private boolean isCompared(String disk, Set<NodeName> nodes) {
-    return disk.equals(DrbdState.UP_TO_DATE)
-        || (disk.equals(DrbdState.INCONSISTENT) && nodes.stream().anyMatch(marked::contains));
+  private boolean isCompared(List<String> disks, Set<NodeName> nodes) {
+    return areUpToDateOr(DrbdState.INCONSISTENT, disks)
+        && (!disks.contains(DrbdState.INCONSISTENT) || nodes.stream().anyMatch(marked::contains));
   }
 }

@@ -20,7 +20,7 @@ record ReplicaAttributes(AgentCall call, Drbd drbd, Facts facts) {
 
   /** Without the score. */
   void publishState(DrbdState state, String resync) throws InterruptedException {
-    String generation = drbd.generation().map(g -> " generation=" + g).orElse("");
+    String generation = drbd.generation(state).map(g -> " generation=" + g).orElse("");
     String base = call.resource().base();
     call.attributes().set(STATE + base, Optional.of(state.words() + generation + resync));
   }

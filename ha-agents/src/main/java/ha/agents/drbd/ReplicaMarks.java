@@ -44,7 +44,8 @@ final class ReplicaMarks {
         drbd.metadata()
             .map(all ->
                 all.stream().anyMatch(one -> one.inUse() && (one.bitmap() == 0 || !peerMarked)))
-            .orElse(!peerMarked);
+            // One unreadable disk hides the metadata of the others, which would still be attached.
+            .orElse(!peerMarked || drbd.hasSeveralDisks());
     if (!uncertain || isOnlyReplicaInCluster()) {
       return AgentResult.OK;
     }

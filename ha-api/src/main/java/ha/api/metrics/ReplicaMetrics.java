@@ -76,18 +76,21 @@ final class ReplicaMetrics {
                 "disk_state",
                 disk));
     for (Replica.Peer peer : side.peers()) {
-      connections.add(
-          1,
-          "resource",
-          side.device(),
-          "peer_node_id",
-          peer.name(),
-          "peer_role",
-          peer.role(),
-          "volume",
-          "0",
-          "peer_disk_state",
-          peer.disk().toLowerCase(Locale.ROOT));
+      // The agent joins the different states of the peer's disks with "+".
+      for (String disk : peer.disk().toLowerCase(Locale.ROOT).split("\\+", -1)) {
+        connections.add(
+            1,
+            "resource",
+            side.device(),
+            "peer_node_id",
+            peer.name(),
+            "peer_role",
+            peer.role(),
+            "volume",
+            "0",
+            "peer_disk_state",
+            disk);
+      }
     }
   }
 

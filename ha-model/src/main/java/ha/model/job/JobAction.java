@@ -1,7 +1,5 @@
 package ha.model.job;
 
-import ha.model.ResourceId;
-
 /** What a {@link JobStep} does. The names are stored in the replicated log. */
 public enum JobAction {
   CREATE_VOLUME_GROUP("create the volume group for %s", Trait.PLAIN),
@@ -28,6 +26,12 @@ public enum JobAction {
   ADD_VM("add the VM on %s to the cluster configuration", Trait.PLAIN),
   WAIT_UNTIL_VM_STARTED("wait until the cluster has started the VM", Trait.INTERRUPTIBLE),
 
+  UNCONFIGURE("delete the temporary DRBD resource %s, and keep its data", Trait.PLAIN),
+  RECORD_DISK("record the change of %s in the cluster state", Trait.PLAIN),
+  JOIN_DISKS("add the new disks to the DRBD resource %s", Trait.INTERRUPTIBLE),
+  DEMOTE_DISK("check that %s is not in use", Trait.PLAIN),
+  UNLIST_DISK("remove %s from the DRBD configuration", Trait.PLAIN),
+  STOP_DISK("stop replicating %s", Trait.INTERRUPTIBLE),
   ZERO_NEW_SPACE("reserve the new space for %s, and fill it with zeros", Trait.INTERRUPTIBLE),
   DISCARD_NEW_SPACE("release the space that was reserved for %s", Trait.PLAIN),
   APPEND_NEW_SPACE("add the new space to the logical volume of %s", Trait.INTERRUPTIBLE),
@@ -79,8 +83,8 @@ public enum JobAction {
     this.trait = trait;
   }
 
-  String text(ResourceId volume) {
-    return text.replace("%s", volume.value());
+  String text(String subject) {
+    return text.replace("%s", subject);
   }
 
   /** True if the step may take long, and stops early when the job fails or is canceled. */

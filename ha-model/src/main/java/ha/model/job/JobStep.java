@@ -1,8 +1,11 @@
 package ha.model.job;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.vm.DiskImage;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -10,10 +13,25 @@ import java.util.stream.Collectors;
  *
  * @param nodes the nodes that run it at the same time; empty if the leader runs it on the cluster
  *     state
+ * @param disk the number of the disk, if the step concerns one of several
+ * @param image the image to copy, unless it is that of {@link JobPlan#vm}
  */
-public record JobStep(JobAction action, ResourceId volume, List<NodeName> nodes) {
+public record JobStep(
+    JobAction action,
+    ResourceId volume,
+    List<NodeName> nodes,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> disk,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<DiskImage> image) {
   public JobStep {
     nodes = List.copyOf(nodes);
+  }
+
+  public JobStep(JobAction action, ResourceId volume, List<NodeName> nodes) {
+    this(action, volume, nodes, Optional.empty(), Optional.empty());
+  }
+
+  public JobStep onDisk(int number) {
+    return new JobStep(action, volume, nodes, Optional.of(number), image);
   }
 
   public String text() {
@@ -21,6 +39,7 @@ public record JobStep(JobAction action, ResourceId volume, List<NodeName> nodes)
         nodes.stream()
             .map(NodeName::value)
             .collect(Collectors.joining(action.needsOneNode() ? " or " : " and "));
-    return action.text(volume) + (where.isEmpty() ? "" : " (" + where + ")");
+    return action.text(disk.map(number -> "disk " + number + " of ").orElse("") + volume)
+        + (where.isEmpty() ? "" : " (" + where + ")");
   }
 }

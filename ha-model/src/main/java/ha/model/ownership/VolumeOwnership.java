@@ -115,7 +115,8 @@ public final class VolumeOwnership {
     Set<String> devices = new TreeSet<>();
     deletedVolumes(record).stream()
         .filter(ManagedVolume::complete)
-        .forEach(volume -> devices.add(volume.device()));
+        .flatMap(volume -> volume.disks().stream())
+        .forEach(disk -> devices.add(disk.device()));
     for (Revision revision : record.revisions()) {
       DEVICE.matcher(revision.yaml()).results().forEach(match -> devices.add(match.group()));
     }

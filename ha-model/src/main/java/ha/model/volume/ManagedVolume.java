@@ -1,11 +1,16 @@
 package ha.model.volume;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.vm.CloudInitSeed;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A DRBD volume that the cluster has created. It is part of the cluster state, not of the
@@ -18,6 +23,7 @@ import java.util.stream.Collectors;
  * @param replicas the two replicas
  * @param complete false while it is being created or removed, and if that failed
  * @param seed belongs to the guest on this volume, and exists wherever the volume has a replica
+ * @param extraDisks the further volumes of its DRBD resource; the other components describe disk 0
  */
 public record ManagedVolume(
     ResourceId name,
@@ -30,10 +36,52 @@ public record ManagedVolume(
     Optional<VolumeFileSystem> fileSystem,
     boolean complete,
     VerifyState verify,
-    Optional<CloudInitSeed> seed) {
+    Optional<CloudInitSeed> seed,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExtraDisk> extraDisks) {
 
   public ManagedVolume {
     replicas = List.copyOf(replicas);
+    extraDisks = extraDisks.stream().sorted(Comparator.comparingInt(ExtraDisk::number)).toList();
+  }
+
+  /** A volume with one disk. */
+  public ManagedVolume(
+      ResourceId name,
+      String id,
+      long bytes,
+      long backingBytes,
+      int minor,
+      int port,
+      List<Backing> replicas,
+      Optional<VolumeFileSystem> fileSystem,
+      boolean complete,
+      VerifyState verify,
+      Optional<CloudInitSeed> seed) {
+    this(
+        name,
+        id,
+        bytes,
+        backingBytes,
+        minor,
+        port,
+        replicas,
+        fileSystem,
+        complete,
+        verify,
+        seed,
+        List.of());
+  }
+
+  /**
+   * A disk that shares the connection and the role of disk 0.
+   *
+   * @param number its DRBD volume number, from 1
+   */
+  public record ExtraDisk(
+      int number, String id, long bytes, long backingBytes, int minor, List<Backing> replicas) {
+    public ExtraDisk {
+      replicas = List.copyOf(replicas);
+    }
   }
 
   /**
@@ -77,10 +125,100 @@ public record ManagedVolume(
     return "/dev/drbd" + minor;
   }
 
-  /** True for the device, and for the links to it that udev creates. */
+  /** True for the device of any disk, and for the links to it that udev creates. */
   public boolean isAt(String path) {
+    return diskAt(path).isPresent();
+  }
+
+  /** The {@link #disk} that has this device or link. */
+  public Optional<ManagedVolume> diskAt(String path) {
     String link = "/dev/drbd/by-res/" + name;
-    return List.of(device(), link, link + "/0").contains(path);
+    return numbers().stream()
+        .filter(number -> List.of(disk(number).device(), link, link + "/" + number).contains(path))
+        .findFirst()
+        .map(this::disk);
+  }
+
+  /** The numbers of all disks, in ascending order. */
+  public List<Integer> numbers() {
+    return Stream.concat(Stream.of(0), extraDisks.stream().map(ExtraDisk::number)).toList();
+  }
+
+  public List<ManagedVolume> disks() {
+    return numbers().stream().map(this::disk).toList();
+  }
+
+  /** One of the {@link #numbers}, in the form of a volume with a single disk. */
+  public ManagedVolume disk(int number) {
+    if (number == 0) {
+      return withExtraDisks(List.of());
+    }
+    ExtraDisk disk =
+        extraDisks.stream().filter(one -> one.number() == number).findFirst().orElseThrow();
+    return new ManagedVolume(
+        diskName(number),
+        disk.id(),
+        disk.bytes(),
+        disk.backingBytes(),
+        disk.minor(),
+        port,
+        disk.replicas(),
+        Optional.empty(),
+        complete,
+        VerifyState.NONE,
+        Optional.empty());
+  }
+
+  /**
+   * An extra disk is a separate volume with this name while it is created or deleted. Users cannot
+   * choose a name with an underscore.
+   */
+  public ResourceId diskName(int number) {
+    return new ResourceId(name + "_disk" + number);
+  }
+
+  /** Adds or replaces a disk. The inverse of {@link #disk}. */
+  public ManagedVolume withDisk(int number, ManagedVolume disk) {
+    if (number == 0) {
+      return new ManagedVolume(
+          name,
+          id,
+          disk.bytes,
+          disk.backingBytes,
+          minor,
+          port,
+          disk.replicas,
+          fileSystem,
+          complete,
+          verify,
+          seed,
+          extraDisks);
+    }
+    List<ExtraDisk> all = new ArrayList<>(keepingDisks(other -> other != number).extraDisks);
+    all.add(
+        new ExtraDisk(number, disk.id, disk.bytes, disk.backingBytes, disk.minor, disk.replicas));
+    return withExtraDisks(all);
+  }
+
+  /** Disk 0 is always kept. */
+  public ManagedVolume keepingDisks(IntPredicate numbers) {
+    return withExtraDisks(extraDisks.stream().filter(disk -> numbers.test(disk.number())).toList());
+  }
+
+  private ManagedVolume withExtraDisks(List<ExtraDisk> value) {
+    return new ManagedVolume(
+        name,
+        id,
+        bytes,
+        backingBytes,
+        minor,
+        port,
+        replicas,
+        fileSystem,
+        complete,
+        verify,
+        seed,
+        value);
   }
 
   public List<NodeName> nodes() {
@@ -119,7 +257,18 @@ public record ManagedVolume(
 
   public ManagedVolume withSize(long usable, long backing) {
     return new ManagedVolume(
-        name, id, usable, backing, minor, port, replicas, fileSystem, complete, verify, seed);
+        name,
+        id,
+        usable,
+        backing,
+        minor,
+        port,
+        replicas,
+        fileSystem,
+        complete,
+        verify,
+        seed,
+        extraDisks);
   }
 
   /** The same volume with another backing device on that replica's node. */
@@ -127,21 +276,65 @@ public record ManagedVolume(
     List<Backing> all =
         replicas.stream().map(old -> old.node().equals(replica.node()) ? replica : old).toList();
     return new ManagedVolume(
-        name, id, bytes, backingBytes, minor, port, all, fileSystem, complete, verify, seed);
+        name,
+        id,
+        bytes,
+        backingBytes,
+        minor,
+        port,
+        all,
+        fileSystem,
+        complete,
+        verify,
+        seed,
+        extraDisks);
   }
 
   public ManagedVolume with(VerifyState state) {
     return new ManagedVolume(
-        name, id, bytes, backingBytes, minor, port, replicas, fileSystem, complete, state, seed);
+        name,
+        id,
+        bytes,
+        backingBytes,
+        minor,
+        port,
+        replicas,
+        fileSystem,
+        complete,
+        state,
+        seed,
+        extraDisks);
   }
 
   public ManagedVolume withSeed(Optional<CloudInitSeed> value) {
     return new ManagedVolume(
-        name, id, bytes, backingBytes, minor, port, replicas, fileSystem, complete, verify, value);
+        name,
+        id,
+        bytes,
+        backingBytes,
+        minor,
+        port,
+        replicas,
+        fileSystem,
+        complete,
+        verify,
+        value,
+        extraDisks);
   }
 
   public ManagedVolume withComplete(boolean value) {
     return new ManagedVolume(
-        name, id, bytes, backingBytes, minor, port, replicas, fileSystem, value, verify, seed);
+        name,
+        id,
+        bytes,
+        backingBytes,
+        minor,
+        port,
+        replicas,
+        fileSystem,
+        value,
+        verify,
+        seed,
+        extraDisks);
   }
 }

@@ -1,6 +1,7 @@
 package ha.storage.host;
 
 import ha.agents.drbd.ManagedDrbdFile;
+import ha.model.NodeName;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.ResyncRates;
 import java.util.Map;
@@ -21,7 +22,7 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
   /** Gives the agent time to attach the last good disk again after an error. */
   static final Map<String, String> RESOURCE_OPTIONS = Map.of("on-no-data-accessible", "suspend-io");
 
-  private static final String FENCING = "resource-and-stonith";
+  static final String FENCING = "resource-and-stonith";
   private static final String CHECKSUM =
       "  # The cluster updates the lines above unless you edit them. Checksum: ";
   private static final Pattern SETTINGS_SECTION = Pattern.compile("\\b(net|disk|options)\\s*\\{");
@@ -97,7 +98,16 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
    * For a volume without data. The cluster does not know it yet, and would never resume its writes.
    */
   String withoutFencing() {
-    return settings("dont-care", true, Map.of("on-no-data-accessible", "io-error")) + hosts();
+    return settings("dont-care", true, Map.of("on-no-data-accessible", "io-error"))
+        + new DrbdConfigFile(volume.disk(0), drbd9).hosts();
+  }
+
+  /**
+   * The file {@code old} with this volume's disks and addresses. Empty if its layout was edited.
+   */
+  Optional<String> withCurrentDisks(String old) {
+    int start = old.indexOf("\n  on ");
+    return start < 0 ? Optional.empty() : Optional.of(old.substring(0, start + 1) + hosts());
   }
 
   private String currentSettings() {
@@ -169,18 +179,30 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
             : "ipv4 " + replica.address();
     return """
       on %s {
-        device %s;
-        disk %s;
-        meta-disk internal;
-        address %s:%d;
+    %s    address %s:%d;
     %s  }
     """
         .formatted(
             replica.node(),
-            volume.device(),
-            replica.path(),
+            volume.numbers().stream()
+                .map(number -> disk(number, replica.node()))
+                .collect(Collectors.joining())
+                .indent(4),
             address,
             volume.port(),
             drbd9 ? "    node-id " + index + ";\n" : "");
+  }
+
+  private String disk(int number, NodeName node) {
+    ManagedVolume disk = volume.disk(number);
+    String lines =
+        "device "
+            + disk.device()
+            + ";\ndisk "
+            + disk.on(node).orElseThrow().path()
+            + ";\nmeta-disk internal;\n";
+    return volume.extraDisks().isEmpty()
+        ? lines
+        : "volume " + number + " {\n" + lines.indent(2) + "}\n";
   }
 }

@@ -10,10 +10,27 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** The DRBD commands for one managed volume. */
-record DrbdDevice(StorageTools tools, ManagedVolume volume) {
+/** The DRBD commands for one managed volume, or for its disk {@code number}. */
+record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Integer> number) {
   private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(1);
   private static final Pattern VERSION_9 = Pattern.compile("(?m)^version: (9|[1-9][0-9])\\.");
+
+  DrbdDevice(StorageTools tools, ManagedVolume volume) {
+    this(tools, volume, Optional.empty());
+  }
+
+  DrbdDevice only(int disk) {
+    return new DrbdDevice(tools, volume, Optional.of(disk));
+  }
+
+  ManagedVolume disk() {
+    return volume.disk(number.orElse(0));
+  }
+
+  /** The argument for {@code drbdadm}. */
+  String target() {
+    return volume.extraDisks().isEmpty() || number.isEmpty() ? name() : name() + "/" + number.get();
+  }
 
   static boolean isModuleLoaded(StorageHost host) throws IOException, InterruptedException {
     return host.read("/proc/drbd").isPresent();
@@ -29,9 +46,12 @@ record DrbdDevice(StorageTools tools, ManagedVolume volume) {
 
   /** Empty if the replica is stopped. */
   Optional<DrbdStatistics> statistics() throws IOException, InterruptedException {
-    return isModuleLoaded(tools.host())
-        ? DrbdStatistics.parse(name(), tools.query(DrbdStatistics.command("all")))
-        : Optional.empty();
+    return DrbdStatistics.parse(name(), states(), disk -> number.orElse(disk) == disk);
+  }
+
+  /** The input for {@link DrbdStatistics}. */
+  String states() throws IOException, InterruptedException {
+    return isModuleLoaded(tools.host()) ? tools.query(DrbdStatistics.command("all")) : "";
   }
 
   boolean is(Predicate<DrbdStatistics> state) throws IOException, InterruptedException {
@@ -39,7 +59,7 @@ record DrbdDevice(StorageTools tools, ManagedVolume volume) {
   }
 
   void admin(String command) throws IOException, InterruptedException {
-    tools.run("drbdadm", command, name());
+    tools.run("drbdadm", command, target());
   }
 
   /**
@@ -47,7 +67,8 @@ record DrbdDevice(StorageTools tools, ManagedVolume volume) {
    * counter.
    */
   void createMetadata(ManagedVolume.Backing replica) throws IOException, InterruptedException {
-    String minor = Integer.toString(volume.minor());
+    // drbdmeta refuses a minor that is attached, even to the logical volume that this one replaces.
+    String minor = is(state -> !state.isDiskless()) ? "-" : Integer.toString(disk().minor());
     if (isDrbd9()) {
       tools.run("drbdmeta", "--force", minor, "v09", replica.path(), "internal", "create-md", "1");
     } else {
@@ -67,8 +88,11 @@ record DrbdDevice(StorageTools tools, ManagedVolume volume) {
     if (old.isPresent() && !old.get().startsWith(DrbdConfigFile.mark(volume))) {
       throw new IOException(path + " exists, and does not belong to this volume");
     }
-    UdevRules rules = new UdevRules(volume);
-    host.write(rules.path(), rules.text(host.read("/proc/sys/kernel/hostname").orElse("").strip()));
+    String hostName = host.read("/proc/sys/kernel/hostname").orElse("").strip();
+    for (ManagedVolume disk : volume.disks()) {
+      UdevRules rules = new UdevRules(disk);
+      host.write(rules.path(), rules.text(hostName));
+    }
     host.write(path, text);
     try {
       admin("dump");
@@ -98,7 +122,6 @@ record DrbdDevice(StorageTools tools, ManagedVolume volume) {
       down();
       tools.host().delete(path);
     }
-    tools.host().delete(new UdevRules(volume).path());
   }
 
   /**

@@ -1,6 +1,7 @@
 package ha.storage.host;
 
 import ha.agents.drbd.DrbdStatistics;
+import ha.agents.drbd.ManagedDrbdFile;
 import ha.model.NodeName;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.ResyncRates;
@@ -43,6 +44,13 @@ public final class DrbdSettings {
     DrbdDevice drbd = new DrbdDevice(tools, volume);
     String path = DrbdConfigFile.path(volume);
     Optional<String> old = tools.host().read(path);
+    if (old.isPresent()
+        && !ManagedDrbdFile.disks(old.get()).containsAll(volume.numbers())
+        && permitted.getAsBoolean()) {
+      // A job ended while it was adding or deleting a disk.
+      new ResourceDisks(drbd, self).advance();
+      return false;
+    }
     DrbdConfigFile file = new DrbdConfigFile(volume, drbd.isDrbd9(), rates);
     String text;
     if (old.isPresent()) {
@@ -55,7 +63,9 @@ public final class DrbdSettings {
                           + " delete it"));
     } else {
       // After a restore, the recorded path may belong to another volume.
-      new Lvm(tools).requireOwn(volume, volume.on(self).orElseThrow());
+      for (ManagedVolume disk : volume.disks()) {
+        new Lvm(tools).requireOwn(disk, disk.on(self).orElseThrow());
+      }
       text = file.withFencing(tools.host().fenceHandler());
     }
     if (old.equals(Optional.of(text)) || !permitted.getAsBoolean()) {
@@ -76,6 +86,11 @@ public final class DrbdSettings {
     if (state == null || state.isSuspended() || drbd.isDrbd9()) {
       return;
     }
+    if (!volume.extraDisks().isEmpty()
+        && !DrbdStatistics.minors(drbd.name(), states).keySet().containsAll(volume.numbers())) {
+      // The replica started just before a job listed the disk.
+      new ResourceDisks(drbd, self).advance();
+    }
     String shown = tools.query("drbdsetup", "show", drbd.name(), "--show-defaults");
     List<String> addresses =
         StorageTools.found(ADDRESS, shown).map(address -> address.replace(' ', ':')).toList();
@@ -92,11 +107,23 @@ public final class DrbdSettings {
           addresses.getFirst());
     }
     set(shown, DrbdConfigFile.RESOURCE_OPTIONS, "resource-options", drbd.name());
-    Map<String, String> disk = new TreeMap<>(DrbdConfigFile.diskOptions(rates));
-    disk.put(
-        "resync-after",
-        Integer.toString(state.isResyncing() ? predecessor(volume, all, states) : NO_MINOR));
-    set(shown, disk, "disk-options", Integer.toString(volume.minor()));
+    for (int number : volume.numbers()) {
+      ManagedVolume disk = volume.disk(number);
+      boolean resyncing =
+          state(volume, number, states).filter(DrbdStatistics::isResyncing).isPresent();
+      Map<String, String> options = new TreeMap<>(DrbdConfigFile.diskOptions(rates));
+      options.put(
+          "resync-after", Integer.toString(resyncing ? predecessor(disk, all, states) : NO_MINOR));
+      // The options of the other disks are cut out.
+      String own =
+          shown.replaceAll(
+              "(?s)\\bvolume (?!" + number + " )\\d+ \\{.*?(?=\\bvolume \\d+ \\{|\\z)", "");
+      set(own, options, "disk-options", Integer.toString(disk.minor()));
+    }
+  }
+
+  private static Optional<DrbdStatistics> state(ManagedVolume volume, int number, String states) {
+    return DrbdStatistics.parse(volume.name().value(), states, disk -> disk == number);
   }
 
   /**
@@ -106,11 +133,14 @@ public final class DrbdSettings {
    */
   private static int predecessor(ManagedVolume volume, List<ManagedVolume> all, String states) {
     return all.stream()
+        .flatMap(other ->
+            other.numbers().stream()
+                .filter(number ->
+                    state(other, number, states)
+                        .filter(DrbdSettings::isRunningOrQueued)
+                        .isPresent())
+                .map(other::disk))
         .filter(other -> other.minor() < volume.minor() && shareVolumeGroup(volume, other))
-        .filter(other ->
-            DrbdStatistics.parse(other.name().value(), states)
-                .filter(DrbdSettings::isRunningOrQueued)
-                .isPresent())
         .mapToInt(ManagedVolume::minor)
         .max()
         .orElse(NO_MINOR);

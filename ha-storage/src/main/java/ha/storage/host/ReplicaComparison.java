@@ -68,15 +68,15 @@ record ReplicaComparison(StorageTools tools, DrbdDevice drbd, IntConsumer progre
       throw e;
     }
     // The kernel writes its summary before it leaves the verifying state.
-    return lastRun(
-        tools.query("dmesg"), drbd.volume().minor(), requireInSync().outOfSyncKib() == 0);
+    return lastRun(tools.query("dmesg"), drbd.disk().minor(), requireInSync().outOfSyncKib() == 0);
   }
 
   private void verify(String option) throws IOException, InterruptedException {
     if (drbd.isDrbd9()) {
-      tools.run("drbdsetup", "verify", drbd.name(), "1", "0", option);
+      tools.run(
+          "drbdsetup", "verify", drbd.name(), "1", drbd.number().orElse(0).toString(), option);
     } else {
-      tools.run("drbdsetup", "verify", Integer.toString(drbd.volume().minor()), option);
+      tools.run("drbdsetup", "verify", Integer.toString(drbd.disk().minor()), option);
     }
   }
 

@@ -6,7 +6,6 @@ import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.VmHost.InspectedImage;
 import ha.model.NodeName;
 import ha.model.job.Job;
-import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobResult;
 import ha.model.job.JobStep;
@@ -29,8 +28,11 @@ public final class StepRunner {
 
   private final JobPlan plan;
   private final JobResult earlier;
-  private final JobAction action;
+  private final JobStep step;
+
+  /** The step's disk, or disk 0. {@link DrbdDevice#volume} has all disks. */
   private final ManagedVolume volume;
+
   private final ManagedVolume.Backing replica;
   private final StorageTools tools;
   private final Lvm lvm;
@@ -40,15 +42,16 @@ public final class StepRunner {
 
   /** {@code listener} gets the percentage of a long step whenever that changes. */
   public StepRunner(StorageHost host, NodeName self, Job job, IntConsumer listener) {
-    JobStep step = job.step().orElseThrow();
+    this.step = job.step().orElseThrow();
     this.plan = job.plan();
     this.earlier = job.result();
-    this.action = step.action();
-    this.volume = plan.volume(step);
+    ManagedVolume whole = plan.volume(step);
+    // The planned volume no longer has a disk that the job deletes.
+    this.volume = whole.disk(step.disk().filter(whole.numbers()::contains).orElse(0));
     this.replica = volume.on(self).orElseThrow();
     this.tools = new StorageTools(host);
     this.lvm = new Lvm(tools);
-    this.drbd = new DrbdDevice(tools, volume);
+    this.drbd = new DrbdDevice(tools, whole, step.disk());
     this.listener = listener;
   }
 
@@ -67,7 +70,7 @@ public final class StepRunner {
 
   /** Only a switch expression makes the compiler report an action without a handler. */
   private JobResult result() throws IOException, InterruptedException {
-    return switch (action) {
+    return switch (step.action()) {
       case CREATE_VOLUME_GROUP -> perform(() -> lvm.createVolumeGroup(volume, replica));
       case CREATE_LOGICAL_VOLUME -> perform(() -> lvm.createLogicalVolume(volume, replica));
       case ZERO -> perform(() -> lvm.zero(volume, replica, this::progress));
@@ -85,6 +88,11 @@ public final class StepRunner {
       case WRITE_CONFIGURATION -> perform(this::writeConfiguration);
       case CONFIGURE_OCFS2 -> perform(() -> Ocfs2Files.install(tools, volume));
       case PROTECT -> perform(() -> lvm.protect(volume, replica));
+      case UNCONFIGURE -> performIfUnused(drbd::removeConfiguration);
+      case JOIN_DISKS -> perform(disks()::join);
+      case DEMOTE_DISK -> perform(() -> disks().demote(step.disk().orElseThrow()));
+      case UNLIST_DISK -> perform(() -> disks().unlist(step.disk().orElseThrow()));
+      case STOP_DISK -> perform(() -> disks().stop(step.disk().orElseThrow()));
       case ZERO_NEW_SPACE -> perform(growth()::zeroNewSpace);
       case DISCARD_NEW_SPACE -> perform(() -> lvm.discard(volume, replica.newSpace()));
       case APPEND_NEW_SPACE -> perform(growth()::appendNewSpace);
@@ -108,19 +116,20 @@ public final class StepRunner {
           MEASURE_TWO_WRITERS,
           MEASURE_BOTH_DIRECTIONS,
           MEASURE_FILE_SYSTEM ->
-          new FioBenchmark(tools, plan, replica.node()).measure(action);
+          new FioBenchmark(tools, plan, replica.node()).measure(step.action());
       case ADD_RESOURCES,
           ADD_VM,
           WAIT_UNTIL_STARTED,
           WAIT_UNTIL_VM_STARTED,
           RECORD,
+          RECORD_DISK,
           RECORD_VERIFICATION,
           CLEAR_FAILURES,
           STOP_RESOURCES,
           RESTART_RESOURCES,
           REMOVE_RESOURCES,
           FORGET ->
-          throw new IOException(action + " is a step for the leader");
+          throw new IOException(step.action() + " is a step for the leader");
     };
   }
 
@@ -168,7 +177,9 @@ public final class StepRunner {
 
   /** The image is checked again, because it may have been replaced since the job was planned. */
   private void copyImage() throws IOException, InterruptedException {
-    ImageTools image = new ImageTools(tools, plan.vm().flatMap(PlannedVm::image).orElseThrow());
+    ImageTools image =
+        new ImageTools(
+            tools, step.image().or(() -> plan.vm().flatMap(PlannedVm::image)).orElseThrow());
     String version = image.version();
     InspectedImage found = image.inspect();
     if (found.obstacle().isPresent() || found.bytes() > volume.bytes()) {
@@ -226,12 +237,12 @@ public final class StepRunner {
 
   private void resizeGuestDisk() throws IOException, InterruptedException {
     if (drbd.is(DrbdStatistics::isPrimary)) {
-      new LibvirtTools(tools).reportNewSize(volume);
+      new LibvirtTools(tools).reportNewSize(drbd.volume());
     }
   }
 
   private VolumeGrowth growth() {
-    return new VolumeGrowth(lvm, drbd, replica, this::progress);
+    return new VolumeGrowth(lvm, drbd.only(step.disk().orElse(0)), replica, this::progress);
   }
 
   private void writeConfiguration() throws IOException, InterruptedException {
@@ -239,7 +250,12 @@ public final class StepRunner {
   }
 
   private JobResult verify() throws IOException, InterruptedException {
-    long bytes = new ReplicaComparison(tools, drbd, this::progress).differentBytes();
+    List<Integer> numbers = drbd.volume().numbers();
+    long bytes = 0;
+    for (int number : numbers) {
+      IntConsumer share = done -> progress((100 * numbers.indexOf(number) + done) / numbers.size());
+      bytes += new ReplicaComparison(tools, drbd.only(number), share).differentBytes();
+    }
     return new JobResult(Optional.of(bytes), List.of(), List.of());
   }
 
@@ -315,13 +331,19 @@ public final class StepRunner {
   private void deleteReplaced() throws InterruptedException {
     ManagedVolume.Backing old = plan.replaced().orElseThrow();
     try {
-      Optional<Lvm.LvmRow> found =
-          lvm.find(old).filter(row -> row.isOf(volume) && !old.path().equals(replica.path()));
-      if (found.isPresent()) {
-        lvm.remove(found.get());
+      for (Lvm.LvmRow row : lvm.logicalVolumes()) {
+        // The plan names only the old replica of disk 0. The others are in the same volume group.
+        boolean replaced =
+            step.disk().orElse(0) == 0
+                ? row.name().equals(Lvm.name(old))
+                : row.text("vg_name").equals(old.volumeGroup());
+        if (replaced && row.isOf(volume) && !row.name().equals(Lvm.name(replica))) {
+          lvm.remove(row);
+        }
       }
     } catch (IOException e) {
-      LOG.warn("cannot delete the replaced logical volume {}: {}", old.path(), e.getMessage());
+      LOG.warn(
+          "cannot delete the replaced logical volume of {}: {}", volume.name(), e.getMessage());
     }
   }
 
@@ -329,7 +351,7 @@ public final class StepRunner {
   private void delete() throws IOException, InterruptedException {
     removeFiles();
     for (Lvm.LvmRow row : lvm.logicalVolumes()) {
-      if (row.isOf(volume)) {
+      if (drbd.volume().disks().stream().anyMatch(row::isOf)) {
         lvm.remove(row);
       }
     }
@@ -344,9 +366,16 @@ public final class StepRunner {
 
   private void removeFiles() throws IOException, InterruptedException {
     drbd.removeConfiguration();
+    for (ManagedVolume disk : drbd.volume().disks()) {
+      tools.host().delete(new UdevRules(disk).path());
+    }
     if (volume.seed().isPresent()) {
       new SeedFile(tools, volume.seed().get()).delete();
     }
+  }
+
+  private ResourceDisks disks() {
+    return new ResourceDisks(new DrbdDevice(tools, drbd.volume()), replica.node());
   }
 
   private MigrationSsh ssh() {

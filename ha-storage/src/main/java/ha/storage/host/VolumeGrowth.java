@@ -31,7 +31,7 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
   }
 
   void zeroNewSpace() throws IOException, InterruptedException {
-    ManagedVolume volume = drbd.volume();
+    ManagedVolume volume = drbd.disk();
     ManagedVolume.Backing space = replica.newSpace();
     long missing = volume.backingBytes() - backingBytes();
     if (lvm.find(space)
@@ -65,7 +65,7 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
   /** Must not run on both nodes at the same time. */
   void appendNewSpace() throws IOException, InterruptedException {
     long before = backingBytes();
-    long after = Math.max(before, drbd.volume().backingBytes());
+    long after = Math.max(before, drbd.disk().backingBytes());
     // The size limit and the layout of the metadata are verified only for DRBD 8.4.
     boolean limited = !drbd.isDrbd9();
     if (before < after) {
@@ -75,7 +75,7 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
       } else {
         drbd.saveBackingSize();
       }
-      lvm.append(drbd.volume(), replica, replica.newSpace());
+      lvm.append(drbd.disk(), replica, replica.newSpace());
     }
     if (limited) {
       limitSize();
@@ -143,7 +143,7 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
             return false;
           }
           // drbdadm accepts the options of this command only after "--".
-          List<String> command = new ArrayList<>(List.of("drbdadm", "--", "resize", drbd.name()));
+          List<String> command = new ArrayList<>(List.of("drbdadm", "--", "resize", drbd.target()));
           command.addAll(2, options.apply(state.get()));
           drbd.tools().run(command.toArray(String[]::new));
           return true;
@@ -157,7 +157,7 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
   }
 
   private boolean hasGrown(DrbdStatistics state) {
-    return state.sizeKib() * 1024 >= drbd.volume().bytes();
+    return state.sizeKib() * 1024 >= drbd.disk().bytes();
   }
 
   private static boolean hasPrimary(DrbdStatistics state) {
@@ -174,6 +174,6 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
   }
 
   private long backingBytes() throws IOException, InterruptedException {
-    return lvm.requireOwn(drbd.volume(), replica).number("lv_size");
+    return lvm.requireOwn(drbd.disk(), replica).number("lv_size");
   }
 }

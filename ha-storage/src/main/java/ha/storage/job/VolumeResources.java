@@ -139,7 +139,9 @@ public record VolumeResources(JobContext context, ManagedVolume volume) {
   private boolean namesAPath(ResourceDefinition.Primitive resource) {
     Stream<String> paths =
         Stream.concat(
-            Stream.of(volume.device(), "/dev/drbd/by-res/" + volume.name()),
+            Stream.concat(
+                volume.disks().stream().map(ManagedVolume::device),
+                Stream.of("/dev/drbd/by-res/" + volume.name())),
             volume.fileSystem().map(VolumeFileSystem::directory).stream());
     Pattern path =
         Pattern.compile(

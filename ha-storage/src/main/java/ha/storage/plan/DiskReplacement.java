@@ -17,6 +17,7 @@ import ha.model.volume.ManagedVolume;
 import ha.storage.job.JobContext;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Plans {@code replace-disk}. A replica that is in sync is moved if possible; any other is rebuilt.
@@ -40,13 +41,7 @@ record DiskReplacement(
     if (volume.seed().isPresent()) {
       Preflight.requirePrograms(host, List.of("xorrisofs"));
     }
-    // An interrupted growth may have left the healthy replica larger than the cluster state says.
-    long backingBytes =
-        preflight
-            .host(peer.node())
-            .volumeGroup(peer.volumeGroup())
-            .map(group -> group.logicalVolumes().get(peer.logicalVolume()))
-            .orElse(volume.backingBytes());
+    preflight.host(peer.node());
     requireReplaceable(volume, node, peer.node());
     Preflight.requireDisksOn(replace.target(), List.of(node));
     boolean inSync = context.replica(volume.name(), node).filter(Replica::isInSync).isPresent();
@@ -54,7 +49,7 @@ record DiskReplacement(
       Optional<ManagedVolume.Backing> moved = moved(volume, old, host);
       if (moved.isPresent()) {
         requireSameSectors(moved.get(), peer);
-        return JobPlans.moveDisk(volume.with(moved.get()), moved.get());
+        return JobPlans.moveDisk(withAllMoved(volume, moved.get()), moved.get());
       }
       warnings.add(
           "The volume cannot fail over while the replica is rebuilt. To avoid that, name a blank"
@@ -63,11 +58,11 @@ record DiskReplacement(
     if (context.isOnStandby(node)) {
       warnings.add("The data is copied only after you run: hactl unstandby " + node);
     }
-    ManagedVolume.Backing fresh =
-        SpaceAllocator.of(host, replace.target(), context.record().volumes())
-            .allocate(volume.name(), backingBytes, old.address());
-    ManagedVolume next = volume.with(fresh).withSize(volume.bytes(), backingBytes);
-    requireSameSectors(fresh, peer);
+    SpaceAllocator space = SpaceAllocator.of(host, replace.target(), context.record().volumes());
+    ManagedVolume next = volume;
+    for (int number : volume.numbers()) {
+      next = next.withDisk(number, rebuilt(volume.disk(number), space));
+    }
     ManagedVolume current = withCurrentAddresses(next);
     return JobPlans.replaceDisk(
         current,
@@ -75,6 +70,46 @@ record DiskReplacement(
         preflight.configuresOcfs2(current, List.of(node)),
         inSync,
         context.upgraded() && !current.equals(next));
+  }
+
+  private ManagedVolume rebuilt(ManagedVolume disk, SpaceAllocator space) throws Refusal {
+    ManagedVolume.Backing old = disk.on(replace.node()).orElseThrow();
+    ManagedVolume.Backing peer = disk.peerOf(old);
+    // An interrupted growth may have left the healthy replica larger than the cluster state says.
+    long backingBytes =
+        preflight
+            .host(peer.node())
+            .volumeGroup(peer.volumeGroup())
+            .map(group -> group.logicalVolumes().get(peer.logicalVolume()))
+            .orElse(disk.backingBytes());
+    ManagedVolume.Backing fresh = space.allocate(disk.name(), backingBytes, old.address());
+    requireSameSectors(fresh, peer);
+    return disk.with(fresh).withSize(disk.bytes(), backingBytes);
+  }
+
+  private static ManagedVolume withAllMoved(ManagedVolume volume, ManagedVolume.Backing first) {
+    return withReplicas(
+        volume,
+        first.node(),
+        old ->
+            new ManagedVolume.Backing(
+                old.node(),
+                old.address(),
+                old.volumeGroup(),
+                old.logicalVolume(),
+                first.disk(),
+                first.physicalVolume()));
+  }
+
+  /** Changes the replica of each disk on one node. */
+  private static ManagedVolume withReplicas(
+      ManagedVolume volume, NodeName node, UnaryOperator<ManagedVolume.Backing> change) {
+    ManagedVolume next = volume;
+    for (int number : volume.numbers()) {
+      ManagedVolume disk = volume.disk(number);
+      next = next.withDisk(number, disk.with(change.apply(disk.on(node).orElseThrow())));
+    }
+    return next;
   }
 
   private void requireReplaceable(ManagedVolume volume, NodeName node, NodeName peer)
@@ -124,13 +159,16 @@ record DiskReplacement(
       return Optional.empty();
     }
     boolean blank = disk.volumeGroup().isEmpty();
-    long present =
-        group.disks().stream()
-            .filter(other -> disk.physicalVolume().equals(Optional.of(other.uuid())))
-            .mapToLong(other -> other.usedBytes().getOrDefault(old.logicalVolume(), 0L))
-            .sum();
-    long bytes =
-        group.logicalVolumes().getOrDefault(old.logicalVolume(), volume.backingBytes()) - present;
+    long bytes = 0;
+    for (ManagedVolume part : volume.disks()) {
+      String name = part.on(old.node()).orElseThrow().logicalVolume();
+      long present =
+          group.disks().stream()
+              .filter(other -> disk.physicalVolume().equals(Optional.of(other.uuid())))
+              .mapToLong(other -> other.usedBytes().getOrDefault(name, 0L))
+              .sum();
+      bytes += group.logicalVolumes().getOrDefault(name, part.backingBytes()) - present;
+    }
     if (bytes == 0) {
       warnings.add("The replica is already on " + path.get() + ", so no data is moved.");
     }
@@ -181,7 +219,7 @@ record DiskReplacement(
                 + " to "
                 + address
                 + ".");
-        next = next.with(replica.withAddress(address));
+        next = withReplicas(next, replica.node(), old -> old.withAddress(address));
       }
     }
     return next;

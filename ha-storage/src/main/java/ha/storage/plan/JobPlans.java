@@ -46,6 +46,7 @@ import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobPlan.JobKind;
 import ha.model.job.JobStep;
+import ha.model.vm.DiskImage;
 import ha.model.vm.PlannedVm;
 import ha.model.volume.ManagedVolume;
 import java.time.Duration;
@@ -57,9 +58,9 @@ import java.util.Optional;
 final class JobPlans {
   private static final List<NodeName> LEADER = List.of();
 
-  private final List<JobStep> steps = new ArrayList<>();
-  private final List<JobStep> rollback = new ArrayList<>();
-  private int pointOfNoReturn;
+  final List<JobStep> steps = new ArrayList<>();
+  final List<JobStep> rollback = new ArrayList<>();
+  int pointOfNoReturn;
   private Optional<PlannedVm> vm = Optional.empty();
 
   private JobPlans() {}
@@ -97,10 +98,7 @@ final class JobPlans {
   }
 
   private void addVolume(ManagedVolume volume, boolean configureOcfs2) {
-    allocate(volume, volume.nodes());
-    addIf(volume.seed().isPresent(), WRITE_SEED, volume, volume.nodes());
-    add(ZERO, volume, volume.nodes());
-    connect(volume);
+    fill(volume);
     vm.flatMap(PlannedVm::image).ifPresent(image -> add(COPY_IMAGE, volume, List.of(image.node())));
     prepareForCluster(volume);
     rollback.addAll(discard(volume));
@@ -111,12 +109,39 @@ final class JobPlans {
     add(WAIT_UNTIL_STARTED, volume, LEADER);
   }
 
+  private void fill(ManagedVolume volume) {
+    allocate(volume, volume.nodes());
+    addIf(volume.seed().isPresent(), WRITE_SEED, volume, volume.nodes());
+    add(ZERO, volume, volume.nodes());
+    connect(volume);
+  }
+
+  /** Leaves two equal replicas that DRBD does not use yet. */
+  static JobPlans newDisk(ManagedVolume disk, Optional<DiskImage> image) {
+    JobPlans plan = new JobPlans();
+    plan.fill(disk);
+    image.ifPresent(file ->
+        plan.steps.add(
+            new JobStep(COPY_IMAGE, disk.name(), List.of(file.node()), Optional.empty(), image)));
+    plan.add(JobAction.UNCONFIGURE, disk, disk.nodes());
+    plan.rollback.addAll(discard(disk));
+    plan.pointOfNoReturn = plan.steps.size();
+    plan.add(PROTECT, disk, disk.nodes());
+    return plan;
+  }
+
   static JobPlan grow(ManagedVolume volume, boolean libvirt, boolean upgraded) {
+    return grow(volume, 0, RECORD, libvirt, upgraded).of(JobKind.GROW, volume);
+  }
+
+  /** {@code recording} is the leader's step that records the new size. */
+  static JobPlans grow(
+      ManagedVolume volume, int disk, JobAction recording, boolean libvirt, boolean upgraded) {
     JobPlans plan = new JobPlans();
     List<NodeName> primary = volume.hasClusterFileSystem() ? first(volume) : volume.nodes();
     if (upgraded) {
       plan.add(JobAction.ZERO_NEW_SPACE, volume, volume.nodes());
-      plan.rollback.add(new JobStep(JobAction.DISCARD_NEW_SPACE, volume.name(), volume.nodes()));
+      plan.rollback.add(step(JobAction.DISCARD_NEW_SPACE, volume, disk, volume.nodes()));
       plan.pointOfNoReturn = plan.steps.size();
       volume.nodes().forEach(node -> plan.add(JobAction.APPEND_NEW_SPACE, volume, List.of(node)));
       volume.nodes().forEach(node -> plan.add(JobAction.USE_NEW_SPACE, volume, List.of(node)));
@@ -124,11 +149,12 @@ final class JobPlans {
       plan.add(EXTEND, volume, volume.nodes());
       plan.add(RESIZE, volume, primary);
     }
-    plan.add(RECORD, volume, LEADER);
+    plan.add(recording, volume, LEADER);
     plan.add(WAIT_UNTIL_SYNCED, volume, first(volume));
     plan.addIf(volume.fileSystem().isPresent(), GROW_FILE_SYSTEM, volume, primary);
     plan.addIf(libvirt, RESIZE_GUEST_DISK, volume, volume.nodes());
-    return plan.of(JobKind.GROW, volume);
+    plan.steps.replaceAll(step -> step(step.action(), volume, disk, step.nodes()));
+    return plan;
   }
 
   static JobPlan verify(ManagedVolume volume) {
@@ -158,7 +184,7 @@ final class JobPlans {
     List<NodeName> node = List.of(moved.node());
     plan.add(VERIFY, volume, first(volume));
     plan.addIf(moved.disk().isPresent(), JobAction.ADD_DISK, volume, node);
-    plan.add(JobAction.MOVE, volume, node);
+    plan.addPerDisk(JobAction.MOVE, volume, node);
     plan.add(RECORD, volume, LEADER);
     plan.add(WAIT_UNTIL_SYNCED, volume, node);
     plan.addVerification(volume);
@@ -177,22 +203,25 @@ final class JobPlans {
     // A good replica is given up only if the other one is readable.
     plan.addIf(inSync, VERIFY, volume, first(volume));
     plan.allocate(volume, node);
-    plan.add(CREATE_METADATA, volume, node);
-    plan.rollback.add(new JobStep(DISCARD_LOGICAL_VOLUME, volume.name(), node));
+    plan.addPerDisk(CREATE_METADATA, volume, node);
+    volume
+        .numbers()
+        .reversed()
+        .forEach(disk -> plan.rollback.add(step(DISCARD_LOGICAL_VOLUME, volume, disk, node)));
     plan.pointOfNoReturn = plan.steps.size();
-    plan.add(PROTECT, volume, node);
+    plan.addPerDisk(PROTECT, volume, node);
     plan.addIf(configureOcfs2, CONFIGURE_OCFS2, volume, node);
     plan.addIf(volume.seed().isPresent(), WRITE_SEED, volume, node);
     plan.add(WRITE_CONFIGURATION, volume, volume.nodes());
     plan.add(RECORD, volume, LEADER);
-    plan.add(ATTACH, volume, node);
+    plan.addPerDisk(ATTACH, volume, node);
     plan.addIf(newAddresses, JobAction.CHANGE_ADDRESSES, volume, volume.nodes());
     plan.add(CLEAR_FAILURES, volume, LEADER);
     plan.add(WAIT_UNTIL_SYNCED, volume, node);
     if (inSync) {
       plan.addVerification(volume);
     }
-    plan.add(DELETE_REPLACED, volume, node);
+    plan.addPerDisk(DELETE_REPLACED, volume, node);
     return new JobPlan(
         JobKind.REPLACE_DISK,
         List.of(volume),
@@ -255,7 +284,7 @@ final class JobPlans {
     List<NodeName> withDisk =
         nodes.stream().filter(node -> volume.on(node).orElseThrow().disk().isPresent()).toList();
     addIf(!withDisk.isEmpty(), CREATE_VOLUME_GROUP, volume, withDisk);
-    add(CREATE_LOGICAL_VOLUME, volume, nodes);
+    addPerDisk(CREATE_LOGICAL_VOLUME, volume, nodes);
   }
 
   private void connect(ManagedVolume volume) {
@@ -289,6 +318,16 @@ final class JobPlans {
 
   private void add(JobAction action, ManagedVolume volume, List<NodeName> nodes) {
     steps.add(new JobStep(action, volume.name(), nodes));
+  }
+
+  private void addPerDisk(JobAction action, ManagedVolume volume, List<NodeName> nodes) {
+    volume.numbers().forEach(disk -> steps.add(step(action, volume, disk, nodes)));
+  }
+
+  private static JobStep step(
+      JobAction action, ManagedVolume volume, int disk, List<NodeName> nodes) {
+    JobStep step = new JobStep(action, volume.name(), nodes);
+    return volume.extraDisks().isEmpty() ? step : step.onDisk(disk);
   }
 
   private void addIf(boolean needed, JobAction action, ManagedVolume volume, List<NodeName> nodes) {

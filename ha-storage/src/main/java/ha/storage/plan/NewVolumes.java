@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -42,7 +43,7 @@ final class NewVolumes {
 
   private final JobContext context;
   private final Preflight preflight;
-  private final StorageTarget target;
+  private final Optional<Integer> link;
   private final Map<NodeName, SpaceAllocator> spaces = new TreeMap<>();
   private final Set<Integer> minors = new TreeSet<>();
   private final Map<Integer, String> portUsers = new TreeMap<>();
@@ -50,18 +51,34 @@ final class NewVolumes {
   NewVolumes(JobContext context, Preflight preflight, StorageTarget target) throws Refusal {
     this.context = context;
     this.preflight = preflight;
-    this.target = target;
+    this.link = target.link();
     for (NodeName node : preflight.pair(target)) {
       HostInventory host = preflight.storageHost(node, Optional.empty());
-      spaces.put(node, SpaceAllocator.of(host, target, context.record().volumes()));
-      minors.addAll(host.minors());
-      host.ports().forEach(port -> portUsers.putIfAbsent(port, "on " + node));
+      use(host, SpaceAllocator.of(host, target, context.record().volumes()));
     }
     context.record().volumes().forEach(this::reserve);
   }
 
+  /** Uses the volume groups of an existing volume. */
+  NewVolumes(JobContext context, Preflight preflight, ManagedVolume existing) throws Refusal {
+    this.context = context;
+    this.preflight = preflight;
+    this.link = Optional.empty();
+    for (ManagedVolume.Backing replica : existing.replicas()) {
+      HostInventory host = preflight.host(replica.node());
+      use(host, SpaceAllocator.existing(host, replica.volumeGroup()));
+    }
+    context.record().volumes().forEach(this::reserve);
+  }
+
+  private void use(HostInventory host, SpaceAllocator space) {
+    spaces.put(host.node(), space);
+    minors.addAll(host.minors());
+    host.ports().forEach(port -> portUsers.putIfAbsent(port, "on " + host.node()));
+  }
+
   private void reserve(ManagedVolume volume) {
-    minors.add(volume.minor());
+    volume.disks().forEach(disk -> minors.add(disk.minor()));
     portUsers.put(volume.port(), "by the volume " + volume.name());
   }
 
@@ -99,10 +116,50 @@ final class NewVolumes {
       Optional<Integer> wantedPort)
       throws Refusal {
     requireName(name);
+    return newVolume(name, bytes, fileSystem, wantedPort);
+  }
+
+  /** The temporary volume that becomes a disk of {@code owner}. */
+  ManagedVolume allocateDisk(ManagedVolume owner, int number, long bytes) throws Refusal {
+    ResourceId name = owner.diskName(number);
+    if (context.record().volume(name).isPresent()) {
+      throw JobPlanner.notReady(
+          "an earlier job has left the incomplete volume '" + name + "'",
+          Fix.hactl("volume", "remove", name));
+    }
+    ManagedVolume disk = newVolume(name, bytes, Optional.empty(), Optional.empty());
+    for (ManagedVolume.Backing replica : owner.replicas()) {
+      disk = disk.with(disk.on(replica.node()).orElseThrow().withAddress(replica.address()));
+    }
+    return disk;
+  }
+
+  /** Takes the space that a disk still needs to reach this size. */
+  ManagedVolume grow(ManagedVolume disk, long bytes) throws Refusal {
+    long backingBytes = Math.max(disk.backingBytes(), backingBytes(bytes));
+    for (ManagedVolume.Backing replica : disk.replicas()) {
+      SpaceAllocator space = Objects.requireNonNull(spaces.get(replica.node()));
+      long current = space.sizeOf(replica.logicalVolume()).orElse(disk.backingBytes());
+      long reserved = space.sizeOf(replica.newSpace().logicalVolume()).orElse(0L);
+      space.take(Math.max(0, backingBytes - current - reserved));
+    }
+    return disk.withSize(bytes, backingBytes);
+  }
+
+  private long backingBytes(long usable) {
+    return SpaceAllocator.backingBytes(
+        usable,
+        spaces.values().stream().mapToLong(SpaceAllocator::extentBytes).max().orElseThrow());
+  }
+
+  private ManagedVolume newVolume(
+      ResourceId name,
+      long bytes,
+      Optional<VolumeFileSystem> fileSystem,
+      Optional<Integer> wantedPort)
+      throws Refusal {
     requireSize(bytes, fileSystem);
-    long extent =
-        spaces.values().stream().mapToLong(SpaceAllocator::extentBytes).max().orElseThrow();
-    long backingBytes = SpaceAllocator.backingBytes(bytes, extent);
+    long backingBytes = backingBytes(bytes);
     List<ManagedVolume.Backing> replicas = new ArrayList<>();
     for (Map.Entry<NodeName, SpaceAllocator> space : spaces.entrySet()) {
       HostInventory host = preflight.storageHost(space.getKey(), fileSystem);
@@ -112,7 +169,7 @@ final class NewVolumes {
       if (fileSystem.isPresent()) {
         requireMountPoint(fileSystem.get().directory(), host);
       }
-      replicas.add(space.getValue().allocate(name, backingBytes, address(host, target)));
+      replicas.add(space.getValue().allocate(name, backingBytes, address(host, link)));
     }
     Set<String> former = VolumeOwnership.formerDevices(context.record());
     int minor =
@@ -205,9 +262,9 @@ final class NewVolumes {
     return port;
   }
 
-  private static String address(HostInventory host, StorageTarget target) throws Refusal {
+  private static String address(HostInventory host, Optional<Integer> wanted) throws Refusal {
     int links = host.addresses().size();
-    int link = target.link().orElse(links - 1);
+    int link = wanted.orElse(links - 1);
     if (link < 0 || link >= links) {
       throw Preflight.invalid(
           host.node() + " has no link " + link, "links are numbered from 0 to " + (links - 1));

@@ -119,6 +119,12 @@ record Preflight(JobContext context, JobSubmission submission) {
 
   /** The cluster could not stop an open device, and would fence its node. */
   void requireClosed(ManagedVolume volume, NodeName node) throws Refusal {
+    for (ManagedVolume disk : volume.disks()) {
+      requireDiskClosed(disk, node);
+    }
+  }
+
+  private void requireDiskClosed(ManagedVolume volume, NodeName node) throws Refusal {
     // The cluster unmounts its own mount, but would have to kill the processes that use it.
     boolean ownMount =
         context.state().apply(volume.mountResource(), node) == ResourceStatus.State.STARTED;

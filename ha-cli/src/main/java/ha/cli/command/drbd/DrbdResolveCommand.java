@@ -112,9 +112,9 @@ public final class DrbdResolveCommand implements Callable<Integer> {
         status.overrides().stream()
             .filter(fact -> fact.override().key().equals(ReplicaBehind.key(resource, keep)))
             .findFirst();
-    boolean inconsistent = own.disk().equals("Inconsistent");
+    boolean inconsistent = own.anyDiskIs("Inconsistent");
     boolean outdated = own.isOutdated() || inconsistent;
-    if (own.disk().equals("Diskless")) {
+    if (own.anyDiskIs("Diskless")) {
       throw refused(
           "the disk of " + resource + " on " + keep + " has failed, so its data cannot be kept",
           "keep the data of the other node, or repair the disk and reboot " + keep);
@@ -135,6 +135,9 @@ public final class DrbdResolveCommand implements Callable<Integer> {
         loss.add(
             "A resynchronization was interrupted, so the volume is a mix of old and new blocks. Its"
                 + " file systems may be damaged beyond repair.");
+      }
+      if (own.isOutdated() && own.anyDiskIs("UpToDate")) {
+        loss.add("Only some disks of this replica are outdated, so they may not match each other.");
       }
       loss.add("To lose nothing, bring the other node and its disk back instead.");
       runner.confirm(loss, "Continue with the data on " + keep + "?");

@@ -46,6 +46,7 @@ record DiskResources(Definitions definitions, List<ManagedVolume> volumes) {
             Stream.concat(
                 volumes.stream()
                     .filter(volume -> volume.name().value().equals(name))
+                    .flatMap(volume -> volume.disks().stream())
                     .map(ManagedVolume::device),
                 Stream.of("/dev/drbd/by-res/" + name, "/dev/drbd/by-res/" + name + "/0")))
         .anyMatch(device -> real(device).equals(path));

@@ -15,6 +15,7 @@ import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Sizes;
 import ha.model.job.Job;
+import ha.model.job.JobAction;
 import ha.model.job.JobPlan.JobKind;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
@@ -64,11 +65,14 @@ final class VolumeView {
       Optional<Replica.Resync> resync =
           replicas.stream().flatMap(replica -> replica.resync().stream()).findFirst();
       Optional<Replica> diskless =
-          replicas.stream().filter(replica -> replica.disk().equals("Diskless")).findFirst();
+          replicas.stream().filter(replica -> replica.anyDiskIs("Diskless")).findFirst();
       if (managed.filter(volume -> !volume.complete()).isPresent()) {
         boolean creating =
             job.filter(running ->
-                    running.plan().kind() == JobKind.CREATE || running.plan().vm().isPresent())
+                    running.plan().kind() == JobKind.CREATE
+                        || running.plan().vm().isPresent()
+                        || running.plan().steps().stream()
+                            .anyMatch(step -> step.action() == JobAction.UNCONFIGURE))
                 .isPresent();
         return Line.of(Tone.WARNING, creating ? "being created" : "incomplete");
       } else if (replicas.isEmpty()) {
@@ -133,8 +137,16 @@ final class VolumeView {
       Optional<ManagedVolume> managed = volume.managed();
       table.row(
           Line.of(Tone.STRONG, volume.name().value()),
-          Line.of(managed.map(known -> Sizes.rounded(known.bytes())).orElse("-")),
-          Line.of(managed.map(ManagedVolume::device).orElse("(manual)")),
+          Line.of(
+              managed
+                  .map(known ->
+                      Sizes.rounded(known.disks().stream().mapToLong(ManagedVolume::bytes).sum()))
+                  .orElse("-")),
+          Line.of(
+              managed
+                  .map(known ->
+                      Phrases.list(known.disks().stream().map(ManagedVolume::device).toList()))
+                  .orElse("(manual)")),
           Line.of(managed.flatMap(ManagedVolume::fileSystem).map(VolumeView::mount).orElse("-")),
           Line.of(volume.primary()),
           volume
@@ -192,6 +204,16 @@ final class VolumeView {
   }
 
   static Page layout(Page page, ManagedVolume volume) {
+    for (int number : volume.numbers()) {
+      if (!volume.extraDisks().isEmpty()) {
+        page.detail("disk", Line.of(Tone.STRONG, Integer.toString(number)));
+      }
+      diskLayout(page, volume.disk(number));
+    }
+    return page;
+  }
+
+  private static void diskLayout(Page page, ManagedVolume volume) {
     page.detail("size", Line.of(Sizes.rounded(volume.bytes())))
         .detail("device", Line.of(volume.device()));
     volume.fileSystem().ifPresent(fileSystem -> page.detail("mount", Line.of(mount(fileSystem))));
@@ -209,7 +231,6 @@ final class VolumeView {
                   + " port "
                   + volume.port()));
     }
-    return page;
   }
 
   private static String mount(VolumeFileSystem fileSystem) {

@@ -1,0 +1,244 @@
+package ha.storage.plan;
+
+import ha.api.Refusal;
+import ha.api.Replica;
+import ha.api.ResourceStatus;
+import ha.api.job.VolumeRequest.StorageTarget;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Sizes;
+import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
+import ha.model.job.JobStep;
+import ha.model.message.Fix;
+import ha.model.vm.DiskImage;
+import ha.model.vm.HypervisorType;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.VerifyState;
+import ha.storage.job.JobContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Plans the changes that one job makes to the disks of one volume. Each method returns the volume
+ * as it will be, which is the argument for the next call.
+ *
+ * <p>A new disk is zeroed and filled as a temporary volume. It joins the DRBD resource only when
+ * its replicas are equal, so the other disks can fail over at any time.
+ */
+final class DiskChanges {
+  private final JobContext context;
+  private final Preflight preflight;
+  private final List<ManagedVolume> reserved = new ArrayList<>();
+  private final List<ManagedVolume> temporary = new ArrayList<>();
+  private final List<JobStep> preparation = new ArrayList<>();
+  private final List<JobStep> rollback = new ArrayList<>();
+  private final List<JobStep> completion = new ArrayList<>();
+  private Optional<NewVolumes> allocator = Optional.empty();
+  private Optional<ManagedVolume> result = Optional.empty();
+
+  /** {@code number} is an unused DRBD volume number. */
+  record NewDisk(int number, long bytes, Optional<DiskImage> image) {}
+
+  DiskChanges(JobContext context, Preflight preflight) {
+    this.context = context;
+    this.preflight = preflight;
+  }
+
+  /** The first disk has the number 0. The caller's job must record the volume as complete. */
+  ManagedVolume create(
+      ResourceId name,
+      StorageTarget target,
+      List<NewDisk> disks,
+      UnaryOperator<ManagedVolume> finish)
+      throws Refusal {
+    allocator = Optional.of(new NewVolumes(context, preflight, target));
+    NewDisk first = disks.getFirst();
+    ManagedVolume volume =
+        finish.apply(
+            prepared(
+                allocator.get().allocate(name, first.bytes(), Optional.empty(), Optional.empty())));
+    reserved.add(volume);
+    include(JobPlans.newDisk(volume, first.image()));
+    return withNewDisks(volume, disks.subList(1, disks.size()), JobAction.WRITE_CONFIGURATION);
+  }
+
+  /** Call this at most once. Afterward, the new devices have the role of the other disks. */
+  ManagedVolume add(ManagedVolume volume, List<NewDisk> disks) throws Refusal {
+    if (disks.isEmpty()) {
+      return volume;
+    }
+    requireInSyncOrStopped(volume);
+    return withNewDisks(volume, disks, JobAction.JOIN_DISKS);
+  }
+
+  private ManagedVolume withNewDisks(ManagedVolume volume, List<NewDisk> disks, JobAction last)
+      throws Refusal {
+    ManagedVolume next = volume;
+    for (NewDisk wanted : disks) {
+      if (next.numbers().contains(wanted.number())) {
+        throw new IllegalArgumentException(volume.name() + " already has disk " + wanted.number());
+      }
+      ManagedVolume disk =
+          prepared(allocator(volume).allocateDisk(volume, wanted.number(), wanted.bytes()))
+              .with(VerifyState.NONE);
+      reserved.add(disk);
+      temporary.add(disk);
+      include(JobPlans.newDisk(disk, wanted.image()));
+      completion.add(recording(volume, wanted.number()));
+      next = next.withDisk(wanted.number(), disk);
+    }
+    completion.add(new JobStep(last, volume.name(), volume.nodes()));
+    return planned(next);
+  }
+
+  ManagedVolume grow(ManagedVolume volume, int number, long bytes, boolean libvirt) throws Refusal {
+    ManagedVolume next = grown(volume, number, bytes);
+    include(JobPlans.grow(next, number, JobAction.RECORD_DISK, libvirt, true));
+    return planned(next);
+  }
+
+  /** The whole job of {@code volume grow}, which grows disk 0. */
+  JobPlan growJob(ManagedVolume volume, long bytes) throws Refusal {
+    ManagedVolume next = grown(volume, 0, bytes);
+    boolean libvirt =
+        volume.fileSystem().isEmpty()
+            && context.definitions().primitives().stream()
+                .anyMatch(vm -> vm.agent().toString().equals(HypervisorType.LIBVIRT_AGENT));
+    return JobPlans.grow(next, libvirt, context.upgraded());
+  }
+
+  private ManagedVolume grown(ManagedVolume volume, int number, long bytes) throws Refusal {
+    ManagedVolume disk = volume.disk(number);
+    if (bytes < disk.bytes()) {
+      throw Preflight.invalid(
+          (number == 0 ? "" : "disk " + number + " of ")
+              + "the volume '"
+              + volume.name()
+              + "' has "
+              + Sizes.rounded(disk.bytes())
+              + " and cannot shrink to "
+              + Sizes.rounded(bytes),
+          "give the new total size, or put a plus sign before the size to add space");
+    }
+    NewVolumes.requireSize(bytes, Optional.empty());
+    requireInSync(volume);
+    long promoted =
+        context.states(volume.name()).stream()
+            .filter(ResourceStatus.State.PROMOTED::equals)
+            .count();
+    if (promoted < (volume.hasClusterFileSystem() ? 2 : 1)) {
+      throw JobPlanner.notReady(
+          "the volume '" + volume.name() + "' can grow only while it is promoted",
+          Fix.hactl("explain", volume.name()));
+    }
+    SectorSizes sizes = new SectorSizes(preflight);
+    for (ManagedVolume.Backing replica : disk.replicas()) {
+      sizes.addGrowing(replica);
+    }
+    return volume.withDisk(number, allocator(volume).grow(disk, bytes));
+  }
+
+  /** Deletes the data of a disk (S14). The job must not also add a disk. */
+  ManagedVolume delete(ManagedVolume volume, int number) throws Refusal {
+    if (number == 0) {
+      throw Preflight.invalid(
+          "the first disk of '" + volume.name() + "' can be deleted only with the whole volume",
+          "detach the disk and keep its data, or remove the VM");
+    }
+    requireInSyncOrStopped(volume);
+    ManagedVolume disk = volume.disk(number);
+    temporary.add(disk);
+    for (JobAction action :
+        List.of(JobAction.DEMOTE_DISK, JobAction.UNLIST_DISK, JobAction.STOP_DISK)) {
+      completion.add(new JobStep(action, volume.name(), volume.nodes()).onDisk(number));
+    }
+    completion.add(recording(volume, number));
+    completion.add(new JobStep(JobAction.DELETE, disk.name(), disk.nodes()));
+    completion.add(new JobStep(JobAction.FORGET, disk.name(), List.of()));
+    return planned(volume.keepingDisks(other -> other != number));
+  }
+
+  /** The volumes to record when the job is accepted. */
+  List<ManagedVolume> reserved() {
+    return List.copyOf(reserved);
+  }
+
+  /** For {@link JobPlan#volumes}. */
+  List<ManagedVolume> volumes() {
+    return Stream.concat(result.stream(), temporary.stream()).toList();
+  }
+
+  /** The steps that {@link #rollback} can undo. */
+  List<JobStep> preparation() {
+    return List.copyOf(preparation);
+  }
+
+  List<JobStep> rollback() {
+    return List.copyOf(rollback);
+  }
+
+  /** The steps after the point of no return. */
+  List<JobStep> completion() {
+    return List.copyOf(completion);
+  }
+
+  /** Checks the disks of a new volume, and schedules its verification. */
+  ManagedVolume prepared(ManagedVolume volume) throws Refusal {
+    SectorSizes sizes = new SectorSizes(preflight);
+    for (ManagedVolume.Backing replica : volume.replicas()) {
+      sizes.addNew(replica);
+    }
+    return volume.with(VerifyState.monthly(context.at()));
+  }
+
+  void requireInSync(ManagedVolume volume) throws Refusal {
+    requireNodes(volume);
+    if (volume.nodes().stream()
+        .anyMatch(
+            node -> context.replica(volume.name(), node).filter(Replica::isInSync).isEmpty())) {
+      throw JobPlanner.notReady(
+          "the replicas of '" + volume.name() + "' are not both running, connected and up to date",
+          Fix.hactl("volume", "show", volume.name()));
+    }
+  }
+
+  private void requireInSyncOrStopped(ManagedVolume volume) throws Refusal {
+    if (context.states(volume.name()).stream().allMatch(ResourceStatus.State.STOPPED::equals)) {
+      requireNodes(volume);
+    } else {
+      requireInSync(volume);
+    }
+  }
+
+  private void requireNodes(ManagedVolume volume) throws Refusal {
+    for (NodeName node : volume.nodes()) {
+      preflight.host(node);
+    }
+  }
+
+  private NewVolumes allocator(ManagedVolume volume) throws Refusal {
+    if (allocator.isEmpty()) {
+      allocator = Optional.of(new NewVolumes(context, preflight, volume));
+    }
+    return allocator.get();
+  }
+
+  private static JobStep recording(ManagedVolume volume, int number) {
+    return new JobStep(JobAction.RECORD_DISK, volume.name(), List.of()).onDisk(number);
+  }
+
+  private void include(JobPlans part) {
+    preparation.addAll(part.steps.subList(0, part.pointOfNoReturn));
+    completion.addAll(part.steps.subList(part.pointOfNoReturn, part.steps.size()));
+    rollback.addAll(0, part.rollback);
+  }
+
+  private ManagedVolume planned(ManagedVolume volume) {
+    result = Optional.of(volume);
+    return volume;
+  }
+}
