@@ -97,7 +97,13 @@ final class Recurring {
   }
 
   private static boolean alike(AgentResult one, AgentResult other) {
-    return one.getClass() == other.getClass() && OcfCodes.exitCode(one) == OcfCodes.exitCode(other);
+    // The status quotes the reason of a degraded result, so that reason must stay current.
+    boolean degraded =
+        (one instanceof Ok ok && ok.degraded())
+            || (one instanceof Promoted promoted && promoted.degraded());
+    return one.getClass() == other.getClass()
+        && OcfCodes.exitCode(one) == OcfCodes.exitCode(other)
+        && (!degraded || one.reason().equals(other.reason()));
   }
 
   /**

@@ -115,6 +115,17 @@ class ExecutorMachineTest {
     assertThat(executor.news()).containsExactly("40.0 stop a", "41.0 stop a: Ok");
   }
 
+  @Test
+  void aDegradedMonitorReportsEachNewReasonOnce() {
+    executor.answer("monitor a", new AgentResult.Ok(true, "I/O is suspended"));
+    executor.order("monitor a", TEN, 0);
+    executor.pass(Duration.ofSeconds(30));
+    executor.news();
+    executor.answer("monitor a", new AgentResult.Ok(true, "not connected"));
+    executor.pass(Duration.ofSeconds(30));
+    assertThat(executor.news()).filteredOn(line -> line.endsWith(": Ok")).hasSize(1);
+  }
+
   /** One that is allowed is asked again at once; the second is told as what it is. */
   @Test
   void aTimeoutInARowIsExcusedOnlySoOften() {

@@ -28,16 +28,12 @@ public interface ServiceProblems {
     }
   }
 
-  /**
-   * A resource runs, but its agent reports it as degraded.
-   *
-   * @param cause as first reported; the agent may have another one by now
-   */
+  /** A resource runs, but its agent reports it as degraded. */
   record ResourceDegraded(ResourceId resource, NodeName node, String agent, String cause)
       implements ProblemKind {
     @Override
     public String text() {
-      return "%s is degraded on %s; the agent first reported: %s".formatted(resource, node, cause);
+      return "%s is degraded on %s: %s".formatted(resource, node, cause);
     }
 
     @Override
