@@ -2,6 +2,7 @@ package ha.api;
 
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.Sizes;
 import ha.model.message.Fix;
 import ha.model.message.ProblemKind;
 import java.util.List;
@@ -156,6 +157,28 @@ public interface ReplicaProblems {
     @Override
     public boolean needsAction() {
       return true;
+    }
+  }
+
+  /** The last verification found blocks that differ. */
+  record VolumeReplicasDiffer(ResourceId volume, long bytes) implements ProblemKind {
+    @Override
+    public String text() {
+      return "the replicas of "
+          + volume
+          + " differed by "
+          + Sizes.rounded(bytes)
+          + " at the last verification; this can be harmless, as in swap space, or can be damaged"
+          + " data";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          Fix.advice(
+              "to choose the replica to keep, see \"Repair differing replicas\" in"
+                  + " docs/VOLUMES.md"),
+          Fix.hactl("volume", "repair", volume));
     }
   }
 }

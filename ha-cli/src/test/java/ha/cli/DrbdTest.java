@@ -14,6 +14,8 @@ import ha.api.NodeAttributes;
 import ha.api.NodeStatus;
 import ha.api.Order;
 import ha.api.Replica;
+import ha.api.ReplicaProblems;
+import ha.api.StatusProblem;
 import ha.api.job.JobMessages.JobList;
 import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.model.NodeName;
@@ -21,6 +23,7 @@ import ha.model.ResourceId;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
+import ha.model.plan.Problem;
 import ha.model.snapshot.Standing;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,6 +70,11 @@ class DrbdTest extends CommandTest {
   }
 
   static ClusterStatus with(Standing standing, OperatorOverride... overrides) {
+    return with(standing, Samples.healthy().problems(), overrides);
+  }
+
+  private static ClusterStatus with(
+      Standing standing, List<StatusProblem> problems, OperatorOverride... overrides) {
     ClusterStatus s = Samples.healthy();
     List<OverrideFact> active = new ArrayList<>();
     for (OperatorOverride o : overrides) {
@@ -89,7 +97,7 @@ class DrbdTest extends CommandTest {
         s.witnesses(),
         s.resources(),
         active,
-        s.problems(),
+        problems,
         Optional.empty());
   }
 
@@ -121,6 +129,21 @@ class DrbdTest extends CommandTest {
 
     Golden.check("drbd-in-sync", run.out());
     assertThat(run.code()).isEqualTo(ExitCode.OK);
+  }
+
+  @Test
+  void statusShowsTheDifferencesOfTheLastVerification() throws Exception {
+    inSync();
+    ResourceId disk = new ResourceId("disk");
+    var differ = new ReplicaProblems.VolumeReplicasDiffer(disk, 4096);
+    clusterIs(
+        with(
+            Standing.MEMBER,
+            List.of(
+                StatusProblem.of(
+                    Problem.Severity.WARNING, Optional.of(disk), Optional.empty(), differ))));
+
+    assertThat(run().hactl("drbd", "status").out()).contains("differed by 4 KiB");
   }
 
   @Test

@@ -70,7 +70,7 @@ final class BackingDisks {
 
     if (statistics.isPresent()) {
       disk.stalls.sample(statistics.get(), call.clock().now());
-      if (mayRepair && ManagedDrbdFile.isManaged(read(ManagedDrbdFile.path(state.resource())))) {
+      if (mayRepair && isManaged(state.resource())) {
         boolean outdated = cluster.outdatedReplicas(call.resource()).containsKey(call.node());
         disk.fault =
             disk.lastCopy.recover(
@@ -89,7 +89,6 @@ final class BackingDisks {
             .or(() ->
                 disk.fault.map(fault -> new DiskReport(" fault=" + fault, fault.problem, busy)))
             .orElse(new DiskReport("", "", busy));
-    // The cluster records only the first reason of a degraded result.
     if (!report.problem().isEmpty() && !report.problem().equals(disk.logged)) {
       LOG.warn("{}: {}", state.resource(), report.problem());
     }
@@ -118,6 +117,20 @@ final class BackingDisks {
         "drbdsetup does not respond, so the replication state is unknown; a disk of this node may"
             + " hang";
     return role.group(1).equals("Primary") ? new Promoted(true, reason) : new Ok(true, reason);
+  }
+
+  /** Adds advice if a managed replica could not be brought up. */
+  AgentResult withAdvice(AgentCall call, String resource, AgentResult result) {
+    return result instanceof AgentResult.Failed failed && isManaged(resource)
+        ? new AgentResult.Failed(
+            failed.kind(),
+            "%s; if the disk is missing or damaged, run: hactl volume replace-disk %s --node %s"
+                .formatted(failed.reason(), resource, call.node()))
+        : result;
+  }
+
+  private boolean isManaged(String resource) {
+    return ManagedDrbdFile.isManaged(read(ManagedDrbdFile.path(resource)));
   }
 
   /** Call this when the replica is stopped. */

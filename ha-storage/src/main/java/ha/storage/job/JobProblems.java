@@ -1,9 +1,9 @@
 package ha.storage.job;
 
+import ha.api.ReplicaProblems.VolumeReplicasDiffer;
 import ha.api.StatusProblem;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.Sizes;
 import ha.model.job.Job;
 import ha.model.ledger.ClusterRecord;
 import ha.model.message.Fix;
@@ -81,27 +81,6 @@ public interface JobProblems {
     @Override
     public List<Fix> fixes() {
       return List.of(Fix.hactl("volume", "remove", volume));
-    }
-  }
-
-  record VolumeReplicasDiffer(ResourceId volume, long bytes) implements ProblemKind {
-    @Override
-    public String text() {
-      return "the replicas of "
-          + volume
-          + " differed by "
-          + Sizes.rounded(bytes)
-          + " at the last verification; this can be harmless, as in swap space, or can be damaged"
-          + " data";
-    }
-
-    @Override
-    public List<Fix> fixes() {
-      return List.of(
-          Fix.advice(
-              "to choose the replica to keep, see \"Repair differing replicas\" in"
-                  + " docs/VOLUMES.md"),
-          Fix.hactl("volume", "repair", volume));
     }
   }
 }

@@ -130,6 +130,14 @@ public record DrbdStatusCommand(Context context) implements Callable<Integer> {
         problem(page, new ReplicaProblems.DiskNotResponding(id, side.node()));
       }
     }
+    status.problems().stream()
+        .filter(problem ->
+            problem.is(ReplicaProblems.VolumeReplicasDiffer.class)
+                && problem.resource().equals(Optional.of(id)))
+        .forEach(problem -> {
+          page.add(Line.of(Tone.WARNING, "  ▲ "), problem.text());
+          page.add(Line.of("    do: "), Line.of(Tone.COMMAND, problem.remedy()));
+        });
     var blocked = ReplicaProblems.AllReplicasMarked.of(id, sides).filter(_ -> split.isEmpty());
     blocked.ifPresent(kind -> problem(page, kind));
     if (blocked.isEmpty() && sides.size() == 1 && sides.getFirst().isOutdated()) {
