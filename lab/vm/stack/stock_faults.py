@@ -170,6 +170,23 @@ def disk_returns(run: Run) -> None:
     recover(run)
 
 
+def disk_moves(run: Run) -> None:
+    """An idle replica moves to another disk, and its host loses power. The replica keeps its data."""
+    lab = run.lab
+    other, node = vm_faults.prepare(run)
+    # A running guest would flush the new disk.
+    lab.hactl(other, f"stop {VM} --yes --timeout 10min", PATIENCE)
+    run.act(f"the replica on {node.name} moves")
+    options = f"--node {node.name} --disk /dev/{DISKS[1]} --confirm {VOLUME} --yes --no-wait"
+    lab.hactl(other, f"volume replace-disk {VOLUME} {options}")
+    has_moved = f"dmsetup deps -o devname {BACKING_DEVICE} | grep -q '^1 .*({DISKS[1]})'"
+    node.must(f"until {has_moved}; do sleep 0.1; done; sync /dev/{DISKS[0]}", PATIENCE)
+    run.act(f"LVM has switched to the new disk, and {node.name} loses its power")
+    node.lose_power()
+    lab.wait(f"{VM} is started", lambda: lab.ask(other, f"start {VM} --yes --no-wait")[0] == 0, PATIENCE, pause=5)
+    recover(run)
+
+
 def lose_all_power(run: Run, first: StockMachine) -> None:
     """One host returns before the other one."""
     run.lab.together(StockMachine.lose_power)
@@ -206,5 +223,5 @@ def random_faults(run: RandomRun) -> None:
         recover(run)
 
 
-for action in (boot, repair, disk_model, disk_hangs, cable_cut, both_crash, disk_returns, random_faults):
+for action in (boot, repair, disk_model, disk_hangs, cable_cut, both_crash, disk_returns, random_faults, disk_moves):
     scenario(action.__name__.replace("_", "-"), hosts=STOCK)(action)

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ final class EmulatedHost implements StorageHost, AutoCloseable {
   private static final String EXIT = "\n#EXIT ";
 
   final NodeName name;
+  final List<String> commands = new CopyOnWriteArrayList<>();
   private final int number;
   private final Path directory;
   private final int linkPort;
@@ -155,6 +157,7 @@ final class EmulatedHost implements StorageHost, AutoCloseable {
 
   @Override
   public CommandOutcome run(Command command, Duration timeout) {
+    commands.add(String.join(" ", command.arguments()));
     String line =
         command.arguments().stream().map(EmulatedHost::quoted).collect(Collectors.joining(" "));
     return shell(line + (command.errorsToo() ? " 2>&1" : " 2>/dev/null"), timeout);

@@ -283,6 +283,11 @@ final class RealDrbdTest {
     assertThat(assertDone().result().differentBytes()).contains(0L);
     assertThat(host(BOB).must("lvm pvs --noheadings -o pv_name")).isEqualTo("/dev/vdc");
     assertThat(host(BOB).must("dmesg")).doesNotContain("disk(");
+    // These disks keep their write caches at a power loss. The lab scenario "disk-moves" has
+    // others.
+    assertThat(String.join("\n", host(BOB).commands))
+        .containsSubsequence(
+            "--atomic", "sync /dev/vdc", "--interval=1", "sync /dev/vdc", "vgreduce");
 
     host(BOB).changeAddress("192.168.9.12");
     host(BOB).must("drbdadm detach web");

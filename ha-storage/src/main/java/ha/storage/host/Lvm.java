@@ -21,9 +21,10 @@ record Lvm(StorageTools tools) {
   private static final String UNUSED_TAG = "ha.unused";
 
   /** Opening a DRBD device would block while its I/O is suspended, and would show a guest's LVM. */
-  private static final String FILTER = "filter = [\"r|^/dev/drbd|\"]";
+  static final String FILTER = "filter = [\"r|^/dev/drbd|\"]";
 
   private static final Pattern RANGE = Pattern.compile("(\\S+):([0-9]{1,12})-([0-9]{1,12})");
+  static final Duration REMAP_TIMEOUT = Duration.ofHours(1);
   private static final long ZERO_CHUNK_BYTES = 1L << 30;
 
   /** Consecutive extents of a logical volume on one disk. */
@@ -218,6 +219,7 @@ record Lvm(StorageTools tools) {
     if (requireOwn(volume, replica).isUnused()) {
       run("lvchange", "--deltag", UNUSED_TAG, name(replica));
     }
+    tools.run("sync", replica.path());
   }
 
   /**
@@ -248,13 +250,15 @@ record Lvm(StorageTools tools) {
         Stream.concat(
                 Stream.of("--size=" + volume.backingBytes() + "b", name(replica)), ranges.stream())
             .toArray(String[]::new));
+    tools.run("sync", replica.path());
   }
 
   /**
    * For a command that briefly suspends a logical volume. Killing it could leave the I/O blocked.
    */
   void remap(String command, String... arguments) throws IOException, InterruptedException {
-    tools.runToCompletion(Duration.ofHours(1), List.of(command(command, arguments)));
+    StorageTools.runToCompletion(
+        () -> tools.run(REMAP_TIMEOUT, List.of(command(command, arguments))));
   }
 
   /**
@@ -282,6 +286,17 @@ record Lvm(StorageTools tools) {
   /** LVM refuses this while the logical volume is open. */
   void remove(LvmRow logicalVolume) throws IOException, InterruptedException {
     run("lvremove", "--yes", logicalVolume.name());
+    flush(logicalVolume.text("vg_name"));
+  }
+
+  /** LVM leaves its metadata in the disks' write caches, so a power loss can undo a change. */
+  void flush(String volumeGroup) throws IOException, InterruptedException {
+    for (LvmRow disk : physicalVolumes()) {
+      // A missing disk has the name "[unknown]".
+      if (disk.text("vg_name").equals(volumeGroup) && disk.text("pv_name").startsWith("/")) {
+        tools.run("sync", disk.text("pv_name"));
+      }
+    }
   }
 
   private Optional<LvmRow> physicalVolume(ManagedVolume volume, ManagedVolume.Backing replica)
@@ -306,12 +321,13 @@ record Lvm(StorageTools tools) {
     return replica.volumeGroup() + "/" + replica.logicalVolume();
   }
 
-  private List<LvmRow> report(String command, String columns)
+  List<LvmRow> report(String command, String columns, String... more)
       throws IOException, InterruptedException {
+    Stream<String> format =
+        Stream.of("--reportformat=json", "--units=b", "--nosuffix", "--options=" + columns);
     String output =
         tools.query(
-            command(
-                command, "--reportformat=json", "--units=b", "--nosuffix", "--options=" + columns));
+            command(command, Stream.concat(format, Stream.of(more)).toArray(String[]::new)));
     return StorageTools.json(output, Report.class).report().stream()
         .flatMap(report -> report.values().stream())
         .flatMap(List::stream)

@@ -42,14 +42,13 @@ record StorageTools(StorageHost host) {
     output(Command.of(arguments, Tools.environment()), timeout);
   }
 
-  /** An interruption takes effect only after the tool has exited. */
-  void runToCompletion(Duration timeout, List<String> arguments)
-      throws IOException, InterruptedException {
+  /** An interruption takes effect only after the task has ended. */
+  static void runToCompletion(StorageTask task) throws IOException, InterruptedException {
     Optional<Exception> failure =
         CompletableFuture.<Optional<Exception>>supplyAsync(
                 () -> {
                   try {
-                    run(timeout, arguments);
+                    task.run();
                     return Optional.empty();
                   } catch (IOException | InterruptedException e) {
                     return Optional.of(e);

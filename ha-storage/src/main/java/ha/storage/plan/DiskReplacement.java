@@ -54,6 +54,11 @@ record DiskReplacement(
       Optional<ManagedVolume.Backing> moved = moved(volume, old, host);
       if (moved.isPresent()) {
         requireSameSectors(moved.get(), peer);
+        warnings.add(
+            "The old disk stays in use until all its volumes have moved. Do not unplug it while"
+                + " 'pvs' on "
+                + node
+                + " lists it.");
         return JobPlans.moveDisk(volume.with(moved.get()), moved.get());
       }
       warnings.add(

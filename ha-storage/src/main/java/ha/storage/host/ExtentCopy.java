@@ -1,0 +1,66 @@
+package ha.storage.host;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+
+/**
+ * A {@code pvmove} that survives a power loss. LVM switches to the copy without flushing it, and
+ * data that was durable would then exist only in the new disk's write cache. So one {@code pvmove}
+ * starts the copy and sleeps, and a second one makes the switch after a flush.
+ */
+record ExtentCopy(Lvm lvm, String volumeGroup) {
+  /** Must not be interrupted, because LVM briefly suspends the logical volume. */
+  void run(String logicalVolume, String extents, String target)
+      throws IOException, InterruptedException {
+    // "+" makes it sleep before its first check, and "--atomic" switches all segments together.
+    List<String> command =
+        List.of(
+            "lvm",
+            "pvmove",
+            "--config",
+            "devices { " + Lvm.FILTER + " } global { use_lvmpolld = 0 }",
+            "--atomic",
+            "--interval=+86400",
+            "--name",
+            logicalVolume,
+            extents,
+            target);
+    FutureTask<Boolean> sleeper =
+        new FutureTask<>(() -> {
+          lvm.tools().run(Lvm.REMAP_TIMEOUT, command);
+          return true;
+        });
+    Thread.ofPlatform().daemon().name("pvmove").start(sleeper);
+    StorageTools.await(() -> sleeper.isDone() || !mirrors().isEmpty());
+    if (sleeper.state() == Future.State.FAILED) {
+      throw new IOException(sleeper.exceptionNow().getMessage(), sleeper.exceptionNow());
+    }
+    try {
+      complete();
+    } finally {
+      sleeper.cancel(true);
+    }
+  }
+
+  /** Waits for the running copy, if there is one, and switches to it. */
+  void complete() throws IOException, InterruptedException {
+    if (!mirrors().isEmpty()) {
+      StorageTools.await(
+          Lvm.REMAP_TIMEOUT,
+          "pvmove has not completed; check it with 'lvs --all'",
+          () -> mirrors().stream().allMatch(row -> row.text("copy_percent").startsWith("100")));
+      lvm.flush(volumeGroup);
+      // With a source, pvmove would start a new move if the old one has just ended.
+      lvm.remap("pvmove", "--interval=1");
+    }
+    lvm.flush(volumeGroup);
+  }
+
+  private List<Lvm.LvmRow> mirrors() throws IOException, InterruptedException {
+    return lvm.report("lvs", "lv_name,copy_percent", "--all", volumeGroup).stream()
+        .filter(row -> row.text("lv_name").matches("\\[?pvmove[0-9]+]?"))
+        .toList();
+  }
+}
