@@ -185,6 +185,7 @@ def disk_moves(run: Run) -> None:
     node.lose_power()
     lab.wait(f"{VM} is started", lambda: lab.ask(other, f"start {VM} --yes --no-wait")[0] == 0, PATIENCE, pause=5)
     recover(run)
+    lab.wait("the old disk is released", lambda: DISKS[0] not in node.must("pvs"), PATIENCE, pause=3)
 
 
 def lose_all_power(run: Run, first: StockMachine) -> None:

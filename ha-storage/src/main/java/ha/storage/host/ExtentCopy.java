@@ -45,7 +45,7 @@ record ExtentCopy(Lvm lvm, String volumeGroup) {
   }
 
   /** Waits for the running copy, if there is one, and switches to it. */
-  void complete() throws IOException, InterruptedException {
+  private void complete() throws IOException, InterruptedException {
     if (!mirrors().isEmpty()) {
       StorageTools.await(
           Lvm.REMAP_TIMEOUT,
@@ -58,9 +58,23 @@ record ExtentCopy(Lvm lvm, String volumeGroup) {
     lvm.flush(volumeGroup);
   }
 
+  /** A crash right after the switch leaves an empty, virtual logical volume behind. */
+  void resumeAfterCrash() throws IOException, InterruptedException {
+    for (Lvm.LvmRow leftover : temporaryVolumes("v")) {
+      lvm.remove(leftover);
+    }
+    complete();
+  }
+
   private List<Lvm.LvmRow> mirrors() throws IOException, InterruptedException {
-    return lvm.report("lvs", "lv_name,copy_percent", "--all", volumeGroup).stream()
-        .filter(row -> row.text("lv_name").matches("\\[?pvmove[0-9]+]?"))
+    return temporaryVolumes("p");
+  }
+
+  /** LVM reserves these names. {@code type} is the first letter of the attributes. */
+  private List<Lvm.LvmRow> temporaryVolumes(String type) throws IOException, InterruptedException {
+    return lvm.report("lvs", "vg_name,lv_name,lv_attr,copy_percent", "--all", volumeGroup).stream()
+        .filter(row -> row.text("lv_name").matches("\\[?pvmove[0-9]+]?|pvmove[0-9]+_mimage_[01]"))
+        .filter(row -> row.text("lv_attr").startsWith(type))
         .toList();
   }
 }
