@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ final class EmulatedHost implements StorageHost, AutoCloseable {
   private static final String EXIT = "\n#EXIT ";
 
   final NodeName name;
+  final List<String> commands = new CopyOnWriteArrayList<>();
   private final int number;
   private final Path directory;
   private final int linkPort;
@@ -158,6 +160,7 @@ final class EmulatedHost implements StorageHost, AutoCloseable {
 
   @Override
   public CommandOutcome run(Command command, Duration timeout) {
+    commands.add(String.join(" ", command.arguments()));
     String line =
         command.arguments().stream().map(EmulatedHost::quoted).collect(Collectors.joining(" "));
     return shell(line + (command.errorsToo() ? " 2>&1" : " 2>/dev/null"), timeout);

@@ -116,7 +116,6 @@ final class BackingDisks {
             .or(() ->
                 disk.fault.map(fault -> new DiskReport(" fault=" + fault, fault.problem, busy)))
             .orElse(new DiskReport("", "", busy));
-    // The cluster records only the first reason of a degraded result.
     if (!report.problem().isEmpty() && !report.problem().equals(disk.logged)) {
       LOG.warn("{}: {}", state.resource(), report.problem());
     }
@@ -146,6 +145,16 @@ final class BackingDisks {
         "drbdsetup does not respond, so the replication state is unknown; a disk of this node may"
             + " hang";
     return primary ? new Promoted(true, reason) : new Ok(true, reason);
+  }
+
+  /** Adds advice if a managed replica could not be brought up. */
+  AgentResult withAdvice(AgentCall call, Drbd drbd, AgentResult result) {
+    return result instanceof AgentResult.Failed failed && drbd.isManaged()
+        ? new AgentResult.Failed(
+            failed.kind(),
+            "%s; if the disk is missing or damaged, run: hactl volume replace-disk %s --node %s"
+                .formatted(failed.reason(), drbd.name(), call.node()))
+        : result;
   }
 
   /** Call this when the replica is stopped. */
