@@ -4,6 +4,7 @@ import ha.model.FixedMap;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.OutdatedCause;
 import ha.model.snapshot.Standing;
 import java.time.Duration;
@@ -31,6 +32,11 @@ public interface ClusterView {
    */
   default Optional<MonoTime> shutdownDeadline() {
     return Optional.empty();
+  }
+
+  /** The local copy of the cluster state. Returns immediately. */
+  default ClusterRecord record() {
+    return ClusterRecord.EMPTY;
   }
 
   /** An attribute of this node in the local copy of the cluster state. Returns immediately. */

@@ -56,9 +56,21 @@ public sealed interface Order {
    * earlier order is lifted and no new one is kept.
    *
    * @param until ends by itself then (UTC)
+   * @param force true to power a VM off without a shutdown
+   * @param discardOverlay true to start a VM although its disk is older than an overlay
    */
-  record TargetRoleOrder(ResourceId resource, Role role, Optional<Instant> until, String reason)
-      implements Order {}
+  record TargetRoleOrder(
+      ResourceId resource,
+      Role role,
+      Optional<Instant> until,
+      String reason,
+      Optional<Boolean> force,
+      Optional<Boolean> discardOverlay)
+      implements Order {
+    public TargetRoleOrder(ResourceId resource, Role role, Optional<Instant> until, String reason) {
+      this(resource, role, until, reason, Optional.empty(), Optional.empty());
+    }
+  }
 
   /** Stops a resource, and what depends on it, and starts them again. */
   record RestartOrder(ResourceId resource, String reason) implements Order {}

@@ -38,6 +38,9 @@ final class ResourceWatches {
           case STOP, FORCE_STOP, NOTIFY, MIGRATE_TO, RELOAD, VALIDATE -> false;
         };
     ResourceId resource = call.resource();
+    if (result instanceof AgentResult.NotRunning && call.interval().isZero()) {
+      end(resource); // No stop follows a probe, and the next start needs a new watch.
+    }
     synchronized (this) {
       if (!active || !tells || closed || watches.containsKey(resource)) {
         return;

@@ -12,6 +12,8 @@ import ha.agents.libvirt.DomainStatus.Inactive;
 import ha.agents.libvirt.DomainStatus.OutOfTime;
 import ha.agents.libvirt.DomainStatus.Phase;
 import ha.agents.libvirt.DomainStatus.Unreachable;
+import ha.agents.libvirt.Virsh.MigrationMark;
+import ha.agents.vm.ResumePermit;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.List;
@@ -28,8 +30,11 @@ record DomainMonitor(
     ManagedDomain domain,
     QemuProcesses processes,
     HungGuests hangs,
+    ResumePermit permit,
     boolean expected,
     boolean startPending) {
+  static final String SLOW = "QEMU is running, but libvirt does not respond in time";
+
   private static final Duration POLL = Duration.ofMillis(100);
   private static final Duration MAX_STATE_CHANGE = Duration.ofSeconds(8);
 
@@ -37,6 +42,7 @@ record DomainMonitor(
     Virsh virsh = Virsh.local(call);
     MonoTime end = call.clock().now().plus(MAX_STATE_CHANGE);
     while (true) {
+      MonoTime asked = call.clock().now();
       DomainStatus status = virsh.status(domain, processes.probablyRuns(domain));
       Seen<List<ProcessView>> seen =
           status.is(Phase.RUNNING) && !call.interval().isZero()
@@ -45,10 +51,14 @@ record DomainMonitor(
       if (!(seen instanceof Seen.Known(List<ProcessView> qemu))) {
         return seen.problem();
       }
-      boolean inMigration =
-          status instanceof Active active
-              && (status.is(Phase.PAUSED) || status.is(Phase.CHANGING))
-              && virsh.isMarkedMigrating(active.uuid());
+      MigrationMark mark =
+          status instanceof Active active && (status.is(Phase.PAUSED) || status.is(Phase.CHANGING))
+              ? virsh.migrationMark(active.uuid())
+              : MigrationMark.NONE;
+      if (mark == MigrationMark.UNKNOWN) {
+        return expected ? new Ok(true, SLOW) : new AgentResult.Unknown(SLOW);
+      }
+      boolean inMigration = mark != MigrationMark.NONE;
       if (inMigration && !expected && !call.interval().isZero()) {
         return new NotRunning("the domain is migrating to this node");
       }
@@ -56,7 +66,8 @@ record DomainMonitor(
           inMigration
               || status.is(Phase.CHANGING)
               || (status instanceof Inactive && !qemu.isEmpty());
-      if (!changing || !call.clock().now().before(end) || !call.pause(POLL)) {
+      // One slow answer does not show that the state is stuck.
+      if (!changing || !asked.before(end) || !call.pause(POLL)) {
         return inMigration
             ? AgentResult.failed("an incomplete migration has left the domain paused")
             : result(status, qemu);
@@ -66,7 +77,9 @@ record DomainMonitor(
 
   private AgentResult result(DomainStatus status, List<ProcessView> qemu)
       throws InterruptedException {
-    if (!status.is(Phase.RUNNING)) {
+    if (status.is(Phase.RUNNING)) {
+      permit.grant(call);
+    } else {
       hangs.clear(call);
     }
     return switch (status) {
@@ -77,8 +90,8 @@ record DomainMonitor(
       case Inactive(Optional<String> clash) when clash.isPresent() && call.interval().isZero() ->
           new Failed(AgentResult.Kind.NOT_INSTALLED, nameClash(clash.get()));
       case Inactive _ -> AgentResult.NOT_RUNNING;
-      case Unreachable _ when !qemu.isEmpty() ->
-          new Ok(true, "QEMU is running, but " + status.describe());
+      case Unreachable silent when !qemu.isEmpty() ->
+          new Ok(true, silent.hung() ? SLOW : "QEMU is running, but " + status.describe());
       case Unreachable silent when silent.hung() && startPending ->
           new AgentResult.Unknown(status.describe());
       case Unreachable _ -> new NotRunning("the domain has no QEMU process");
@@ -99,7 +112,10 @@ record DomainMonitor(
               "the domain is paused because of a disk I/O error; fix the storage or free up space,"
                   + " and then run virsh resume "
                   + active.uuid());
-      case CHANGING -> AgentResult.failed(active.sentence() + ", and its state is not changing");
+      case CHANGING ->
+          expected && active.isMigrating()
+              ? new Ok(true, active.sentence())
+              : AgentResult.failed(active.sentence() + ", and its state is not changing");
       case CRASHED -> AgentResult.failed(active.sentence());
     };
   }

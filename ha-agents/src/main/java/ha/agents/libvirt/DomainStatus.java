@@ -28,6 +28,15 @@ sealed interface DomainStatus {
       };
     }
 
+    /** The guest has suspended itself to memory, so {@code virsh resume} does not apply. */
+    boolean isAsleep() {
+      return stateName(description).equals("pmsuspended");
+    }
+
+    boolean isMigrating() {
+      return description.equals("paused (migrating)");
+    }
+
     String sentence() {
       return "libvirt reports the domain as " + description;
     }

@@ -13,6 +13,8 @@ import ha.agents.libvirt.DomainStatus.OutOfTime;
 import ha.agents.libvirt.DomainStatus.Phase;
 import ha.agents.libvirt.DomainStatus.Unreachable;
 import ha.agents.vm.GuestShutdown;
+import ha.agents.vm.ResumePermit;
+import ha.model.Durations;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.List;
@@ -30,43 +32,105 @@ record DomainStop(
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
-  AgentResult gracefully(ClusterView cluster) throws InterruptedException {
-    return destroy(shutDown(cluster));
+  /** The last status, and the result of the stop if nothing is left of the domain afterward. */
+  private record ShutdownEnd(DomainStatus status, AgentResult result) {}
+
+  AgentResult gracefully(ClusterView cluster, ResumePermit permit) throws InterruptedException {
+    ShutdownEnd end = shutDown(cluster, permit);
+    boolean qemuRuns = qemuRuns();
+    return AgentResult.inOrder(
+        () -> destroy(end.status()), () -> qemuRuns ? end.result() : AgentResult.OK);
   }
 
-  /** Returns the last status, when the guest has shut down or must be destroyed. */
-  private DomainStatus shutDown(ClusterView cluster) throws InterruptedException {
-    Virsh virsh = Virsh.local(call);
-    Duration libvirtTimeout = call.share(6, MAX_WAIT);
-    MonoTime giveUp = now().plus(libvirtTimeout);
-    MonoTime nextPress = now();
+  /** Returns when the guest has shut down or must be destroyed. */
+  private ShutdownEnd shutDown(ClusterView cluster, ResumePermit permit)
+      throws InterruptedException {
+    MonoTime giveUp = now().plus(call.share(6, MAX_WAIT));
+    Optional<MonoTime> pressed = Optional.empty();
     Pause pause = new Pause();
-    while (true) {
-      boolean qemuRuns = !processes.of(domain).known().equals(Optional.of(List.of()));
-      DomainStatus status = virsh.status(domain, qemuRuns);
-      if (status instanceof Active active && active.phase() == Phase.RUNNING) {
-        giveUp = now().plus(libvirtTimeout);
-        if (!now().before(nextPress)) {
-          // A migration continues in libvirtd after its client has died.
-          virsh.run("domjobabort", active.uuid());
-          virsh.run("shutdown", active.uuid());
-          nextPress = now().plus(BUTTON_INTERVAL);
+    while (GuestShutdown.hasTimeLeft(call, cluster)) {
+      boolean qemuRuns = qemuRuns();
+      DomainStatus status = (qemuRuns ? virsh(cluster) : briefVirsh()).status(domain, qemuRuns);
+      boolean due = pressed.filter(at -> now().before(at.plus(BUTTON_INTERVAL))).isEmpty();
+      boolean unreachable =
+          qemuRuns && (status instanceof Unreachable || status instanceof OutOfTime);
+      boolean slow = unreachable && !(status instanceof Unreachable down && !down.hung());
+      if (status instanceof Active active && active.phase() != Phase.RUNNING) {
+        Optional<AgentResult> end = wake(active, pressed.isPresent(), virsh(cluster), permit);
+        if (end.isPresent()) {
+          return new ShutdownEnd(status, end.get());
         }
-      } else if (status instanceof Active
-          || status instanceof OutOfTime
-          || !(startPending || (status instanceof Unreachable && qemuRuns))) {
-        return status;
       }
-      if (!now().before(giveUp) || !GuestShutdown.hasTimeLeft(call, cluster)) {
-        return status;
+      if (status instanceof Active || slow) {
+        if (due) {
+          pressButton(status, cluster);
+          pressed = Optional.of(now());
+        }
+      } else if (unreachable) {
+        if (pressed.isEmpty() && !now().before(giveUp)) {
+          return new ShutdownEnd(status, GuestShutdown.unclean(status.describe()));
+        }
+      } else if (!startPending || !now().before(giveUp)) {
+        return new ShutdownEnd(status, AgentResult.OK);
       }
       pause.rest(call.remaining());
     }
+    return new ShutdownEnd(briefVirsh().status(domain), GuestShutdown.expired(call, cluster));
+  }
+
+  private void pressButton(DomainStatus status, ClusterView cluster) throws InterruptedException {
+    String id =
+        status instanceof Active active ? active.uuid() : domain.uuid().orElse(domain.name());
+    if (status instanceof Active) {
+      // A migration continues in libvirtd after its client has died.
+      virsh(cluster).run("domjobabort", id);
+    }
+    virsh(cluster).run("shutdown", id);
+  }
+
+  /** Resumes a paused guest. Returns the result of the stop if the guest cannot shut down. */
+  private Optional<AgentResult> wake(Active active, boolean again, Virsh virsh, ResumePermit permit)
+      throws InterruptedException {
+    boolean ioError = active.phase() == Phase.IO_ERROR;
+    if (active.phase() != Phase.PAUSED && !ioError) {
+      return Optional.of(AgentResult.OK);
+    }
+    return switch (virsh.migrationMark(active.uuid())) {
+      case RESUME, STAY_PAUSED -> Optional.of(AgentResult.OK);
+      case UNKNOWN -> Optional.empty();
+      case NONE -> {
+        if ((ioError && again) || !permit.allows(call)) {
+          yield Optional.of(
+              GuestShutdown.unclean(active.sentence() + ", and it cannot be resumed safely"));
+        }
+        virsh.run(active.isAsleep() ? "dompmwakeup" : "resume", active.uuid());
+        yield Optional.empty();
+      }
+    };
+  }
+
+  private boolean qemuRuns() {
+    return !processes.of(domain).known().equals(Optional.of(List.of()));
+  }
+
+  /** A slow libvirtd may use the guest's time, but not the time that is reserved for force. */
+  private Virsh virsh(ClusterView cluster) {
+    return Virsh.local(call)
+        .within(Durations.max(Duration.ofSeconds(1), GuestShutdown.timeLeft(call, cluster)));
+  }
+
+  /** For commands that a signal or a process scan can replace. */
+  private Virsh briefVirsh() {
+    return Virsh.local(call).within(call.share(8, Virsh.LOCAL_RESPONSE_TIMEOUT));
+  }
+
+  AgentResult destroy() throws InterruptedException {
+    return destroy(briefVirsh().status(domain));
   }
 
   /** Succeeds when no QEMU process is left and libvirt cannot start one. */
   AgentResult destroy(DomainStatus initial) throws InterruptedException {
-    Virsh virsh = Virsh.local(call);
+    Virsh virsh = briefVirsh();
     DomainStatus status = initial;
     MonoTime killAt = now().plus(call.share(16, MAX_WAIT.dividedBy(4)));
     Pause pause = new Pause();

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,13 +29,39 @@ final class DomainWatches {
   /** Older versions of virsh do not quote the name. */
   private static final Pattern EVENT = Pattern.compile(" for domain '?(.+?)'?: ");
 
-  private record WatchedDomain(String name, Set<Long> pids, Observer observer) {}
+  /** A signal to QEMU is reported as a host request. */
+  private static final String GUEST_SHUTDOWN = "Shutdown Finished after guest request";
+
+  private static final int POLLS_PER_FILE_CHECK = 10;
+
+  private record WatchedDomain(
+      String name,
+      Set<Long> pids,
+      Observer observer,
+      AtomicBoolean poweredOff,
+      BooleanSupplier modified) {}
 
   private final List<WatchedDomain> domains = new CopyOnWriteArrayList<>();
   private Watch shared = Watch.NONE;
 
-  synchronized Watch add(Virsh virsh, String name, List<ProcessView> qemu, Observer observer) {
-    WatchedDomain domain = new WatchedDomain(name, ConcurrentHashMap.newKeySet(), observer);
+  /** True if the guest has powered itself off since its watch began. */
+  boolean hasPoweredOff(String name) {
+    return domains.stream()
+        .anyMatch(domain -> domain.name().equals(name) && domain.poweredOff().get());
+  }
+
+  /**
+   * @param modified polled for changes that cause no event, such as an external snapshot
+   */
+  synchronized Watch add(
+      Virsh virsh,
+      String name,
+      List<ProcessView> qemu,
+      BooleanSupplier modified,
+      Observer observer) {
+    WatchedDomain domain =
+        new WatchedDomain(
+            name, ConcurrentHashMap.newKeySet(), observer, new AtomicBoolean(), modified);
     qemu.forEach(process -> domain.pids().add(process.pid()));
     if (domains.isEmpty()) {
       shared = start(virsh);
@@ -62,18 +90,25 @@ final class DomainWatches {
   private void onEvent(String line) {
     Matcher event = EVENT.matcher(line);
     if (event.find()) {
+      String change = line.substring(event.end()).strip();
       domains.stream()
           .filter(domain -> domain.name().equals(event.group(1)))
-          .forEach(domain -> domain.observer().changed());
+          .forEach(domain -> {
+            if (change.equals(GUEST_SHUTDOWN) || change.startsWith("Resumed")) {
+              domain.poweredOff().set(change.equals(GUEST_SHUTDOWN));
+            }
+            domain.observer().changed();
+          });
     }
   }
 
   private void pollProcesses() {
     try {
-      while (true) {
+      for (long round = 1; ; round++) {
         Pause.of(POLL);
         for (WatchedDomain domain : domains) {
-          if (domain.pids().removeIf(pid -> !Signals.exists(pid))) {
+          if (domain.pids().removeIf(pid -> !Signals.exists(pid))
+              || (round % POLLS_PER_FILE_CHECK == 0 && domain.modified().getAsBoolean())) {
             domain.observer().changed();
           }
         }

@@ -3,6 +3,7 @@ package ha.agents.libvirt;
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.Ok;
+import ha.agents.ToolRun;
 import ha.agents.command.ProcessView;
 import ha.model.Durations;
 import ha.model.MonoTime;
@@ -116,9 +117,8 @@ final class HungGuests {
 
   /** The channel is disconnected while the guest boots, and after its agent was stopped. */
   private static boolean isUnresponsive(Virsh virsh, String uuid) throws InterruptedException {
-    if (virsh
-        .read("qemu-agent-command", uuid, "--timeout=2", "{\"execute\":\"guest-ping\"}")
-        .isPresent()) {
+    // A virsh that is too slow to answer is no evidence against the guest.
+    if (!(virsh.pingGuestAgent(uuid) instanceof ToolRun.Answer.Exited ping) || ping.ok()) {
       return false;
     }
     try {

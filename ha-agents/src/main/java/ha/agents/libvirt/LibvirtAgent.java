@@ -21,8 +21,12 @@ import ha.agents.WrongParameter;
 import ha.agents.libvirt.DomainStatus.Active;
 import ha.agents.libvirt.DomainStatus.Inactive;
 import ha.agents.libvirt.DomainStatus.Phase;
+import ha.agents.libvirt.Virsh.MigrationMark;
+import ha.agents.vm.BootWait;
 import ha.agents.vm.MigrationWatch;
+import ha.agents.vm.ResumePermit;
 import ha.agents.vm.VmParameters;
+import ha.model.event.GuestEvents.GuestPoweredOff;
 import ha.model.system.PrivateFiles;
 import ha.model.system.TextFile;
 import java.io.IOException;
@@ -30,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +60,8 @@ public final class LibvirtAgent implements ResourceAgent {
   private final QemuProcesses processes;
   private final ClusterView cluster;
   private final HungGuests hangs;
+  private final ResumePermit permit;
+  private final ExternalChanges changes;
   private final Map<String, DomainWatches> watchesByUri = new ConcurrentHashMap<>();
 
   public LibvirtAgent(AgentSettings settings, Path system) {
@@ -63,6 +70,8 @@ public final class LibvirtAgent implements ResourceAgent {
     this.startPending = new ActiveMark(settings, "libvirt-starting");
     this.cluster = settings.cluster();
     this.processes = new QemuProcesses(system.resolve("proc"));
+    this.permit = new ResumePermit(settings);
+    this.changes = new ExternalChanges(settings, system);
     this.hangs = new HungGuests(new StorageStall(system));
   }
 
@@ -87,20 +96,56 @@ public final class LibvirtAgent implements ResourceAgent {
     domain.reportUtilization(call);
     boolean expected = rememberedDomain(call).isPresent();
     AgentResult result =
-        new DomainMonitor(call, domain, processes, hangs, expected, startPending.isSet(call)).run();
-    if (result instanceof Ok && domain.uuid().isPresent()) {
+        new DomainMonitor(
+                call, domain, processes, hangs, permit, expected, startPending.isSet(call))
+            .run();
+    if (result instanceof Ok ok && domain.uuid().isPresent()) {
       remember(call, domain);
+      return withExternalChanges(call, domain, ok);
+    }
+    if (result instanceof AgentResult.NotRunning && expected && !startPending.isSet(call)) {
+      if (call.interval().isZero()) {
+        forget(call); // No stop follows a probe.
+      } else if (watches(call).hasPoweredOff(domain.name())) {
+        return new AgentResult.NotRunning(GuestPoweredOff.EXIT_REASON);
+      }
     }
     return result;
+  }
+
+  private AgentResult withExternalChanges(AgentCall call, ManagedDomain domain, Ok result)
+      throws InterruptedException {
+    if (call.remaining().compareTo(call.timeout().dividedBy(2)) < 0) {
+      return result;
+    }
+    List<String> warnings = new ArrayList<>(changes.check(call, domain, currentXml(call)));
+    if (result.degraded()) {
+      warnings.addFirst(result.reason());
+    }
+    return new Ok(!warnings.isEmpty(), String.join("; ", warnings));
+  }
+
+  /** A file is read only if the domain has changed, because its file system may hang. */
+  private Optional<DomainXml> currentXml(AgentCall call) {
+    return call.parameter(VmParameters.CONFIG).isPresent() && changes.isAsStarted(call)
+        ? Optional.empty()
+        : xml(call).known();
   }
 
   @Override
   public Watch watch(AgentCall call, Observer observer) {
     ManagedDomain domain = domain(call);
-    Virsh virsh = Virsh.local(call);
-    return watchesByUri
-        .computeIfAbsent(virsh.uri(), _ -> new DomainWatches())
-        .add(virsh, domain.name(), processes.lastSeen(domain), observer);
+    return watches(call)
+        .add(
+            Virsh.local(call),
+            domain.name(),
+            processes.lastSeen(domain),
+            changes.modifications(domain),
+            observer);
+  }
+
+  private DomainWatches watches(AgentCall call) {
+    return watchesByUri.computeIfAbsent(Virsh.local(call).uri(), _ -> new DomainWatches());
   }
 
   @Override
@@ -116,10 +161,17 @@ public final class LibvirtAgent implements ResourceAgent {
       remember(call, domain);
       return AgentResult.OK;
     }
+    if (status instanceof DomainStatus.Unreachable slow && slow.hung()) {
+      return new AgentResult.Unknown("not started: " + status.describe());
+    }
     if (!(status instanceof Inactive(Optional<String> clash))) {
       return AgentResult.failed("not started: " + status.describe());
     }
-    Optional<String> problem = clash.map(DomainMonitor::nameClash).or(xml::uefiStorageProblem);
+    Optional<String> problem =
+        clash
+            .map(DomainMonitor::nameClash)
+            .or(xml::uefiStorageProblem)
+            .or(() -> changes.startProblem(call, domain, xml));
     if (problem.isPresent()) {
       return AgentResult.failed("not started: " + problem.get());
     }
@@ -141,24 +193,32 @@ public final class LibvirtAgent implements ResourceAgent {
     } catch (IOException e) {
       return AgentResult.failed("cannot write the domain's state files: " + e.getMessage());
     }
+    changes.starting(call, xml);
     Answer answer = Virsh.local(call).runUntil(call.deadline(), "create", file.toString());
     return AgentResult.inOrder(
         () -> answer instanceof Answer.Exited ? startPending.clear(call) : AgentResult.OK,
         () -> answer.result("virsh"),
         // The scan lets a later stop recognize this QEMU while it is exiting.
-        () -> processes.of(domain).problem());
+        () -> processes.of(domain).problem(),
+        () -> awaitBoot(call, domain.uuid().orElseThrow()));
+  }
+
+  private AgentResult awaitBoot(AgentCall call, String uuid) throws InterruptedException {
+    permit.grant(call);
+    Virsh virsh = Virsh.local(call).within(Virsh.LOCAL_RESPONSE_TIMEOUT);
+    return new BootWait(call, cluster).run(() -> virsh.pingGuestAgent(uuid).written().isPresent());
   }
 
   @Override
   public AgentResult stop(AgentCall call) throws InterruptedException {
     ManagedDomain domain = domain(call);
     DomainStop stop = new DomainStop(call, domain, processes, startPending.isSet(call));
-    return AgentResult.inOrder(
-        () ->
-            hangs.stopping(call)
-                ? stop.destroy(Virsh.local(call).status(domain))
-                : stop.gracefully(cluster),
-        () -> forget(call));
+    if (processes.probablyRuns(domain)) {
+      changes.beforeStop(
+          call, domain, call.parameter(VmParameters.DEFINITION).flatMap(_ -> xml(call).known()));
+    }
+    AgentResult result = hangs.stopping(call) ? stop.destroy() : stop.gracefully(cluster, permit);
+    return AgentResult.inOrder(() -> result, () -> forget(call), () -> result);
   }
 
   @Override
@@ -173,14 +233,23 @@ public final class LibvirtAgent implements ResourceAgent {
     if (status instanceof Inactive) {
       return new AgentResult.NotRunning("the domain to migrate is not running on this node");
     }
-    if (!(status instanceof Active active) || active.phase() != Phase.RUNNING) {
+    boolean paused = status.is(Phase.PAUSED);
+    if (!(status instanceof Active active)
+        || !(status.is(Phase.RUNNING) || (paused && isMovableWhilePaused(call, active)))) {
       return AgentResult.failed("not migrated: " + status.describe());
     }
     LiveMigration migration =
         new LiveMigration(
-            call, domain.withUuid(active.uuid()), host, new MigrationWatch(call, cluster));
+            call, domain.withUuid(active.uuid()), host, new MigrationWatch(call, cluster), paused);
     return AgentResult.inOrder(
-        () -> migration.run(processes, scratchFile(call)), () -> forget(call));
+        () -> permit.during(call, () -> migration.run(processes, scratchFile(call))),
+        () -> forget(call));
+  }
+
+  private static boolean isMovableWhilePaused(AgentCall call, Active domain)
+      throws InterruptedException {
+    return !domain.isAsleep()
+        && Virsh.local(call).migrationMark(domain.uuid()) == MigrationMark.NONE;
   }
 
   /** The cluster calls this only after {@link #migrateTo} has seen the source's QEMU exit. */
@@ -195,13 +264,25 @@ public final class LibvirtAgent implements ResourceAgent {
         return AgentResult.failed("the domain did not arrive: " + status.describe());
       }
       if (status instanceof Active active && active.phase() != Phase.CHANGING) {
-        if (active.phase() == Phase.PAUSED && virsh.isMarkedMigrating(active.uuid())) {
+        MigrationMark mark =
+            active.phase() == Phase.PAUSED
+                ? virsh.migrationMark(active.uuid())
+                : MigrationMark.NONE;
+        if (mark == MigrationMark.RESUME) {
           virsh.run("resume", active.uuid());
-        } else {
+        } else if (mark != MigrationMark.UNKNOWN) {
           virsh.unmarkMigrating(active.uuid());
           remember(call, domain.withUuid(active.uuid()));
+          permit.grant(call);
           return monitor(call);
         }
+      }
+      if (!(status instanceof Active)
+          && call.remaining().compareTo(Virsh.LOCAL_RESPONSE_TIMEOUT) <= 0
+          && processes.of(domain).known().filter(qemu -> !qemu.isEmpty()).isPresent()) {
+        // The source has normally resumed the domain. If not, a later monitor finds the mark.
+        remember(call, domain);
+        return new Ok(true, DomainMonitor.SLOW);
       }
       if (!call.pause(POLL)) {
         return new AgentResult.TimedOut("the domain was not resumed: " + status.describe());
@@ -236,6 +317,8 @@ public final class LibvirtAgent implements ResourceAgent {
 
   private AgentResult forget(AgentCall call) {
     hangs.clear(call);
+    changes.forget(call);
+    permit.revoke(call);
     try {
       remembered.forget(call.resource());
       Files.deleteIfExists(scratchFile(call));
@@ -251,7 +334,10 @@ public final class LibvirtAgent implements ResourceAgent {
   }
 
   private static Seen<DomainXml> validXml(AgentCall call) throws InterruptedException {
-    WrongParameter.refuse(VmParameters.problem(call, METADATA).or(() -> HungGuests.problem(call)));
+    WrongParameter.refuse(
+        VmParameters.problem(call, METADATA)
+            .or(() -> HungGuests.problem(call))
+            .or(() -> BootWait.problem(call, true)));
     return xml(call)
         .flatMap(xml -> {
           List<String> problems = xml.problems(name(call));

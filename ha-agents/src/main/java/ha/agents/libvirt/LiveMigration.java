@@ -25,6 +25,10 @@ import javax.xml.stream.XMLStreamException;
  */
 final class LiveMigration {
   private static final Duration POLL = Duration.ofMillis(200);
+
+  /** The limit for a command while the guest may be paused. */
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+
   private static final Pattern NO_JOB = Pattern.compile("(?m)^Job type: +None");
 
   private final AgentCall call;
@@ -34,10 +38,13 @@ final class LiveMigration {
   private final Virsh source;
   private final Virsh target;
   private final MigrationWatch watch;
+  private final boolean paused;
   private volatile Optional<MonoTime> suspended = Optional.empty();
   private Optional<Duration> pause = Optional.empty();
 
-  LiveMigration(AgentCall call, ManagedDomain domain, String host, MigrationWatch watch) {
+  LiveMigration(
+      AgentCall call, ManagedDomain domain, String host, MigrationWatch watch, boolean paused) {
+    this.paused = paused;
     this.call = call;
     this.watch = watch;
     this.domain = domain;
@@ -49,7 +56,7 @@ final class LiveMigration {
         new Virsh(
             call,
             uri.replace("%n", host.contains(":") ? "[" + host + "]" : host),
-            Virsh.LOCAL_RESPONSE_TIMEOUT.plus(call.share(20, Duration.ofSeconds(25))));
+            Virsh.LOCAL_RESPONSE_TIMEOUT.plus(call.timeout().dividedBy(10)));
   }
 
   AgentResult run(QemuProcesses processes, Path scratch) throws InterruptedException {
@@ -87,20 +94,34 @@ final class LiveMigration {
 
   private AgentResult move(QemuProcesses processes, ResumeConnection connection)
       throws InterruptedException {
-    AgentResult result = source.markMigrating(uuid).result("virsh");
+    AgentResult result =
+        AgentResult.inOrder(
+            this::activateDisks, () -> source.markMigrating(uuid, paused).result("virsh"));
     if (result instanceof AgentResult.Ok) {
       result = transfer().result("virsh");
     }
-    DomainStatus status = source.status(domain);
+    DomainStatus status = source.within(MAX_PAUSE).status(domain);
     if (!(result instanceof AgentResult.Ok) || status.is(Phase.RUNNING)) {
       return rollBack(result.reason());
     }
     result = new DomainStop(call, domain, processes, false).destroy(status);
     // Shortens the pause. If this fails, migrate_from resumes the domain.
-    if (result instanceof AgentResult.Ok && connection.resume(uuid)) {
+    if (result instanceof AgentResult.Ok && !paused && connection.resume(uuid)) {
       pause = suspended.map(call.clock().now()::since);
     }
     return result;
+  }
+
+  /**
+   * After a migration, QEMU activates its disks only when the guest is resumed. QEMU 7.2 aborts if
+   * it has to migrate with inactive disks.
+   */
+  private AgentResult activateDisks() throws InterruptedException {
+    return paused
+        ? AgentResult.inOrder(
+            () -> source.run("resume", uuid).result("virsh"),
+            () -> source.run("suspend", uuid).result("virsh"))
+        : AgentResult.OK;
   }
 
   private List<String> problems(Path scratch) throws InterruptedException {
@@ -132,12 +153,12 @@ final class LiveMigration {
 
   private AgentResult rollBack(String error) throws InterruptedException {
     DomainStatus status = abort();
-    DomainStatus copy = target.status(domain);
+    DomainStatus copy = target.within(MAX_PAUSE).status(domain);
     if (copy.is(Phase.RUNNING)) {
       return new AgentResult.Unknown(
           "migration failed (" + error + "), but the domain is running on " + host);
     }
-    if (status.is(Phase.PAUSED) || status.is(Phase.CHANGING)) {
+    if ((status.is(Phase.PAUSED) && !paused) || status.is(Phase.CHANGING)) {
       source.run("resume", uuid);
       status = source.status(domain);
     }
@@ -148,7 +169,7 @@ final class LiveMigration {
     if (copy instanceof Active && target.isMarkedMigrating(uuid)) {
       target.run("destroy", uuid);
     }
-    return status.is(Phase.RUNNING) && hasNoJob()
+    return (status.is(Phase.RUNNING) || (paused && status.is(Phase.PAUSED))) && hasNoJob()
         ? AgentResult.failed(
             "migration to " + host + " failed, and the domain keeps running on this node: " + error)
         : new AgentResult.Unknown(

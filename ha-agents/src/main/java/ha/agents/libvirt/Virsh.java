@@ -7,6 +7,7 @@ import ha.agents.ToolRun.Answer;
 import ha.agents.Tools;
 import ha.agents.command.Command;
 import ha.agents.command.Following;
+import ha.model.Durations;
 import ha.model.MonoTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import java.util.stream.IntStream;
  * Runs {@code virsh} against one libvirt daemon. Decisions use exit codes and documented output,
  * never error messages.
  *
- * @param responseTimeout after this time, the daemon counts as hung
+ * @param responseTimeout the maximum time for one command; see {@link #timeout}
  */
 record Virsh(AgentCall call, String uri, Duration responseTimeout) {
   static final Duration LOCAL_RESPONSE_TIMEOUT = Duration.ofSeconds(5);
@@ -33,7 +34,20 @@ record Virsh(AgentCall call, String uri, Duration responseTimeout) {
 
   static Virsh local(AgentCall call) {
     return new Virsh(
-        call, call.parameter("connection").orElse("qemu:///system"), LOCAL_RESPONSE_TIMEOUT);
+        call,
+        call.parameter("connection").orElse("qemu:///system"),
+        Durations.max(LOCAL_RESPONSE_TIMEOUT, call.timeout().dividedBy(3)));
+  }
+
+  /** The same connection, for commands that must not take longer than {@code limit}. */
+  Virsh within(Duration limit) {
+    return new Virsh(call, uri, Durations.min(responseTimeout, limit));
+  }
+
+  /** One hanging command leaves half of the remaining time for the rest of the operation. */
+  private Duration timeout() {
+    return Durations.min(
+        responseTimeout, Durations.max(LOCAL_RESPONSE_TIMEOUT, call.remaining().dividedBy(2)));
   }
 
   List<String> commandLine(String... arguments) {
@@ -44,7 +58,7 @@ record Virsh(AgentCall call, String uri, Duration responseTimeout) {
 
   /** Runs a command that normally returns immediately. The answer includes error messages. */
   Answer run(String... arguments) throws InterruptedException {
-    return runUntil(call.clock().now().plus(responseTimeout), arguments);
+    return runUntil(call.clock().now().plus(timeout()), arguments);
   }
 
   Answer runUntil(MonoTime deadline, String... arguments) throws InterruptedException {
@@ -77,7 +91,7 @@ record Virsh(AgentCall call, String uri, Duration responseTimeout) {
   }
 
   private Answer query(String... arguments) throws InterruptedException {
-    return new ToolRun(call).readWithin(responseTimeout, commandLine(arguments));
+    return new ToolRun(call).readWithin(timeout(), commandLine(arguments));
   }
 
   /** Passes each start, pause or stop of a domain to {@code lines}, until it is closed. */
@@ -141,7 +155,7 @@ record Virsh(AgentCall call, String uri, Duration responseTimeout) {
   }
 
   private boolean hasTimeToDetectAHang() {
-    return call.remaining().compareTo(responseTimeout) > 0;
+    return call.remaining().compareTo(timeout()) > 0;
   }
 
   private static DomainStatus noAnswer(Answer.Lost lost, boolean enoughTime) {
@@ -151,13 +165,34 @@ record Virsh(AgentCall call, String uri, Duration responseTimeout) {
         : new DomainStatus.Unreachable(lost.result().reason(), timedOut);
   }
 
+  Answer pingGuestAgent(String uuid) throws InterruptedException {
+    return query("qemu-agent-command", uuid, "--timeout=2", "{\"execute\":\"guest-ping\"}");
+  }
+
   /** The mark travels with the domain. It distinguishes our pause from an administrator's. */
-  Answer markMigrating(String uuid) throws InterruptedException {
-    return run("metadata", uuid, MIGRATION_MARK, "--live", "--key=ha", "--set=<migration/>");
+  enum MigrationMark {
+    NONE,
+    RESUME,
+    STAY_PAUSED,
+    UNKNOWN
+  }
+
+  Answer markMigrating(String uuid, boolean paused) throws InterruptedException {
+    String element = paused ? "<migration paused='yes'/>" : "<migration/>";
+    return run("metadata", uuid, MIGRATION_MARK, "--live", "--key=ha", "--set=" + element);
+  }
+
+  MigrationMark migrationMark(String uuid) throws InterruptedException {
+    Answer answer = query("metadata", uuid, MIGRATION_MARK, "--live");
+    return answer
+        .written()
+        .map(xml -> xml.contains("paused=") ? MigrationMark.STAY_PAUSED : MigrationMark.RESUME)
+        .orElse(answer instanceof Answer.Lost ? MigrationMark.UNKNOWN : MigrationMark.NONE);
   }
 
   boolean isMarkedMigrating(String uuid) throws InterruptedException {
-    return read("metadata", uuid, MIGRATION_MARK, "--live").isPresent();
+    MigrationMark mark = migrationMark(uuid);
+    return mark == MigrationMark.RESUME || mark == MigrationMark.STAY_PAUSED;
   }
 
   void unmarkMigrating(String uuid) throws InterruptedException {

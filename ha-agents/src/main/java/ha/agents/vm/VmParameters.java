@@ -47,6 +47,14 @@ public final class VmParameters {
     return !"false".equals(call.parameter(CHECK_MEMORY).orElse("true"));
   }
 
+  /** The warning about a VM that was changed outside the cluster. */
+  public static String differs(List<String> differences) {
+    return "the running VM differs from its definition ("
+        + String.join("; ", differences)
+        + "); a restart or failover discards the difference, so undo it or add it to the"
+        + " definition";
+  }
+
   /** What is wrong with the parameters. */
   public static Optional<String> problem(AgentCall call, AgentMetadata metadata) {
     List<String> problems = new ArrayList<>(metadata.problems(call.parameters()));

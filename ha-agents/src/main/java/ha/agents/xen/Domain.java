@@ -60,6 +60,11 @@ record Domain(
     return name.equals(NAMELESS);
   }
 
+  /** True if the guest is running or paused. */
+  boolean isAlive() {
+    return state == State.RUNNING || state == State.PAUSED;
+  }
+
   /** Whether it may write to its disks. */
   boolean mayRun() {
     return state == State.RUNNING;

@@ -5,6 +5,7 @@ import ha.agents.AgentResult;
 import ha.agents.ClusterView;
 import ha.agents.Seen;
 import ha.agents.vm.GuestShutdown;
+import ha.agents.vm.ResumePermit;
 import ha.model.Durations;
 import ha.model.MonoTime;
 import java.time.Duration;
@@ -16,35 +17,49 @@ record DomainShutdown(
     Hypervisor xen,
     DomainIdentity identity,
     DomainProcesses processes,
-    ClusterView cluster) {
+    ClusterView cluster,
+    ResumePermit permit) {
   private static final Duration MIN_POLL = Duration.ofMillis(500);
   private static final Duration MAX_POLL = Duration.ofSeconds(5);
 
   /** Success does not mean that the domain is gone. {@link DomainDestroyer} ensures that. */
   AgentResult run() throws InterruptedException {
     int asked = -1;
-    while (GuestShutdown.hasTimeLeft(call, cluster)) {
+    while (true) {
       MonoTime started = call.clock().now();
       Seen<List<Domain>> look = xen.look();
       if (!(look instanceof Seen.Known(List<Domain> domains))) {
         return look.problem();
       }
       Domain domain = identity.in(domains).orElse(null);
-      if (domain == null
-          || !(domain.mayRun() || (domain.id() == asked && isBeingRemoved(domain)))) {
+      if (domain == null) {
+        return AgentResult.OK;
+      }
+      boolean paused = domain.state() == Domain.State.PAUSED;
+      boolean alive = domain.isAlive();
+      if (!GuestShutdown.hasTimeLeft(call, cluster)) {
+        return alive ? GuestShutdown.expired(call, cluster) : AgentResult.OK;
+      }
+      if (!alive && !(domain.id() == asked && isBeingRemoved(domain))) {
         return AgentResult.OK;
       }
       Duration pause = pauseAfter(call.clock().now().since(started));
-      // A domain that restarts instead of powering off comes back with another ID.
-      if (domain.id() != asked) {
-        asked = domain.id();
-        if (!(xen.change("shutdown", "-F", Integer.toString(asked)) instanceof AgentResult.Ok)) {
-          return AgentResult.OK;
+      String id = Integer.toString(domain.id());
+      // xl also pauses a domain while it creates it again after a reboot.
+      if (paused && asked < 0) {
+        if (!permit.allows(call)) {
+          return GuestShutdown.unclean("the domain was paused, and it cannot be resumed safely");
         }
+        xen.change("unpause", id);
+      }
+      // A domain that restarts instead of powering off comes back with another ID.
+      if (domain.mayRun()
+          && domain.id() != asked
+          && xen.change("shutdown", "-F", id) instanceof AgentResult.Ok) {
+        asked = domain.id();
       }
       call.pause(pause);
     }
-    return AgentResult.OK;
   }
 
   /**

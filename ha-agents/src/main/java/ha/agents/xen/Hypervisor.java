@@ -79,7 +79,9 @@ final class Hypervisor {
 
   private Answer ask(String... words) throws InterruptedException {
     MonoTime began = call.clock().now();
-    Answer answer = tools.readWithin(LOOK.plus(connect), command(words));
+    // No operation can continue without the local answer, so it may take all the remaining time.
+    Answer answer =
+        prefix.isEmpty() ? tools.read(words) : tools.readWithin(LOOK.plus(connect), command(words));
     long millis = call.clock().now().since(began).toMillis();
     steps.add(
         "%s %s %d.%d s"

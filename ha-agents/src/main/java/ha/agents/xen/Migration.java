@@ -52,6 +52,23 @@ final class Migration {
               + there.steps()
               + ")");
     }
+    return domain.mayRun() ? transfer(domain) : transferPaused(domain);
+  }
+
+  /** A guest must run to answer Xen's request to suspend, so it is paused again afterward. */
+  private AgentResult transferPaused(Domain domain) throws InterruptedException {
+    AgentResult result =
+        AgentResult.inOrder(
+            () -> here.change("unpause", Integer.toString(domain.id())), () -> transfer(domain));
+    Hypervisor owner = result instanceof Ok ? there : here;
+    Optional<Domain> running = owner.look().known().flatMap(identity::in).filter(Domain::mayRun);
+    if (running.isPresent()) {
+      owner.change("pause", Integer.toString(running.get().id()));
+    }
+    return result;
+  }
+
+  private AgentResult transfer(Domain domain) throws InterruptedException {
     Duration reserved = call.share(RESERVED_SHARE, MOST_RESERVED);
     Duration forIt = call.remaining().minus(reserved);
     AgentResult said = here.migrate(domain.id(), host, call.clock().now().plus(forIt));

@@ -17,12 +17,14 @@ import ha.agents.ResourceNotes;
 import ha.agents.Seen;
 import ha.agents.WrongParameter;
 import ha.agents.command.Following;
+import ha.agents.vm.BootWait;
 import ha.agents.vm.MigrationWatch;
+import ha.agents.vm.ResumePermit;
 import ha.agents.vm.VmParameters;
 import ha.agents.xen.Domain.State;
+import ha.agents.xen.XlFiles.ConfigFile;
 import ha.model.NodeName;
-import ha.model.system.PrivateFiles;
-import ha.model.system.TextFile;
+import ha.model.event.GuestEvents.GuestPoweredOff;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +46,8 @@ public final class XenAgent implements ResourceAgent {
   private static final Duration PASSING = Duration.ofSeconds(8);
 
   private final Path system;
-  private final Path written;
+  private final XlFiles files;
+  private final ResumePermit permit;
 
   /** Who was started: the file that tells the UUID may be changed or away by the time of a stop. */
   private final ResourceNotes remembered;
@@ -58,10 +61,11 @@ public final class XenAgent implements ResourceAgent {
   public XenAgent(AgentSettings settings, Path system) {
     this.system = system;
     this.cluster = settings.cluster();
-    this.written = settings.runDirectory().resolve("xen-definitions");
+    this.permit = new ResumePermit(settings);
     this.remembered = new ResourceNotes(settings.runDirectory().resolve("xen"));
     this.met = new ResourceNotes(settings.runDirectory().resolve("xen-met"));
     this.memory = new MemoryUtilization(settings.runDirectory().resolve("xen-memory"));
+    this.files = new XlFiles(settings.runDirectory().resolve("xen-definitions"), memory);
   }
 
   @Override
@@ -100,6 +104,7 @@ public final class XenAgent implements ResourceAgent {
       }
       switch (domain.get().isHalf() ? State.SHUT_DOWN : domain.get().state()) {
         case RUNNING -> {
+          permit.grant(call);
           memory.runs(call, domain.get());
           return identity
               .get()
@@ -114,6 +119,9 @@ public final class XenAgent implements ResourceAgent {
           return AgentResult.failed(domain.get().sentence());
         }
         case SHUT_DOWN, DYING -> {
+          // On a slow host, xl needs long to clean up after a reboot or a power-off.
+          boolean watched = new DomainProcesses(system, identity.get().name()).isWatched();
+          end = watched ? call.deadline().plus(PASSING.negated()).max(end) : end;
           if (!call.clock().now().before(end) || !call.pause(POLL)) {
             return AgentResult.failed(domain.get().sentence() + ", and its state is not changing");
           }
@@ -170,8 +178,15 @@ public final class XenAgent implements ResourceAgent {
   }
 
   /** Where somebody else has its name it cannot be started: a probe says so before it is tried. */
-  private static AgentResult absent(AgentCall call, DomainIdentity identity, List<Domain> domains) {
+  private AgentResult absent(AgentCall call, DomainIdentity identity, List<Domain> domains) {
     Optional<String> clash = identity.clash(domains);
+    if (remembered.of(call.resource()).isPresent() && call.interval().isZero()) {
+      forget(call); // No stop follows a probe.
+    } else if (permit.isGranted(call)
+        && !call.interval().isZero()
+        && XlLog.endsWithPowerOff(system, identity.name())) {
+      return new NotRunning(GuestPoweredOff.EXIT_REASON);
+    }
     return clash.isPresent() && call.interval().isZero()
         ? new Failed(Kind.NOT_INSTALLED, clash.get())
         : new NotRunning(clash.orElse(""));
@@ -197,8 +212,9 @@ public final class XenAgent implements ResourceAgent {
 
   @Override
   public AgentResult validate(AgentCall call) throws InterruptedException {
-    WrongParameter.refuse(VmParameters.problem(call, METADATA));
-    return configuration(call).then(read -> wellNamed(call, read.config()));
+    WrongParameter.refuse(
+        VmParameters.problem(call, METADATA).or(() -> BootWait.problem(call, false)));
+    return XlFiles.parse(call).then(config -> wellNamed(call, config));
   }
 
   private static AgentResult wellNamed(AgentCall call, DomainConfig config) {
@@ -215,10 +231,11 @@ public final class XenAgent implements ResourceAgent {
 
   @Override
   public AgentResult start(AgentCall call) throws InterruptedException {
-    AgentResult valid = validate(call);
-    if (!(valid instanceof Ok) || !(configuration(call) instanceof Seen.Known(ConfigFile read))) {
-      return valid;
-    }
+    return AgentResult.inOrder(
+        () -> validate(call), () -> files.load(call).then(read -> start(call, read)));
+  }
+
+  private AgentResult start(AgentCall call, ConfigFile read) throws InterruptedException {
     DomainIdentity identity =
         identity(call)
             .map(DomainIdentity::met)
@@ -275,7 +292,8 @@ public final class XenAgent implements ResourceAgent {
       meet(call, identity, domains);
       Optional<Domain> domain = identity.in(domains);
       if (domain.isPresent() && domain.get().mayRun()) {
-        return AgentResult.OK;
+        permit.grant(call);
+        return new BootWait(call, cluster).run(() -> false);
       }
       String now = domain.map(Domain::sentence).orElse("there is no such domain");
       boolean over = domain.filter(d -> d.state() == State.PAUSED).isEmpty();
@@ -308,11 +326,10 @@ public final class XenAgent implements ResourceAgent {
       return look.problem();
     }
     DomainIdentity known = meet(call, identity.get(), domains);
+    DomainProcesses helpers = new DomainProcesses(system, known.name());
+    AgentResult shutdown = new DomainShutdown(call, xen, known, helpers, cluster, permit).run();
     return AgentResult.inOrder(
-        new DomainShutdown(call, xen, known, new DomainProcesses(system, known.name()), cluster)
-            ::run,
-        () -> clear(call, xen, known),
-        () -> forget(call));
+        () -> shutdown, () -> clear(call, xen, known), () -> forget(call), () -> shutdown);
   }
 
   /** Destroys what is there of our domain; success if nothing is left. */
@@ -327,9 +344,8 @@ public final class XenAgent implements ResourceAgent {
     try {
       remembered.forget(call.resource());
       met.forget(call.resource());
-      memory.forget(call.resource());
-      Files.deleteIfExists(definitionFile(call));
-      return AgentResult.OK;
+      files.forget(call);
+      return permit.revoke(call);
     } catch (IOException e) {
       return AgentResult.failed(
           "the domain has stopped, but its state files cannot be removed: " + e.getMessage());
@@ -355,10 +371,11 @@ public final class XenAgent implements ResourceAgent {
     if (domain.isEmpty()) {
       return new NotRunning("the domain to migrate does not exist on this node");
     }
-    if (!domain.get().mayRun()) {
+    if (!domain.get().isAlive()) {
       return AgentResult.failed("not migrated: " + domain.get().sentence());
     }
-    return migrate(call, domain.get(), new Migration(call, identity.get(), host.get()));
+    Migration migration = new Migration(call, identity.get(), host.get());
+    return permit.during(call, () -> migrate(call, domain.get(), migration));
   }
 
   private AgentResult migrate(AgentCall call, Domain domain, Migration migration)
@@ -381,7 +398,7 @@ public final class XenAgent implements ResourceAgent {
   }
 
   private List<String> disks(AgentCall call) {
-    return configuration(call).known().map(read -> read.config().disks()).orElse(List.of());
+    return files.load(call).known().map(read -> read.config().disks()).orElse(List.of());
   }
 
   @Override
@@ -398,14 +415,12 @@ public final class XenAgent implements ResourceAgent {
         return look.problem();
       }
       Optional<Domain> domain = identity.get().in(domains);
-      if (domain.isPresent() && domain.get().mayRun()) {
+      if (domain.isPresent() && domain.get().isAlive()) {
         meet(call, identity.get(), domains);
+        permit.grant(call);
         return remember(call, identity.get());
       }
-      boolean coming =
-          !identity.get().halves(domains).isEmpty()
-              || domain.filter(d -> d.state() == State.PAUSED).isPresent();
-      if (!coming || !call.pause(POLL)) {
+      if (identity.get().halves(domains).isEmpty() || !call.pause(POLL)) {
         return AgentResult.failed(
             "the domain did not arrive on this node: "
                 + domain.map(Domain::sentence).orElse("there is no such domain on this node"));
@@ -414,35 +429,6 @@ public final class XenAgent implements ResourceAgent {
   }
 
   // ---- configuration -------------------------------------------------------------------------
-
-  /** A domain's configuration, and the file that it is in. */
-  private record ConfigFile(Path file, DomainConfig config) {}
-
-  private Path definitionFile(AgentCall call) {
-    return written.resolve(call.resource() + ".cfg");
-  }
-
-  private Seen<ConfigFile> configuration(AgentCall call) {
-    Seen<ConfigFile> configuration = read(call);
-    configuration.known().ifPresent(read -> memory.configured(call, read.config()));
-    return configuration;
-  }
-
-  private Seen<ConfigFile> read(AgentCall call) {
-    Optional<String> text = call.parameter(VmParameters.DEFINITION);
-    try {
-      if (text.isPresent()) {
-        PrivateFiles.replace(definitionFile(call), text.get() + "\n");
-        return new Seen.Known<>(
-            new ConfigFile(definitionFile(call), DomainConfig.read(text.get())));
-      }
-      Path file = Path.of(call.parameter(VmParameters.CONFIG).orElse(""));
-      return new Seen.Known<>(new ConfigFile(file, DomainConfig.read(TextFile.readAny(file))));
-    } catch (IOException | java.nio.file.InvalidPathException e) {
-      return new Seen.Unclear<>(
-          new Failed(Kind.NOT_INSTALLED, "the domain's configuration cannot be read: " + e));
-    }
-  }
 
   private Optional<DomainIdentity> identity(AgentCall call) {
     Set<String> known =
@@ -460,7 +446,7 @@ public final class XenAgent implements ResourceAgent {
         call.parameter(VmParameters.CONFIG).isPresent()
             || call.parameter(VmParameters.DEFINITION).isPresent();
     Optional<String> uuid =
-        described && configuration(call) instanceof Seen.Known(ConfigFile read)
+        described && files.load(call) instanceof Seen.Known(ConfigFile read)
             ? read.config().uuid()
             : Optional.empty();
     return VmParameters.name(call).map(name -> new DomainIdentity(name, uuid, Set.of()));

@@ -1,11 +1,22 @@
 package ha.agents.libvirt;
 
+import ha.agents.AttributeSink;
 import ha.agents.Calls;
 import ha.agents.ClusterView;
 import ha.agents.Operation;
 import ha.model.MonoTime;
+import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.Role;
+import ha.model.Score;
+import ha.model.Term;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LastingAttributes;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.Position;
 import ha.model.vm.MigrationProgress;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -13,6 +24,7 @@ import java.util.function.Supplier;
 public final class CancelingCluster implements ClusterView {
   volatile boolean cancelOnProgress;
   public volatile Optional<MonoTime> shutdown = Optional.empty();
+  public volatile ClusterRecord state = ClusterRecord.EMPTY;
   private final Supplier<Calls> source;
 
   public CancelingCluster(Supplier<Calls> source) {
@@ -36,5 +48,43 @@ public final class CancelingCluster implements ClusterView {
         .filter(progress -> cancelOnProgress && progress.remaining().isPresent())
         .filter(_ -> name.equals(MigrationProgress.cancelAttribute(vm)))
         .map(MigrationProgress::id);
+  }
+
+  @Override
+  public ClusterRecord record() {
+    return state;
+  }
+
+  public void commit(LedgerEntry entry) {
+    state = state.apply(new Position(Term.NONE, state.position().index() + 1), entry);
+  }
+
+  public void requestPowerOff(String vm) {
+    var request =
+        new OperatorOverride.TargetRole(
+            new ResourceId(vm), Role.STOPPED, Optional.empty(), Optional.of(true));
+    commit(new LedgerEntry.OverrideSet(Instant.EPOCH, request, "root", ""));
+  }
+
+  /** Commits the lasting attributes that an agent requests. */
+  AttributeSink lastingAttributes() {
+    return new AttributeSink() {
+      @Override
+      public void order(NodeName node, String name, Optional<String> value, boolean lasting) {
+        commit(
+            new LedgerEntry.AttributeChanged(
+                Instant.EPOCH,
+                node,
+                lasting ? LastingAttributes.named(name) : name,
+                value,
+                "agent"));
+      }
+
+      @Override
+      public void set(String name, Optional<String> value) {}
+
+      @Override
+      public void promotionScore(ResourceId resource, Optional<Score> score) {}
+    };
   }
 }

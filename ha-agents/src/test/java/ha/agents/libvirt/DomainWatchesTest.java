@@ -28,6 +28,19 @@ final class DomainWatchesTest {
   private final List<String> changedDomains = new CopyOnWriteArrayList<>();
 
   @Test
+  void onlyTheGuestsOwnRequestIsAPowerOff() {
+    try (Watch _ = watch("web")) {
+      String event = "event 'lifecycle' for domain 'web': ";
+      eventStreams.getFirst().accept(event + "Shutdown Finished after host request");
+      assertThat(watches.hasPoweredOff("web")).isFalse();
+      eventStreams.getFirst().accept(event + "Shutdown Finished after guest request");
+      eventStreams.getFirst().accept(event + "Stopped Shutdown");
+      assertThat(watches.hasPoweredOff("web")).isTrue();
+    }
+    assertThat(watches.hasPoweredOff("web")).isFalse();
+  }
+
+  @Test
   void domainsShareOneEventStreamUntilTheLastWatchIsClosed() {
     try (Watch _ = watch("web")) {
       try (Watch _ = watch("web2")) {
@@ -86,6 +99,6 @@ final class DomainWatchesTest {
           }
         };
     Virsh virsh = Virsh.local(new Calls("libvirt", name).running(commands).of(Operation.MONITOR));
-    return watches.add(virsh, name, List.of(qemu), observer);
+    return watches.add(virsh, name, List.of(qemu), () -> false, observer);
   }
 }

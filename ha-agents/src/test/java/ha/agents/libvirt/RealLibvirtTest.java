@@ -4,28 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import ha.agents.AgentCall;
-import ha.agents.AgentContract;
 import ha.agents.AgentResult;
-import ha.agents.AgentResult.Failed;
 import ha.agents.AgentResult.NotRunning;
 import ha.agents.AgentResult.Ok;
-import ha.agents.AgentSettings;
-import ha.agents.Calls;
-import ha.agents.Needs;
 import ha.agents.Observer;
 import ha.agents.Operation;
 import ha.agents.Watch;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
-import ha.agents.command.Commands;
 import ha.agents.command.MonoClock;
 import ha.model.ResourceId;
+import ha.model.ledger.DiskOverlay;
 import ha.model.vm.MigrationProgress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -34,166 +28,12 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The agent against two real libvirt daemons and an emulated guest. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(300)
-final class RealLibvirtTest extends AgentContract {
-  private static final Duration LONG = Duration.ofMinutes(2);
-  private static final int SIGCONT = 18;
-  private static final int SIGSTOP = 19;
-
-  private final String uuid = UUID.randomUUID().toString();
-  private final List<LibvirtHost> hosts = new ArrayList<>();
-  private Path shared;
-
-  @SuppressWarnings("NullAway.Init") // Set by prepare.
-  private GuestDisk disk;
-
-  @SuppressWarnings("NullAway.Init")
-  private Node alice;
-
-  @SuppressWarnings("NullAway.Init")
-  private Node bob;
-
-  private final CancelingCluster cluster = new CancelingCluster(() -> alice.calls);
-
-  /** One host with its own agent. */
-  private record Node(LibvirtHost host, LibvirtAgent agent, Calls calls) {
-    AgentResult run(Operation operation) throws InterruptedException {
-      return agent.perform(calls.of(operation, LONG));
-    }
-  }
-
-  @BeforeAll
-  void startDaemons(@TempDir Path temporary) throws IOException {
-    Needs.file("/usr/sbin/libvirtd", "libvirt-daemon");
-    Needs.file("/usr/bin/virsh", "libvirt-clients");
-    Needs.file("/usr/bin/qemu-system-x86_64", "qemu-system-x86");
-    shared = temporary;
-    LibvirtHost.giveToDaemon(shared);
-    hosts.add(new LibvirtHost(shared.resolve("alice"), 1));
-    hosts.add(new LibvirtHost(shared.resolve("bob"), 2));
-    hosts.forEach(LibvirtHost::awaitReady);
-  }
-
-  @AfterAll
-  void stopDaemons() {
-    hosts.forEach(LibvirtHost::close);
-  }
-
-  @Override
-  protected Calls prepare() throws IOException {
-    cluster.shutdown = Optional.empty();
-    disk = GuestDisk.create(shared.resolve("disk"), true);
-    writeXml(UnaryOperator.identity());
-    alice = node("alice", "bob");
-    bob = node("bob", "alice");
-    return new Calls("libvirt", "web").with(parameters("alice", "bob"));
-  }
-
-  @Override
-  protected Map<String, String> withoutConfiguration() {
-    return Map.of("connection", alice.host.uri());
-  }
-
-  @Override
-  protected AgentResult perform(Operation operation) throws InterruptedException {
-    return agent.perform(calls.of(operation, LONG));
-  }
-
-  @AfterEach
-  void destroyLeftovers() throws InterruptedException {
-    for (LibvirtHost host : hosts) {
-      host.virsh("destroy web; undefine web");
-    }
-  }
-
-  private LibvirtHost host(String name) {
-    return name.equals("alice") ? hosts.getFirst() : hosts.getLast();
-  }
-
-  private Node node(String name, String peer) {
-    LibvirtHost host = host(name);
-    Path run = directory.resolve(name);
-    return new Node(
-        host,
-        new LibvirtAgent(AgentSettings.of(run, run).with(cluster), host.system()),
-        new Calls("libvirt", "web").with(parameters(name, peer)).running(host.commands()));
-  }
-
-  private Map<String, String> parameters(String name, String peer) {
-    return Map.of(
-        "config", directory.resolve("web.xml").toString(),
-        "connection", host(name).uri(),
-        "migration-hosts", "bob=" + peer,
-        "migration-uri", LibvirtHost.uri(shared.resolve("%n")));
-  }
-
-  /**
-   * The disk bypasses libvirt, which refuses to migrate a guest with a local file. QEMU's file lock
-   * is off, because it would hide a second copy.
-   */
-  private Path writeXml(UnaryOperator<String> change) throws IOException {
-    String xml =
-        """
-        <domain type='qemu'>
-          <name>web</name>
-          <uuid>%s</uuid>
-          <memory unit='MiB'>16</memory>
-          <os><type arch='x86_64' machine='pc'>hvm</type></os>
-          <features><acpi/></features>
-          <devices>
-            <controller type='usb' model='none'/>
-            <memballoon model='none'/>
-          </devices>
-          <commandline xmlns='http://libvirt.org/schemas/domain/qemu/1.0'>
-            <arg value='-drive'/><arg value='if=ide,format=raw,file.locking=off,file=%s'/>
-          </commandline>
-        </domain>
-        """
-            .formatted(uuid, disk.file());
-    return Files.writeString(directory.resolve("web.xml"), change.apply(xml));
-  }
-
-  private void boot() throws InterruptedException {
-    assertThat(alice.run(Operation.START)).isEqualTo(AgentResult.OK);
-    await().atMost(LONG).until(() -> disk.boots() == 1);
-  }
-
-  private static void assertDegraded(AgentResult result, String reason) {
-    assertThat(result).isEqualTo(new Ok(true, result.reason()));
-    assertThat(result.reason()).contains(reason);
-  }
-
-  private static void assertFailed(AgentResult result, String reason) {
-    assertThat(result).isInstanceOf(Failed.class);
-    assertThat(result.reason()).contains(reason);
-  }
-
-  private void assertRunsOnlyOn(Node node) throws Exception {
-    Node other = node.equals(alice) ? bob : alice;
-    assertThat(node.host.virsh("domstate", "web")).isEqualTo("running");
-    assertThat(node.run(Operation.MONITOR)).isEqualTo(AgentResult.OK);
-    assertThat(other.run(Operation.MONITOR)).isInstanceOf(NotRunning.class);
-    assertThat(other.host.qemuProcesses()).isEmpty();
-    assertThat(disk.boots()).isEqualTo(1);
-  }
-
-  /** Replaces the outcome of one virsh subcommand on alice. */
-  private void intercept(String subcommand, Commands replacement) {
-    alice.calls.running((command, deadline) ->
-        (command.arguments().contains(subcommand) ? replacement : alice.host.commands())
-            .run(command, deadline));
-  }
-
+final class RealLibvirtTest extends TwoLibvirtHosts {
   @Test
   void shutsDownWithThePowerButtonAndReportsUtilization() throws Exception {
     boot();
@@ -220,7 +60,7 @@ final class RealLibvirtTest extends AgentContract {
     // The second call is the executor's forced stop, which an overloaded machine may need.
     if (!(alice.agent.perform(alice.calls.of(Operation.STOP, Duration.ofSeconds(8)))
         instanceof Ok)) {
-      assertThat(alice.run(Operation.FORCE_STOP)).isEqualTo(AgentResult.OK);
+      assertThat(alice.run(Operation.FORCE_STOP)).isInstanceOf(Ok.class);
     }
     assertThat(alice.host.qemuProcesses()).isEmpty();
   }
@@ -232,7 +72,7 @@ final class RealLibvirtTest extends AgentContract {
     cluster.shutdown = Optional.of(MonoClock.SYSTEM.now());
     assertFailed(alice.run(Operation.MIGRATE_TO), "canceled on request");
     AgentCall stop = alice.calls.of(Operation.STOP, Duration.ofMinutes(5));
-    assertThat(alice.agent.perform(stop)).isEqualTo(AgentResult.OK);
+    assertDegraded(alice.agent.perform(stop), "deadline of the cluster shutdown");
     assertThat(stop.remaining()).isGreaterThan(Duration.ofMinutes(2));
     assertThat(alice.host.qemuProcesses()).isEmpty();
   }
@@ -257,7 +97,6 @@ final class RealLibvirtTest extends AgentContract {
           .until(() -> alice.host.virsh("resume web; suspend web") != null && events.get() > 0);
       assertDegraded(alice.run(Operation.MONITOR), "paused (user)");
       assertFailed(alice.run(Operation.START), "paused (user)");
-      assertFailed(alice.run(Operation.MIGRATE_TO), "paused (user)");
       int before = events.get();
       alice.host.qemuProcesses().forEach(ProcessHandle::destroyForcibly);
       await().atMost(LONG).until(() -> events.get() > before);
@@ -283,7 +122,7 @@ final class RealLibvirtTest extends AgentContract {
     alice.host.killDaemon();
     try {
       assertDegraded(alice.run(Operation.MONITOR), "libvirt does not respond");
-      assertThat(alice.agent.perform(alice.calls.of(Operation.STOP))).isEqualTo(AgentResult.OK);
+      assertDegraded(alice.agent.perform(alice.calls.of(Operation.STOP)), "does not respond");
       assertThat(alice.host.qemuProcesses()).isEmpty();
       assertThat(alice.run(Operation.MONITOR)).isInstanceOf(NotRunning.class);
       assertFailed(alice.run(Operation.START), "libvirt does not respond");
@@ -298,7 +137,8 @@ final class RealLibvirtTest extends AgentContract {
     boot();
     alice.host.signalDaemon(SIGSTOP);
     try {
-      assertDegraded(alice.run(Operation.MONITOR), "libvirt does not respond");
+      AgentCall monitor = alice.calls.of(Operation.MONITOR, Duration.ofSeconds(9));
+      assertDegraded(alice.agent.perform(monitor), "libvirt does not respond");
     } finally {
       alice.host.signalDaemon(SIGCONT);
     }
@@ -352,6 +192,60 @@ final class RealLibvirtTest extends AgentContract {
     }
     alice.host.virsh("suspend", "web");
     assertDegraded(alice.run(Operation.MONITOR), "paused (user)");
+  }
+
+  @Test
+  void aPausedGuestMigratesTwiceAndIsResumedForItsShutdown() throws Exception {
+    boot();
+    alice.host.virsh("suspend", "web");
+    for (List<Node> way : List.of(List.of(alice, bob), List.of(bob, alice))) {
+      assertThat(way.getFirst().run(Operation.MIGRATE_TO)).isEqualTo(AgentResult.OK);
+      assertDegraded(way.getLast().run(Operation.MIGRATE_FROM), "paused");
+    }
+    intercept("migrate", (_, _) -> new CommandOutcome.Exited(1, "error", Duration.ZERO));
+    assertFailed(alice.run(Operation.MIGRATE_TO), "keeps running on this node");
+    assertDegraded(alice.run(Operation.MONITOR), "paused");
+    assertThat(alice.run(Operation.STOP)).isEqualTo(AgentResult.OK);
+    assertThat(disk.boots()).isEqualTo(1);
+  }
+
+  @Test
+  void aSlowVirshFailsNoOperationAndKillsNoGuest() throws Exception {
+    for (Node node : List.of(alice, bob)) {
+      node.calls.running((command, deadline) ->
+          deadline.since(MonoClock.SYSTEM.now()).toSeconds() < 12
+              ? new CommandOutcome.Expired("", List.of("virsh"), List.of())
+              : node.host.commands().run(command, deadline));
+    }
+    boot();
+    assertThat(alice.run(Operation.MIGRATE_TO)).isEqualTo(AgentResult.OK);
+    assertThat(bob.run(Operation.MIGRATE_FROM)).isEqualTo(AgentResult.OK);
+    assertThat(bob.run(Operation.STOP)).isEqualTo(AgentResult.OK);
+  }
+
+  @Test
+  void noNodeStartsFromADiskThatIsOlderThanItsOverlay() throws Exception {
+    Path data = GuestDisk.create(shared.resolve("data"), true).file();
+    String device = "<disk type='file'><source file='%s'/><target dev='vda'/></disk></devices>".formatted(data);
+    writeXml(xml -> xml.replace("</devices>", device));
+    alice.calls.reportingTo(cluster.lastingAttributes());
+    cluster.requestPowerOff("web");
+    String snapshot = "snapshot-create-as web --disk-only --no-metadata --diskspec vda,file=";
+    assertThat(alice.run(Operation.START)).isEqualTo(AgentResult.OK);
+
+    alice.host.virsh(snapshot + data + ".1");
+    alice.run(Operation.MONITOR);
+    assertFailed(bob.run(Operation.START), "lacks the writes that went to " + data + ".1");
+    alice.host.virsh("blockcommit", uuid, data + ".1", "--active", "--pivot");
+    assertThat(alice.run(Operation.MONITOR)).isEqualTo(AgentResult.OK);
+    assertThat(DiskOverlay.of(cluster.state, new ResourceId("web"))).isEmpty();
+
+    alice.host.virsh("attach-disk", "web", data + ".1", "vdb");
+    assertDegraded(alice.run(Operation.MONITOR), "disks: vda vdb instead of vda");
+
+    alice.host.virsh(snapshot + data + ".2");
+    assertThat(alice.run(Operation.STOP)).isEqualTo(AgentResult.OK);
+    assertFailed(alice.run(Operation.START), data + ".2");
   }
 
   @Test
@@ -452,6 +346,8 @@ final class RealLibvirtTest extends AgentContract {
     bob.host.virsh("create", "--paused", directory.resolve("web.xml").toString());
     assertFailed(alice.run(Operation.MIGRATE_TO), "on bob: libvirt reports the domain as paused");
     assertDegraded(bob.run(Operation.MONITOR), "paused");
+    assertDegraded(bob.run(Operation.STOP), "cannot be resumed safely");
+    assertRunsOnlyOn(alice);
   }
 
   @Test

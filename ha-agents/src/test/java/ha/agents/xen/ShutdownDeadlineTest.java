@@ -32,7 +32,10 @@ class ShutdownDeadlineTest {
 
     cluster.shutdown = Optional.of(MonoClock.SYSTEM.now().plus(Duration.ofSeconds(1)));
     AgentCall stop = calls.of(Operation.STOP, Duration.ofMinutes(4));
-    assertThat(agent.perform(stop)).isEqualTo(AgentResult.OK);
+    assertThat(agent.perform(stop))
+        .isInstanceOfSatisfying(
+            AgentResult.Ok.class,
+            ok -> assertThat(ok.reason()).contains("deadline of the cluster shutdown"));
     assertThat(xen.asked).contains("xl destroy 1");
     assertThat(stop.remaining()).isGreaterThan(Duration.ofMinutes(2));
   }

@@ -124,7 +124,7 @@ class XenAgentTest extends AgentContract {
     assertFailed(perform(Operation.START), "paused");
     assertThat(guest.marks).as("nobody unpaused it").isEqualTo("--p---");
     assertThat(perform(Operation.STOP)).isEqualTo(AgentResult.OK);
-    assertThat(xen.asked).noneMatch(c -> c.startsWith("xl shutdown"));
+    assertThat(xen.asked).containsSubsequence("xl unpause 1", "xl shutdown -F 1");
   }
 
   @Test
@@ -154,7 +154,8 @@ class XenAgentTest extends AgentContract {
     assertThat(xen.asked).contains("xl shutdown -F 1").doesNotContain("xl destroy 1");
     started();
     xen.heedsShutdown = false;
-    assertThat(within(Operation.STOP, Duration.ofSeconds(3))).isEqualTo(AgentResult.OK);
+    assertThat(within(Operation.STOP, Duration.ofSeconds(3)))
+        .isInstanceOfSatisfying(Ok.class, ok -> assertThat(ok.reason()).contains("timeout: 12s"));
     assertThat(xen.asked).contains("xl shutdown -F 2", "xl destroy 2");
   }
 

@@ -78,7 +78,8 @@ public final class AccessControl {
       case Order.MigrateOrder ignored -> AccessRole.OPERATOR;
       case Order.StandbyOrder ignored -> AccessRole.OPERATOR;
       case Order.MaintenanceOrder ignored -> AccessRole.OPERATOR;
-      case Order.TargetRoleOrder ignored -> AccessRole.OPERATOR;
+      case Order.TargetRoleOrder o ->
+          o.discardOverlay().orElse(false) ? AccessRole.ADMIN : AccessRole.OPERATOR;
       case Order.RestartOrder ignored -> AccessRole.OPERATOR;
       case Order.CleanupOrder ignored -> AccessRole.OPERATOR;
       case Order.FenceOrder ignored -> AccessRole.OPERATOR;

@@ -4,6 +4,7 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.event.ClusterEvents;
+import ha.model.event.GuestEvents;
 import ha.model.event.JobEvents;
 import ha.model.event.NodeEvents;
 import ha.model.event.ResourceEvents;
@@ -222,7 +223,9 @@ final class EntryEvents implements OutageUpdate.Listener {
   }
 
   private void noted(LedgerEntry.Noted e) {
-    boolean failure = e.code().equals(Optional.of(Coded.of(NodeEvents.LinkFailed.class)));
+    boolean failure =
+        e.code().equals(Optional.of(Coded.of(NodeEvents.LinkFailed.class)))
+            || e.code().equals(Optional.of(Coded.of(GuestEvents.VmForcedOff.class)));
     Optional<Gravity> gravity = Optional.of(failure ? Gravity.TROUBLE : Gravity.ROUTINE);
     events.add(
         new HistoryEvent(

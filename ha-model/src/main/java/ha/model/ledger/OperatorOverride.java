@@ -88,9 +88,25 @@ public sealed interface OperatorOverride {
     }
   }
 
-  /** The resource is to be in this role. */
-  record TargetRole(ResourceId resource, Role role, Optional<Instant> expires)
+  /**
+   * The resource is to be in this role.
+   *
+   * @param force true if a VM is powered off without a shutdown; from format 7 on
+   */
+  record TargetRole(
+      ResourceId resource,
+      Role role,
+      Optional<Instant> expires,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> force)
       implements OperatorOverride {
+    public TargetRole(ResourceId resource, Role role, Optional<Instant> expires) {
+      this(resource, role, expires, Optional.empty());
+    }
+
+    public boolean forces() {
+      return force.orElse(false);
+    }
+
     @Override
     public String key() {
       return "target-role/" + resource;

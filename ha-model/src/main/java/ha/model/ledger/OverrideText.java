@@ -21,6 +21,8 @@ final class OverrideText {
           "a shutdown of the cluster within "
               + Durations.text(o.request().deadline())
               + " was requested";
+      case OperatorOverride.TargetRole o when o.forces() ->
+          "a forced power-off of " + o.resource() + " was requested";
       case OperatorOverride.TargetRole o ->
           "the target role of "
               + o.resource()

@@ -20,6 +20,7 @@ public final class CodeCatalog {
           "cluster",
           "resources",
           "volumes",
+          "guests",
           "history",
           "requests",
           "commands",

@@ -4,6 +4,7 @@ import ha.api.ClusterStatus;
 import ha.api.Order;
 import ha.api.ResourceStatus;
 import ha.api.ResourceStatus.Failure;
+import ha.api.StatusProblem;
 import ha.cli.Context;
 import ha.cli.command.support.RequestOptions;
 import ha.cli.command.support.RequestRunner;
@@ -13,6 +14,7 @@ import ha.cli.status.StatusLookup;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
+import ha.model.event.GuestEvents.VmForcedOff;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -34,13 +36,30 @@ public record ResourceCommands(Context context) {
 
     @Mixin private final UntilOption until = new UntilOption();
 
+    @Option(
+        names = "--discard-overlay",
+        description =
+            "Start a VM from its configured disks, although an external snapshot may have newer"
+                + " data.")
+    private boolean discardOverlay;
+
     @Override
     public Integer call() {
-      return new RequestRunner(context, options)
-          .run(
-              new Order.TargetRoleOrder(
-                  resource, Role.STARTED, until.moment(context), options.reason()),
-              Verdict.runs(resource));
+      RequestRunner runner = new RequestRunner(context, options);
+      if (discardOverlay) {
+        runner.confirm(
+            List.of("Unless you have merged the overlay, all writes since the snapshot are lost."),
+            "Start " + resource + " without its overlay?");
+      }
+      return runner.run(
+          new Order.TargetRoleOrder(
+              resource,
+              Role.STARTED,
+              until.moment(context),
+              options.reason(),
+              Optional.empty(),
+              flag(discardOverlay)),
+          Verdict.runs(resource));
     }
   }
 
@@ -57,14 +76,26 @@ public record ResourceCommands(Context context) {
 
     @Mixin private final UntilOption until = new UntilOption();
 
+    @Option(
+        names = "--force",
+        description = "Power a VM off without a shutdown, even if it is already shutting down.")
+    private boolean force;
+
     @Override
     public Integer call() {
       return new RequestRunner(context, options)
           .runDisruptive(
               new Order.TargetRoleOrder(
-                  resource, Role.STOPPED, until.moment(context), options.reason()),
-              "Stop " + resource + "?",
-              Verdict.stopped(resource));
+                  resource,
+                  Role.STOPPED,
+                  until.moment(context),
+                  options.reason(),
+                  flag(force),
+                  Optional.empty()),
+              force
+                  ? "Power " + resource + " off? The guest loses its unsaved data."
+                  : "Stop " + resource + "?",
+              withForcedStop(resource, Verdict.stopped(resource)));
     }
   }
 
@@ -84,7 +115,7 @@ public record ResourceCommands(Context context) {
           .runDisruptive(
               new Order.RestartOrder(resource, options.reason()),
               "Restart " + resource + "?",
-              Verdict.restarted(resource));
+              withForcedStop(resource, Verdict.restarted(resource)));
     }
   }
 
@@ -145,5 +176,21 @@ public record ResourceCommands(Context context) {
                   + " on "
                   + left.getFirst().node());
     }
+  }
+
+  private static Optional<Boolean> flag(boolean given) {
+    return given ? Optional.of(true) : Optional.empty();
+  }
+
+  /** A stop that needed force has succeeded, but the user must see the warning. */
+  private static Verdict.Test withForcedStop(ResourceId resource, Verdict.Test test) {
+    return status -> {
+      Verdict verdict = test.of(status);
+      List<StatusProblem> forced =
+          status.problems().stream()
+              .filter(p -> p.is(VmForcedOff.class) && p.resource().equals(Optional.of(resource)))
+              .toList();
+      return verdict.ok() ? new Verdict(true, verdict.text(), forced) : verdict;
+    };
   }
 }

@@ -132,6 +132,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
   }
 
   private ToRecord restart(Order.RestartOrder o) throws Refusal {
+    new GuestRequests(situation, resource(o.resource()), author).requireRestartable();
     String when =
         situation.inMaintenance(definitions)
             ? " only if maintenance mode ends within " + Durations.text(MOVE_DEADLINE)
@@ -250,6 +251,23 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
       return lift(stop, o.reason(), "cleared the override of the removed " + o.resource(), "");
     }
     ResourceDefinition resource = resource(whole(o.resource()));
+    ResourceId id = resource.id();
+    GuestRequests guest = new GuestRequests(situation, resource, author);
+    List<LedgerEntry> entries = new ArrayList<>();
+    if (o.discardOverlay().orElse(false)) {
+      entries.addAll(guest.discardOverlays(o));
+    }
+    if (o.force().orElse(false)) {
+      return set(guest.powerOff(o), o.reason(), "powering " + id + " off without a shutdown");
+    }
+    if (entries.isEmpty()) {
+      return targetRole(o, resource);
+    }
+    entries.addAll(targetRole(o, resource).entries());
+    return accepted(entries, id + " starts without its overlay");
+  }
+
+  private ToRecord targetRole(Order.TargetRoleOrder o, ResourceDefinition resource) throws Refusal {
     ResourceId id = resource.id();
     String word = o.role().name().toLowerCase(Locale.ROOT);
     OperatorOverride override = new OperatorOverride.TargetRole(id, o.role(), o.until());

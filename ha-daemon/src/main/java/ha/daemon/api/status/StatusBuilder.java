@@ -240,6 +240,9 @@ public record StatusBuilder(ApiView situation) {
     situation
         .definitions()
         .ifPresent(d -> all.addAll(WrongVolumes.problems(d, situation.record())));
+    situation
+        .definitions()
+        .ifPresent(d -> all.addAll(GuestProblems.of(d, situation.record(), situation.at())));
     VolumeProblems.addTo(all, situation);
     all.addAll(AlertFailures.problems(situation));
     all.addAll(HostWarnings.problems(situation));

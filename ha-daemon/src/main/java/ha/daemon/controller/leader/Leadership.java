@@ -60,6 +60,7 @@ public final class Leadership {
   private final ArrivalNotes arrivals = new ArrivalNotes(members);
   private final ServiceTracker services;
   private final StartupHold hold;
+  private final GuestExits exits;
   private final int format;
   private final DecisionNotes notes = new DecisionNotes();
   private boolean dirty = true;
@@ -93,6 +94,7 @@ public final class Leadership {
     this.migrations = new MigrationTracker(format, members, entries);
     this.execution = new Execution(self, leading, members, fences, entries, migrations);
     this.services = new ServiceTracker(leading.format(), members, entries, execution::plan);
+    this.exits = new GuestExits(format, members, entries, services, this::operationEnded);
   }
 
   int format() {
@@ -105,6 +107,7 @@ public final class Leadership {
 
   /** What every member reported is taken over into the record where it belongs there. */
   public void begin(ClusterRecord record, Map<NodeName, AgreementEffect.Member> joined, Step step) {
+    exits.begin(record);
     joined.forEach((node, member) -> {
       NodeReport report = NodeReport.of(member.report());
       step.send(node, new ControllerMessage.ReportReceived(term, report.version()));
@@ -238,7 +241,11 @@ public final class Leadership {
   private void changed(
       NodeName from, MemberState member, Change change, ControllerView view, Step step) {
     switch (change) {
-      case Change.OperationEnded c -> operationEnded(from, member, c, view, step);
+      case Change.OperationEnded c -> {
+        if (exits.reported(from, c, view, step)) {
+          dirty = true;
+        }
+      }
       case Change.Remarked c -> entries.append(c.remark().entry(from, step.wall()), step);
       case Change.AttributeSet c when c.attribute().equals(WatchdogReport.ATTRIBUTE) ->
           attributes.watchdog(view.record(), from, c.value(), step);
@@ -345,6 +352,9 @@ public final class Leadership {
   private void goOn(ControllerView view, Step step) {
     if (pendingPlans.isWaiting(this)) {
       return;
+    }
+    if (exits.resolve(this::isSettled, view, step)) {
+      dirty = true;
     }
     // One that leads nowhere from the start would be made again and again, without an end.
     dirty |= !fresh && (execution.isStuck() || execution.isOutgrown());

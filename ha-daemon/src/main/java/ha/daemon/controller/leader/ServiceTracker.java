@@ -134,6 +134,12 @@ final class ServiceTracker {
     }
   }
 
+  /** Records a planned interruption for which no stop operation runs. */
+  void stoppedItself(ResourceId service, NodeName node, String reason, Step step) {
+    report(new ServiceChange.Down(service, step.wall(), Outage.Cause.PLANNED_STOP, node, reason));
+    write(step);
+  }
+
   void tick(ControllerView view, Step step) {
     if (!enabled || !view.isDefined()) {
       return;

@@ -57,6 +57,11 @@ public record ClusterFacts(
   }
 
   @Override
+  public ClusterRecord record() {
+    return state.get();
+  }
+
+  @Override
   public Optional<String> recordedAttribute(String name) {
     return Optional.ofNullable(state.get().attributes().get(self)).map(own -> own.get(name));
   }
