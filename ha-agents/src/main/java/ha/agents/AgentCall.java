@@ -88,7 +88,7 @@ public record AgentCall(
   }
 
   /** The same call with other parameters. */
-  AgentCall given(SortedMap<String, String> others) {
+  public AgentCall given(SortedMap<String, String> others) {
     return copy(operation, others, deadline, term, commands);
   }
 

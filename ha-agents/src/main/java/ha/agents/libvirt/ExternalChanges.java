@@ -5,6 +5,7 @@ import ha.agents.AgentCall;
 import ha.agents.AgentSettings;
 import ha.agents.ClusterView;
 import ha.agents.vm.GuestShutdown;
+import ha.agents.vm.TypedGuest;
 import ha.agents.vm.VmParameters;
 import ha.model.Durations;
 import ha.model.MonoTime;
@@ -54,6 +55,7 @@ final class ExternalChanges {
   void forget(AgentCall call) {
     dumps.remove(call.resource());
     started.clear(call);
+    new TypedGuest(call, cluster).withdraw();
   }
 
   /** True if no check has shown a difference from the definition at the start. */
@@ -85,7 +87,8 @@ final class ExternalChanges {
       List<String> differences =
           DomainHardware.of(live.get())
               .differences(DomainHardware.of(defined), DomainHardware.of(initial.get()));
-      if (!differences.isEmpty()) {
+      boolean pending = new TypedGuest(call, cluster).publish(live.get().text());
+      if (!differences.isEmpty() && !pending) {
         warnings.add(VmParameters.differs(differences));
       }
     }

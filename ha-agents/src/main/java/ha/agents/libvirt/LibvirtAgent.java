@@ -25,6 +25,7 @@ import ha.agents.libvirt.Virsh.MigrationMark;
 import ha.agents.vm.BootWait;
 import ha.agents.vm.MigrationWatch;
 import ha.agents.vm.ResumePermit;
+import ha.agents.vm.TypedGuest;
 import ha.agents.vm.VmParameters;
 import ha.model.event.GuestEvents.GuestPoweredOff;
 import ha.model.system.PrivateFiles;
@@ -78,6 +79,13 @@ public final class LibvirtAgent implements ResourceAgent {
   @Override
   public AgentDescription describe() {
     return METADATA;
+  }
+
+  @Override
+  public AgentResult perform(AgentCall call) throws InterruptedException {
+    TypedGuest typed = new TypedGuest(call, cluster);
+    Optional<AgentResult> early = typed.earlyResult();
+    return early.isPresent() ? early.get() : ResourceAgent.super.perform(typed.resolved());
   }
 
   @Override

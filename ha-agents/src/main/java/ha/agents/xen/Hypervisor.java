@@ -118,6 +118,13 @@ final class Hypervisor {
     return new Seen.Unclear<>(new Unknown(reason));
   }
 
+  /** The configuration of a running domain, as JSON. */
+  Optional<String> dump(int id) throws InterruptedException {
+    return tools
+        .readWithin(call.remaining().dividedBy(2), command("xl", "list", "--long", "" + id))
+        .written();
+  }
+
   /** {@code xl info}; empty if it cannot be had. */
   Map<String, String> info() throws InterruptedException {
     Map<String, String> info = new TreeMap<>();

@@ -20,6 +20,7 @@ import ha.agents.command.Following;
 import ha.agents.vm.BootWait;
 import ha.agents.vm.MigrationWatch;
 import ha.agents.vm.ResumePermit;
+import ha.agents.vm.TypedGuest;
 import ha.agents.vm.VmParameters;
 import ha.agents.xen.Domain.State;
 import ha.agents.xen.XlFiles.ConfigFile;
@@ -47,6 +48,7 @@ public final class XenAgent implements ResourceAgent {
 
   private final Path system;
   private final XlFiles files;
+  private final DomainChanges changes;
   private final ResumePermit permit;
 
   /** Who was started: the file that tells the UUID may be changed or away by the time of a stop. */
@@ -61,6 +63,7 @@ public final class XenAgent implements ResourceAgent {
   public XenAgent(AgentSettings settings, Path system) {
     this.system = system;
     this.cluster = settings.cluster();
+    this.changes = new DomainChanges(system, cluster);
     this.permit = new ResumePermit(settings);
     this.remembered = new ResourceNotes(settings.runDirectory().resolve("xen"));
     this.met = new ResourceNotes(settings.runDirectory().resolve("xen-met"));
@@ -71,6 +74,13 @@ public final class XenAgent implements ResourceAgent {
   @Override
   public AgentDescription describe() {
     return METADATA;
+  }
+
+  @Override
+  public AgentResult perform(AgentCall call) throws InterruptedException {
+    TypedGuest typed = new TypedGuest(call, cluster);
+    Optional<AgentResult> early = typed.earlyResult();
+    return early.isPresent() ? early.get() : ResourceAgent.super.perform(typed.resolved());
   }
 
   // ---- monitor -------------------------------------------------------------------------------
@@ -106,13 +116,16 @@ public final class XenAgent implements ResourceAgent {
         case RUNNING -> {
           permit.grant(call);
           memory.runs(call, domain.get());
+          Optional<String> difference = changes.check(call, domain.get());
           return identity
               .get()
               .copy(domains)
-              .<AgentResult>map(clash -> new Ok(true, clash))
+              .or(() -> difference)
+              .<AgentResult>map(warning -> new Ok(true, warning))
               .orElse(AgentResult.OK);
         }
         case PAUSED -> {
+          changes.check(call, domain.get());
           return new Ok(true, domain.get().sentence());
         }
         case CRASHED -> {
@@ -345,6 +358,7 @@ public final class XenAgent implements ResourceAgent {
       remembered.forget(call.resource());
       met.forget(call.resource());
       files.forget(call);
+      changes.forget(call);
       return permit.revoke(call);
     } catch (IOException e) {
       return AgentResult.failed(

@@ -24,11 +24,17 @@ record XlFiles(Path directory, MemoryUtilization memory) {
 
   /** Has no side effects, so it can check a configuration that is not applied yet. */
   static Seen<DomainConfig> parse(AgentCall call) {
+    return switch (text(call)) {
+      case Seen.Known(String text) -> new Seen.Known<>(DomainConfig.read(text));
+      case Seen.Unclear(var problem) -> new Seen.Unclear<>(problem);
+    };
+  }
+
+  static Seen<String> text(AgentCall call) {
     Optional<String> inline = call.parameter(VmParameters.DEFINITION);
     try {
       return new Seen.Known<>(
-          DomainConfig.read(
-              inline.isPresent() ? inline.get() : TextFile.readAny(configured(call))));
+          inline.isPresent() ? inline.get() : TextFile.readAny(configured(call)));
     } catch (IOException | InvalidPathException e) {
       return unreadable(e);
     }

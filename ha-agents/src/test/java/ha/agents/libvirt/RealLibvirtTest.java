@@ -226,7 +226,8 @@ final class RealLibvirtTest extends TwoLibvirtHosts {
   @Test
   void noNodeStartsFromADiskThatIsOlderThanItsOverlay() throws Exception {
     Path data = GuestDisk.create(shared.resolve("data"), true).file();
-    String device = "<disk type='file'><source file='%s'/><target dev='vda'/></disk></devices>".formatted(data);
+    String device =
+        "<disk type='file'><source file='%s'/><target dev='vda'/></disk></devices>".formatted(data);
     writeXml(xml -> xml.replace("</devices>", device));
     alice.calls.reportingTo(cluster.lastingAttributes());
     cluster.requestPowerOff("web");

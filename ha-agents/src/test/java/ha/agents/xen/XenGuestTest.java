@@ -120,4 +120,15 @@ final class XenGuestTest {
     calls.with(Map.of("definition", CONFIG, "start-wait-for", "127.0.0.1:99999"));
     assertThat(run(Operation.VALIDATE).reason()).contains("expected an IP address and a port");
   }
+
+  @Test
+  void reportsANetworkThatWasAttachedWithXl() throws Exception {
+    run(Operation.START);
+    Path devices = root.resolve("sys/bus/xen-backend/devices");
+    Files.createDirectories(devices.resolve("vif-1-0"));
+    Files.createDirectories(devices.resolve("vif-11-0"));
+    assertThat(run(Operation.MONITOR)).isEqualTo(AgentResult.OK);
+    Files.createDirectories(devices.resolve("vif-1-1"));
+    assertThat(run(Operation.MONITOR).reason()).contains("networks: 2 instead of 1");
+  }
 }

@@ -1,0 +1,59 @@
+package ha.agents.vm;
+
+import ha.agents.AgentCall;
+import ha.agents.AgentResult;
+import ha.agents.ClusterView;
+import ha.agents.Operation;
+import ha.model.vm.VmRecord;
+import ha.model.vm.VmSpec;
+import ha.vm.RunningVm;
+import ha.vm.TypedVms;
+import ha.vm.VmRenderer;
+import java.util.Optional;
+
+/** An agent's access to a VM of the section {@code vms}. It has no effect on other VMs. */
+public record TypedGuest(AgentCall call, ClusterView cluster) {
+  /** The call with the definition that is rendered from the VM's record. */
+  public AgentCall resolved() {
+    return call.given(TypedVms.of(cluster.record()).resolve(call.parameters()));
+  }
+
+  public Optional<VmRecord> record() {
+    return TypedVms.of(cluster.record()).record(call.parameters());
+  }
+
+  /** True until this node has the record from the job that creates the VM. */
+  private boolean isUnfinished() {
+    return call.parameter(VmSpec.PARAMETER).isPresent() && record().isEmpty();
+  }
+
+  /** The result of an operation that needs the missing record. The executor retries the start. */
+  public Optional<AgentResult> earlyResult() {
+    if (isUnfinished() && call.operation() == Operation.START) {
+      return Optional.of(
+          new AgentResult.Unknown("the VM has not been created yet; see: hactl jobs"));
+    }
+    return Optional.of(AgentResult.OK)
+        .filter(_ -> isUnfinished() && call.operation() == Operation.VALIDATE);
+  }
+
+  /**
+   * Publishes the settings of the running guest.
+   *
+   * @param dump see {@link VmRenderer#observe}
+   * @return true if the VM has pending changes
+   */
+  public boolean publish(String dump) {
+    Optional<VmRecord> vm = record();
+    Optional<RunningVm> running = vm.flatMap(one -> VmRenderer.of(one.hypervisor()).observe(dump));
+    if (running.isEmpty()) {
+      return false;
+    }
+    call.attributes().set(RunningVm.attribute(call.resource()), running.map(RunningVm::text));
+    return !running.get().pending(vm.orElseThrow()).isEmpty();
+  }
+
+  public void withdraw() {
+    call.attributes().set(RunningVm.attribute(call.resource()), Optional.empty());
+  }
+}
