@@ -126,7 +126,7 @@ final class Execution {
     preNotifications.keep(transition);
     transition = new Transition(prepared);
     overtaken = false;
-    madeAmidst = false;
+    madeAmidst = prepared.mayEnableMigration();
     held.clear();
     members.forEach((node, member) ->
         member.inFlight().forEach(operation -> findAgain(node, operation, prepared)));

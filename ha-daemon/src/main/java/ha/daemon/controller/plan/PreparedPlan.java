@@ -8,6 +8,7 @@ import ha.model.plan.Decision;
 import ha.model.plan.Placement;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
+import ha.model.plan.ResourceProblems.MigrationImpossible;
 import ha.model.vm.VmOperation.MigrationPhase;
 import ha.model.vm.VmOperation.VmMigration;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ public final class PreparedPlan {
   private final int[] operationsOnStopped;
   private final SortedSet<NodeName> fenced = new TreeSet<>();
   private final List<VmMigration> migrations;
+  private final boolean mayEnableMigration;
   private final Set<ResourceId> blocked = new HashSet<>();
   private final Set<ResourceId> awaitingMigration = new HashSet<>();
 
@@ -72,6 +74,9 @@ public final class PreparedPlan {
       }
       (placement.role() == Role.STOPPED ? stopped : active).add(placement.resource().base());
     }
+    this.mayEnableMigration =
+        !nodes.isEmpty()
+            && plan.problems().stream().anyMatch(p -> p.kind() instanceof MigrationImpossible);
     this.migrations = migrationsIn(plan);
     for (Decision decision : plan.decisions()) {
       if (decision.awaitsMigration()) {
@@ -215,5 +220,10 @@ public final class PreparedPlan {
   /** See {@link Decision#awaitsMigration}. */
   public Set<ResourceId> awaitingMigration() {
     return Collections.unmodifiableSet(awaitingMigration);
+  }
+
+  /** Whether the plan's operations may repair the target of a migration that is impossible now. */
+  public boolean mayEnableMigration() {
+    return mayEnableMigration;
   }
 }
