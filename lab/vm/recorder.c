@@ -3,8 +3,9 @@
  * synced before it is told to whoever listens on the network. What was told must be on the disk
  * for ever after.
  *
- *   recorder NAME DISK INTERFACE MILLISECONDS
+ *   recorder NAME DISK INTERFACE MILLISECONDS [SECOND_DISK]
  *
+ * SECOND_DISK gets each record too, after DISK.
  * A record is text: "rec NAME BOOT NUMBER\n", filled up with zero bytes. BOOT tells one run of the
  * domain from another. Numbers go on where the disk says that they had stopped.
  */
@@ -76,9 +77,13 @@ static int open_network(const char *interface, struct sockaddr_ll *to) {
   return network;
 }
 
+static int store(int disk, uint64_t sector) {
+  return pwrite(disk, record, SECTOR, sector * SECTOR) == SECTOR && fsync(disk) == 0;
+}
+
 int main(int argc, char **argv) {
-  if (argc != 5) {
-    fprintf(stderr, "recorder NAME DISK INTERFACE MILLISECONDS\n");
+  if (argc != 5 && argc != 6) {
+    fprintf(stderr, "recorder NAME DISK INTERFACE MILLISECONDS [SECOND_DISK]\n");
     return 2;
   }
   const char *name = argv[1];
@@ -88,6 +93,8 @@ int main(int argc, char **argv) {
 
   int disk = open(argv[2], O_RDWR | O_DIRECT | O_SYNC);
   if (disk < 0) fail(argv[2]);
+  int second = argc == 6 ? open(argv[5], O_RDWR | O_DIRECT | O_SYNC) : disk;
+  if (second < 0) fail(argv[5]);
   uint64_t bytes;
   if (ioctl(disk, BLKGETSIZE64, &bytes) < 0) fail("size of the disk");
   uint64_t sectors = bytes / SECTOR;
@@ -102,7 +109,7 @@ int main(int argc, char **argv) {
     memset(record, 0, SECTOR);
     int length =
         snprintf(record, SECTOR, "rec %s %08x %llu\n", name, boot, (unsigned long long)number);
-    if (pwrite(disk, record, SECTOR, number % sectors * SECTOR) != SECTOR || fsync(disk) < 0) {
+    if (!store(disk, number % sectors) || (second != disk && !store(second, number % sectors))) {
       perror("write");
       number--;
     } else {

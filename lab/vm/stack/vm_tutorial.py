@@ -15,6 +15,9 @@ from stack.xen_tutorial import TIMEOUT, VM, Run, boot_fresh_hosts, check_records
 PAGE = layout.PROJECT / "docs/TUTORIAL-VM.md"
 RECORDS_OFFSET = 16 << 20  # the second partition of the image from lab/vm/build-guest
 
+# On an emulated CPU, a Xen guest needs two more settings.
+XEN_RAW = "\n".join(line for line in DOMAIN.splitlines() if line.startswith(("tsc_mode", "cpuid")))
+
 SUBSTITUTIONS = {
     "/dev/sdb": "/dev/vdc",
     "--memory 4G --cpus 2 --disk 40G": "--memory 192M --cpus 1 --disk 32M",
@@ -89,15 +92,6 @@ def set_timing(lab: Lab, settings: str) -> None:
     lab.hactl(lab.alice, f"apply {file} --yes", TIMEOUT)
 
 
-def create_on_emulated_xen(lab: Lab, command: tutorial.Command) -> None:
-    """On an emulated CPU, a Xen guest needs two more settings before its first start."""
-    lab.hactl(lab.alice, command.text.removeprefix("hactl ") + " --no-start", TIMEOUT)
-    definition = lab.api(lab.alice, "/v1/jobs")["jobs"][-1]["plan"]["vm"]["definition"]
-    more = "".join(f"{line}\n" for line in DOMAIN.splitlines() if line.startswith(("tsc_mode", "cpuid")))
-    lab.hactl(lab.alice, f"resource set {VM} {shlex.quote(f'definition={definition}{more}')} --yes", TIMEOUT)
-    lab.hactl(lab.alice, f"start {VM} --yes --timeout 10min", TIMEOUT)
-
-
 def follow_page(run: Run, xen: bool) -> None:
     if isinstance(run.lab, StockLab):
         steps = read_steps(PAGE, stock_substitutions(run.lab.guest))
@@ -109,7 +103,8 @@ def follow_page(run: Run, xen: bool) -> None:
         if isinstance(step, tutorial.Command):
             run.say(f"{step.host}# {step.text}")
             if xen and step.text.startswith("hactl vm create"):
-                create_on_emulated_xen(run.lab, step)
+                command = step.text.removeprefix("hactl ")
+                run.lab.hactl(run.lab.alice, f"{command} --set raw={shlex.quote(XEN_RAW)}", TIMEOUT)
             else:
                 execute(run.lab, step, PAGE)
         elif step.words == ["create-cluster"]:

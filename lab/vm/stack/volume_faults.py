@@ -37,7 +37,7 @@ def is_healthy(lab: Lab) -> bool:
     if not writes(VM):
         return False
     state = lab.nodes[records.latest(VM).node].run(f"drbdsetup events2 --now {VOLUME}", timeout=30)[1]
-    return bool(state.count("role:Primary") == 1 and state.count("disk:UpToDate") == 2)
+    return bool(state.count("role:Primary") == 1 and state.count("disk:UpToDate") == 2 * state.count("minor:") > 0)
 
 
 def await_health(run: Run) -> str:
