@@ -111,11 +111,7 @@ public final class StartCheck {
       }
       HypervisorState now = state(type);
       if (vm instanceof LibvirtDefinition domain) {
-        domain.networks().stream()
-            .filter(name -> !now.networks().contains(name))
-            .forEach(name ->
-                found.add(
-                    StartObstacle.missing(name, "the libvirt network " + name + " is not active")));
+        found.addAll(domain.obstacles(now));
       }
       if (checkMemory && now.totalBytes() > 0 && vm.memoryBytes() >= now.totalBytes()) {
         found.add(

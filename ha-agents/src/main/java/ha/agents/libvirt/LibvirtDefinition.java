@@ -1,6 +1,8 @@
 package ha.agents.libvirt;
 
+import ha.agents.vm.HypervisorState;
 import ha.agents.vm.VmDefinition;
+import ha.model.Nearest;
 import ha.model.vm.StartObstacle;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -93,9 +95,32 @@ public final class LibvirtDefinition implements VmDefinition {
     return paths;
   }
 
-  /** The libvirt networks that must be active. */
-  public List<String> networks() {
-    return interfaces("network", "network");
+  /** The obstacles that libvirt's dry run does not find. */
+  public List<StartObstacle> obstacles(HypervisorState host) {
+    List<StartObstacle> found = new ArrayList<>();
+    interfaces("network", "network").stream()
+        .filter(name -> !host.networks().contains(name))
+        .forEach(name ->
+            found.add(
+                StartObstacle.missing(name, "the libvirt network " + name + " is not active")));
+    if (xml.root().attribute("type").equals(Optional.of("kvm"))
+        && host.software().contains("<guest>")
+        && !host.software().contains("<domain type='kvm'")) {
+      found.add(
+          StartObstacle.rejected(
+              "KVM is not available; enable virtualization in the firmware, and check that /dev/kvm"
+                  + " exists"));
+    }
+    // libvirt passes an unknown model on to QEMU, so only a near miss is certainly a mistake.
+    for (String model : xml.root().attributes("devices/interface/model", "type")) {
+      Nearest.to(model, List.of("virtio", "e1000", "e1000e", "rtl8139"))
+          .filter(meant -> !meant.equalsIgnoreCase(model))
+          .ifPresent(meant ->
+              found.add(
+                  StartObstacle.rejected(
+                      "there is no network model '" + model + "'; write " + meant)));
+    }
+    return found;
   }
 
   private List<String> interfaces(String type, String attribute) {

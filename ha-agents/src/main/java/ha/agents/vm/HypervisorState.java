@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param domains the names of the running VMs
  * @param networks libvirt's active networks
  * @param uuid libvirt's host UUID
- * @param software changes when the hypervisor may accept other definitions than before
+ * @param software the guest types in libvirt's capabilities, which change with an upgrade of QEMU
  */
 public record HypervisorState(
     long totalBytes,

@@ -61,7 +61,8 @@ public final class GuestDigest {
     if (!recorded.startsWith(PREFIX)) {
       return false;
     }
-    return parameters.containsKey("definition") || parameters.containsKey("config")
+    boolean untyped = parameters.containsKey("definition") || parameters.containsKey("config");
+    return untyped
         ? recorded.equals(of(agent, vm, parameters))
         : !parameters.isEmpty() && recorded.startsWith(identity(vm, parameters));
   }

@@ -24,6 +24,8 @@ import ha.model.ledger.OperatorOverride;
 import ha.model.plan.Decision;
 import ha.model.plan.Plan;
 import ha.model.plan.Reason;
+import ha.model.snapshot.CannotRun;
+import ha.policy.whatif.FailingStarts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +74,16 @@ record MigrationCheck(ApiView view, Definitions definitions, Decider decider, Pr
         .or(() -> sideEffect(inputs, target))
         .or(() ->
             sideEffect(MemoryCapacity.enforced(inputs), target)
-                .map(_ -> target + " does not have enough free capacity"));
+                .map(_ -> target + " does not have enough free capacity"))
+        .or(() -> failingStart(inputs));
+  }
+
+  private Optional<String> failingStart(PlanInputs inputs) {
+    return new FailingStarts(inputs.definitions(), inputs.snapshot(), inputs.decide(decider))
+        .all().stream()
+            .filter(start -> start.resource().equals(vm.id().value()))
+            .map(CannotRun::text)
+            .findFirst();
   }
 
   boolean hasStaleReplicaOn(NodeName node) {

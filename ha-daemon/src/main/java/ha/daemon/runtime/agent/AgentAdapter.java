@@ -31,6 +31,8 @@ import ha.model.yaml.NodeConfig;
 import ha.model.yaml.read.AgentCatalog;
 import ha.policy.whatif.LookAhead;
 import ha.storage.host.LocalStorageHost;
+import ha.vm.TypedVms;
+import ha.vm.VmRenderer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -104,7 +106,7 @@ public final class AgentAdapter implements AutoCloseable {
     loop.accept(new CoreEvent.Inherited(journal.interrupted(), startParameters.leftovers()));
     prerequisites =
         new Prerequisites(
-            need -> validations().validate(need), vmChecks(settings), validating, loop);
+            need -> validations().validate(need), vmChecks(settings, core), validating, loop);
     executor =
         new Executor(
             new ExecutorSettings(
@@ -140,11 +142,11 @@ public final class AgentAdapter implements AutoCloseable {
     });
   }
 
-  private VmChecks vmChecks(AgentSettings settings) {
+  private VmChecks vmChecks(AgentSettings settings, Loop core) {
     return new VmChecks(
         new LocalStorageHost(settings.commands(), ""),
         settings.runDirectory().resolve("checks"),
-        _ -> Optional.empty(),
+        need -> TypedVms.of(core.state()).record(need.parameters()).map(VmRenderer::render),
         loop);
   }
 

@@ -27,12 +27,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reports the resources that this node {@linkplain CannotRun cannot run}, so that the planner
  * prefers other nodes. Thread-safe.
  */
 final class Prerequisites {
+  private static final Logger LOG = LoggerFactory.getLogger(Prerequisites.class);
+
   /** Between two checks of a VM, or of another resource that cannot run. */
   static final Duration RECHECK = Duration.ofSeconds(30);
 
@@ -162,6 +166,9 @@ final class Prerequisites {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } catch (RuntimeException e) {
+      // The timer would silently drop a task that throws.
+      LOG.error("Bug: cannot check the prerequisites of this node", e);
     }
   }
 

@@ -20,6 +20,7 @@ final class SpareHost implements CheckedHost {
               "",
               "/sys/class/net/br0",
               ""));
+  String accelerator = "kvm";
   int dryRuns;
   boolean hung;
 
@@ -38,6 +39,8 @@ final class SpareHost implements CheckedHost {
             "error: XML error: Invalid value for attribute 'bus' in element 'target': 'virtoi'.",
             Duration.ZERO);
       }
+    } else if (words.contains("capabilities")) {
+      output = "<guest><arch name='x86_64'><domain type='" + accelerator + "'/></arch></guest>";
     } else if (words.contains("info")) {
       output =
           """

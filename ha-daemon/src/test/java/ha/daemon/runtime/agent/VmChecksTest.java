@@ -98,6 +98,18 @@ final class VmChecksTest {
   }
 
   @Test
+  void findsWhatTheDryRunAccepts() {
+    host.accelerator = "qemu";
+    probe(
+        YAML.replace(
+            "type='bridge'><source bridge='br0'/>",
+            "type='network'><source network='lan'/><model type='e100'/>"),
+        AgentResult.NOT_RUNNING);
+    assertThat(attributes.get(REPORT))
+        .contains("KVM is not available", "network lan is not active", "write e1000");
+  }
+
+  @Test
   void aHungHypervisorIsUnknown() {
     probe(YAML, AgentResult.NOT_RUNNING);
     host.hung = true;
