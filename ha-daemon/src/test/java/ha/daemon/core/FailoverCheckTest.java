@@ -22,7 +22,10 @@ import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.controller.state.FenceCheckResult;
 import ha.model.DeviceId;
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.json.Json;
+import ha.model.ledger.DiskOverlay;
+import ha.model.ledger.LastingAttributes;
 import ha.model.vm.HostReport;
 import ha.policy.Scheduler;
 import java.time.Duration;
@@ -143,6 +146,12 @@ final class FailoverCheckTest {
         .contains("web would stay down", "needs 4096 MiB", "only 4000 MiB");
     report(bus, BOB, HostReport.MEMORY, "4096");
     assertThat(check(bus).verdict()).isEqualTo(Survival.READY);
+    report(
+        bus,
+        ALICE,
+        LastingAttributes.named(DiskOverlay.attribute(new ResourceId("web"))),
+        DiskOverlay.encode(List.of(new DiskOverlay(ALICE, "", "/dev/drbd100", "/backup"))));
+    assertThat(check(bus).summary()).contains("would stay down", "overlay on alice");
     report(bus, BOB, "#cannot-run/web", "no ISO");
     assertThat(check(bus).summary()).endsWith("it cannot run on bob: no ISO");
     assertThat(

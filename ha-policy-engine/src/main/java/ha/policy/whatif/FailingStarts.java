@@ -6,6 +6,7 @@ import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.DiskOverlay;
 import ha.model.plan.Decision;
 import ha.model.plan.Plan;
 import ha.model.snapshot.CannotRun;
@@ -38,8 +39,10 @@ public record FailingStarts(Definitions definitions, Snapshot snapshot, Plan pla
       for (Decision decision : plan.decisions()) {
         if (decision.to().equals(Optional.of(node.name()))) {
           boolean stays = decision.activeOn().contains(node.name());
-          String lack = node.attributes().get(CannotRun.attribute(decision.base()));
-          if (lack != null && !stays) {
+          String lack =
+              node.attributes()
+                  .getOrDefault(CannotRun.attribute(decision.base()), overlay(decision.base()));
+          if (!lack.isEmpty() && !stays) {
             failing.add(new CannotRun(decision.base().value(), node.name(), lack));
           } else if (vms.containsKey(decision.base())) {
             (stays ? staying : arriving).add(vms.get(decision.base()));
@@ -49,6 +52,16 @@ public record FailingStarts(Definitions definitions, Snapshot snapshot, Plan pla
       failing.addAll(withoutMemory(node, staying, arriving));
     }
     return failing;
+  }
+
+  /** No node starts a VM whose newest writes are in an overlay. Empty if there is none. */
+  private String overlay(ResourceId vm) {
+    String attribute = DiskOverlay.attribute(vm);
+    return snapshot.nodes().values().stream()
+        .filter(node -> node.attributes().containsKey(attribute))
+        .map(node -> "its newest writes are in a disk overlay on " + node.name())
+        .findFirst()
+        .orElse("");
   }
 
   /** False for other resources, and for a VM whose memory may be overcommitted. */
