@@ -3,6 +3,7 @@ package ha.daemon.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.AgentsCatalog;
+import ha.agents.StartForecast;
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
 import ha.api.Endpoints;
@@ -58,8 +59,6 @@ final class InlineVmEditsTest extends HandlerScene {
           libvirt | </uuid> | </uuid> <!-- a --><description>b</description><metadata/> | false
           libvirt | dev='vda' bus='virtio'/> | bus='virtio'  dev='vda'></target> | false
           libvirt | with: \\{ | with: {hang-timeout: 1min, name: web, | false
-          libvirt | definition: ".*" | vm: web | false
-          libvirt | definition: ".*" | vm: web, name: other | true
           libvirt | definition: ".*" | config: /etc/web.xml | true
           libvirt | 4096 | 4097 | true
           libvirt | (<disk>.*?</disk>)(<disk>.*?</disk>) | $2$1 | true
@@ -76,6 +75,19 @@ final class InlineVmEditsTest extends HandlerScene {
     List<String> planned = operations(running(yaml), yaml.replaceFirst(pattern, replacement));
     assertThat(planned).contains("monitor");
     assertThat(planned.contains("stop")).isEqualTo(restarts);
+  }
+
+  @Test
+  void aConversionRestartsNothing() {
+    String volume = "  data: {agent: drbd, with: {resource: data}, promotable: {notify: true}}\n";
+    Definitions before = InlineVmSamples.read(LIBVIRT + "    depends-on: data\n" + volume);
+    Snapshot snapshot =
+        new LookAhead(before, AT, StartForecast.usual()::attributes).settled(WhatIf.allUp(before));
+    String typed =
+        LIBVIRT.substring(0, LIBVIRT.indexOf("  web:"))
+            + volume
+            + "vms: {web: {memory: 4G, volume: data, disks: {root: {size: 1G}}}}\n";
+    assertThat(operations(snapshot, typed)).containsExactly("monitor");
   }
 
   @Test

@@ -10,8 +10,10 @@ import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.snapshot.GuestDigest;
 import ha.model.vm.StartObstacle;
 import ha.model.yaml.check.ResourceDependencies;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,7 +28,7 @@ public record ClusterMounts(List<MountedFileSystem> mounts, Set<ResourceId> prep
 
   public ClusterMounts {
     mounts = List.copyOf(mounts);
-    prepared = Set.copyOf(prepared);
+    prepared = Collections.unmodifiableSet(new TreeSet<>(prepared));
   }
 
   /** Those of a configuration. */
@@ -48,7 +50,7 @@ public record ClusterMounts(List<MountedFileSystem> mounts, Set<ResourceId> prep
     return vms.stream()
         .map(Primitive::id)
         .filter(vm -> providers.stream().anyMatch(p -> dependencies.dependsOn(vm, p.id())))
-        .collect(Collectors.toSet());
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private static boolean hasUnknownEffects(AgentRef agent) {
