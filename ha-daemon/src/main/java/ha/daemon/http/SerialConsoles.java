@@ -9,13 +9,16 @@ import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.api.ResourceStatus;
 import ha.api.VmErrors;
+import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.http.SerialStream.SerialEnd;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.definition.Definitions;
 import ha.model.message.Fix;
 import ha.posix.PtyProcess;
+import ha.vm.TypedVms;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -110,7 +113,7 @@ final class SerialConsoles {
   private void serve(ResourceId name, SerialCaller caller, Response response, Callback callback)
       throws Refusal {
     ConfiguredVm vm =
-        ConfiguredVm.named(backend.definitions().get(), name)
+        ConfiguredVm.named(definitions(caller.call()), name)
             .orElseThrow(() -> new Refusal(VmErrors.notFound(name)));
     NodeName node = nodeOf(name, caller.call());
     SerialStream stream = replace(vm, node, caller.session(), response);
@@ -124,12 +127,27 @@ final class SerialConsoles {
     }
   }
 
-  private NodeName nodeOf(ResourceId vm, ApiCall caller) throws Refusal {
+  /** The address of a typed VM's other node is in the record of its volume. */
+  private Definitions definitions(ApiCall caller) throws Refusal {
+    Definitions definitions = backend.definitions().get();
+    if (definitions.vms().isEmpty()) {
+      return definitions;
+    }
+    ManagedVolumeList state =
+        ask(ApiCall.to(Endpoints.MANAGED_VOLUMES, "", caller.author()), ManagedVolumeList.class);
+    return new TypedVms(state.vms(), state.volumes()).resolve(definitions);
+  }
+
+  private <T> T ask(ApiCall call, Class<T> type) throws Refusal {
     return backend
-        .ask(ApiCall.to(Endpoints.STATUS, "", caller.author()))
+        .ask(call)
         .orTimeout(ApiHttpHandler.PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
         .join()
-        .orThrow(ClusterStatus.class)
+        .orThrow(type);
+  }
+
+  private NodeName nodeOf(ResourceId vm, ApiCall caller) throws Refusal {
+    return ask(ApiCall.to(Endpoints.STATUS, "", caller.author()), ClusterStatus.class)
         .resource(vm)
         .flatMap(ResourceStatus::activeNode)
         .orElseThrow(() -> new Refusal(VmErrors.notRunning(vm)));

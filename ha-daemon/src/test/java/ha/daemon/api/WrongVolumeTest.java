@@ -11,9 +11,12 @@ import ha.model.json.Json;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ownership.VolumeOwnership;
 import ha.model.snapshot.OcfExitCode;
+import ha.model.vm.VmPlatform;
+import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
 import ha.policy.Scheduler;
+import ha.vm.InlineVms;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -82,6 +85,24 @@ class WrongVolumeTest extends HandlerScene {
     assertThat(isPlaced()).isFalse();
     onAlice = List.of(started(), Ended.well("test", "xen", "start", 2, OcfExitCode.OK));
     assertThat(isPlaced()).isTrue();
+  }
+
+  @Test
+  void theDiskOfATypedVmIsTaken() {
+    configure(
+        BASE
+            + vm("test", "web", "/dev/drbd101")
+            + "vms: {db: {volume: spare, disks: {root: {}}, networks: {lan: {bridge: br0}}}}\n");
+    VmRecord db =
+        InlineVms.record(
+            new ResourceId("db"),
+            inForce.orElseThrow().vms().firstEntry().getValue(),
+            new VmPlatform("pc-q35-7.2", "EPYC", List.of()),
+            record.volume(new ResourceId("spare")).orElseThrow());
+    commit(new LedgerEntry.VmChanged(AT, db.name(), Optional.of(db)));
+    assertThat(VolumeOwnership.conflicts(inForce.orElseThrow(), record))
+        .extracting(conflict -> conflict.resource().value())
+        .containsExactly("test");
   }
 
   private boolean isPlaced() {

@@ -10,6 +10,8 @@ import ha.model.definition.MountedFileSystem;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.Revision;
+import ha.model.vm.VmDevice;
+import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.model.yaml.check.ResourceDependencies;
 import java.util.List;
@@ -98,6 +100,13 @@ public final class VolumeOwnership {
     }
     VolumeOwnership ownership =
         new VolumeOwnership(definitions, record.volumes(), _ -> Optional.empty());
+    for (VmRecord vm : record.vms()) {
+      if (definitions.vms().containsKey(vm.name())) {
+        List<String> disks =
+            vm.attached(VmDevice.DeviceType.DISK).stream().map(VmDevice::source).toList();
+        ownership.users.put(vm.name(), new DeviceUser(vm.name(), disks, Optional.of(vm.uuid())));
+      }
+    }
     List<ManagedVolume> deleted = deletedVolumes(record);
     return ownership.users.values().stream()
         .flatMap(user ->

@@ -13,6 +13,7 @@ import ha.model.key.Keys;
 import ha.model.key.Kind;
 import ha.model.key.TextForms;
 import ha.model.vm.HypervisorType;
+import ha.model.vm.SshPublicKeys;
 import ha.model.vm.VmKeyGroup;
 import ha.model.vm.VmSizes;
 import ha.model.vm.VmSpec;
@@ -202,7 +203,7 @@ final class VmReader {
         .getOrDefault("cloud-init.ssh-keys", "")
         .lines()
         .filter(key -> !key.isBlank())
-        .allMatch(key -> key.contains(" AAAA"))) {
+        .allMatch(SshPublicKeys::isValid)) {
       settings.refuse(
           FindingCode.CONFIG_INVALID_VALUE,
           "ssh-keys",
