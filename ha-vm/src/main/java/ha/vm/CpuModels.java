@@ -1,6 +1,7 @@
 package ha.vm;
 
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** The CPU models of new KVM guests. */
 public final class CpuModels {
@@ -15,6 +16,9 @@ public final class CpuModels {
 
   /** Guests need these for the MDS, SSB and Meltdown mitigations, but many models lack them. */
   private static final List<String> MITIGATIONS = List.of("md-clear", "ssbd", "pcid", "amd-ssbd");
+
+  private static final Pattern REQUIRED =
+      Pattern.compile("<feature policy='require' name='([^']+)'");
 
   private CpuModels() {}
 
@@ -36,8 +40,11 @@ public final class CpuModels {
 
   /** The mitigations that a host adds to its model, from {@code virsh domcapabilities}. */
   public static List<String> features(String capabilities) {
-    return MITIGATIONS.stream()
-        .filter(name -> capabilities.contains("<feature policy='require' name='" + name + "'/>"))
+    return REQUIRED
+        .matcher(capabilities)
+        .results()
+        .map(match -> match.group(1))
+        .filter(MITIGATIONS::contains)
         .toList();
   }
 }

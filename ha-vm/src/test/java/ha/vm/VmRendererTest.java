@@ -84,4 +84,15 @@ final class VmRendererTest {
         .containsEntry("definition", VmRenderer.render(vm))
         .containsEntry("migration-hosts", "alice=127.0.0.1 bob=127.0.0.2");
   }
+
+  @Test
+  void usesOnlyTheMitigationsThatAHostHas() {
+    String host =
+        """
+        <feature policy='require' name='vmx'/>
+        <feature policy='require' name='md-clear'/>
+        <feature policy='disable' name='pcid'/>
+        """;
+    assertThat(CpuModels.features(host)).containsExactly("md-clear");
+  }
 }

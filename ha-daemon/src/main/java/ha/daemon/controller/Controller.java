@@ -394,9 +394,7 @@ public final class Controller {
       case LedgerEntry.Noted _,
           LedgerEntry.VmOperationEnded _,
           LedgerEntry.ServicesChanged _,
-          LedgerEntry.JobChanged _,
-          LedgerEntry.VmChanged _,
-          LedgerEntry.VolumeChanged _ -> {
+          LedgerEntry.JobChanged _ -> {
         // No plan depends on these.
         return;
       }

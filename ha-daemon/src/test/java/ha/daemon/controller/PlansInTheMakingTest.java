@@ -65,6 +65,15 @@ final class PlansInTheMakingTest {
   }
 
   @Test
+  void theRecordsOfVmsAndVolumesCauseANewPlan() {
+    alice.commit(new LedgerEntry.VmChanged(EPOCH, WEB, Optional.empty()));
+    assertThat(Stage.runs(alice.answer())).isEmpty();
+    alice.commit(new LedgerEntry.VolumeChanged(EPOCH, WEB, Optional.empty()));
+    assertThat(Stage.runs(alice.answer())).isEmpty();
+    assertThat(Stage.runs(alice.answer())).hasSize(1);
+  }
+
+  @Test
   void whatWasOrderedMeanwhileVoidsIt() {
     alice.commit(
         new LedgerEntry.OverrideSet(

@@ -108,6 +108,10 @@ final class RecordUpdate {
         // These change only the operations, the history and the outages.
       }
     }
+    return result(at, entry);
+  }
+
+  private ClusterRecord result(Position at, LedgerEntry entry) {
     EntryEvents events = new EntryEvents(former, at, entry);
     Optional<OutageLog> outages = EntryOutages.after(former, entry, events);
     boolean legacy =

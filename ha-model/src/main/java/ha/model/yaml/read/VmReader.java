@@ -203,7 +203,7 @@ final class VmReader {
         .getOrDefault("cloud-init.ssh-keys", "")
         .lines()
         .filter(key -> !key.isBlank())
-        .allMatch(SshPublicKeys::isValid)) {
+        .allMatch(key -> SshPublicKeys.isValid(key.replace('\t', ' ').strip()))) {
       settings.refuse(
           FindingCode.CONFIG_INVALID_VALUE,
           "ssh-keys",
