@@ -189,7 +189,7 @@ record ResourceDisks(DrbdDevice drbd, NodeName self) {
 
   /** True if the peer is connected, and also has this device. */
   private static boolean isPaired(DrbdStatistics state) {
-    return state.isConnected() && !state.peerDisk().equals("DUnknown");
+    return state.isConnected() && !state.replication().equals("Off");
   }
 
   private boolean isFirst() {
