@@ -103,7 +103,7 @@ public final class Scheduler {
       Set<VmMigration> endangered) {
     DecisionFacts facts = new DecisionFacts(definitions, snapshot, now);
     NodeStandings.read(facts);
-    facts.nodes.forEach(node -> node.standby &= !ignoredStandby.contains(node.name));
+    NodeStandings.ignoreStandby(facts, ignoredStandby);
     DefinedResources.read(facts);
     FormerResources.read(facts);
     HistoryReader.read(facts);

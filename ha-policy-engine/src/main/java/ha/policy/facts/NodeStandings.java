@@ -10,6 +10,7 @@ import ha.policy.options.OptionValues;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -186,5 +187,10 @@ public final class NodeStandings {
       }
     }
     return sum;
+  }
+
+  /** For a trial plan that shows whether the standby of these nodes is the cause of a stop. */
+  public static void ignoreStandby(DecisionFacts facts, Set<NodeName> nodes) {
+    facts.nodes.forEach(node -> node.standby &= !nodes.contains(node.name));
   }
 }
