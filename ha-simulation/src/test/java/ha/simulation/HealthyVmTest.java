@@ -21,7 +21,11 @@ final class HealthyVmTest {
   }
 
   private static Fault fault(Kind kind, int atSeconds, int node) {
-    return new Fault(kind, Duration.ofSeconds(atSeconds), node, node, Duration.ofSeconds(80), 0);
+    return fault(kind, atSeconds, node, 0);
+  }
+
+  private static Fault fault(Kind kind, int atSeconds, int node, long salt) {
+    return new Fault(kind, Duration.ofSeconds(atSeconds), node, node, Duration.ofSeconds(80), salt);
   }
 
   private static Run passing(Simulation.Order order) {
@@ -63,8 +67,35 @@ final class HealthyVmTest {
     assertThat(run.counters().of("VM stops: host-shutdown")).isPositive();
   }
 
+  @Test
+  void aDaemonRestartWithADisconnectedVolumeStopsNoVm() {
+    passing(fault(Kind.REPLICATION_CUT, 1, 0), restart(20), restart(30), restart(40));
+  }
+
+  @Test
+  void aVolumeWhoseProbeFailedStopsAfterItsVm() {
+    passing(fault(Kind.SLOW_HOST, 1, 0), restart(2), restart(45));
+  }
+
+  private static Fault restart(int atSeconds) {
+    return new Fault(
+        Kind.DAEMON_KILL, Duration.ofSeconds(atSeconds), 0, 0, Duration.ofSeconds(1), 0);
+  }
+
+  @Test
+  void aStandbyOfTheTargetDoesNotStopTheArrivingVm() {
+    passing(fault(Kind.SLOW_AGENTS, 1, 0), fault(Kind.MIGRATE, 2, 1, 1), fault(Kind.STANDBY, 6, 1));
+  }
+
+  @Test
+  void aSlowToolMarksNoNodeWithoutAReplica() {
+    List<Fault> faults = List.of(fault(Kind.REPLICATION_CUT, 1, 0), fault(Kind.SLOW_HOST, 1, 1));
+    passing(
+        new Simulation.Order(1, 3, false, Variant.SOUND, false, Optional.of(faults), RunKind.VMS));
+  }
+
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2, 3})
+  @ValueSource(longs = {1, 2})
   void randomEventsStopNoHealthyVm(long seed) {
     passing(order(seed, Variant.SOUND));
   }

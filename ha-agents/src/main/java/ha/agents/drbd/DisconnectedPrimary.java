@@ -39,6 +39,13 @@ final class DisconnectedPrimary {
     if (!peers.areKnown() || (!held && (away.isEmpty() || peers.configuration().asksCluster()))) {
       return;
     }
+    // A managed volume has one peer and a handler. If drbdadm was too slow to name the peer, a mark
+    // could hit a node without a replica, and would never be lifted.
+    if (away.size() > 1
+        && peers.configuration().equals(DrbdConf.UNKNOWN)
+        && cluster.record().volume(new ResourceId(call.resource().base())).isPresent()) {
+      return;
+    }
     boolean allBehind =
         declared
             .computeIfAbsent(

@@ -12,7 +12,7 @@ record ReplicaAttributes(AgentCall call, Drbd drbd, Facts facts) {
   /** {@code resync} is from {@link ResyncProgress#words}. */
   void publish(DrbdState state, String resync) throws InterruptedException {
     DrbdPeers peers = DrbdPeers.of(facts, call, drbd.configuration(state));
-    if (state.isConnected() || peers.areKnown()) {
+    if (state.isPrimary() || state.isConnected() || peers.areKnown()) {
       call.attributes().promotionScore(call.resource(), ReplicaScore.of(state, peers));
     }
     publishState(state, resync);

@@ -24,6 +24,9 @@ final class HandoverRule {
   private final Map<ResourceId, ResourceId> vmOfVolume;
   private final Set<String> inProgress = new TreeSet<>();
 
+  /** Volumes whose promotion for a migration is still running. */
+  private final Set<String> promoting = new TreeSet<>();
+
   /** By VM, the machine that a running migration sends it from, and the target. */
   private final Map<String, Migration> migrations = new TreeMap<>();
 
@@ -49,7 +52,12 @@ final class HandoverRule {
     }
     if (source(action).isPresent()) {
       inProgress.add(service);
+      promoting.add(service);
       world.counters().count("promotions for a migration");
+    } else if (action.operation().equals("promote")) {
+      if (promoting.remove(service)) {
+        inProgress.remove(service);
+      }
     } else if (action.operation().equals("migrate_to")) {
       migrations.put(
           service, new Migration(daemon, world.machine(action.migrationTarget().orElseThrow())));
@@ -68,6 +76,8 @@ final class HandoverRule {
   void ended(PlannedAction.Operation action) {
     if (action.operation().equals("migrate_to")) {
       migrations.remove(Blueprint.service(action));
+    } else if (action.operation().equals("promote")) {
+      promoting.remove(Blueprint.service(action));
     }
   }
 
@@ -83,7 +93,7 @@ final class HandoverRule {
   }
 
   boolean allows(String service, int promoted) {
-    if (promoted <= 1) {
+    if (promoted <= 1 && !promoting.contains(service)) {
       inProgress.remove(service);
     }
     return promoted <= (inProgress.contains(service) ? 2 : 1);

@@ -1,8 +1,10 @@
 package ha.simulation.oracle;
 
 import ha.model.Durations;
+import ha.model.NodeName;
 import ha.model.Role;
 import ha.model.key.Spelling;
+import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.OperatorOverride;
 import ha.model.plan.PlannedAction;
@@ -11,6 +13,7 @@ import ha.model.snapshot.OperationRecord.Status;
 import ha.simulation.world.GuestObserver;
 import ha.simulation.world.Machine;
 import ha.simulation.world.Outcome;
+import ha.simulation.world.ReplicaServer;
 import ha.simulation.world.SimulatedDaemon;
 import ha.simulation.world.SimulatedVolume;
 import ha.simulation.world.World;
@@ -69,6 +72,7 @@ public final class HealthyVmRule implements GuestObserver {
   private final Map<HostedCopy, Optional<StopReason>> orderedStops = new HashMap<>();
   private final Map<SimulatedDaemon, Map<String, Integer>> shutdowns = new HashMap<>();
   private final Map<Machine, Duration> mayBeFencedUntil = new HashMap<>();
+  private final Set<OverrideFact> seenRequests = new HashSet<>();
   private final Set<HostedCopy> failedStops = new HashSet<>();
 
   private HealthyVmRule(World world, RunVerdict verdict) {
@@ -92,8 +96,8 @@ public final class HealthyVmRule implements GuestObserver {
   private void update() {
     for (Machine host : world.machines()) {
       host.daemon()
-          .ifPresent(
-              daemon -> daemon.core().controller().record().overrides().forEach(this::noteRequest));
+          .map(daemon -> daemon.core().controller().record())
+          .ifPresent(record -> record.overrides().forEach(fact -> noteRequest(fact, record)));
     }
     running.forEach((copy, call) -> {
       if (call.daemon().isDead() && !call.action().key().probes()) {
@@ -104,13 +108,41 @@ public final class HealthyVmRule implements GuestObserver {
     doubts.values().removeIf(permit -> isOver(permit.until()));
   }
 
-  private void noteRequest(OverrideFact fact) {
+  private void noteRequest(OverrideFact fact, ClusterRecord record) {
     if (fact.override() instanceof OperatorOverride.Restart restart) {
       requestedUntil.put(restart.resource().base(), after(IN_TRANSIT));
     } else if (fact.override() instanceof OperatorOverride.TargetRole target
         && target.role() == Role.STOPPED) {
       requestedUntil.put(target.resource().base(), after(IN_TRANSIT));
+    } else if (seenRequests.add(fact)) {
+      for (SimulatedVolume volume : world.volumes()) {
+        for (ReplicaServer source : volume.servers()) {
+          // The administrator's preview can be outdated when the request arrives.
+          if (source.isOpen() && moves(fact, volume, source) && !canLeave(volume, source, record)) {
+            requestedUntil.put(volume.user(), after(IN_TRANSIT));
+          }
+        }
+      }
     }
+  }
+
+  private static boolean moves(OverrideFact fact, SimulatedVolume volume, ReplicaServer source) {
+    NodeName node = source.machine().name();
+    return switch (fact.override()) {
+      case OperatorOverride.Standby standby -> standby.node().equals(node);
+      case OperatorOverride.Move move ->
+          !move.evacuates()
+              && move.resource().base().equals(volume.user())
+              && move.from().equals(Optional.of(node));
+      case OperatorOverride _ -> false;
+    };
+  }
+
+  private boolean canLeave(SimulatedVolume volume, ReplicaServer source, ClusterRecord record) {
+    ReplicaServer target = volume.servers().get(1 - volume.servers().indexOf(source));
+    return target.replica().isInSync()
+        && target.machine().daemon().filter(daemon -> !shutdowns.containsKey(daemon)).isPresent()
+        && record.overrides().stream().noneMatch(fact -> moves(fact, volume, target));
   }
 
   @Override

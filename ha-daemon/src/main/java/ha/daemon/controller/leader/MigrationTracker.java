@@ -72,7 +72,7 @@ final class MigrationTracker {
   /** Brings all records up to date. A migration that began below format 7 gets its record here. */
   void review(ClusterRecord record, Step step) {
     SortedMap<String, VmMigration> known = migrations(record);
-    known.values().forEach(migration -> change(migration, next(migration), step));
+    known.values().forEach(migration -> update(migration, record, step));
     for (MemberState member : members.values()) {
       for (InFlight operation : member.inFlight()) {
         PreparedPlan.migrationOf(operation.action())
@@ -86,9 +86,42 @@ final class MigrationTracker {
   void advance(ResourceId resource, ClusterRecord record, Step step) {
     for (VmOperation operation : operations(record)) {
       if (operation instanceof VmMigration migration && migration.resource().equals(resource)) {
-        change(migration, next(migration), step);
+        update(migration, record, step);
       }
     }
+  }
+
+  private void update(VmMigration migration, ClusterRecord record, Step step) {
+    Optional<VmMigration> next = next(migration);
+    change(migration, next, step);
+    // The preview of a standby shows no stop of a VM that is still arriving on that node.
+    if (next.isEmpty() && migration.phase() == MigrationPhase.FINISHING) {
+      VmMigration back =
+          new VmMigration(
+              migration.resource(),
+              /* source= */ migration.target(),
+              /* target= */ migration.source(),
+              MigrationPhase.QUEUED,
+              true);
+      if (isAskedToLeave(back, record)) {
+        put(back, step);
+      }
+    }
+  }
+
+  private static boolean isAskedToLeave(VmMigration migration, ClusterRecord record) {
+    Optional<NodeName> source = Optional.of(migration.source());
+    return record.overrides().stream()
+        .anyMatch(fact ->
+            switch (fact.override()) {
+              case OperatorOverride.Standby standby -> standby.node().equals(migration.source());
+              case OperatorOverride.Move move ->
+                  move.resource().equals(migration.resource())
+                      && (move.to().isEmpty()
+                          ? move.from().equals(source)
+                          : !move.to().equals(source));
+              case OperatorOverride _ -> false;
+            });
   }
 
   private Optional<VmMigration> next(VmMigration migration) {

@@ -10,6 +10,7 @@ import ha.daemon.controller.state.IncomingMigration;
 import ha.daemon.controller.state.IndexedDefinitions;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.definition.AgentTrait;
 import ha.model.definition.MigrationVolumes;
 import ha.model.definition.ResourceDefinition.Clone;
 import ha.model.ledger.ClusterRecord;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -56,7 +58,7 @@ final class StartPreconditions {
 
   /** Why it must not begin yet; empty if it may. */
   Optional<DeferredAction> objection(PlannedAction.Operation action) {
-    // A stop or a demotion only waits for a live migration, which a cleanup would not end.
+    // A stop or a demotion only waits for another operation, which a cleanup would not end.
     Fix remedy =
         action.operation().equals("stop") || action.operation().equals("demote")
             ? Fix.hactl("status")
@@ -73,8 +75,9 @@ final class StartPreconditions {
           unplanned(action).or(() -> isOfCopies(action) ? Optional.empty() : elsewhere(action));
       case "promote" -> unplanned(action).or(() -> unseen(action)).or(() -> tooMany(action));
       case "migrate_to" -> unplanned(action);
-      case "stop" -> stillArriving(action);
-      case "demote" -> carriesMigration(action);
+      case "stop" ->
+          stillArriving(action).or(() -> awaitsProbe(action)).or(() -> awaitsVmStop(action));
+      case "demote" -> carriesMigration(action).or(() -> awaitsProbe(action));
       case "monitor" ->
           isStill(action)
               ? Optional.empty()
@@ -137,6 +140,54 @@ final class StartPreconditions {
         .flatMap(target -> target.arrivals().of(action.resource()))
         .filter(this::maySend)
         .map(arrival -> "a live migration from " + arrival.source() + " may still be running");
+  }
+
+  /**
+   * After a daemon restart, a plan takes unprobed resources for stopped. It would stop a VM whose
+   * volume is not known yet (safety rule S16), or a volume whose VM is not known yet (S7).
+   */
+  private Optional<String> awaitsProbe(PlannedAction.Operation action) {
+    Set<ResourceId> related = indexed.related().of(List.of(action.resource()));
+    if (related.stream()
+        .flatMap(id -> indexed.primitive(id).stream())
+        .noneMatch(resource -> resource.agent().has(AgentTrait.VIRTUAL_MACHINE))) {
+      return Optional.empty();
+    }
+    return related.stream()
+        .sorted()
+        .filter(id -> isBeingProbed(id, action.node()))
+        .findFirst()
+        .map(id -> id + " has not been probed on " + action.node() + " yet");
+  }
+
+  /** Ignores a probe that waits for other actions, because the stop may be one of them. */
+  private boolean isBeingProbed(ResourceId resource, NodeName node) {
+    for (int i : transition.prepared().operationsOn(resource)) {
+      if (transition.isReady(i)
+          && transition.action(i) instanceof PlannedAction.Operation o
+          && o.key().probes()
+          && o.node().equals(node)) {
+        return true;
+      }
+    }
+    return Stream.ofNullable(members.get(node))
+        .flatMap(member -> member.inFlight().stream())
+        .anyMatch(f -> f.key().probes() && f.resource().base().equals(resource.value()));
+  }
+
+  /** A volume whose probe failed is stopped without the demotion that would wait for its VM. */
+  private Optional<String> awaitsVmStop(PlannedAction.Operation action) {
+    for (ResourceId vm : indexed.vmOf(action.resource()).stream().toList()) {
+      for (int i : transition.prepared().operationsOn(vm)) {
+        if (transition.action(i) instanceof PlannedAction.Operation o
+            && o.operation().equals("stop")
+            && o.node().equals(action.node())
+            && (transition.isReady(i) || transition.progress(i) == Progress.RUNNING)) {
+          return Optional.of(vm + " has not stopped yet");
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   private boolean maySend(IncomingMigration arrival) {

@@ -82,6 +82,10 @@ public final class Transition {
     return OptionalInt.empty();
   }
 
+  public boolean isReady(int index) {
+    return ready.get(index);
+  }
+
   public boolean isRunning(NodeName node, OperationKey key) {
     return running(node, key, _ -> true).isPresent();
   }
