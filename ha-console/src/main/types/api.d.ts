@@ -280,6 +280,7 @@ type Job = {
     steps: JobStep[];
     rollback: JobStep[];
     vm?: { name: string } | null;
+    target?: { name: string };
   };
   author: string;
   started: Instant;
@@ -310,7 +311,13 @@ type Answers = {
   "config/revisions": { revisions: Revision[] };
   "config/apply": { findings: Finding[]; diff: string; plan: PlanSummary };
   "managed-volumes": { volumes: ManagedVolume[] };
-  "vms/plan-resize": { base: number; yaml: string; memoryBytes: number; cpus: number };
+  "vms/plan-resize": {
+    base: number;
+    yaml: string;
+    memoryBytes: number;
+    cpus: number;
+    pending?: boolean;
+  };
   "node-alerts": {
     recipients: {
       name: string;

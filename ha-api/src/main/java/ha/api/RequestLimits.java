@@ -25,6 +25,7 @@ public final class RequestLimits {
   private static final List<Endpoint<?, ?>> LARGE =
       List.of(
           Endpoints.APPLY,
+          Endpoints.START_JOB,
           Endpoints.SUBMIT_JOB,
           Endpoints.NODE_LACKS,
           Endpoints.SHARE_ALERTS,
@@ -44,6 +45,8 @@ public final class RequestLimits {
               Bounds.EXPIRY,
               "yaml",
               Bounds.CONFIGURATION,
+              "vmRecord",
+              Bounds.DEFAULT.withCharacters(8192),
               "letter",
               Bounds.DEFAULT.withCharacters(32 << 10),
               "needs",

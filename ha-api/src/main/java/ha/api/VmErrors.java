@@ -1,8 +1,11 @@
 package ha.api;
 
 import ha.api.job.VolumeError;
+import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.message.Fix;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** The errors about VMs that both the daemon and {@code hactl} report. */
 public final class VmErrors {
@@ -22,5 +25,40 @@ public final class VmErrors {
         VolumeError.VM_NOT_RUNNING,
         name + " is not running",
         Fix.hactl("explain", name));
+  }
+
+  public static ApiError upgradeRequired() {
+    return ApiError.of(
+        ApiError.Kind.REFUSED,
+        RequestError.UPGRADE_REQUIRED,
+        "this change of a VM is not supported until every node runs a newer version of the daemon",
+        Fix.hactl("upgrade"));
+  }
+
+  public static ApiError notTyped(ResourceId name) {
+    return ApiError.of(
+        ApiError.Kind.REFUSED,
+        VolumeError.VM_UNSUPPORTED,
+        name + " is not in the section 'vms' of the configuration",
+        Fix.hactl("vm", "convert", name),
+        Fix.hactl("config", "edit"));
+  }
+
+  public static ApiError invalidChange(ResourceId name, String reason) {
+    return ApiError.of(
+        ApiError.Kind.INVALID, VolumeError.VM_CHANGE_INVALID, "VM " + name + ": " + reason);
+  }
+
+  public static ApiError omitted(List<ResourceId> vms) {
+    return ApiError.of(
+        ApiError.Kind.REFUSED,
+        VolumeError.VM_REMOVAL_NOT_ALLOWED,
+        "this configuration omits "
+            + Phrases.all(vms)
+            + " from the section 'vms'; nothing was changed",
+        Fix.hactl("config", "show").after("to keep a VM, copy its entry from the output of"),
+        Fix.advice(
+            "to shut it down and remove it, keeping its data, add --remove-vm "
+                + vms.stream().map(ResourceId::value).collect(Collectors.joining(","))));
   }
 }

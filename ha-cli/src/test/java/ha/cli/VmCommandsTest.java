@@ -14,6 +14,10 @@ import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.api.job.VmResizePlan;
 import ha.api.job.VmResizeRequest;
 import ha.api.job.VolumeRequest;
+import ha.api.job.VolumeRequest.AdoptVm;
+import ha.api.job.VolumeRequest.ApplyVm;
+import ha.api.job.VolumeRequest.ChangeVm;
+import ha.api.job.VolumeRequest.RemoveVm;
 import ha.model.ResourceId;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
@@ -30,7 +34,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +91,9 @@ class VmCommandsTest extends CommandTest {
           VerifyState.NONE,
           Optional.empty());
 
+  /** Without it, the commands work as they do before format 7. */
+  private Optional<String> plannedYaml = Optional.empty();
+
   @BeforeEach
   void daemonAcceptsEverything() {
     daemon().on(Endpoints.CONFIG, _ -> new Revision(12, Samples.NOW, YAML, "root", ""));
@@ -124,7 +133,8 @@ class VmCommandsTest extends CommandTest {
             Optional.empty(),
             List.of(),
             JobResult.NONE);
-    daemon().on(Endpoints.START_JOB, _ -> new JobAnswer(Optional.of(done), "", List.of()));
+    daemon()
+        .on(Endpoints.START_JOB, _ -> new JobAnswer(Optional.of(done), "", List.of(), plannedYaml));
   }
 
   @Test
@@ -326,6 +336,80 @@ class VmCommandsTest extends CommandTest {
   @Test
   void createPrintsTheReplicationAddresses() {
     assertThat(vm("create web --image d.raw").out()).contains("192.168.9.2 (bob)");
+  }
+
+  @Test
+  void removalAndAdoptionAreSingleRequests() throws IOException {
+    plannedYaml = Optional.of(YAML);
+    daemon()
+        .on(
+            Endpoints.ORDER,
+            _ -> {
+              throw new IllegalStateException("only the job may stop the VM");
+            });
+    assertThat(vm("remove vm1").code()).isNotZero();
+    assertThat(vm("remove vm1 --delete-disks --yes").code()).isNotZero();
+    assertThat(vm("remove vm1 --yes -o json").out()).contains("\"ok\"", "\"settled\"");
+    assertThat(vm("remove vm1 --delete-disks --confirm vm1").code()).isZero();
+    ResourceId name = new ResourceId("vm1");
+    assertThat(jobs())
+        .containsExactly(new RemoveVm(name, List.of()), new RemoveVm(name, List.of(VOLUME.id())));
+
+    libvirtRuns("<disk><source file='/srv/images/db.raw'/></disk>");
+    assertThat(vm("adopt db --yes").code()).isZero();
+    assertThat(((AdoptVm) jobs().getLast()).yaml()).contains("depends-on: [images]");
+    assertThat(calls()).doesNotContain("undefine");
+    assertThat(commits()).isEmpty();
+  }
+
+  @Test
+  void deviceCommandsBecomeChangesOfTheEntry() {
+    configured(YAML + "vms: {web: {disks: {root: {size: 1G}, data: {size: 1G}}}}\n");
+    assertThat(vm("list").out()).contains("not created");
+    assertThat(vm("disk add web data --size 2G").err()).contains("already");
+    assertThat(vm("disk add vm1 data --size 2G").err()).contains("hactl vm convert vm1");
+    assertThat(vm("disk remove web data --delete --yes").code()).isNotZero();
+    assertThat(vm("set web memory").code()).isEqualTo(ExitCode.USAGE);
+    assertThat(vm("create web --image d.raw --if-missing").code()).isZero();
+    assertThat(jobs()).isEmpty();
+
+    vm("disk add web logs --size 2G");
+    vm("network remove web lan");
+    vm("disk remove web data --delete --confirm data");
+    ResourceId web = new ResourceId("web");
+    assertThat(jobs())
+        .containsExactly(
+            ChangeVm.of(web, Map.of("disks.logs.size", "2GiB"), List.of()),
+            ChangeVm.of(web, Map.of(), List.of("networks.lan")),
+            new ChangeVm(web, new TreeMap<>(), List.of("disks.data"), Optional.of("data"), false));
+  }
+
+  @Test
+  void applyChecksTheVmsAndFollowsTheirJobs() throws IOException {
+    String file = Files.writeString(directory().resolve("new.yaml"), YAML).toString();
+    ResourceId web = new ResourceId("web");
+    daemon()
+        .on(
+            Endpoints.APPLY,
+            request ->
+                new ApplyAnswer(
+                    12,
+                    List.of(),
+                    "+changed\n",
+                    PlanSummary.EMPTY,
+                    Optional.of(13L).filter(_ -> !request.dryRun()),
+                    Optional.of("7.41"),
+                    List.of(new ApplyAnswer.VmPreview(web, List.of("create the VM"), true)),
+                    request.removeVms().isEmpty() ? List.of(new ResourceId("old")) : List.of()));
+    assertThat(run().hactl("apply", file, "--yes").err()).contains("vm-removal-not-allowed");
+    assertThat(commits()).isEmpty();
+
+    assertThat(run().hactl("apply", file, "--remove-vm", "old").out())
+        .contains("create the VM", "Job 4");
+    assertThat(daemon().received(JobRequest.class))
+        .containsExactly(
+            new JobRequest(new ApplyVm(web, Optional.of(YAML), false), true, ""),
+            new JobRequest(new ApplyVm(web, Optional.empty(), false), false, ""));
   }
 
   private void configured(String yaml) {

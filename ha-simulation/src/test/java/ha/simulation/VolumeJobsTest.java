@@ -92,7 +92,7 @@ final class VolumeJobsTest {
     for (int position = 0, steps = 1; position < steps; position++) {
       ScriptedCluster cluster = prepared(kind, position, nodes);
       Machine machine = cluster.world.machine(victim == ALTERNATING ? position % 2 : victim);
-      Job started = startAndStrike(cluster, kind, position, trouble, machine);
+      Job started = startAndStrike(cluster, request(kind, nodes), position, trouble, machine);
       steps = started.plan().steps().size();
       Job job = awaitEnd(cluster);
       String where = "step " + position + ", " + started.plan().steps().get(position).action();
@@ -110,8 +110,12 @@ final class VolumeJobsTest {
     }
   }
 
-  private static Job startAndStrike(
-      ScriptedCluster cluster, JobKind kind, int position, Trouble trouble, Machine victim) {
+  static Job startAndStrike(
+      ScriptedCluster cluster,
+      VolumeRequest request,
+      int position,
+      Trouble trouble,
+      Machine victim) {
     Job.StepId step =
         new Job.StepId(cluster.record().jobs().size() + 1L, JobState.RUNNING, position);
     List<Duration> begun = new ArrayList<>();
@@ -128,7 +132,7 @@ final class VolumeJobsTest {
         .storage()
         .failWhen(running ->
             trouble == Trouble.STEP_FAILS_AND_POWER_LOSS && running.stepId().equals(step));
-    Job job = start(cluster, request(kind, cluster.world.machines().size()));
+    Job job = start(cluster, request);
     boolean ofLeader = job.plan().steps().get(position).nodes().isEmpty();
     while (ofLeader ? cluster.record().jobs().getLast().position() < position : begun.isEmpty()) {
       assertThat(cluster.world.timeline().now()).isLessThan(Duration.ofMinutes(20));
@@ -196,7 +200,7 @@ final class VolumeJobsTest {
   }
 
   /** The oracle must know beforehand that the new volume runs on two nodes. */
-  private static Blueprint small(Blueprint random) {
+  static Blueprint small(Blueprint random) {
     String yaml = random.yaml().substring(0, random.yaml().indexOf("\nresources:") + 1);
     List<Blueprint.Duty> duties =
         List.of(new Blueprint.Duty(VOLUME.value(), VOLUME.value(), Blueprint.Spread.PAIR));
@@ -245,16 +249,17 @@ final class VolumeJobsTest {
                       Optional.empty(),
                       List.of())),
               true,
-              true);
+              true,
+              new TreeMap<>());
       case GROW -> new VolumeRequest.GrowVolume(VOLUME, 2 * GIB);
       case REPLACE_DISK -> new VolumeRequest.ReplaceDisk(VOLUME, BOB, disks);
       case JobKind _ -> new VolumeRequest.RemoveVolume(VOLUME);
     };
   }
 
-  private static Job start(ScriptedCluster cluster, VolumeRequest request) {
+  static Job start(ScriptedCluster cluster, VolumeRequest request) {
     List<HostInventory.VolumeGroup> groups =
-        cluster.record().volumes().isEmpty()
+        cluster.record().volumes().isEmpty() && !request.target().disks().isEmpty()
             ? List.of()
             : List.of(
                 new HostInventory.VolumeGroup(
@@ -288,7 +293,7 @@ final class VolumeJobsTest {
     return cluster.record().jobs().getLast();
   }
 
-  private static Job awaitEnd(ScriptedCluster cluster) {
+  static Job awaitEnd(ScriptedCluster cluster) {
     cluster.await(
         "the end of the job",
         () ->

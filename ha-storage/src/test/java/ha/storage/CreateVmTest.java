@@ -68,6 +68,7 @@ final class CreateVmTest {
 
   @Test
   void copiesTheImageOnItsNodeAndStartsTheVm() throws Refusal {
+    leader.typedVms = false;
     submit(false);
     assertThat(leader.job().plan().steps())
         .contains(new JobStep(JobAction.COPY_IMAGE, DISK, List.of(BOB)))
@@ -140,6 +141,7 @@ final class CreateVmTest {
 
   @Test
   void aVolumeGetsOnlyOneVm() throws Refusal {
+    leader.typedVms = false;
     start = false;
     submit(false);
     assertThat(finish().state()).isEqualTo(JobState.DONE);
@@ -209,6 +211,7 @@ final class CreateVmTest {
 
   @Test
   void anOldVmDoesNotOwnANewVolumeOfTheSameName() throws Refusal {
+    leader.typedVms = false;
     start = false;
     submit(false);
     finish();
@@ -308,7 +311,8 @@ final class CreateVmTest {
             Optional.empty(),
             cloudInit,
             start,
-            start);
+            start,
+            new TreeMap<>());
     var alice =
         new HypervisorFacts(
             List.of("mail"),
@@ -353,7 +357,7 @@ final class CreateVmTest {
                     isoOnBob))));
   }
 
-  private static HostInventory host(NodeName node, String address, VmHost vm) {
+  static HostInventory host(NodeName node, String address, VmHost vm) {
     var group =
         new HostInventory.VolumeGroup("vg0", 500 * GIB, 4 << 20, false, false, new TreeMap<>());
     return new HostInventory(

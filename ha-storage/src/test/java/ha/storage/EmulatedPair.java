@@ -164,7 +164,7 @@ abstract class EmulatedPair {
                 !step.action().needsOneNode()
                     || leader.states.get(List.of(step.volume(), node)) == State.PROMOTED)
             .toList();
-    HostTask<StepOutcome> task = host -> new StepRunner(host, host.name, job, _ -> {}).run();
+    HostTask<StepOutcome> task = host -> StepRunner.run(host, host.name, job, _ -> {});
     List<StepOutcome> outcomes =
         step.action() == JobAction.JOIN_DISKS
             ? whileMonitored(step.volume(), task)

@@ -121,9 +121,8 @@ final class RealDrbdTest extends EmulatedPair {
               Optional.empty(),
               Optional.empty());
       assertThat(
-              new StepRunner(
-                      host(ALICE), ALICE, JobUpdate.start(9, plan, "root", leader.now), _ -> {})
-                  .run())
+              StepRunner.run(
+                  host(ALICE), ALICE, JobUpdate.start(9, plan, "root", leader.now), _ -> {}))
           .isEqualTo(
               new StepOutcome.StepFailed(
                   "/dev/ha/web may already hold data, so it is left as it is"));
@@ -208,7 +207,7 @@ final class RealDrbdTest extends EmulatedPair {
     assertThat(host(ALICE).must("dmesg")).contains("--assume-clean").doesNotContain("Inconsistent");
     // This block held the old metadata.
     host(BOB).must("echo new | dd of=/dev/drbd100 bs=4k seek=5119 conv=sync,fsync");
-    assertThat(new StepRunner(host(ALICE), ALICE, append, _ -> {}).run())
+    assertThat(StepRunner.run(host(ALICE), ALICE, append, _ -> {}))
         .isInstanceOf(StepOutcome.StepDone.class);
     assertThat(
             host(ALICE).must("dd if=/dev/ha/web bs=4k skip=5119 count=1 iflag=direct status=none"))

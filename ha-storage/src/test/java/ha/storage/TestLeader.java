@@ -67,6 +67,7 @@ final class TestLeader {
   final Map<List<Object>, ResourceStatus.State> states = new HashMap<>();
   Instant now = Instant.parse("2026-01-01T00:00:00Z");
   boolean upgraded = true;
+  boolean typedVms = true;
   ClusterRecord record = ClusterRecord.EMPTY;
 
   TestLeader() {
@@ -115,7 +116,8 @@ final class TestLeader {
                           .equals(Optional.of(FindingCode.CONFIG_MISSING_DEPENDENCY.code())));
           return List.of(new LedgerEntry.DefinitionsApplied(now, yaml, author, reason));
         },
-        upgraded);
+        upgraded,
+        upgraded && typedVms);
   }
 
   JobAnswer submit(VolumeRequest request, boolean dryRun, List<HostInventory> hosts)

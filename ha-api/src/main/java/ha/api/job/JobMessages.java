@@ -1,5 +1,6 @@
 package ha.api.job;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.job.Job;
@@ -20,8 +21,17 @@ public interface JobMessages {
    *
    * @param job its ID is 0 in a dry run; absent if the request needs no job
    * @param diff the change that the job will make to the configuration
+   * @param yaml in a dry run for a VM: the configuration after the job
    */
-  record JobAnswer(Optional<Job> job, String diff, List<String> warnings) {
+  record JobAnswer(
+      Optional<Job> job,
+      String diff,
+      List<String> warnings,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> yaml) {
+    public JobAnswer(Optional<Job> job, String diff, List<String> warnings) {
+      this(job, diff, warnings, Optional.empty());
+    }
+
     public JobAnswer {
       warnings = List.copyOf(warnings);
     }

@@ -1,9 +1,13 @@
 package ha.api.job;
 
+import ha.model.FixedMap;
 import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
+import ha.model.vm.VmRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * A node's hypervisor, bridges and files, for the preflight checks of a new VM.
@@ -12,6 +16,7 @@ import java.util.Optional;
  * @param problem why the hypervisor cannot be used, as the end of a sentence
  * @param image the result for the image, on the node that has it
  * @param isoBytes the size of the installation medium, if the node has that file
+ * @param images the results for {@link VmQuery#images}, by disk
  */
 public record VmHost(
     HypervisorType hypervisor,
@@ -20,11 +25,24 @@ public record VmHost(
     Optional<HypervisorFacts> facts,
     List<String> bridges,
     Optional<InspectedImage> image,
-    Optional<Long> isoBytes) {
+    Optional<Long> isoBytes,
+    SortedMap<String, InspectedImage> images) {
+  /** A report with at most one image. */
+  public VmHost(
+      HypervisorType hypervisor,
+      List<String> missingPackages,
+      Optional<String> problem,
+      Optional<HypervisorFacts> facts,
+      List<String> bridges,
+      Optional<InspectedImage> image,
+      Optional<Long> isoBytes) {
+    this(hypervisor, missingPackages, problem, facts, bridges, image, isoBytes, new TreeMap<>());
+  }
 
   public VmHost {
     missingPackages = List.copyOf(missingPackages);
     bridges = List.copyOf(bridges);
+    images = FixedMap.copyOf(images);
   }
 
   /**
@@ -32,20 +50,50 @@ public record VmHost(
    *
    * @param hypervisor absent: Xen in a dom0, otherwise KVM
    * @param cpuModel the model that the user requested
+   * @param images those of the new disks, by disk
+   * @param xenType absent: {@code hvm} with an ISO, otherwise {@code pvh}
+   * @param vmRecord if present, the node reports only whether it could start this VM
    */
   public record VmQuery(
       Optional<HypervisorType> hypervisor,
       Optional<DiskImage> image,
       Optional<String> iso,
       boolean cloudInit,
-      Optional<String> cpuModel) {
+      Optional<String> cpuModel,
+      SortedMap<String, DiskImage> images,
+      Optional<String> xenType,
+      Optional<VmRecord> vmRecord) {
+    public VmQuery {
+      images = FixedMap.copyOf(images);
+    }
+
+    public static VmQuery validationOf(VmRecord vm) {
+      return new VmQuery(
+          Optional.of(vm.hypervisor()),
+          Optional.empty(),
+          Optional.empty(),
+          false,
+          Optional.empty(),
+          new TreeMap<>(),
+          Optional.empty(),
+          Optional.of(vm));
+    }
+
     /** A query that leaves the CPU model to the cluster. */
     public VmQuery(
         Optional<HypervisorType> hypervisor,
         Optional<DiskImage> image,
         Optional<String> iso,
         boolean cloudInit) {
-      this(hypervisor, image, iso, cloudInit, Optional.empty());
+      this(
+          hypervisor,
+          image,
+          iso,
+          cloudInit,
+          Optional.empty(),
+          new TreeMap<>(),
+          Optional.empty(),
+          Optional.empty());
     }
   }
 
@@ -55,6 +103,8 @@ public record VmHost(
    * @param machineType QEMU's newest versioned machine type; empty for Xen
    * @param cpuModels the named CPU models that can run here; empty for Xen
    * @param guestBytes the memory of the running VMs
+   * @param cpuFeatures the optional CPU features that a guest can get here
+   * @param hostUuid by which libvirt tells the hosts of a migration apart
    */
   public record HypervisorFacts(
       List<String> domains,
@@ -62,10 +112,32 @@ public record VmHost(
       List<String> cpuModels,
       long memoryBytes,
       long freeBytes,
-      long guestBytes) {
+      long guestBytes,
+      List<String> cpuFeatures,
+      Optional<String> hostUuid) {
+    /** The facts that both hypervisors report. */
+    public HypervisorFacts(
+        List<String> domains,
+        String machineType,
+        List<String> cpuModels,
+        long memoryBytes,
+        long freeBytes,
+        long guestBytes) {
+      this(
+          domains,
+          machineType,
+          cpuModels,
+          memoryBytes,
+          freeBytes,
+          guestBytes,
+          List.of(),
+          Optional.empty());
+    }
+
     public HypervisorFacts {
       domains = List.copyOf(domains);
       cpuModels = List.copyOf(cpuModels);
+      cpuFeatures = List.copyOf(cpuFeatures);
     }
   }
 

@@ -1,5 +1,6 @@
 package ha.api.job;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.ResourceId;
@@ -9,12 +10,13 @@ import ha.model.volume.VerifyState;
 import ha.model.volume.VolumeFileSystem;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A request to create, change or measure a volume, or to create a VM on one. Sizes are in bytes.
+ * A request to create, change or measure a volume, or to create or change a VM. Sizes are in bytes.
  */
 public sealed interface VolumeRequest {
   /**
@@ -70,6 +72,7 @@ public sealed interface VolumeRequest {
    * @param hypervisor absent: Xen in a dom0, otherwise KVM
    * @param bridge absent: the only one that both nodes have
    * @param cpuModel absent: the most capable one that both nodes support
+   * @param settings further keys of the section {@code vms}, by paths such as {@code xen-type}
    */
   record CreateVm(
       ResourceId name,
@@ -85,12 +88,77 @@ public sealed interface VolumeRequest {
       Optional<String> cpuModel,
       Optional<CloudInitSettings> cloudInit,
       boolean setUpSsh,
-      boolean start)
+      boolean start,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, String> settings)
       implements VolumeRequest {
+    public CreateVm {
+      settings = FixedMap.copyOf(settings);
+    }
+
     @Override
     public Optional<VmHost.VmQuery> vmQuery() {
       return Optional.of(
-          new VmHost.VmQuery(hypervisor, image, iso, cloudInit.isPresent(), cpuModel));
+          new VmHost.VmQuery(
+              hypervisor,
+              image,
+              iso,
+              cloudInit.isPresent(),
+              cpuModel,
+              new TreeMap<>(),
+              Optional.ofNullable(settings.get("xen-type")),
+              Optional.empty()));
+    }
+  }
+
+  /** A request about a VM that needs format 7. */
+  sealed interface VmRequest extends VolumeRequest {
+    ResourceId name();
+  }
+
+  /**
+   * Makes a VM match its entry in the section {@code vms}. The answer has the job that is already
+   * doing that, or no job if nothing differs.
+   *
+   * @param yaml only for a dry run: the configuration to use instead of the active one
+   * @param automatic if true, a failed job is not repeated, and a refusal is recorded as a job
+   */
+  record ApplyVm(ResourceId name, Optional<String> yaml, boolean automatic) implements VmRequest {}
+
+  /**
+   * Changes a VM and its entry in the section {@code vms}.
+   *
+   * @param set new values, by paths such as {@code memory} or {@code disks.data.size}
+   * @param unset the paths of values, disks or networks to remove
+   * @param deleteDisk destroys the data of this disk, which must be detached or in {@code unset}
+   * @param restart restarts a running VM, so that no change stays pending
+   */
+  record ChangeVm(
+      ResourceId name,
+      SortedMap<String, String> set,
+      List<String> unset,
+      Optional<String> deleteDisk,
+      boolean restart)
+      implements VmRequest {
+    public ChangeVm {
+      set = FixedMap.copyOf(set);
+      unset = List.copyOf(unset);
+    }
+
+    public static ChangeVm of(ResourceId name, Map<String, String> set, List<String> unset) {
+      return new ChangeVm(name, new TreeMap<>(set), unset, Optional.empty(), false);
+    }
+  }
+
+  /** Moves a VM that an older {@code hactl vm create} has made to the section {@code vms}. */
+  record ConvertVm(ResourceId name) implements VmRequest {}
+
+  /** {@code yaml} is the revision {@code base} with a resource for the guest on {@code node}. */
+  record AdoptVm(ResourceId name, NodeName node, long base, String yaml) implements VmRequest {}
+
+  /** Destroys the volumes with these IDs. A name could have been reused since the confirmation. */
+  record RemoveVm(ResourceId name, List<String> deleteVolumes) implements VmRequest {
+    public RemoveVm {
+      deleteVolumes = List.copyOf(deleteVolumes);
     }
   }
 

@@ -25,7 +25,8 @@ export function Vms({ status }) {
   const [creating, setCreating] = useState(false);
   const [started, setStarted] = useState(0);
   const asked = useAnswer(
-    () => get("jobs").then(({ jobs }) => ({ jobs: jobs.filter((job) => job.plan.vm) })),
+    () =>
+      get("jobs").then(({ jobs }) => ({ jobs: jobs.filter(({ plan }) => plan.target ?? plan.vm) })),
     String(started),
   );
   const onClose = () => setCreating(false);

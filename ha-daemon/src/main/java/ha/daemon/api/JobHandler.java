@@ -83,6 +83,7 @@ record JobHandler(ApiView view, ApplyHandler apply) {
             InstanceStates.of(
                 view.reports().getOrDefault(node, NodeReport.EMPTY), resource.value()),
         (yaml, author, reason) -> apply.entries(yaml, author, reason, view),
-        view.format() >= Build.REPLICA_SAFETY);
+        view.format() >= Build.REPLICA_SAFETY,
+        view.format() >= Build.TYPED_VMS);
   }
 }

@@ -100,10 +100,17 @@ record AuditAction(String what, String reason, Effect effect) {
     StringBuilder words = new StringBuilder(order.getClass().getSimpleName());
     Map<?, ?> components = Json.read(Json.bytes(order), Map.class);
     components.forEach((name, value) -> {
-      if (value != null && !name.equals("type") && !name.equals("reason")) {
-        words.append(' ').append(name).append('=').append(value);
+      if (value != null && !name.equals("type") && !name.equals("reason") && !name.equals("yaml")) {
+        words.append(' ').append(name).append('=').append(shown(name, value));
       }
     });
     return words.toString();
+  }
+
+  /** The raw settings of a VM can contain a password. */
+  private static Object shown(Object name, Object value) {
+    return value instanceof Map<?, ?> map && (name.equals("set") || name.equals("settings"))
+        ? map.keySet()
+        : value;
   }
 }

@@ -77,4 +77,15 @@ public record Job(
             failures.stream().map(StepFailure::text))
         .collect(Collectors.joining("; "));
   }
+
+  /** True if the job has ended without recording the settings that it was to give a VM. */
+  public boolean leftVmUnchanged() {
+    return !state.isActive()
+        && state != JobState.DONE
+        && plan.target().flatMap(VmTarget::spec).isPresent()
+        && (state == JobState.ROLLED_BACK
+            || plan.steps().stream()
+                .limit(position)
+                .noneMatch(step -> step.action() == JobAction.RECORD_VM));
+  }
 }

@@ -24,6 +24,17 @@ public enum JobAction {
   COPY_IMAGE("copy the image to %s", Trait.INTERRUPTIBLE),
   WRITE_SEED("write the cloud-init settings for the guest on %s", Trait.PLAIN),
   ADD_VM("add the VM on %s to the cluster configuration", Trait.PLAIN),
+  VALIDATE_VM("check that the hypervisor can run %s", Trait.INTERRUPTIBLE),
+  RECORD_VM("record the settings of %s", Trait.PLAIN),
+  UPDATE_GUEST("update the disks and networks of %s, if it is running", Trait.PLAIN),
+  FORGET_VM_DISK("remove the deleted disk from the record of %s", Trait.PLAIN),
+  STOP_VM("request the shutdown of %s", Trait.PLAIN),
+  START_VM("wait until %s has stopped, and let the cluster start it again", Trait.INTERRUPTIBLE),
+  REMOVE_VM(
+      "wait until %s has stopped, and remove it from the cluster configuration",
+      Trait.INTERRUPTIBLE),
+  UNDEFINE_VM("delete libvirt's own definition of %s", Trait.PLAIN),
+  CHECK_CLOSED("check that nothing uses %s", Trait.INTERRUPTIBLE),
   WAIT_UNTIL_VM_STARTED("wait until the cluster has started the VM", Trait.INTERRUPTIBLE),
 
   UNCONFIGURE("delete the temporary DRBD resource %s, and keep its data", Trait.PLAIN),

@@ -1,5 +1,6 @@
 package ha.model.job;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.ResourceId;
 import ha.model.key.Spelling;
 import ha.model.vm.PlannedVm;
@@ -16,6 +17,8 @@ import java.util.Optional;
  * @param pointOfNoReturn the index of the first step that cannot be undone
  * @param replaced the backing device that {@code replace-disk} gives up
  * @param testDuration how long a benchmark runs each test
+ * @param vm the VM that the job creates
+ * @param target present in every job for a VM since format 7
  */
 public record JobPlan(
     JobKind kind,
@@ -25,12 +28,39 @@ public record JobPlan(
     int pointOfNoReturn,
     Optional<ManagedVolume.Backing> replaced,
     Optional<Duration> testDuration,
-    Optional<PlannedVm> vm) {
+    Optional<PlannedVm> vm,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<VmTarget> target) {
 
   public JobPlan {
     volumes = List.copyOf(volumes);
     steps = List.copyOf(steps);
     rollback = List.copyOf(rollback);
+  }
+
+  /** A plan without a {@link VmTarget}. */
+  public JobPlan(
+      JobKind kind,
+      List<ManagedVolume> volumes,
+      List<JobStep> steps,
+      List<JobStep> rollback,
+      int pointOfNoReturn,
+      Optional<ManagedVolume.Backing> replaced,
+      Optional<Duration> testDuration,
+      Optional<PlannedVm> vm) {
+    this(
+        kind,
+        volumes,
+        steps,
+        rollback,
+        pointOfNoReturn,
+        replaced,
+        testDuration,
+        vm,
+        Optional.empty());
+  }
+
+  public Optional<ResourceId> vmName() {
+    return target.map(VmTarget::name).or(() -> vm.map(PlannedVm::name));
   }
 
   /** The command that started the job. */
@@ -43,13 +73,17 @@ public record JobPlan(
     BENCH,
     CREATE_VM,
     SETUP_SSH,
-    REPAIR
+    REPAIR,
+    CHANGE_VM,
+    CONVERT_VM,
+    ADOPT_VM,
+    REMOVE_VM
   }
 
   /** Such as {@code volume create web}. */
   public String title() {
-    if (vm.isPresent()) {
-      return "vm create " + vm.get().name();
+    if (vmName().isPresent() && kind != JobKind.GROW) {
+      return "vm " + Spelling.of(kind).replace("-vm", " ") + vmName().get();
     }
     String command = (kind == JobKind.SETUP_SSH ? "vm " : "volume ") + Spelling.of(kind);
     return kind == JobKind.BENCH || kind == JobKind.SETUP_SSH || volumes.isEmpty()

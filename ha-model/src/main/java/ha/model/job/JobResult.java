@@ -1,5 +1,6 @@
 package ha.model.job;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.NodeName;
 import java.util.List;
 import java.util.Optional;
@@ -10,14 +11,28 @@ import java.util.stream.Stream;
  *
  * @param differentBytes the result of a verification
  * @param measurements the results of a benchmark
+ * @param pending the reasons why a running guest has not received a change
  */
 public record JobResult(
-    Optional<Long> differentBytes, List<Measurement> measurements, List<SshIdentity> identities) {
+    Optional<Long> differentBytes,
+    List<Measurement> measurements,
+    List<SshIdentity> identities,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> pending) {
   public static final JobResult NONE = new JobResult(Optional.empty(), List.of(), List.of());
 
   public JobResult {
     measurements = List.copyOf(measurements);
     identities = List.copyOf(identities);
+    pending = List.copyOf(pending);
+  }
+
+  public JobResult(
+      Optional<Long> differentBytes, List<Measurement> measurements, List<SshIdentity> identities) {
+    this(differentBytes, measurements, identities, List.of());
+  }
+
+  public static JobResult ofPending(List<String> reasons) {
+    return new JobResult(Optional.empty(), List.of(), List.of(), reasons);
   }
 
   /**
@@ -56,6 +71,7 @@ public record JobResult(
     return new JobResult(
         more.differentBytes.or(() -> differentBytes),
         Stream.concat(measurements.stream(), more.measurements.stream()).toList(),
-        Stream.concat(identities.stream(), more.identities.stream()).toList());
+        Stream.concat(identities.stream(), more.identities.stream()).toList(),
+        Stream.concat(pending.stream(), more.pending.stream()).toList());
   }
 }

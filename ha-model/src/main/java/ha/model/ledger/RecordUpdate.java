@@ -148,7 +148,17 @@ final class RecordUpdate {
     List<Job> finished =
         all.stream().filter(other -> !other.state().isActive() && other.id() != job.id()).toList();
     if (finished.size() >= FINISHED_JOBS_KEPT) {
-      all.remove(finished.getFirst());
+      // Without its failed job, the leader would try to apply a VM's settings again.
+      finished.stream()
+          .filter(old ->
+              !old.leftVmUnchanged()
+                  || finished.size() >= 10 * FINISHED_JOBS_KEPT
+                  || all.stream()
+                      .anyMatch(later ->
+                          later.id() > old.id()
+                              && later.plan().vmName().equals(old.plan().vmName())))
+          .findFirst()
+          .ifPresent(all::remove);
     }
     jobs = all;
   }

@@ -17,4 +17,10 @@ public final class VmSizes {
     return Optional.of("the number of CPUs must be between 1 and " + MAX_CPUS)
         .filter(_ -> cpus < 1 || cpus > MAX_CPUS);
   }
+
+  /** A size for the configuration, which needs a unit. It is rounded up to whole MiB. */
+  public static String text(long bytes) {
+    long mib = Math.ceilDiv(bytes, MIB);
+    return mib % 1024 == 0 ? mib / 1024 + "GiB" : mib + "MiB";
+  }
 }

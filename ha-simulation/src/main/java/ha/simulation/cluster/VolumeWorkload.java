@@ -83,7 +83,8 @@ public enum VolumeWorkload {
                   Optional.empty(),
                   Optional.empty(),
                   true,
-                  true);
+                  true,
+                  new TreeMap<>());
           case FILE_SYSTEM ->
               new VolumeRequest.CreateVolume(
                   new ResourceId(volume),

@@ -1,5 +1,6 @@
 package ha.storage.host;
 
+import ha.agents.guest.StartCheck;
 import ha.api.job.VmHost.HypervisorFacts;
 import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
@@ -42,7 +43,9 @@ record LibvirtTools(StorageTools tools) {
         StorageTools.sum(TOTAL_KIB, memory) << 10,
         StorageTools.sum(AVAILABLE_KIB, memory) << 10,
         StorageTools.sum(GUEST_KIB, virsh("domstats", "--balloon", "--list-active", "--nowait"))
-            << 10);
+            << 10,
+        CpuModels.features(capabilities),
+        new StartCheck(tools.host()).state(type).uuid());
   }
 
   /**

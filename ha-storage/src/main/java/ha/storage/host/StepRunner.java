@@ -6,9 +6,11 @@ import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.VmHost.InspectedImage;
 import ha.model.NodeName;
 import ha.model.job.Job;
+import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobResult;
 import ha.model.job.JobStep;
+import ha.model.job.VmTarget;
 import ha.model.vm.PlannedVm;
 import ha.model.volume.ManagedVolume;
 import ha.storage.host.StorageTools.StorageTask;
@@ -40,8 +42,7 @@ public final class StepRunner {
   private final IntConsumer listener;
   private int percent = -1;
 
-  /** {@code listener} gets the percentage of a long step whenever that changes. */
-  public StepRunner(StorageHost host, NodeName self, Job job, IntConsumer listener) {
+  private StepRunner(StorageHost host, NodeName self, Job job, IntConsumer listener) {
     this.step = job.step().orElseThrow();
     this.plan = job.plan();
     this.earlier = job.result();
@@ -55,9 +56,17 @@ public final class StepRunner {
     this.listener = listener;
   }
 
-  public StepOutcome run() {
+  /** {@code listener} gets the percentage of a long step whenever that changes. */
+  public static StepOutcome run(StorageHost host, NodeName self, Job job, IntConsumer listener) {
     try {
-      return new StepOutcome.StepDone(result());
+      Optional<VmTarget> vm = job.plan().target();
+      Optional<JobResult> result =
+          vm.isEmpty()
+              ? Optional.empty()
+              : new VmStepRunner(new StorageTools(host), vm.get())
+                  .run(job.plan(), job.step().orElseThrow());
+      return new StepOutcome.StepDone(
+          result.isPresent() ? result.get() : new StepRunner(host, self, job, listener).result());
     } catch (InterruptedException e) {
       return new StepOutcome.StepInterrupted();
     } catch (IOException e) {
@@ -68,7 +77,6 @@ public final class StepRunner {
     }
   }
 
-  /** Only a switch expression makes the compiler report an action without a handler. */
   private JobResult result() throws IOException, InterruptedException {
     return switch (step.action()) {
       case CREATE_VOLUME_GROUP -> perform(() -> lvm.createVolumeGroup(volume, replica));
@@ -117,19 +125,7 @@ public final class StepRunner {
           MEASURE_BOTH_DIRECTIONS,
           MEASURE_FILE_SYSTEM ->
           new FioBenchmark(tools, plan, replica.node()).measure(step.action());
-      case ADD_RESOURCES,
-          ADD_VM,
-          WAIT_UNTIL_STARTED,
-          WAIT_UNTIL_VM_STARTED,
-          RECORD,
-          RECORD_DISK,
-          RECORD_VERIFICATION,
-          CLEAR_FAILURES,
-          STOP_RESOURCES,
-          RESTART_RESOURCES,
-          REMOVE_RESOURCES,
-          FORGET ->
-          throw new IOException(step.action() + " is a step for the leader");
+      case JobAction _ -> throw new IOException(step.action() + " is not a step for a replica");
     };
   }
 

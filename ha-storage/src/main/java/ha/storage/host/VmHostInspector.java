@@ -2,6 +2,7 @@ package ha.storage.host;
 
 import ha.api.job.VmHost;
 import ha.api.job.VmHost.HypervisorFacts;
+import ha.api.job.VmHost.InspectedImage;
 import ha.api.job.VmHost.VmQuery;
 import ha.model.NodeName;
 import ha.model.vm.DiskImage;
@@ -11,7 +12,10 @@ import ha.vm.XenRenderer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Inspects a node's hypervisor, bridges and files for a new VM. It changes nothing. */
@@ -28,11 +32,23 @@ record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
   VmHost inspect() throws IOException, InterruptedException {
     boolean dom0 = tools.host().read("/proc/xen/capabilities").orElse("").contains("control_d");
     HypervisorType type = query.hypervisor().orElse(dom0 ? HypervisorType.XEN : HypervisorType.KVM);
+    if (query.vmRecord().isPresent()) {
+      return new VmHost(
+          type,
+          List.of(),
+          VmStepRunner.obstacle(tools.host(), query.vmRecord().get()),
+          Optional.empty(),
+          List.of(),
+          Optional.empty(),
+          Optional.empty());
+    }
     Optional<DiskImage> image = query.image().filter(file -> file.node().equals(node));
-    List<String> missing = missingPackages(type, image.isPresent());
+    List<String> missing = missingPackages(type, image.isPresent() || !query.images().isEmpty());
     Optional<String> problem = Optional.empty();
     Optional<HypervisorFacts> facts = Optional.empty();
-    if (type == HypervisorType.KVM && !tools.succeeds("test", "-c", "/dev/kvm")) {
+    if (type == HypervisorType.KVM && dom0) {
+      problem = Optional.of("it runs Xen, so the VM needs the setting 'hypervisor: xen'");
+    } else if (type == HypervisorType.KVM && !tools.succeeds("test", "-c", "/dev/kvm")) {
       problem = Optional.of("/dev/kvm does not exist");
     } else if (!missing.contains(LIBVIRT)) {
       try {
@@ -55,7 +71,16 @@ record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
         image.isPresent() && missing.isEmpty()
             ? Optional.of(new ImageTools(tools, image.get()).inspect())
             : Optional.empty(),
-        isoBytes(type));
+        isoBytes(type),
+        missing.isEmpty() ? images() : new TreeMap<>());
+  }
+
+  private SortedMap<String, InspectedImage> images() throws IOException, InterruptedException {
+    SortedMap<String, InspectedImage> found = new TreeMap<>();
+    for (Map.Entry<String, DiskImage> image : query.images().entrySet()) {
+      found.put(image.getKey(), new ImageTools(tools, image.getValue()).inspect());
+    }
+    return found;
   }
 
   private List<String> missingPackages(HypervisorType type, boolean hasImage)
@@ -66,7 +91,7 @@ record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
       missing.addAll(List.of(LIBVIRT, "qemu-system-x86"));
     }
     if (type == HypervisorType.XEN
-        && query.iso().isEmpty()
+        && query.xenType().map("pvh"::equals).orElse(query.iso().isEmpty())
         && !tools.succeeds("test", "-f", XenRenderer.BOOT_LOADER)) {
       missing.add("grub-xen-host");
     }

@@ -24,6 +24,7 @@ import java.util.function.BiFunction;
  * @param off the nodes that are known to run no daemon
  * @param settled whether the cluster has nothing left to do
  * @param upgraded whether all nodes know the jobs and steps of format 6
+ * @param typedVms whether all nodes know those of format 7
  * @param state of a resource on a member
  */
 public record JobContext(
@@ -36,7 +37,8 @@ public record JobContext(
     boolean settled,
     BiFunction<ResourceId, NodeName, ResourceStatus.State> state,
     ConfigurationCheck configuration,
-    boolean upgraded) {
+    boolean upgraded,
+    boolean typedVms) {
 
   /** Checks a new configuration as {@code hactl apply} does. */
   @FunctionalInterface

@@ -10,12 +10,14 @@ import ha.api.job.JobMessages.StepVerdict;
 import ha.api.job.VolumeError;
 import ha.model.NodeName;
 import ha.model.job.Job;
+import ha.model.job.JobAction;
 import ha.model.job.JobResult;
 import ha.model.job.JobState;
 import ha.model.job.JobStep;
 import ha.model.ledger.LedgerEntry;
 import ha.model.message.Fix;
-import ha.model.volume.ManagedVolume;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -45,9 +47,10 @@ public record JobLeader(JobContext context) {
       if (job.stopsAfterStep()) {
         return changed(List.of(), update.finishedOn(node), StepVerdict.OVER);
       }
-      if (node.isPresent()
-          ? context.inMaintenance().contains(from)
-          : isInMaintenance(job.plan().volume(step))) {
+      if (node.isPresent() ? context.inMaintenance().contains(from) : isInMaintenance(job)) {
+        return reply(StepVerdict.ASK_AGAIN);
+      }
+      if (context.record().waitsForLock(job.id()) || waitsForSshSetup(job, step)) {
         return reply(StepVerdict.ASK_AGAIN);
       }
     }
@@ -69,15 +72,28 @@ public record JobLeader(JobContext context) {
     };
   }
 
-  private boolean isInMaintenance(ManagedVolume volume) {
+  /** One configuration change can create several VMs, whose jobs would write the same files. */
+  private boolean waitsForSshSetup(Job job, JobStep step) {
+    return step.action() == JobAction.CREATE_SSH_KEY
+        && context.record().jobs().stream()
+            .filter(other -> other.id() < job.id() && other.state() == JobState.RUNNING)
+            .flatMap(other -> other.plan().steps().stream().skip(other.position()))
+            .anyMatch(later ->
+                later.action() == JobAction.CHECK_SSH
+                    && !Collections.disjoint(later.nodes(), step.nodes()));
+  }
+
+  private boolean isInMaintenance(Job job) {
     return context.inMaintenance().containsAll(context.members())
-        || volume.nodes().stream().anyMatch(context.inMaintenance()::contains);
+        || job.plan().volumes().stream()
+            .flatMap(volume -> volume.nodes().stream())
+            .anyMatch(context.inMaintenance()::contains);
   }
 
   /** The step's own entries and the job's new position are committed together. */
   private JobDecision<StepReply> leaderStep(Job job, JobStep step, JobUpdate update) {
     try {
-      return new LeaderSteps(context, job, job.plan().volume(step))
+      return new LeaderSteps(context, job)
           .run(step.action())
           .map(entries ->
               changed(entries, update.done(Optional.empty(), JobResult.NONE), StepVerdict.OVER))
@@ -130,7 +146,14 @@ public record JobLeader(JobContext context) {
   }
 
   private JobDecision<Job> recorded(Job job) {
-    return new JobDecision<>(List.of(new LedgerEntry.JobChanged(context.at(), job, "")), job);
+    List<LedgerEntry> entries = new ArrayList<>();
+    if (job.plan().target().isPresent()
+        && !job.state().isActive()
+        && job.state() != JobState.DONE) {
+      entries.addAll(new VmLeaderSteps(context, job).afterFailure());
+    }
+    entries.add(new LedgerEntry.JobChanged(context.at(), job, ""));
+    return new JobDecision<>(entries, job);
   }
 
   private JobDecision<StepReply> changed(List<LedgerEntry> first, Job job, StepVerdict verdict) {

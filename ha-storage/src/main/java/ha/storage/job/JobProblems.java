@@ -4,14 +4,17 @@ import ha.api.ReplicaProblems.VolumeReplicasDiffer;
 import ha.api.StatusProblem;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.definition.Definitions;
 import ha.model.job.Job;
 import ha.model.ledger.ClusterRecord;
 import ha.model.message.Fix;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
 import ha.model.volume.ManagedVolume;
+import ha.vm.VmPlanner;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -44,6 +47,47 @@ public interface JobProblems {
           .ifPresent(problems::add);
     }
     return problems;
+  }
+
+  /** The VMs that differ from their configuration while no job is working on them. */
+  static List<StatusProblem> ofVms(ClusterRecord record, Definitions definitions) {
+    VmJobs jobs = new VmJobs(record);
+    List<StatusProblem> problems = new ArrayList<>();
+    for (ResourceId vm : VmPlanner.unapplied(definitions, record)) {
+      if (jobs.active(vm).isEmpty()) {
+        Optional<Job> failed = jobs.failed(vm, Objects.requireNonNull(definitions.vms().get(vm)));
+        problems.add(
+            StatusProblem.of(
+                Problem.Severity.WARNING,
+                Optional.of(vm),
+                Optional.empty(),
+                new VmNotApplied(vm, failed.map(Job::id), failed.map(Job::cause).orElse(""))));
+      }
+    }
+    return problems;
+  }
+
+  record VmNotApplied(ResourceId vm, Optional<Long> failedJob, String cause)
+      implements ProblemKind {
+    @Override
+    public String text() {
+      return "the configuration of the VM "
+          + vm
+          + " is not applied"
+          + failedJob.map(id -> ", because job " + id + " did not finish: " + cause).orElse(" yet");
+    }
+
+    @Override
+    public String next() {
+      return failedJob.isPresent()
+          ? "the cluster does not repeat the job"
+          : "the cluster starts a job when both nodes and the VM's volume are ready";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(Fix.hactl("vm", "apply", vm).after("to retry now, run"));
+    }
   }
 
   record JobWaiting(long job, String title, NodeName node) implements ProblemKind {

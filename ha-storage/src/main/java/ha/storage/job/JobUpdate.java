@@ -54,6 +54,11 @@ public final class JobUpdate {
         JobResult.NONE);
   }
 
+  /** Ends a new job whose first step is the leader's. */
+  public static Job refused(Job job, String cause) {
+    return new JobUpdate(job, job.started()).failed(Optional.empty(), cause);
+  }
+
   Job progressed(int value) {
     percent = Optional.of(Math.clamp(value, 0, 100));
     return build();
@@ -107,7 +112,7 @@ public final class JobUpdate {
     } else if (failures.isEmpty() && canceledBy.isEmpty()) {
       enter(last ? JobState.DONE : state, last ? position : position + 1);
     } else if (position < job.plan().pointOfNoReturn()) {
-      enter(JobState.ROLLING_BACK, 0);
+      enter(job.plan().rollback().isEmpty() ? JobState.ROLLED_BACK : JobState.ROLLING_BACK, 0);
     } else {
       enter(failures.isEmpty() ? JobState.CANCELED : JobState.FAILED, position);
     }

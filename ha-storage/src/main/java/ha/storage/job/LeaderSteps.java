@@ -6,21 +6,22 @@ import ha.api.ResourceStatus.State;
 import ha.api.job.VolumeError;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.Role;
+import ha.model.definition.ResourceDefinition;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
+import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
-import ha.model.ledger.OperatorOverride;
-import ha.model.vm.PlannedVm;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The steps that read or change only the cluster state. */
-record LeaderSteps(JobContext context, Job job, ManagedVolume volume) {
+record LeaderSteps(JobContext context, Job job) {
   /** The cluster is briefly idle between the start of the replicas and the promotion. */
   private static final Duration MAX_IDLE = Duration.ofMinutes(1);
 
@@ -28,60 +29,63 @@ record LeaderSteps(JobContext context, Job job, ManagedVolume volume) {
   Optional<List<LedgerEntry>> run(JobAction action) throws Refusal {
     return switch (action) {
       case ADD_RESOURCES ->
-          Optional.of(configured(new VolumeResources(context, volume).added(), true));
-      case ADD_VM -> Optional.of(vmAdded(job.plan().vm().orElseThrow()));
-      case WAIT_UNTIL_VM_STARTED ->
-          isStarted(job.plan().vm().orElseThrow()) ? Optional.of(List.of()) : Optional.empty();
-      case RESTART_RESOURCES -> Optional.of(stopRequestsLifted());
+          Optional.of(configured(new VolumeResources(context, volume()).added(), true));
+      case ADD_VM -> Optional.of(vm().addInline(volume()));
+      case RECORD_VM -> Optional.of(vm().record());
+      case FORGET_VM_DISK -> Optional.of(vm().forgetDisk());
+      case STOP_VM -> Optional.of(vm().stop());
+      case START_VM -> vm().isStopped() ? Optional.of(log().liftOwnOverrides()) : Optional.empty();
+      case REMOVE_VM -> vm().isStopped() ? Optional.of(vm().remove()) : Optional.empty();
+      case WAIT_UNTIL_VM_STARTED -> vm().isStarted() ? Optional.of(List.of()) : Optional.empty();
+      case RECORD_DISK -> Optional.of(DiskRecords.entries(context, job));
+      case RESTART_RESOURCES -> Optional.of(log().liftOwnOverrides());
       case STOP_RESOURCES -> Optional.of(stopRequests());
       case REMOVE_RESOURCES -> isStopped() ? Optional.of(removal()) : Optional.empty();
       case WAIT_UNTIL_STARTED -> isStarted() ? Optional.of(List.of()) : Optional.empty();
-      case RECORD -> Optional.of(List.of(recorded(volume.with(verifyState()))));
+      case RECORD -> Optional.of(List.of(recorded(volume().with(verifyState()))));
       case RECORD_VERIFICATION -> Optional.of(List.of(verified()));
       case CLEAR_FAILURES -> Optional.of(failuresCleared());
-      case FORGET ->
-          Optional.of(
-              List.of(
-                  new LedgerEntry.VolumeChanged(context.at(), volume.name(), Optional.empty())));
+      case FORGET -> Optional.of(forgotten());
       case JobAction other -> throw failure(other + " is not a step for the leader");
     };
   }
 
-  private List<LedgerEntry> vmAdded(PlannedVm vm) throws Refusal {
-    new VolumeResources(context, volume).requireNoUsers();
-    String yaml = new VmResource(context, vm, volume).addedTo(context.yaml());
+  private List<LedgerEntry> forgotten() {
     List<LedgerEntry> entries =
-        new ArrayList<>(context.configuration().entries(yaml, job.author(), reason()));
-    var stop = new OperatorOverride.TargetRole(vm.name(), Role.STOPPED, Optional.empty());
-    if (!vm.start()) {
-      entries.addFirst(new LedgerEntry.OverrideSet(context.at(), stop, job.author(), reason()));
-    } else if (context.record().override(stop.key()).isPresent()) {
-      // An earlier VM with this name was stopped before it was removed.
-      entries.add(new LedgerEntry.OverrideLifted(context.at(), stop.key(), job.author(), reason()));
-    }
+        new ArrayList<>(log().forgetVms(vm -> vm.volume().equals(volume().name())));
+    entries.add(new LedgerEntry.VolumeChanged(context.at(), volume().name(), Optional.empty()));
     return entries;
   }
 
-  private boolean isStarted(PlannedVm vm) throws Refusal {
-    boolean started = context.states(vm.name()).contains(State.STARTED);
-    if (!started && hasGivenUp()) {
-      throw failure(
-          "the VM was created, but the cluster has not started it; run: hactl explain "
-              + vm.name());
+  /** Ends the wait as soon as the start has failed on every node that could run the resource. */
+  void requireNodeToTry(ResourceId resource) throws Refusal {
+    Map<NodeName, String> causes = new TreeMap<>();
+    for (ClusterRecord.FailureFact failure : context.record().failures()) {
+      if (failure.resource().base().equals(resource.value())
+          && failure.operation().equals("start")
+          && !failure.last().isBefore(job.started())) {
+        causes.put(failure.node(), "on " + failure.node() + ": " + failure.exitReason());
+      }
     }
-    return started;
+    boolean exhausted =
+        context.members().stream()
+            .filter(node ->
+                !context.isOnStandby(node)
+                    && job.plan().volumes().stream().allMatch(one -> one.on(node).isPresent()))
+            .allMatch(causes::containsKey);
+    if (exhausted && !causes.isEmpty()) {
+      throw failure(
+          resource + " exists, but failed to start " + String.join("; ", causes.values()));
+    }
   }
 
-  private boolean hasGivenUp() {
+  boolean hasGivenUp() {
     return context.settled() && job.changed().plus(MAX_IDLE).isBefore(context.at());
   }
 
   private List<LedgerEntry> configured(String yaml, boolean complete) throws Refusal {
-    List<LedgerEntry> entries = new ArrayList<>();
-    if (!yaml.equals(context.yaml())) {
-      entries.addAll(context.configuration().entries(yaml, job.author(), reason()));
-    }
-    entries.add(recorded(volume.withComplete(complete)));
+    List<LedgerEntry> entries = new ArrayList<>(log().configure(yaml));
+    entries.add(recorded(volume().withComplete(complete)));
     return entries;
   }
 
@@ -90,60 +94,40 @@ record LeaderSteps(JobContext context, Job job, ManagedVolume volume) {
    * would fail, and get the nodes fenced. So they are stopped while they are still configured.
    */
   private List<LedgerEntry> stopRequests() throws Refusal {
-    var _ = new VolumeResources(context, volume).removed(); // Refuses if the volume has a new user.
-    return stops().stream()
-        .filter(stop ->
-            context
-                .record()
-                .override(stop.key())
-                .filter(fact -> fact.override().equals(stop))
-                .isEmpty())
-        .<LedgerEntry>map(
-            stop -> new LedgerEntry.OverrideSet(context.at(), stop, job.author(), reason()))
-        .toList();
-  }
-
-  /** What an administrator had stopped before the job stays stopped. */
-  private List<LedgerEntry> stopRequestsLifted() {
-    return context.record().overrides().stream()
-        .filter(fact -> fact.reason().equals(reason()))
-        .<LedgerEntry>map(fact ->
-            new LedgerEntry.OverrideLifted(
-                context.at(), fact.override().key(), job.author(), reason()))
-        .toList();
+    var _ =
+        new VolumeResources(context, volume()).removed(); // Refuses if the volume has a new user.
+    return resources().stream().flatMap(id -> log().stop(id).stream()).toList();
   }
 
   private List<LedgerEntry> removal() throws Refusal {
-    List<LedgerEntry> entries = configured(new VolumeResources(context, volume).removed(), false);
-    stops()
-        .forEach(stop ->
-            entries.add(
-                new LedgerEntry.OverrideLifted(context.at(), stop.key(), job.author(), reason())));
+    List<LedgerEntry> entries = configured(new VolumeResources(context, volume()).removed(), false);
+    resources().forEach(id -> entries.addAll(log().forgetStop(id)));
     return entries;
   }
 
-  private List<OperatorOverride.TargetRole> stops() {
+  private List<ResourceId> resources() {
     return context.definitions().resources().values().stream()
         .filter(top ->
-            top.primitives().stream().anyMatch(part -> volume.resources().contains(part.id())))
-        .map(top -> new OperatorOverride.TargetRole(top.id(), Role.STOPPED, Optional.empty()))
+            top.primitives().stream().anyMatch(part -> volume().resources().contains(part.id())))
+        .map(ResourceDefinition::id)
         .toList();
   }
 
   private boolean isStarted() throws Refusal {
-    long promoted = context.states(volume.name()).stream().filter(State.PROMOTED::equals).count();
+    long promoted = context.states(volume().name()).stream().filter(State.PROMOTED::equals).count();
     long mounted =
-        context.states(volume.mountResource()).stream().filter(State.STARTED::equals).count();
+        context.states(volume().mountResource()).stream().filter(State.STARTED::equals).count();
     long online =
-        volume.nodes().stream()
+        volume().nodes().stream()
             .filter(node -> context.members().contains(node) && !context.isOnStandby(node))
             .count();
-    long wanted = volume.hasClusterFileSystem() ? Math.max(1, online) : 1;
-    if (promoted >= wanted && (volume.fileSystem().isEmpty() || mounted >= wanted)) {
+    long wanted = volume().hasClusterFileSystem() ? Math.max(1, online) : 1;
+    if (promoted >= wanted && (volume().fileSystem().isEmpty() || mounted >= wanted)) {
       return true;
     }
+    ResourceId missing = promoted < wanted ? volume().name() : volume().mountResource();
+    requireNodeToTry(missing);
     if (hasGivenUp()) {
-      ResourceId missing = promoted < wanted ? volume.name() : volume.mountResource();
       throw failure(
           "the volume was created, but the cluster has not started it; run: hactl explain "
               + missing);
@@ -152,7 +136,7 @@ record LeaderSteps(JobContext context, Job job, ManagedVolume volume) {
   }
 
   private boolean isStopped() {
-    return volume.resources().stream()
+    return volume().resources().stream()
         .flatMap(id -> context.states(id).stream())
         .allMatch(State.STOPPED::equals);
   }
@@ -161,7 +145,7 @@ record LeaderSteps(JobContext context, Job job, ManagedVolume volume) {
   private VerifyState verifyState() {
     return context
         .record()
-        .volume(volume.name())
+        .volume(volume().name())
         .map(ManagedVolume::verify)
         .orElse(VerifyState.NONE);
   }
@@ -171,24 +155,33 @@ record LeaderSteps(JobContext context, Job job, ManagedVolume volume) {
         job.result()
             .differentBytes()
             .map(bytes -> new VerifyState.VerifyResult(context.at(), bytes));
-    return recorded(volume.with(new VerifyState(verifyState().schedule(), result)));
+    return recorded(volume().with(new VerifyState(verifyState().schedule(), result)));
   }
 
   private List<LedgerEntry> failuresCleared() {
     Optional<NodeName> node = job.plan().replaced().map(ManagedVolume.Backing::node);
     return List.of(
-        new LedgerEntry.FailuresCleared(context.at(), volume.name(), node, job.author(), reason()));
+        new LedgerEntry.FailuresCleared(
+            context.at(), volume().name(), node, job.author(), log().reason()));
   }
 
   private LedgerEntry recorded(ManagedVolume next) {
     return new LedgerEntry.VolumeChanged(context.at(), next.name(), Optional.of(next));
   }
 
-  private String reason() {
-    return "job " + job.id() + " (" + job.plan().title() + ")";
+  private ManagedVolume volume() {
+    return job.plan().volume(job.step().orElseThrow());
   }
 
-  private static Refusal failure(String cause) {
+  private VmLeaderSteps vm() {
+    return new VmLeaderSteps(context, job);
+  }
+
+  private JobEntries log() {
+    return new JobEntries(context, job);
+  }
+
+  static Refusal failure(String cause) {
     return new Refusal(ApiError.Kind.REFUSED, VolumeError.VOLUME_NOT_READY, cause);
   }
 }

@@ -17,6 +17,7 @@ import ha.model.definition.ResourceDefinition;
 import ha.model.message.Fix;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeFileSystem;
+import ha.model.yaml.ResourceEntry;
 import ha.model.yaml.syntax.YamlEdit;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -75,8 +76,20 @@ public record VolumeResources(JobContext context, ManagedVolume volume) {
     }
   }
 
+  /** Gives a VM's volume its own entry in the section {@code resources}, unless it has one. */
+  YamlEdit listedIn(YamlEdit edit) throws YamlEdit.UnsafeEdit {
+    return ResourceEntry.find(edit, volume.name().value()).isPresent()
+        ? edit
+        : put(edit, volume.name(), drbd());
+  }
+
   public void requireNoUsers() throws Refusal {
-    List<ResourceId> users = users(volume.resources());
+    requireNoUsersExcept(List.of());
+  }
+
+  public void requireNoUsersExcept(List<ResourceId> allowed) throws Refusal {
+    List<ResourceId> users =
+        users(volume.resources()).stream().filter(id -> !allowed.contains(id)).toList();
     if (!users.isEmpty()) {
       throw new Refusal(
           ApiError.Kind.REFUSED,
@@ -88,6 +101,9 @@ public record VolumeResources(JobContext context, ManagedVolume volume) {
 
   /** Refuses while another resource needs the volume. */
   public String removed() throws Refusal {
+    if (isAwaitedByVm()) {
+      return context.yaml();
+    }
     requireNoUsers();
     List<ResourceId> gone = new ArrayList<>(volume.resources());
     if (volume.hasClusterFileSystem() && gone.containsAll(users(List.of(STACK)))) {
@@ -106,6 +122,15 @@ public record VolumeResources(JobContext context, ManagedVolume volume) {
     } catch (YamlEdit.UnsafeEdit e) {
       throw manualEdit(volume.name());
     }
+  }
+
+  /** True if the volume remains from the failed creation of a VM that is still configured. */
+  private boolean isAwaitedByVm() {
+    return !volume.complete()
+        && context.definitions().vms().entrySet().stream()
+            .anyMatch(vm ->
+                vm.getValue().existingVolume().isEmpty()
+                    && vm.getValue().volume(vm.getKey()).equals(volume.name()));
   }
 
   /** Resources that are tied to these by a constraint, or that name their device or directory. */

@@ -14,6 +14,7 @@ import ha.model.definition.AttributeSet;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.ResourceDefinition;
 import ha.model.message.Fix;
+import ha.model.system.HostPackages;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeFileSystem;
 import ha.storage.host.DrbdConfigFile;
@@ -149,7 +150,7 @@ record Preflight(JobContext context, JobSubmission submission) {
           Kind.REFUSED,
           VolumeError.VOLUME_HOST_UNSUITABLE,
           host.node() + " lacks " + Phrases.all(missing.stream().map(Preflight::label).toList()),
-          Fix.run("apt", "install").with(packages.toArray()).after("on " + host.node() + ", run"));
+          HostPackages.install(host.node(), packages));
     }
   }
 

@@ -8,14 +8,18 @@ import ha.api.job.VmHost.HypervisorFacts;
 import ha.api.job.VmHost.InspectedImage;
 import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest.CheckVmMemory;
-import ha.api.job.VolumeRequest.CreateVm;
 import ha.model.NodeName;
 import ha.model.Phrases;
+import ha.model.ResourceId;
 import ha.model.Sizes;
 import ha.model.message.Fix;
+import ha.model.system.HostPackages;
 import ha.model.vm.DiskImage;
+import ha.model.vm.HostReport;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.NetworkBridges;
+import ha.model.vm.VmPlatform;
+import ha.model.vm.VmSpec;
 import ha.vm.CpuModels;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,17 +31,15 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** Checks the two nodes of a new VM, and chooses virtual hardware that both of them support. */
+/** Checks the two nodes of a VM, and chooses virtual hardware that both of them support. */
 final class VmHosts {
 
   private static final Pattern NUMBER = Pattern.compile("\\d{1,6}");
 
-  private final CreateVm vm;
   private final SortedMap<NodeName, VmHost> hosts = new TreeMap<>();
   private final SortedMap<NodeName, HypervisorFacts> facts = new TreeMap<>();
 
-  VmHosts(Preflight preflight, CreateVm vm, List<NodeName> nodes) throws Refusal {
-    this.vm = vm;
+  VmHosts(Preflight preflight, List<NodeName> nodes) throws Refusal {
     for (NodeName node : nodes) {
       VmHost host =
           preflight
@@ -55,36 +57,42 @@ final class VmHosts {
     }
   }
 
-  private HypervisorFacts usable(NodeName node, VmHost host) throws Refusal {
+  private static HypervisorFacts usable(NodeName node, VmHost host) throws Refusal {
     if (!host.missingPackages().isEmpty()) {
       throw unsuitable(
           node + " lacks " + Phrases.all(host.missingPackages()),
-          Fix.run("apt", "install")
-              .with(host.missingPackages().toArray())
-              .after("on " + node + ", run"));
+          HostPackages.install(node, host.missingPackages()));
     }
     String advice =
         host.hypervisor() == HypervisorType.XEN
             ? "boot the node with Xen, and check that the command xl info works"
             : "enable virtualization in the firmware, and check that libvirtd is running";
-    HypervisorFacts found =
-        host.facts()
-            .orElseThrow(() ->
-                unsuitable(
-                    "%s cannot run %s guests: %s"
-                        .formatted(node, host.hypervisor().text(), host.problem().orElse("")),
-                    Fix.advice(advice)));
-    if (found.domains().contains(vm.name().value())) {
-      throw new Refusal(
-          Kind.CONFLICT,
-          VolumeError.VM_EXISTS,
-          node + " already has a VM named '" + vm.name() + "'",
-          Fix.advice("choose another name for the new VM"),
-          Fix.advice(
-              "remove the old VM from that node's hypervisor, for example with virsh undefine"));
+    return host.facts()
+        .orElseThrow(() ->
+            unsuitable(
+                "%s cannot run %s guests: %s"
+                    .formatted(node, host.hypervisor().text(), host.problem().orElse("")),
+                Fix.advice(advice)));
+  }
+
+  void requireFreeName(ResourceId name) throws Refusal {
+    for (Map.Entry<NodeName, HypervisorFacts> host : facts.entrySet()) {
+      if (host.getValue().domains().contains(name.value())) {
+        throw new Refusal(
+            Kind.CONFLICT,
+            VolumeError.VM_EXISTS,
+            host.getKey() + " already has a VM named '" + name + "'",
+            Fix.advice("choose another name for the new VM"),
+            Fix.advice(
+                "remove the old VM from that node's hypervisor, for example with virsh undefine"));
+      }
     }
-    requireMemory(node, found, vm.memoryBytes());
-    return found;
+  }
+
+  void requireMemory(long bytes) throws Refusal {
+    for (Map.Entry<NodeName, HypervisorFacts> host : facts.entrySet()) {
+      requireMemory(host.getKey(), host.getValue(), bytes);
+    }
   }
 
   /** A node that does not report is not checked, so that it does not prevent a resize. */
@@ -110,8 +118,15 @@ final class VmHosts {
     return hosts.firstEntry().getValue().hypervisor();
   }
 
+  VmPlatform platform(Optional<String> cpuModel) throws Refusal {
+    return new VmPlatform(
+        machineType(),
+        cpuModel(cpuModel),
+        common(facts.values().stream().map(HypervisorFacts::cpuFeatures).toList()));
+  }
+
   /** The older one, because a newer QEMU supports the older machine types too. */
-  String machineType() {
+  private String machineType() {
     return facts.values().stream()
         .map(HypervisorFacts::machineType)
         .min((one, other) -> Arrays.compare(numbers(one), numbers(other)))
@@ -122,36 +137,36 @@ final class VmHosts {
     return NUMBER.matcher(text).results().mapToInt(n -> Integer.parseInt(n.group())).toArray();
   }
 
-  String cpuModel() throws Refusal {
+  private String cpuModel(Optional<String> wanted) throws Refusal {
     if (hypervisor() == HypervisorType.XEN) {
-      if (vm.cpuModel().isPresent()) {
+      if (wanted.isPresent()) {
         throw Preflight.invalid("Xen has no named CPU models", "omit --cpu-model");
       }
       return "";
     }
     List<String> common = common(facts.values().stream().map(HypervisorFacts::cpuModels).toList());
-    return vm.cpuModel().map(List::of).orElse(CpuModels.PREFERRED).stream()
+    return wanted.map(List::of).orElse(CpuModels.PREFERRED).stream()
         .filter(common::contains)
         .findFirst()
         .orElseThrow(() ->
             unsuitable(
                 "the nodes do not both support "
-                    + vm.cpuModel().map("the CPU model "::concat).orElse("a known CPU model"),
-                Fix.advice("set --cpu-model to one of these: " + Phrases.list(common))));
+                    + wanted.map("the CPU model "::concat).orElse("a known CPU model"),
+                Fix.advice("set cpu-model to one of these: " + Phrases.list(common))));
   }
 
-  String bridge() throws Refusal {
+  String bridge(Optional<String> wanted) throws Refusal {
     List<String> candidates =
         common(hosts.values().stream().map(VmHost::bridges).toList()).stream()
             .filter(name -> name.matches("[\\w.-]+"))
-            .filter(name -> vm.bridge().map(name::equals).orElse(!NetworkBridges.isPrivate(name)))
+            .filter(name -> wanted.map(name::equals).orElse(!NetworkBridges.isPrivate(name)))
             .toList();
     if (candidates.size() > 1) {
       throw Preflight.invalid(
           "the nodes have several network bridges", "add --bridge " + Phrases.any(candidates));
     } else if (candidates.isEmpty()) {
       throw unsuitable(
-          vm.bridge()
+          wanted
                   .map("the bridge %s does not exist on both nodes"::formatted)
                   .orElse("the nodes have no network bridge in common")
               + ": "
@@ -165,11 +180,55 @@ final class VmHosts {
     return lists.getFirst().stream().filter(lists.getLast()::contains).toList();
   }
 
-  /** The size of the disk in the image. */
-  long imageBytes(DiskImage image) throws Refusal {
+  /** Chooses the node from which the image of a new disk is copied. */
+  DiskImage image(VmSpec spec, String disk) throws Refusal {
+    String path = spec.image(disk).orElseThrow();
+    List<NodeName> having =
+        hosts.keySet().stream()
+            .filter(node ->
+                inspected(node, disk).filter(found -> found.obstacle().isEmpty()).isPresent())
+            .toList();
+    if (spec.imageNode(disk).isEmpty() && having.isEmpty()) {
+      throw unusable(
+          path
+              + " cannot be used "
+              + String.join(
+                  "; ",
+                  hosts.keySet().stream()
+                      .map(node ->
+                          "on "
+                              + node
+                              + ", because "
+                              + inspected(node, disk)
+                                  .flatMap(InspectedImage::obstacle)
+                                  .orElse("it was not checked"))
+                      .toList()),
+          "copy the image to one of these nodes, and check its path and format");
+    }
+    if (spec.imageNode(disk).isEmpty()
+        && having.size() > 1
+        && (path.startsWith("/dev/")
+            || !inspected(having.getFirst(), disk).equals(inspected(having.getLast(), disk)))) {
+      throw unusable(
+          path + " exists on both nodes, and its content may differ",
+          "set 'image-node' for the disk '" + disk + "'");
+    }
+    return new DiskImage(
+        spec.imageNode(disk).orElseGet(having::getFirst),
+        path,
+        spec.imageFormat(disk).orElseThrow());
+  }
+
+  private Optional<InspectedImage> inspected(NodeName node, String disk) {
+    return Optional.ofNullable(hosts.get(node))
+        .flatMap(host -> Optional.ofNullable(host.images().get(disk)).or(host::image));
+  }
+
+  /** The size of a new disk that gets this image. */
+  long diskBytes(String disk, DiskImage image, Optional<Long> wanted, List<String> warnings)
+      throws Refusal {
     InspectedImage found =
-        Optional.ofNullable(hosts.get(image.node()))
-            .flatMap(VmHost::image)
+        inspected(image.node(), disk)
             .orElseThrow(() ->
                 unusable(
                     "the image is on " + image.node() + ", which gets no replica of the disk",
@@ -181,7 +240,17 @@ final class VmHosts {
           "check the path and --format, and stop what uses the image; if the image consists of"
               + " several files and you trust it, merge them with qemu-img convert");
     }
-    return found.bytes();
+    if (wanted.filter(bytes -> bytes < found.bytes()).isPresent()) {
+      throw Preflight.invalid(
+          "the disk in the image has "
+              + Sizes.rounded(found.bytes())
+              + ", which is more than the size of the disk '"
+              + disk
+              + "'",
+          "use a size of at least " + Math.ceilDiv(found.bytes(), 1 << 20) + "M");
+    }
+    found.warning().ifPresent(warnings::add);
+    return wanted.orElse(found.bytes());
   }
 
   void requireIso(String path) throws Refusal {
@@ -198,8 +267,8 @@ final class VmHosts {
     }
   }
 
-  /** Only warnings, because ballooning and swap can provide more memory than is reported. */
-  List<String> capacityWarnings() {
+  /** A lack of memory is only a warning, because ballooning and swap can provide more. */
+  List<String> creationWarnings(VmSpec vm) {
     long guests = facts.values().stream().mapToLong(HypervisorFacts::guestBytes).sum();
     List<String> warnings = new ArrayList<>();
     for (Map.Entry<NodeName, HypervisorFacts> host : facts.entrySet()) {
@@ -213,6 +282,15 @@ final class VmHosts {
                     Sizes.rounded(needed)));
       }
     }
+    Optional<String> uuid = facts.firstEntry().getValue().hostUuid();
+    if (uuid.isPresent() && uuid.equals(facts.lastEntry().getValue().hostUuid())) {
+      warnings.add(HostReport.SAME_UUID + "; " + HostReport.UUID_FIX);
+    }
+    if (vm.cloudInit() && vm.list("cloud-init.ssh-keys").isEmpty()) {
+      warnings.add(
+          "Without an SSH key (--ssh-key, or cloud-init.ssh-keys), you cannot log in to a cloud"
+              + " image, which has no password.");
+    }
     return warnings;
   }
 
@@ -224,8 +302,8 @@ final class VmHosts {
             .toList());
   }
 
-  private static Refusal unsuitable(String message, Fix fix) {
-    return new Refusal(Kind.REFUSED, VolumeError.VM_HOST_UNSUITABLE, message, fix);
+  private static Refusal unsuitable(String message, Fix... fixes) {
+    return new Refusal(Kind.REFUSED, VolumeError.VM_HOST_UNSUITABLE, message, fixes);
   }
 
   private static Refusal unusable(String message, String advice) {

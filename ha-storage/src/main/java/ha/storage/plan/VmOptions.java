@@ -4,8 +4,10 @@ import ha.api.Refusal;
 import ha.api.job.CloudInitSettings;
 import ha.api.job.VolumeRequest.CreateVm;
 import ha.api.job.VolumeRequest.StorageTarget;
+import ha.model.ledger.EntryLimits;
 import ha.model.vm.VmSizes;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -25,6 +27,14 @@ final class VmOptions {
     if (vm.cloudInit().isPresent()) {
       check(vm.cloudInit().get());
     }
+  }
+
+  /** The replicated log would truncate a longer text. */
+  static void requireStorable(List<Record> values) throws Refusal {
+    require(
+        EntryLimits.FIELDS.clamp(values).equals(values),
+        "the SSH keys and the other cloud-init or raw settings exceed 8 KiB",
+        "shorten them; further SSH keys can be added in the guest");
   }
 
   private static void checkSource(CreateVm vm) throws Refusal {

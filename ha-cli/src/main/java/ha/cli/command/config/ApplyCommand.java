@@ -23,6 +23,7 @@ public final class ApplyCommand implements Callable<Integer> {
   private String name = "-";
 
   @Mixin private final PreviewOptions preview = new PreviewOptions();
+  @Mixin private final RemovalOptions removals = new RemovalOptions();
 
   public ApplyCommand(Context context) {
     this.context = context;
@@ -31,6 +32,8 @@ public final class ApplyCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     DefinitionsFile file = DefinitionsFile.read(name, context);
-    return new ApplyRunner(context, options, preview, Optional.empty()).run(file, options.reason());
+    return new ApplyRunner(context, options, preview, Optional.empty())
+        .allowing(removals)
+        .run(file, options.reason());
   }
 }

@@ -9,14 +9,18 @@ import ha.api.PlanSummary;
 import ha.api.PlanSummary.Step;
 import ha.api.RequestError;
 import ha.api.ResourceStatus;
+import ha.api.VmErrors;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.command.support.PlanView;
 import ha.cli.command.support.PreviewOptions;
 import ha.cli.command.support.RequestOptions;
+import ha.cli.command.support.RequestOutcome;
 import ha.cli.command.support.RequestRunner;
 import ha.cli.command.support.Verdict;
+import ha.cli.command.volume.JobOptions;
+import ha.cli.command.volume.JobStarter;
 import ha.cli.input.DefinitionsFile;
 import ha.cli.input.FindingsView;
 import ha.cli.input.OfflineCheck;
@@ -29,12 +33,14 @@ import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.ledger.Revision;
 import ha.model.message.Fix;
 import ha.model.yaml.YamlReader;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,6 +53,8 @@ final class ApplyRunner {
   private final PreviewOptions preview;
   private final Optional<Long> base;
   private final RequestRunner runner;
+  private final AppliedVms vms;
+  private final List<ResourceId> removeVms = new ArrayList<>();
 
   /**
    * @param base the revision that the file was made from, if known; the daemon refuses the file if
@@ -59,13 +67,24 @@ final class ApplyRunner {
     this.preview = preview;
     this.base = base;
     this.runner = new RequestRunner(context, options);
+    this.vms =
+        new AppliedVms(context, options, new JobStarter(context, JobOptions.of(options, preview)));
+  }
+
+  ApplyRunner allowing(RemovalOptions removals) {
+    removeVms.addAll(removals.vms);
+    return this;
   }
 
   /** Validates the file and plans its effects; changes nothing. */
   ApplyAnswer dryRun(DefinitionsFile file) {
     ApplyAnswer dry = preview(file);
+    if (!dry.omittedVms().isEmpty()) {
+      throw new CommandFailure(VmErrors.omitted(dry.omittedVms()));
+    }
     return dry.valid() && !dry.diff().isEmpty()
-        ? dry.with(OfflineCheck.of(file).parameterWarnings(dry.findings()), dry.plan())
+        ? vms.checked(
+            file, dry.with(OfflineCheck.of(file).parameterWarnings(dry.findings()), dry.plan()))
         : dry;
   }
 
@@ -75,7 +94,8 @@ final class ApplyRunner {
   }
 
   private ApplyAnswer send(DefinitionsFile file, boolean dry, Optional<Long> from, String reason) {
-    ApplyRequest request = new ApplyRequest(file.label(), file.text(), dry, from, reason);
+    ApplyRequest request =
+        new ApplyRequest(file.label(), file.text(), dry, from, reason, removeVms);
     return runner.session().ask(Endpoints.APPLY, request);
   }
 
@@ -91,6 +111,26 @@ final class ApplyRunner {
    */
   int run(
       DefinitionsFile file, ApplyAnswer dry, String reason, boolean alwaysAsk, Runnable committed) {
+    if (dry.valid() && dry.diff().isEmpty() && !dry.vms().isEmpty() && !preview.dryRun()) {
+      return finish(dry.base(), vms.awaitFailures(dry), "");
+    }
+    return review(file, dry, alwaysAsk, () -> commit(file, dry, reason, committed));
+  }
+
+  private int finish(long revision, List<String> failedVms, String cursor) {
+    String text =
+        "revision "
+            + revision
+            + " is active"
+            + (failedVms.isEmpty()
+                ? ""
+                : ", but not every VM is as configured; " + String.join("; ", failedVms));
+    return new RequestOutcome(failedVms.isEmpty(), options.waits(), text, cursor, List.of())
+        .show(context);
+  }
+
+  /** Shows the preview and asks if necessary. {@code commit} then makes the change. */
+  int review(DefinitionsFile file, ApplyAnswer dry, boolean alwaysAsk, IntSupplier commit) {
     List<String> failures = dry.plan().failures();
     if (!failures.isEmpty() && (preview.dryRun() || preview.strict())) {
       String last =
@@ -108,7 +148,7 @@ final class ApplyRunner {
       boolean interrupts = !dry.plan().downtime().isEmpty();
       runner.confirm(interrupts ? List.of("This interrupts services.") : List.of(), "Apply?");
     }
-    return commit(file, dry, reason, committed);
+    return commit.getAsInt();
   }
 
   private int commit(DefinitionsFile file, ApplyAnswer dry, String reason, Runnable committed) {
@@ -124,6 +164,10 @@ final class ApplyRunner {
           "These password files are no longer used. Delete them on every node, unless you need them"
               + " for a rollback: ";
       context.print(context.page().remark(hint + String.join(", ", unused)));
+    }
+    List<String> failedVms = vms.awaitFailures(done);
+    if (!failedVms.isEmpty()) {
+      return finish(done.revision().orElseThrow(), failedVms, done.cursor().orElse(""));
     }
     String text = "revision " + done.revision().orElseThrow() + " is active";
     String accepted =
@@ -261,12 +305,20 @@ final class ApplyRunner {
       String counted = FindingsView.counted(answer.findings());
       return page.add(Line.BAD.plus(counted + "; nothing was changed"));
     }
-    if (answer.diff().isEmpty()) {
+    if (answer.diff().isEmpty() && answer.vms().isEmpty()) {
       String same = "no changes: the configuration is identical to revision " + answer.base();
       return page.add(Line.GOOD.plus(same));
     }
     DiffView.onto(page, answer.diff());
-    PlanView.onto(page, answer.plan().without(answer.findings()));
+    AppliedVms.show(page, answer);
+    PlanSummary plan = answer.plan().without(answer.findings());
+    if (answer.vms().isEmpty() || !plan.steps().isEmpty()) {
+      PlanView.onto(page, plan);
+    } else {
+      page.gap();
+      Stream.concat(plan.risks().stream(), plan.warnings().stream())
+          .forEach(text -> page.add(Line.WARNING, text));
+    }
     return page.gap();
   }
 }

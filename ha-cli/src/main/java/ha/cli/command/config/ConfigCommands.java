@@ -133,12 +133,14 @@ public record ConfigCommands(Context context) {
     private long revision;
 
     @Mixin private final PreviewOptions preview = new PreviewOptions();
+    @Mixin private final RemovalOptions removals = new RemovalOptions();
 
     @Override
     public Integer call() {
       Revision found = new Session(context).revision(Optional.of(revision));
       DefinitionsFile file = new DefinitionsFile(Revision.label(revision), found.yaml());
-      ApplyRunner runner = new ApplyRunner(context, options, preview, Optional.empty());
+      ApplyRunner runner =
+          new ApplyRunner(context, options, preview, Optional.empty()).allowing(removals);
       String back = "rollback to revision " + revision;
       String reason = options.reason().isEmpty() ? back : back + ": " + options.reason();
       return runner.run(file, reason);

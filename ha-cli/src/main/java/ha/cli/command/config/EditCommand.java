@@ -39,6 +39,7 @@ final class EditCommand implements Callable<Integer> {
   private final Context context;
   @Mixin private final RequestOptions options = new RequestOptions();
   @Mixin private final PreviewOptions preview = new PreviewOptions();
+  @Mixin private final RemovalOptions removals = new RemovalOptions();
 
   EditCommand(Context context) {
     this.context = context;
@@ -48,7 +49,9 @@ final class EditCommand implements Callable<Integer> {
   public Integer call() {
     // The daemon returns the text as it was applied. Only reports mask secrets.
     Revision current = new Session(context).revision(Optional.empty());
-    ApplyRunner runner = new ApplyRunner(context, options, preview, Optional.of(current.number()));
+    ApplyRunner runner =
+        new ApplyRunner(context, options, preview, Optional.of(current.number()))
+            .allowing(removals);
     Draft draft = Draft.of(current.yaml(), context);
     String kept = "saved in " + draft.file();
     InterruptNotice notice = new InterruptNotice(context, "Your changes are " + kept);

@@ -15,6 +15,7 @@ import ha.model.message.Fix;
 import ha.model.yaml.syntax.YamlEdit;
 import ha.model.yaml.syntax.YamlEdit.UnsafeEdit;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /** Changes one resource in the current configuration, and applies the result. */
 public record ResourceEditor(Context context, RequestOptions options, PreviewOptions preview) {
@@ -60,9 +61,18 @@ public record ResourceEditor(Context context, RequestOptions options, PreviewOpt
     }
   }
 
-  /** Fails if the change cannot be made to the current text. */
-  public void check(ResourceChange change) {
-    apply(change, edits(new Session(context).revision(Optional.empty())));
+  /** Previews an edited text and asks as {@link #applyText} does. {@code job} then applies it. */
+  public int review(String text, boolean alwaysAsk, IntSupplier job) {
+    DefinitionsFile file = new DefinitionsFile(ApplyRequest.EDITED, text);
+    ApplyRunner runner = new ApplyRunner(context, options, preview, Optional.empty());
+    return runner.review(file, runner.preview(file), alwaysAsk, job);
+  }
+
+  /** The text of a revision after the change. */
+  public static String edited(Revision current, ResourceChange change) {
+    ResourceEdits edits = edits(current);
+    apply(change, edits);
+    return edits.text();
   }
 
   private static ResourceEdits edits(Revision current) {

@@ -8,33 +8,22 @@ import ha.model.definition.AgentRef;
 import ha.model.definition.ParameterKeys;
 import ha.model.message.Fix;
 import ha.model.vm.VmSpec;
-import ha.model.yaml.read.CloneReader;
+import ha.model.yaml.ResourceEntry;
 import ha.model.yaml.syntax.Yaml;
 import ha.model.yaml.syntax.YamlEdit;
 import ha.model.yaml.syntax.YamlEdit.UnsafeEdit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The changes that {@code hactl resource} makes to the text of a configuration. */
 public final class ResourceEdits {
   private static final String RESOURCES = "resources";
-  private static final String GROUP = "group";
+  private static final String GROUP = ResourceEntry.GROUP;
   private static final String WITH = "with";
-  private static final List<String> CLONES = List.of("clone", "promotable");
 
   private YamlEdit edit;
-
-  /** A resource in the file. {@code names} includes the name of its clone. */
-  private record Located(List<String> path, Yaml value, List<String> names) {
-    List<String> at(String... keys) {
-      return Stream.concat(path.stream(), Stream.of(keys)).toList();
-    }
-  }
 
   ResourceEdits(YamlEdit edit) {
     this.edit = edit;
@@ -51,7 +40,7 @@ public final class ResourceEdits {
       edit = edit.put(List.of(RESOURCES, name), definition);
       return;
     }
-    Optional<Located> existing = find(group.get());
+    Optional<ResourceEntry> existing = find(group.get());
     if (group.get().equals(name)
         || existing.filter(found -> !found.value().has(GROUP)).isPresent()) {
       throw new CommandFailure(
@@ -77,18 +66,18 @@ public final class ResourceEdits {
   }
 
   public void setParameter(String name, String key, String value) throws UnsafeEdit {
-    Located resource = require(name);
+    ResourceEntry resource = require(name);
     edit = edit.put(resource.at(WITH, spelling(resource, key)), value);
   }
 
   void setOption(String name, String key, String value) throws UnsafeEdit {
-    Located resource = require(name);
+    ResourceEntry resource = require(name);
     edit = edit.put(optionPath(resource, key).orElse(resource.at(key)), value);
   }
 
   /** Removes a parameter or an option. */
   void unset(String name, String key) throws UnsafeEdit {
-    Located resource = require(name);
+    ResourceEntry resource = require(name);
     String parameter = spelling(resource, key);
     Optional<Yaml> with =
         resource.value().get(WITH).filter(parameters -> parameters.has(parameter));
@@ -111,7 +100,7 @@ public final class ResourceEdits {
   }
 
   /** A parameter may have two spellings, but the file may contain only one of them. */
-  private static String spelling(Located resource, String parameter) {
+  private static String spelling(ResourceEntry resource, String parameter) {
     return resource
         .value()
         .text("agent")
@@ -124,10 +113,10 @@ public final class ResourceEdits {
   }
 
   /** The place of an option that is set. The options of a clone may be nested under its key. */
-  private static Optional<List<String>> optionPath(Located resource, String key) {
+  private static Optional<List<String>> optionPath(ResourceEntry resource, String key) {
     return resource.value().has(key)
         ? Optional.of(resource.at(key))
-        : CLONES.stream()
+        : ResourceEntry.CLONES.stream()
             .filter(
                 clone -> resource.value().get(clone).filter(nested -> nested.has(key)).isPresent())
             .findFirst()
@@ -148,17 +137,9 @@ public final class ResourceEdits {
           "'" + name + "' is a VM of the section 'vms'",
           Fix.hactl("vm", "remove", name));
     }
-    Located top = require(path.get(1));
-    if (path.size() > 2 && top.value().entries(path.get(2)).size() == 1) {
-      path = path.get(2).equals(GROUP) ? top.path() : top.at(path.get(2));
-    }
-    Set<String> before = names();
-    edit = edit.remove(path);
-    Set<String> remaining = names();
-    before.removeAll(remaining);
-    String withoutResource = edit.text();
-    edit = new ReferenceRemoval(edit, before, remaining).run();
-    return !edit.text().equals(withoutResource);
+    YamlEdit withoutResource = require(name).removedFrom(edit);
+    edit = ResourceEntry.withoutReferences(edit, withoutResource);
+    return !edit.text().equals(withoutResource.text());
   }
 
   private void requireFree(String name) {
@@ -172,43 +153,13 @@ public final class ResourceEdits {
     }
   }
 
-  private Set<String> names() {
-    return all()
-        .flatMap(resource -> resource.names().stream())
-        .collect(Collectors.toCollection(TreeSet::new));
+  private Optional<ResourceEntry> find(String name) {
+    return ResourceEntry.find(edit, name);
   }
 
-  private Optional<Located> find(String name) {
-    return all().filter(resource -> resource.names().contains(name)).findFirst();
-  }
-
-  private Located require(String name) {
+  private ResourceEntry require(String name) {
     return find(name)
-        .orElseThrow(() -> SimilarNames.notFound("resource", name, List.copyOf(names())));
-  }
-
-  private Stream<Located> all() {
-    return Stream.of(RESOURCES, VmSpec.SECTION)
-        .flatMap(section ->
-            edit.root().entries(section).stream().flatMap(top -> located(List.of(section), top)));
-  }
-
-  /** A resource, followed by the members of its group or bundle. */
-  private static Stream<Located> located(List<String> parent, Yaml.Entry entry) {
-    Stream<String> clone =
-        CLONES.stream()
-            .flatMap(key -> entry.value().get(key).stream())
-            .map(options -> options.text("id").orElse(CloneReader.standardId(entry.key())));
-    Located resource =
-        new Located(
-            Stream.concat(parent.stream(), Stream.of(entry.key())).toList(),
-            entry.value(),
-            Stream.concat(Stream.of(entry.key()), clone).toList());
-    return Stream.concat(
-        Stream.of(resource),
-        Stream.of(GROUP, "run")
-            .flatMap(key ->
-                entry.value().entries(key).stream()
-                    .flatMap(member -> located(resource.at(key), member))));
+        .orElseThrow(() ->
+            SimilarNames.notFound("resource", name, List.copyOf(ResourceEntry.allNames(edit))));
   }
 }

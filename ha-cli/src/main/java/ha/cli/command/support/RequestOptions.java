@@ -43,7 +43,7 @@ public final class RequestOptions {
     all.options().forEach(command::addOption);
   }
 
-  boolean yes() {
+  public boolean yes() {
     return value(yes, Boolean.class);
   }
 

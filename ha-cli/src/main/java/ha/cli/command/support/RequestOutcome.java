@@ -1,6 +1,9 @@
 package ha.cli.command.support;
 
 import ha.api.StatusProblem;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.text.Line;
 import java.util.List;
 
 /**
@@ -14,5 +17,11 @@ public record RequestOutcome(
     boolean ok, boolean settled, String text, String cursor, List<StatusProblem> problems) {
   public RequestOutcome {
     problems = List.copyOf(problems);
+  }
+
+  /** Prints the outcome without a duration, and returns the exit code. */
+  public int show(Context context) {
+    context.show(this, page -> page.add(ok ? Line.GOOD : Line.BAD, text));
+    return ok ? ExitCode.OK : ExitCode.FAILED;
   }
 }

@@ -6,8 +6,11 @@ import ha.agents.vm.VmDefinition;
 import ha.agents.vm.VmParameters;
 import ha.agents.xen.XenDefinition;
 import ha.api.ApiError;
+import ha.api.ClusterStatus;
 import ha.api.Endpoints;
+import ha.api.NodeStatus;
 import ha.api.job.VolumeError;
+import ha.api.job.VolumeRequest.AdoptVm;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.Session;
@@ -18,11 +21,13 @@ import ha.cli.command.vm.DiskResources.DiskResource;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
+import ha.model.ledger.Revision;
 import ha.model.message.Fix;
 import ha.model.ownership.VolumeOwnership;
 import ha.model.system.TextFile;
 import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
+import ha.vm.TypedVms;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -44,7 +49,7 @@ import picocli.CommandLine.Parameters;
       "Its disks must be on volumes or file systems that the cluster manages."
     })
 final class AdoptVmCommand implements Callable<Integer> {
-  private static final String CONNECT = "--connect=qemu:///system";
+  static final String CONNECT = "--connect=qemu:///system";
 
   private final Context context;
   private final LocalTools tools;
@@ -97,22 +102,38 @@ final class AdoptVmCommand implements Callable<Integer> {
                       + name
                       + ". The cluster skips that start when it finds the running VM."));
     }
-    return new ResourceEditor(context, options, preview)
-        .run(
-            "adopted",
-            name,
+    Revision current = new Session(context).revision(Optional.empty());
+    String yaml =
+        ResourceEditor.edited(
+            current,
             edits -> {
               edits.addAsBlock(name.value(), resource);
-              if (!preview.dryRun()) {
-                VmCommands.clearStop(context, name, options.reason());
-              }
               if (hosts.isPresent()) {
                 edits.setParameter(name.value(), VmParameters.HOSTS, hosts.get());
               }
               edits.setParameter(name.value(), VmParameters.DEFINITION, vm.text());
               return true;
-            },
-            () -> release(xen));
+            });
+    return submit(current, yaml, xen);
+  }
+
+  private int submit(Revision current, String yaml, boolean xen) {
+    Session session = new Session(context);
+    AdoptVm request = new AdoptVm(name, session.here(), current.number(), yaml);
+    VmJobClient jobs = new VmJobClient(context, options, preview);
+    ClusterStatus status = session.status();
+    boolean paused =
+        status.maintenance()
+            || status.node(request.node()).filter(NodeStatus::maintenance).isPresent();
+    int code =
+        paused || jobs.plannedYaml(request).isEmpty()
+            ? new LegacyVmSteps(context, options, preview, name).adopt(current, yaml, xen)
+            : new ResourceEditor(context, options, preview)
+                .review(yaml, true, () -> jobs.run(request));
+    if (xen && !preview.dryRun()) {
+      context.err().println("If /etc/xen/auto has an entry for " + name + ", delete that entry.");
+    }
+    return code;
   }
 
   private static Map<String, Object> resource(boolean xen, List<DiskResource> storage) {
@@ -129,7 +150,10 @@ final class AdoptVmCommand implements Callable<Integer> {
   }
 
   private List<DiskResource> storage(VmDefinition vm, List<ManagedVolume> volumes) {
-    Definitions definitions = new Session(context).definitions();
+    Session session = new Session(context);
+    Definitions definitions =
+        new TypedVms(session.ask(Endpoints.MANAGED_VOLUMES).vms(), volumes)
+            .resolve(session.definitions());
     requireUnusedVolumes(vm, ConfiguredVm.ownership(definitions, volumes));
     DiskResources resources = new DiskResources(definitions, volumes);
     if (vm.writableDisks().isEmpty()) {
@@ -198,26 +222,6 @@ final class AdoptVmCommand implements Callable<Integer> {
                 VolumeError.NO_SUCH_VM,
                 "neither libvirt nor Xen has a running VM named '" + name + "' on this node",
                 Fix.advice("run the command as root on the node that runs the VM")));
-  }
-
-  /** The hypervisor must not start the VM at the next boot. */
-  private void release(boolean xen) {
-    boolean persistent =
-        !xen
-            && tools
-                .output("virsh", CONNECT, "list", "--all", "--persistent", "--name")
-                .orElse(name.value())
-                .lines()
-                .anyMatch(name.value()::equals);
-    if (xen) {
-      context.err().println("If /etc/xen/auto has an entry for " + name + ", delete that entry.");
-    } else if (persistent
-        && tools.output("virsh", CONNECT, "undefine", "--keep-nvram", name.value()).isEmpty()) {
-      context
-          .err()
-          .println(
-              "libvirt still has its own definition. Run: virsh undefine --keep-nvram " + name);
-    }
   }
 
   private CommandFailure unsupported(String reason, String advice) {

@@ -7,6 +7,7 @@ import ha.api.Endpoints;
 import ha.api.RequestError;
 import ha.api.ResourceStatus;
 import ha.api.VmErrors;
+import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.cli.CommandFailure;
 import ha.cli.Session;
 import ha.cli.status.StatusLookup;
@@ -15,21 +16,65 @@ import ha.model.ResourceId;
 import ha.model.definition.Definitions;
 import ha.model.message.Fix;
 import ha.model.ownership.VolumeOwnership;
+import ha.model.vm.VmRecord;
+import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
+import ha.vm.PendingChange;
+import ha.vm.RunningVm;
+import ha.vm.TypedVms;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A resource that runs a VM, with its current state. */
-record ClusterVm(ConfiguredVm config, Optional<ResourceStatus> status, VolumeOwnership ownership) {
+/** A resource that runs a VM, with its current state. Only a typed VM has a spec and a record. */
+record ClusterVm(
+    ConfiguredVm config,
+    Optional<ResourceStatus> status,
+    VolumeOwnership ownership,
+    Optional<VmSpec> spec,
+    Optional<VmRecord> record) {
 
   static List<ClusterVm> all(Session session) {
     ClusterStatus status = session.status();
-    List<ManagedVolume> volumes = session.ask(Endpoints.MANAGED_VOLUMES).volumes();
-    Definitions definitions = session.definitions();
-    VolumeOwnership ownership = ConfiguredVm.ownership(definitions, volumes);
-    return ConfiguredVm.all(definitions).stream()
-        .map(vm -> new ClusterVm(vm, status.resource(vm.name()), ownership))
-        .toList();
+    ManagedVolumeList state = session.ask(Endpoints.MANAGED_VOLUMES);
+    Definitions definitions =
+        new TypedVms(state.vms(), state.volumes()).resolve(session.definitions());
+    VolumeOwnership ownership = ConfiguredVm.ownership(definitions, state.volumes());
+    List<ClusterVm> all = new ArrayList<>();
+    for (ConfiguredVm vm : ConfiguredVm.all(definitions)) {
+      Optional<VmSpec> spec = Optional.ofNullable(definitions.vms().get(vm.name()));
+      Optional<VmRecord> record =
+          spec.flatMap(
+              _ -> state.vms().stream().filter(one -> one.name().equals(vm.name())).findFirst());
+      all.add(new ClusterVm(vm, status.resource(vm.name()), ownership, spec, record));
+    }
+    return all;
+  }
+
+  Optional<Long> diskBytes(String disk) {
+    return record
+        .flatMap(vm -> vm.disk(disk))
+        .flatMap(device ->
+            volumes().stream()
+                .flatMap(volume -> volume.disks().stream())
+                .filter(one -> one.device().equals(device.source()))
+                .findFirst())
+        .map(ManagedVolume::bytes);
+  }
+
+  VmSpec requireSpec() {
+    return spec.orElseThrow(() -> new CommandFailure(VmErrors.notTyped(name())));
+  }
+
+  List<PendingChange> pending(Session session) {
+    return record
+        .flatMap(vm ->
+            node()
+                .map(node -> session.ask(Endpoints.ATTRIBUTES).nodes().get(node))
+                .map(values -> values.get(RunningVm.attribute(name())))
+                .flatMap(RunningVm::parse)
+                .map(guest -> guest.pending(vm)))
+        .orElse(List.of());
   }
 
   static ClusterVm named(Session session, ResourceId name) {

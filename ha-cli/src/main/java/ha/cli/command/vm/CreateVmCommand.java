@@ -1,12 +1,16 @@
 package ha.cli.command.vm;
 
+import ha.agents.guest.ConfiguredVm;
+import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.VolumeRequest;
 import ha.cli.Context;
+import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.cli.command.volume.JobOptions;
 import ha.cli.command.volume.JobStarter;
 import ha.cli.command.volume.StorageOptions;
 import ha.cli.command.volume.StorageOptions.NodePairOptions;
+import ha.cli.text.Line;
 import ha.model.ResourceId;
 import ha.model.vm.DiskImage;
 import ha.model.vm.DiskImage.ImageFormat;
@@ -119,6 +123,17 @@ final class CreateVmCommand implements Callable<Integer> {
   @Option(names = "--no-start", description = "Add the VM as stopped.")
   private boolean noStart;
 
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description = "Further setting as for hactl vm set, such as xen-type=hvm. Can be repeated.")
+  private List<String> settings = new ArrayList<>();
+
+  @Option(
+      names = "--if-missing",
+      description = "Change nothing and exit with code 0 if the VM is already configured.")
+  private boolean ifMissing;
+
   CreateVmCommand(Context context) {
     this.context = context;
   }
@@ -130,8 +145,11 @@ final class CreateVmCommand implements Callable<Integer> {
     if (sizes.size() > 1) {
       throw StorageOptions.usage("--disk has more than one size", "give one size, such as 40G");
     }
-    if (format != null && image == null) {
-      throw StorageOptions.usage("--format needs --image", "add --image FILE, or omit --format");
+    if (ifMissing && ConfiguredVm.named(new Session(context).definitions(), name).isPresent()) {
+      context.show(
+          new JobAnswer(Optional.empty(), "", List.of()),
+          page -> page.add(Line.GOOD, "no changes: " + name + " already exists"));
+      return ExitCode.OK;
     }
     return new JobStarter(context, options)
         .run(
@@ -139,7 +157,7 @@ final class CreateVmCommand implements Callable<Integer> {
                 name,
                 StorageOptions.bytes(memory),
                 cpus,
-                Optional.ofNullable(image).map(this::diskImage),
+                diskImage(context, image, format),
                 Optional.ofNullable(iso).map(CreateVmCommand::absolute),
                 Optional.ofNullable(volume),
                 sizes.stream().findFirst().map(StorageOptions::bytes),
@@ -149,7 +167,8 @@ final class CreateVmCommand implements Callable<Integer> {
                 Optional.ofNullable(cpuModel),
                 cloudInit.settings(image != null),
                 !noSshSetup,
-                !noStart));
+                !noStart,
+                SetVmCommand.parse(settings)));
   }
 
   private static String absolute(Path path) {
@@ -157,7 +176,14 @@ final class CreateVmCommand implements Callable<Integer> {
   }
 
   /** The extension img is not accepted, because it is used for both raw and qcow2. */
-  private DiskImage diskImage(Path path) {
+  static Optional<DiskImage> diskImage(
+      Context context, @Nullable Path path, @Nullable String format) {
+    if (path == null) {
+      if (format != null) {
+        throw StorageOptions.usage("--format needs --image", "add --image FILE, or omit --format");
+      }
+      return Optional.empty();
+    }
     String wanted = format != null ? format : path.toString().replaceFirst("(?s).*\\.", "");
     ImageFormat found =
         Arrays.stream(ImageFormat.values())
@@ -170,7 +196,7 @@ final class CreateVmCommand implements Callable<Integer> {
                         : "the name " + path + " does not show the format of the image",
                     "set --format to raw, qcow2, vmdk, vhdx, vhd or vdi; Ubuntu's .img files are"
                         + " qcow2, and a block device is usually raw"));
-    return new DiskImage(new Session(context).here(), absolute(path), found);
+    return Optional.of(new DiskImage(new Session(context).here(), absolute(path), found));
   }
 
   private static HypervisorType hypervisor(String text) {

@@ -1,21 +1,20 @@
 package ha.cli.command.vm;
 
 import ha.api.ApiError;
-import ha.api.Endpoints;
 import ha.api.Order;
-import ha.api.RequestError;
+import ha.api.PlanSummary;
 import ha.api.job.VolumeError;
-import ha.api.job.VolumeRequest;
+import ha.api.job.VolumeRequest.RemoveVm;
 import ha.cli.CommandFailure;
+import ha.cli.Consent;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.cli.command.config.ResourceEditor;
+import ha.cli.command.support.PlanView;
 import ha.cli.command.support.PreviewOptions;
 import ha.cli.command.support.RequestOptions;
 import ha.cli.command.support.RequestRunner;
-import ha.cli.command.support.Verdict;
-import ha.cli.command.volume.JobOptions;
 import ha.cli.command.volume.JobStarter;
 import ha.cli.command.volume.StorageOptions;
 import ha.model.Phrases;
@@ -64,11 +63,8 @@ final class RemoveVmCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (!options.waits()) {
-      throw StorageOptions.usage("the VM must stop before it can be removed", "omit --no-wait");
-    }
     ClusterVm vm = ClusterVm.named(new Session(context), name);
-    List<ResourceId> volumes = vm.volumes().stream().map(ManagedVolume::name).toList();
+    List<ManagedVolume> delete = deleteDisks ? vm.volumes() : List.of();
     if (deleteDisks) {
       requireDeletable(vm);
     }
@@ -77,29 +73,47 @@ final class RemoveVmCommand implements Callable<Integer> {
           edits.remove(name.value());
           return false;
         };
-    Context quiet = VmCommands.withoutJson(context);
-    ResourceEditor editor =
-        new ResourceEditor(deleteDisks && !preview.dryRun() ? quiet : context, options, preview);
+    VmJobClient jobs = new VmJobClient(context, options, preview);
+    RemoveVm request = new RemoveVm(name, delete.stream().map(ManagedVolume::id).toList());
+    Optional<String> planned =
+        jobs.plannedYaml(request)
+            .filter(_ -> vm.spec().isPresent() || !new Session(context).status().maintenance());
+    String yaml =
+        planned.orElseGet(
+            () -> ResourceEditor.edited(new Session(context).revision(Optional.empty()), removal));
     if (preview.dryRun()) {
-      return editor.run("removed", name, removal, () -> {});
+      return new ResourceEditor(context, options, preview).review(yaml, false, () -> ExitCode.OK);
     }
-    editor.check(removal);
-    int code = stop(new RequestRunner(quiet, options), volumes);
-    if (code == ExitCode.OK) {
-      code =
-          editor.run(
-              "removed",
-              name,
-              removal,
-              () -> VmCommands.clearStop(context, name, options.reason()));
+    if (planned.isEmpty() && !options.waits()) {
+      throw StorageOptions.usage("the VM must stop before it can be removed", "omit --no-wait");
     }
-    return code == ExitCode.OK ? finish(vm) : code;
+    Order stop = new Order.TargetRoleOrder(name, Role.STOPPED, Optional.empty(), options.reason());
+    confirm(stop, delete);
+    int code =
+        planned.isEmpty()
+            ? new LegacyVmSteps(context, options, preview, name).remove(stop, removal, delete)
+            : deleteDisks ? jobs.starter().run(request) : jobs.run(request);
+    for (ManagedVolume volume : vm.volumes()) {
+      if (code == ExitCode.OK
+          && !deleteDisks
+          && !context.json()
+          && otherUsers(vm, volume).isEmpty()) {
+        context.print(
+            context
+                .page()
+                .remark(
+                    "The disk remains. To delete it, run: hactl volume remove " + volume.name()));
+      }
+    }
+    return code;
   }
 
   private void requireDeletable(ClusterVm vm) {
     Fix keep = Fix.advice("omit --delete-disks");
     vm.requireOwnDisks(keep);
-    if (vm.volumes().isEmpty() || vm.volumes().size() != vm.config().disks().size()) {
+    if (vm.volumes().isEmpty()
+        || !vm.config().disks().stream()
+            .allMatch(disk -> vm.volumes().stream().anyMatch(volume -> volume.isAt(disk)))) {
       throw new CommandFailure(
           ApiError.Kind.REFUSED,
           VolumeError.VM_UNSUPPORTED,
@@ -122,55 +136,21 @@ final class RemoveVmCommand implements Callable<Integer> {
     return vm.ownership().usersOf(volume).stream().filter(user -> !user.equals(name)).toList();
   }
 
-  /** The question and the shutdown can take long enough for the volume's name to be reused. */
-  private void requireSameVolume(ManagedVolume confirmed) {
-    if (new Session(context)
-        .ask(Endpoints.MANAGED_VOLUMES).volumes().stream()
-            .noneMatch(volume -> volume.id().equals(confirmed.id()))) {
-      throw new CommandFailure(
-          ApiError.Kind.CONFLICT,
-          RequestError.CLUSTER_STATE_CHANGED,
-          name
-              + " was removed, but another command has already deleted its volume "
-              + confirmed.name(),
-          Fix.hactl("volume", "list"));
+  private void confirm(Order stop, List<ManagedVolume> delete) {
+    if (deleteDisks) {
+      JobStarter.confirmByName(
+          context,
+          "VM",
+          name,
+          confirm,
+          "this removes "
+              + name
+              + ", and permanently deletes all data of "
+              + Phrases.all(delete.stream().map(ManagedVolume::name).toList()));
+    } else {
+      PlanSummary plan = new RequestRunner(context, options).preview(stop);
+      new Consent(context, options.yes())
+          .ask(page -> PlanView.onto(page, plan), "Stop and remove " + name + "?");
     }
-  }
-
-  /** An older leader stops a removed VM without its constraints, and could demote its volume. */
-  private int stop(RequestRunner runner, List<ResourceId> volumes) {
-    Order stop = new Order.TargetRoleOrder(name, Role.STOPPED, Optional.empty(), options.reason());
-    if (!deleteDisks) {
-      return runner.runDisruptive(stop, "Stop and remove " + name + "?", Verdict.stopped(name));
-    }
-    JobStarter.confirmByName(
-        context,
-        "VM",
-        name,
-        confirm,
-        "this removes " + name + ", and permanently deletes all data of " + Phrases.all(volumes));
-    return runner.carryOut(stop, Verdict.stopped(name));
-  }
-
-  private int finish(ClusterVm vm) {
-    List<ManagedVolume> volumes = vm.volumes();
-    int code = ExitCode.OK;
-    for (ManagedVolume volume : volumes) {
-      if (deleteDisks && code == ExitCode.OK) {
-        requireSameVolume(volume);
-        Context output =
-            volume.equals(volumes.getLast()) ? context : VmCommands.withoutJson(context);
-        code =
-            new JobStarter(output, JobOptions.of(options, preview))
-                .run(new VolumeRequest.RemoveVolume(volume.name()));
-      } else if (!context.json() && otherUsers(vm, volume).isEmpty()) {
-        context.print(
-            context
-                .page()
-                .remark(
-                    "The disk remains. To delete it, run: hactl volume remove " + volume.name()));
-      }
-    }
-    return code;
   }
 }

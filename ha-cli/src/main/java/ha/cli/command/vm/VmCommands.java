@@ -1,9 +1,10 @@
 package ha.cli.command.vm;
 
 import ha.api.ApiError;
-import ha.api.Order;
 import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest;
+import ha.api.job.VolumeRequest.ApplyVm;
+import ha.api.job.VolumeRequest.ConvertVm;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
@@ -13,13 +14,8 @@ import ha.cli.command.vm.VmView.VmSummary;
 import ha.cli.command.volume.JobOptions;
 import ha.cli.command.volume.JobStarter;
 import ha.model.ResourceId;
-import ha.model.Role;
-import ha.model.ledger.OperatorOverride;
 import ha.model.message.Fix;
 import ha.model.volume.ManagedVolume;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -36,38 +32,20 @@ public record VmCommands(Context context) {
     return CommandGroup.of(
         "vm",
         "Create and manage virtual machines on KVM or Xen.",
-        "use the subcommand 'create', 'list', 'show', 'console', 'resize', 'remove', 'adopt' or"
-            + " 'setup-ssh'",
+        "use a subcommand such as 'create', 'list', 'show', 'set', 'disk' or 'remove'",
         new CreateVmCommand(context),
         new ListVmsCommand(),
         new ShowVmCommand(),
         new VmConsoleCommand(context),
+        new SetVmCommand(context),
+        new VmDeviceCommands(context).disks(),
+        new VmDeviceCommands(context).networks(),
+        new ApplyVmCommand(),
+        new ConvertVmCommand(),
         new ResizeVmCommand(context),
         new RemoveVmCommand(context),
         new AdoptVmCommand(context),
         new SetUpSshCommand());
-  }
-
-  /** Clears the stop override of a VM that is not in the configuration, if there is one. */
-  static void clearStop(Context context, ResourceId name, String reason) {
-    Session session = new Session(context);
-    String key = new OperatorOverride.TargetRole(name, Role.STOPPED, Optional.empty()).key();
-    if (session.status().overrides().stream().anyMatch(fact -> fact.override().key().equals(key))) {
-      session.order(new Order.TargetRoleOrder(name, Role.STARTED, Optional.empty(), reason));
-    }
-  }
-
-  /** For the earlier parts of a command, because its JSON output must be one document. */
-  static Context withoutJson(Context context) {
-    return context.json()
-        ? new Context(
-            context.in(),
-            new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
-            context.err(),
-            context.environment(),
-            context.surroundings(),
-            context.options())
-        : context;
   }
 
   @Command(name = "list", description = "List the VMs, with their nodes and sizes.")
@@ -75,7 +53,9 @@ public record VmCommands(Context context) {
     @Override
     public Integer call() {
       List<VmSummary> vms =
-          ClusterVm.all(new Session(context)).stream().map(VmSummary::of).toList();
+          ClusterVm.all(new Session(context)).stream()
+              .map(vm -> VmSummary.of(vm, new Session(context)))
+              .toList();
       context.show(vms, page -> VmView.list(page, vms));
       return ExitCode.OK;
     }
@@ -115,9 +95,45 @@ public record VmCommands(Context context) {
 
     @Override
     public Integer call() {
-      VmSummary vm = VmSummary.of(ClusterVm.named(new Session(context), name));
+      VmSummary vm =
+          VmSummary.of(ClusterVm.named(new Session(context), name), new Session(context));
       context.show(vm, page -> VmView.show(page, vm));
       return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "apply",
+      description = {
+        "Create or change a VM as the active configuration describes it.",
+        "The cluster does this automatically. Use the command to retry after a failed job."
+      })
+  final class ApplyVmCommand implements Callable<Integer> {
+    @Mixin private final JobOptions options = new JobOptions();
+
+    @Parameters(paramLabel = "NAME", description = "Name of the VM.")
+    private ResourceId name = NONE;
+
+    @Override
+    public Integer call() {
+      return new JobStarter(context, options).run(new ApplyVm(name, Optional.empty(), false));
+    }
+  }
+
+  @Command(
+      name = "convert",
+      description = {
+        "Move a VM from an older hactl vm create to the section vms, without a restart."
+      })
+  final class ConvertVmCommand implements Callable<Integer> {
+    @Mixin private final JobOptions options = new JobOptions();
+
+    @Parameters(paramLabel = "NAME", description = "Name of the VM.")
+    private ResourceId name = NONE;
+
+    @Override
+    public Integer call() {
+      return new JobStarter(context, options).run(new ConvertVm(name));
     }
   }
 }

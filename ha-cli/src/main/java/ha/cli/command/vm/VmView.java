@@ -2,6 +2,7 @@ package ha.cli.command.vm;
 
 import ha.agents.vm.VmDefinition;
 import ha.api.ResourceStatus;
+import ha.cli.Session;
 import ha.cli.status.MigrationText;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
@@ -12,7 +13,11 @@ import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Sizes;
 import ha.model.vm.MigrationProgress;
+import ha.model.vm.VmDevice;
+import ha.model.vm.VmDevice.DeviceType;
+import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
+import ha.vm.PendingChange;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -35,9 +40,12 @@ final class VmView {
       List<VmDisk> disks,
       List<String> macAddresses,
       Optional<String> file,
-      Optional<ResourceStatus.Caveat> caveat) {
+      Optional<ResourceStatus.Caveat> caveat,
+      List<VmDevice> devices,
+      List<PendingChange> pending,
+      boolean applied) {
 
-    static VmSummary of(ClusterVm vm) {
+    static VmSummary of(ClusterVm vm, Session session) {
       Optional<VmDefinition> definition = vm.config().definition();
       return new VmSummary(
           vm.name(),
@@ -54,7 +62,18 @@ final class VmView {
           vm.status().stream()
               .flatMap(status -> status.instances().stream())
               .flatMap(instance -> instance.caveat().stream())
-              .findFirst());
+              .findFirst(),
+          vm.record().map(VmRecord::devices).orElse(List.of()),
+          vm.pending(session),
+          vm.spec().equals(vm.record().map(VmRecord::spec)));
+    }
+
+    private Line changes() {
+      if (!applied) {
+        return Line.of(
+            Tone.WARNING, devices.isEmpty() ? " (not created)" : " (changes not applied)");
+      }
+      return pending.isEmpty() ? Line.EMPTY : Line.of(Tone.WARNING, " (changes pending)");
     }
 
     private Line stateLine() {
@@ -85,7 +104,11 @@ final class VmView {
     static VmDisk of(String path, List<ManagedVolume> volumes) {
       Optional<ManagedVolume> own =
           volumes.stream().filter(volume -> volume.isAt(path)).findFirst();
-      return new VmDisk(path, own.map(ManagedVolume::name), own.map(ManagedVolume::bytes));
+      Optional<ManagedVolume> disk =
+          own.flatMap(volume ->
+                  volume.disks().stream().filter(one -> one.device().equals(path)).findFirst())
+              .or(() -> own);
+      return new VmDisk(path, own.map(ManagedVolume::name), disk.map(ManagedVolume::bytes));
     }
 
     private String text() {
@@ -108,7 +131,7 @@ final class VmView {
     for (VmSummary vm : vms) {
       table.row(
           Line.of(Tone.STRONG, vm.name().value()),
-          vm.stateLine(),
+          vm.stateLine().plus(vm.changes()),
           Line.of(vm.node().map(NodeName::value).orElse("-")),
           Line.of(vm.memoryBytes().map(Sizes::rounded).orElse("-")),
           Line.of(vm.cpus().map(String::valueOf).orElse("-")),
@@ -125,7 +148,8 @@ final class VmView {
             .plus(
                 vm.node()
                     .map(node -> (vm.migratingTo().isEmpty() ? " on " : " from ") + node)
-                    .orElse("")));
+                    .orElse(""))
+            .plus(vm.changes()));
     Table table = new Table(Table.KEEP, 0);
     BiConsumer<String, String> row =
         (title, value) -> table.row(Line.of(Tone.FAINT, title), Line.of(value));
@@ -135,9 +159,34 @@ final class VmView {
     vm.disks()
         .forEach(disk ->
             row.accept(
-                "disk", disk.text() + disk.volume().map(_ -> ", " + disk.path()).orElse("")));
-    vm.macAddresses().forEach(address -> row.accept("MAC address", address));
+                "disk"
+                    + vm.devices().stream()
+                        .filter(device -> device.source().equals(disk.path()))
+                        .map(device -> " " + device.name() + " (" + device.address() + ")")
+                        .findFirst()
+                        .orElse(""),
+                disk.text() + disk.volume().map(_ -> ", " + disk.path()).orElse("")));
+    for (VmDevice device : vm.devices()) {
+      if (device.type() == DeviceType.DISK && device.detached()) {
+        row.accept("disk " + device.name(), "detached, " + device.source());
+      }
+    }
+    for (String address : vm.macAddresses()) {
+      row.accept(
+          "MAC address",
+          address
+              + vm.devices().stream()
+                  .filter(device -> device.address().equals(address))
+                  .map(device -> " (network " + device.name() + " on " + device.source() + ")")
+                  .findFirst()
+                  .orElse(""));
+    }
     row.accept("definition", vm.file().orElse("in the cluster configuration"));
     table.onto(page, 2);
+    if (!vm.pending().isEmpty()) {
+      page.heading("Pending until the next start");
+      vm.pending().forEach(change -> page.add(Line.of("  "), change.text()));
+      page.remark("To apply these changes now, run: hactl restart " + vm.name());
+    }
   }
 }

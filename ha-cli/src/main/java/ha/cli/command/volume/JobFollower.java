@@ -10,22 +10,29 @@ import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.cli.command.support.InterruptNotice;
+import ha.cli.command.support.RequestOutcome;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
+import ha.model.Durations;
 import ha.model.NodeName;
 import ha.model.Phrases;
+import ha.model.ResourceId;
 import ha.model.job.Job;
+import ha.model.job.JobAction;
 import ha.model.job.JobState;
 import ha.model.job.JobStep;
 import ha.model.snapshot.Standing;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** Prints a job's steps as they finish, and then its result. The job does not depend on this. */
-final class JobFollower {
+public final class JobFollower {
   private static final Duration POLL = Duration.ofMillis(500);
   private static final Duration MAX_UNREACHABLE = Duration.ofMinutes(2);
   private static final Duration BETWEEN_NOTES = Duration.ofSeconds(10);
@@ -34,13 +41,31 @@ final class JobFollower {
   private final Session session;
   private long lastNoteNanos = System.nanoTime();
   private String lastNote = "";
+  private final Set<String> shownFailures = new HashSet<>();
 
-  JobFollower(Context context) {
+  public JobFollower(Context context) {
     this.context = context;
     this.session = new Session(context);
   }
 
   int follow(Job start) {
+    Job ended = await(start, Durations.MAX);
+    context.show(ended, page -> JobView.result(page, ended));
+    return JobView.succeeded(ended) ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  /** The result for a command that does not print the job itself as JSON. */
+  public RequestOutcome outcome(Job start, Duration timeout) {
+    if (!context.json()) {
+      context.print(context.page().add(JobView.started(start)));
+    }
+    Job job = await(start, timeout);
+    return new RequestOutcome(
+        JobView.succeeded(job), !job.state().isActive(), JobView.summary(job), "", List.of());
+  }
+
+  private Job await(Job start, Duration timeout) {
+    long began = System.nanoTime();
     InterruptNotice notice =
         new InterruptNotice(
             context,
@@ -50,7 +75,8 @@ final class JobFollower {
                 + start.id());
     Job job = start;
     try {
-      while (job.state().isActive()) {
+      while (job.state().isActive()
+          && timeout.compareTo(Duration.ofNanos(System.nanoTime() - began)) > 0) {
         LockSupport.parkNanos(POLL.toNanos());
         Job next = latest(job);
         if (!context.json()) {
@@ -61,9 +87,7 @@ final class JobFollower {
     } finally {
       notice.cancel();
     }
-    Job ended = job;
-    context.show(ended, page -> JobView.result(page, ended));
-    return JobView.succeeded(ended) ? ExitCode.OK : ExitCode.FAILED;
+    return job;
   }
 
   /** Outlasts a leader election and a restart of the daemon. */
@@ -103,6 +127,9 @@ final class JobFollower {
       page.add(Line.of("  ").plus(Line.GOOD), steps.get(i).text());
       lastNoteNanos = System.nanoTime();
     }
+    failedStarts(now).stream()
+        .filter(shownFailures::add)
+        .forEach(text -> page.add(Line.of("  ").plus(Line.BAD), text));
     if (now.state().isActive() && System.nanoTime() - lastNoteNanos > BETWEEN_NOTES.toNanos()) {
       lastNoteNanos = System.nanoTime();
       String offline = offline(now);
@@ -113,6 +140,33 @@ final class JobFollower {
       }
     }
     context.print(page);
+  }
+
+  /** The cluster may still succeed on the other node, but the user should not have to wait. */
+  private List<String> failedStarts(Job job) {
+    if (job.step()
+        .map(JobStep::action)
+        .filter(action ->
+            action == JobAction.WAIT_UNTIL_STARTED || action == JobAction.WAIT_UNTIL_VM_STARTED)
+        .isEmpty()) {
+      return List.of();
+    }
+    List<String> own =
+        Stream.concat(
+                job.plan().vmName().stream(),
+                job.plan().volumes().stream().flatMap(volume -> volume.resources().stream()))
+            .map(ResourceId::value)
+            .toList();
+    return session.attempt(Endpoints.STATUS).done().stream()
+        .flatMap(status -> status.allResources().stream())
+        .flatMap(resource -> resource.failures().stream())
+        .filter(failure ->
+            own.contains(failure.resource().base()) && !failure.last().isBefore(job.started()))
+        .map(failure ->
+            "%s of %s failed on %s: %s"
+                .formatted(
+                    failure.operation(), failure.resource(), failure.node(), failure.reason()))
+        .toList();
   }
 
   /** From the average speed since the step began. */

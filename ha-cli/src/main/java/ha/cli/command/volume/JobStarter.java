@@ -2,6 +2,8 @@ package ha.cli.command.volume;
 
 import ha.api.ApiError;
 import ha.api.Endpoints;
+import ha.api.RequestError;
+import ha.api.VmErrors;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.VolumeRequest;
@@ -26,7 +28,11 @@ public record JobStarter(Context context, JobOptions options) {
 
   public int run(VolumeRequest request) {
     JobAnswer answer = send(request, options.dryRun);
-    Job job = answer.job().orElseThrow();
+    Job job = answer.job().orElse(null);
+    if (job == null) {
+      context.show(answer, page -> page.add(Line.GOOD, "no changes"));
+      return ExitCode.OK;
+    }
     if (options.dryRun) {
       context.show(
           answer,
@@ -39,7 +45,7 @@ public record JobStarter(Context context, JobOptions options) {
           });
       return ExitCode.OK;
     }
-    String started = "Job " + job.id() + " (" + job.plan().title() + ") has started.";
+    String started = JobView.started(job);
     if (options.noWait) {
       context.show(
           job, page -> page.add(started + " To follow it, run: hactl jobs wait " + job.id()));
@@ -78,11 +84,20 @@ public record JobStarter(Context context, JobOptions options) {
    */
   int runConfirmedByName(
       VolumeRequest request, ResourceId volume, @Nullable String given, String consequence) {
+    return runConfirmedByName(request, "volume", volume, given, consequence);
+  }
+
+  public int runConfirmedByName(
+      VolumeRequest request,
+      String noun,
+      ResourceId name,
+      @Nullable String given,
+      String consequence) {
     if (given == null && !options.dryRun) {
       send(request, true);
     }
     if (given != null || !options.dryRun) {
-      confirmByName(context, "volume", volume, given, consequence);
+      confirmByName(context, noun, name, given, consequence);
     }
     return run(request);
   }
@@ -115,7 +130,15 @@ public record JobStarter(Context context, JobOptions options) {
   }
 
   public JobAnswer send(VolumeRequest request, boolean dryRun) {
-    return new Session(context)
-        .ask(Endpoints.START_JOB, new JobRequest(request, dryRun, options.reason));
+    try {
+      return new Session(context)
+          .ask(Endpoints.START_JOB, new JobRequest(request, dryRun, options.reason));
+    } catch (CommandFailure e) {
+      // An older daemon cannot decode these requests.
+      throw request instanceof VolumeRequest.VmRequest
+              && e.error().is(RequestError.MALFORMED_REQUEST)
+          ? new CommandFailure(VmErrors.upgradeRequired())
+          : e;
+    }
   }
 }

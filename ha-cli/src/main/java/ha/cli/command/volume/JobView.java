@@ -1,11 +1,13 @@
 package ha.cli.command.volume;
 
+import ha.cli.command.config.DiffView;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Table;
 import ha.cli.text.Times;
 import ha.cli.text.Tone;
 import ha.model.Phrases;
+import ha.model.ResourceId;
 import ha.model.Sizes;
 import ha.model.job.Job;
 import ha.model.job.JobPlan;
@@ -86,6 +88,9 @@ final class JobView {
   }
 
   static int finishedSteps(Job job) {
+    if (isRollback(job) && job.plan().rollback().isEmpty()) {
+      return 0;
+    }
     return job.position()
         + (job.state() == JobState.DONE || job.state() == JobState.ROLLED_BACK ? 1 : 0);
   }
@@ -105,6 +110,9 @@ final class JobView {
   static void plan(Page page, JobPlan plan) {
     plan.volumes()
         .forEach(volume -> VolumeView.layout(page.heading("Volume " + volume.name()), volume));
+    plan.vm()
+        .filter(_ -> plan.target().isPresent())
+        .ifPresent(vm -> DiffView.onto(page.heading("Definition"), vm.definition().indent(2)));
     page.heading("Steps");
     for (int i = 0; i < plan.steps().size(); i++) {
       page.add(Line.of("  %2d. ".formatted(i + 1)), plan.steps().get(i).text());
@@ -120,23 +128,34 @@ final class JobView {
       BenchView.onto(page, job.result().measurements());
       page.gap();
     }
-    String name = "job " + job.id();
-    switch (job.state()) {
-      case DONE -> page.add(succeeded(job) ? Line.GOOD : Line.BAD, done(job));
-      case ROLLED_BACK ->
-          page.add(
-              Line.BAD, name + " was rolled back, and its changes were undone: " + job.cause());
-      case FAILED, CANCELED -> {
-        page.add(
-            Line.BAD, name + " did not finish, and its completed steps remain: " + job.cause());
-        page.detail("do", nextStep(job.plan()));
-      }
-      case RUNNING, ROLLING_BACK -> page.add(name + " is " + job.state().text());
+    page.add(succeeded(job) ? Line.GOOD : Line.BAD, summary(job));
+    if (job.state() == JobState.FAILED || job.state() == JobState.CANCELED) {
+      page.detail("do", nextStep(job.plan()));
     }
+  }
+
+  static String started(Job job) {
+    return "Job " + job.id() + " (" + job.plan().title() + ") has started.";
+  }
+
+  static String summary(Job job) {
+    String name = "job " + job.id();
+    return switch (job.state()) {
+      case DONE -> done(job);
+      case ROLLED_BACK -> name + " was rolled back, and its changes were undone: " + job.cause();
+      case FAILED, CANCELED ->
+          name + " did not finish, and its completed steps remain: " + job.cause();
+      case RUNNING, ROLLING_BACK ->
+          name + " continues. To follow it, run: hactl jobs wait " + job.id();
+    };
   }
 
   /** A repeated {@code grow --size +SIZE} would add the space twice. */
   private static Line nextStep(JobPlan plan) {
+    if (plan.target().isPresent()) {
+      return Line.of("fix the cause; for the remaining problems, run: ")
+          .plus(Tone.COMMAND, "hactl status");
+    }
     ManagedVolume volume = plan.volumes().getFirst();
     if (plan.vm().isPresent()) {
       return Line.of(
@@ -167,31 +186,27 @@ final class JobView {
   }
 
   private static String done(Job job) {
-    ManagedVolume volume = job.plan().volumes().getFirst();
-    String name = volume.name().value();
+    List<ManagedVolume> volumes = job.plan().volumes();
+    String name = job.plan().vmName().orElseGet(() -> volumes.getFirst().name()).value();
     long different = job.result().differentBytes().orElse(0L);
     return switch (job.plan().kind()) {
-      case CREATE ->
-          volume
-              .fileSystem()
-              .map(fs ->
-                  name
-                      + " is mounted on "
-                      + fs.directory()
-                      + ". Add 'depends-on: "
-                      + volume.mountResource()
-                      + "' to the resources that use it.")
-              .orElse(
-                  name
-                      + " is ready as "
-                      + volume.device()
-                      + ". Add 'depends-on: "
-                      + name
-                      + "' to the VM that uses it.");
+      case CREATE -> ready(volumes.getFirst());
+      case CHANGE_VM ->
+          name
+              + " was changed"
+              + (job.result().pending().isEmpty()
+                  ? ""
+                  : ", but some changes are pending: " + String.join("; ", job.result().pending()));
+      case CONVERT_VM -> name + " is now in the section 'vms' of the configuration";
+      case ADOPT_VM -> name + " is now managed by the cluster";
+      case REMOVE_VM -> name + (volumes.isEmpty() ? " was removed" : " and its data were deleted");
       case CREATE_VM -> created(job.plan().vm().orElseThrow());
       case SETUP_SSH ->
-          "root can log in between " + Phrases.all(volume.nodes()) + " for live migration";
-      case GROW -> name + " has grown to " + Sizes.rounded(volume.bytes());
+          "root can log in between "
+              + Phrases.all(volumes.getFirst().nodes())
+              + " for live migration";
+      case GROW ->
+          volumes.getFirst().name() + " has grown to " + Sizes.rounded(volumes.getFirst().bytes());
       case VERIFY, REPAIR, REPLACE_DISK ->
           different == 0
               ? (job.plan().kind() == JobPlan.JobKind.REPLACE_DISK
@@ -206,5 +221,25 @@ final class JobView {
       case REMOVE -> name + " and its data were deleted";
       case BENCH -> "the benchmark is complete, and its scratch volumes were deleted";
     };
+  }
+
+  private static String ready(ManagedVolume volume) {
+    ResourceId name = volume.name();
+    return volume
+        .fileSystem()
+        .map(fs ->
+            name
+                + " is mounted on "
+                + fs.directory()
+                + ". Add 'depends-on: "
+                + volume.mountResource()
+                + "' to the resources that use it.")
+        .orElse(
+            name
+                + " is ready as "
+                + volume.device()
+                + ". Add 'depends-on: "
+                + name
+                + "' to the VM that uses it.");
   }
 }

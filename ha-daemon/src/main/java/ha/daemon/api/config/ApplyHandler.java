@@ -71,9 +71,11 @@ public final class ApplyHandler {
     if (s.format() < Build.NEW_KEY_NAMES) {
       findings.addAll(YamlReader.errorsBeforeUpgrade(request.file(), request.yaml()));
     }
+    VmEdits vms = VmEdits.NONE;
     if (read.definitions().isPresent()) {
       Definitions next = read.definitions().get();
       requireHarmless(s, next);
+      vms = VmEdits.of(request, next, s);
       s.definitions().ifPresent(now -> findings.addAll(LinkChanges.needingRestart(now, next)));
     }
     List<Finding> undone = reverted(request, s);
@@ -84,26 +86,30 @@ public final class ApplyHandler {
         read.definitions()
             .map(d -> planned(d, s, decider))
             .orElse(PlanSummary.EMPTY)
+            .with(vms.risks())
             .with(undone.stream().map(Finding::message).toList());
     List<Finding> omitted = new ArrayList<>();
     if (s.definitions().isPresent() && read.definitions().isPresent()) {
       RemovalWarnings removals =
           new RemovalWarnings(s.definitions().get(), read.definitions().get());
       if (!request.file().equals(ApplyRequest.EDITED)) {
-        omitted.addAll(removals.omitted(s.record().volumes()));
+        omitted.addAll(removals.omitted(s.record().volumes(), request.removeVms()));
       }
       findings.addAll(omitted);
       findings.addAll(removals.lostDependencies(id -> keepsRunning(id, plan, s)));
     }
     ApplyAnswer answer =
-        new ApplyAnswer(base, findings, diff, plan, Optional.empty(), Optional.empty());
+        new ApplyAnswer(
+            base,
+            findings,
+            diff,
+            plan,
+            Optional.empty(),
+            Optional.empty(),
+            vms.previews(),
+            vms.omitted());
     if (request.dryRun() && answer.valid()) {
-      Definitions next = read.definitions().orElseThrow();
-      List<String> warnings =
-          diff.isEmpty()
-              ? List.of()
-              : FailoverCheck.warnings(NodeChanges.newcomers(s, next), next, s, decider);
-      return asking(answer, next, warnings, omitted, s, decider);
+      return asking(answer, read.definitions().orElseThrow(), omitted, s, decider);
     }
     if (!answer.valid() || diff.isEmpty()) {
       return Considered.answered(answer);
@@ -190,17 +196,18 @@ public final class ApplyHandler {
         shown.diff(),
         shown.plan(),
         Optional.of(revision),
-        Optional.of(cursor));
+        Optional.of(cursor),
+        shown.vms(),
+        List.of());
   }
 
   /** What nodes lack is a risk while it is new, and else only said again. */
   private static Considered asking(
-      ApplyAnswer answer,
-      Definitions next,
-      List<String> warnings,
-      List<Finding> omitted,
-      ApiView s,
-      Decider decider) {
+      ApplyAnswer answer, Definitions next, List<Finding> omitted, ApiView s, Decider decider) {
+    List<String> warnings =
+        answer.diff().isEmpty()
+            ? List.of()
+            : FailoverCheck.warnings(NodeChanges.newcomers(s, next), next, s, decider);
     SortedMap<NodeName, NodeNeeds> needs = ResourcePrerequisites.of(next, s, decider);
     SortedMap<NodeName, NodeNeeds> already =
         s.definitions()
@@ -248,6 +255,7 @@ public final class ApplyHandler {
         ResyncRates.areSetIn(next),
         "'resync-min-rate' or 'resync-max-rate'",
         s);
+    requireFormat(Build.TYPED_VMS, !next.vms().isEmpty(), "'vms'", s);
     requireFormat(Build.ALERTS, !next.alerts().isEmpty(), "'alerts'", s);
     requireFormat(
         Build.WEBHOOK_FORMATS,

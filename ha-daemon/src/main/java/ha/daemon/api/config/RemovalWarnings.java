@@ -12,7 +12,9 @@ import ha.model.yaml.syntax.Finding;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -27,11 +29,14 @@ final class RemovalWarnings {
   }
 
   /** Commands add VMs and volumes to the configuration, so a user's own file easily lacks them. */
-  List<Finding> omitted(List<ManagedVolume> volumes) {
+  List<Finding> omitted(List<ManagedVolume> volumes, List<ResourceId> removedVms) {
+    Set<ResourceId> intended = new TreeSet<>(removedVms);
+    removedVms.forEach(vm ->
+        Optional.ofNullable(now.vms().get(vm)).ifPresent(spec -> intended.add(spec.volume(vm))));
     List<Finding> found = new ArrayList<>();
     for (Primitive resource : now.primitives()) {
       ResourceId id = resource.id();
-      if (kept.contains(id)) {
+      if (kept.contains(id) || intended.contains(id)) {
         continue;
       }
       if (resource.agent().has(AgentTrait.VIRTUAL_MACHINE)) {

@@ -237,6 +237,7 @@ public record StatusBuilder(ApiView situation) {
     situation
         .leading()
         .ifPresent(l -> all.addAll(JobProblems.of(situation.record(), l.members().keySet())));
+    situation.definitions().ifPresent(d -> all.addAll(JobProblems.ofVms(situation.record(), d)));
     situation
         .definitions()
         .ifPresent(d -> all.addAll(WrongVolumes.problems(d, situation.record())));

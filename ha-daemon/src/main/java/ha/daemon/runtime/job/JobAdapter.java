@@ -64,6 +64,7 @@ public final class JobAdapter implements AutoCloseable {
   private final Function<ApiCall, CompletableFuture<ApiReply>> api;
   private final JobRequests requests;
   private final VolumeReconciler reconciler;
+  private final VmReconciler vms;
   private final ExecutorService owner =
       new ThreadPoolExecutor(
           0,
@@ -97,6 +98,9 @@ public final class JobAdapter implements AutoCloseable {
             settings.commands(),
             InstalledVersion.home().resolve("drbd").resolve(DrbdConfigFile.HANDLER).toString());
     this.requests = new JobRequests(self, host, api);
+    this.vms =
+        new VmReconciler(
+            request -> requests.start(request, "had@" + self), Thread::startVirtualThread);
     this.worker = new JobWorker(self);
     this.reconciler =
         new VolumeReconciler(
@@ -134,6 +138,9 @@ public final class JobAdapter implements AutoCloseable {
         record = current;
         leader = leads;
       });
+    }
+    if (leads) {
+      core.controller().definitions().ifPresent(all -> vms.tick(all, current, now));
     }
     if (leads && !current.volumes().isEmpty() && !now.before(nextScheduleCheck)) {
       nextScheduleCheck = now.plus(Duration.ofMinutes(1));
@@ -180,9 +187,8 @@ public final class JobAdapter implements AutoCloseable {
     StepOutcome outcome;
     try {
       outcome =
-          new StepRunner(
-                  host, self, job, percent -> report.accept(new StepOutcome.StepProgress(percent)))
-              .run();
+          StepRunner.run(
+              host, self, job, percent -> report.accept(new StepOutcome.StepProgress(percent)));
     } catch (RuntimeException e) {
       LOG.error("Bug: a step of job {} failed with an exception", job.id(), e);
       outcome = new StepOutcome.StepFailed("internal error: " + e);

@@ -2,27 +2,45 @@ package ha.daemon.runtime.job;
 
 import ha.api.ApiError;
 import ha.api.ClusterStatus;
+import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.NodeStatus;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.api.job.HostInventory;
 import ha.api.job.HostInventory.InventoryQuery;
+import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.JobMessages.JobSubmission;
+import ha.api.job.JobMessages.ManagedVolumeList;
+import ha.api.job.VmHost;
+import ha.api.job.VmHost.VmQuery;
 import ha.api.job.VmResizeRequest;
 import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest;
+import ha.api.job.VolumeRequest.AdoptVm;
+import ha.api.job.VolumeRequest.ApplyVm;
+import ha.api.job.VolumeRequest.ChangeVm;
+import ha.api.job.VolumeRequest.RemoveVm;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.daemon.runtime.config.ConfigLoader;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
+import ha.model.job.Job;
+import ha.model.job.JobPlan;
+import ha.model.job.VmTarget;
 import ha.model.json.Json;
+import ha.model.message.Fix;
 import ha.model.snapshot.Standing;
+import ha.model.vm.VmRecord;
 import ha.model.volume.VolumeFileSystem;
+import ha.model.yaml.YamlReader;
 import ha.storage.host.HostInspector;
 import ha.storage.host.StorageHost;
+import ha.storage.plan.RequestedSpecs;
+import ha.vm.TypedVms;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -100,13 +118,56 @@ public final class JobRequests {
 
   /** Collects the nodes' inventories, and has the leader plan the job from them. */
   ApiReply start(JobRequest request, String author) {
-    ApiReply status = api.apply(ApiCall.to(Endpoints.STATUS, "", author)).join();
-    if (!status.succeeded()) {
-      return status;
+    try {
+      ClusterStatus status = ask(Endpoints.STATUS, author);
+      ApiReply reply = submit(request, queries(request.request(), status, author), author);
+      if (request.dryRun() && reply.succeeded()) {
+        Optional<Job> job = reply.read(JobAnswer.class).job();
+        if (job.isPresent()) {
+          validate(job.get().plan(), author);
+        }
+      }
+      return reply;
+    } catch (Refusal e) {
+      return ApiReply.failed(e.error());
     }
+  }
+
+  /** In a dry run, this takes the place of the job's first step. */
+  private void validate(JobPlan plan, String author) throws Refusal {
+    VmRecord vm = plan.target().flatMap(VmTarget::record).orElse(null);
+    if (vm == null) {
+      return;
+    }
+    Map<NodeName, InventoryQuery> queries = new TreeMap<>();
+    for (NodeName node : plan.volumes().getFirst().nodes()) {
+      queries.put(
+          node,
+          new InventoryQuery(
+              Optional.empty(), Optional.empty(), Optional.of(VmQuery.validationOf(vm))));
+    }
+    for (CompletableFuture<ApiReply> reply : inventories(queries, author).values()) {
+      HostInventory node = reply.join().orThrow(HostInventory.class);
+      Optional<String> problem = node.vm().flatMap(VmHost::problem);
+      if (problem.isPresent()) {
+        throw new Refusal(
+            ApiError.Kind.REFUSED,
+            VolumeError.VM_HOST_UNSUITABLE,
+            node.node() + " could not start " + vm.name() + ": " + problem.get(),
+            Fix.advice("correct the settings of the VM, or prepare the node"));
+      }
+    }
+  }
+
+  private <A> A ask(Endpoint<?, A> endpoint, String author) throws Refusal {
+    return api.apply(ApiCall.to(endpoint, "", author)).join().orThrow(endpoint.answer());
+  }
+
+  private ApiReply submit(
+      JobRequest request, Map<NodeName, InventoryQuery> queries, String author) {
     List<HostInventory> hosts = new ArrayList<>();
     SortedMap<NodeName, String> unanswered = new TreeMap<>();
-    inventories(request.request(), status.read(ClusterStatus.class), author)
+    inventories(queries, author)
         .forEach((node, future) -> {
           ApiReply reply = future.join();
           if (reply.succeeded()) {
@@ -130,36 +191,63 @@ public final class JobRequests {
     }
   }
 
-  private Map<NodeName, CompletableFuture<ApiReply>> inventories(
-      VolumeRequest request, ClusterStatus status, String author) {
+  private Map<NodeName, InventoryQuery> queries(
+      VolumeRequest request, ClusterStatus status, String author) throws Refusal {
+    if (request instanceof VolumeRequest.ScheduleVerify
+        || request instanceof AdoptVm
+        || (request instanceof RemoveVm remove && remove.deleteVolumes().isEmpty())) {
+      return Map.of();
+    }
     Optional<String> mountPoint =
         request instanceof VolumeRequest.CreateVolume create
             ? create.fileSystem().map(VolumeFileSystem::directory)
             : Optional.empty();
+    Map<NodeName, InventoryQuery> queries = new TreeMap<>();
+    for (NodeStatus node : status.nodes()) {
+      NodeName name = node.name();
+      if (node.standing() == Standing.MEMBER && !status.witnesses().contains(name)) {
+        queries.put(
+            name,
+            new InventoryQuery(
+                request.target().disk(name), mountPoint, vmQuery(request, name, author)));
+      }
+    }
+    return queries;
+  }
 
+  /** Asks the leader, because this node may not have applied the latest revision yet. */
+  private Optional<VmQuery> vmQuery(VolumeRequest request, NodeName node, String author)
+      throws Refusal {
+    if (!(request instanceof ApplyVm || request instanceof ChangeVm)) {
+      return request.vmQuery();
+    }
+    Optional<Definitions> wanted =
+        request instanceof ApplyVm apply && apply.yaml().isPresent()
+            ? YamlReader.definitionsIn("cluster.yaml", apply.yaml().get())
+            : ConfigLoader.recorded(ask(Endpoints.CONFIG, author).yaml());
+    ManagedVolumeList state = ask(Endpoints.MANAGED_VOLUMES, author);
+    return wanted.isEmpty()
+        ? Optional.empty()
+        : RequestedSpecs.query(
+            (VolumeRequest.VmRequest) request,
+            wanted.get(),
+            new TypedVms(state.vms(), state.volumes()),
+            node);
+  }
+
+  private Map<NodeName, CompletableFuture<ApiReply>> inventories(
+      Map<NodeName, InventoryQuery> queries, String author) {
     ApiReply silent =
         ApiReply.failed(
             ApiError.Kind.TIMED_OUT,
             RequestError.DAEMON_TIMEOUT,
-            "LVM or DRBD did not answer in time");
+            "LVM, DRBD or the hypervisor did not answer in time");
     Map<NodeName, CompletableFuture<ApiReply>> asked = new TreeMap<>();
-    for (NodeStatus node : status.nodes()) {
-      NodeName name = node.name();
-      if (node.standing() == Standing.MEMBER
-          && !status.witnesses().contains(name)
-          && !(request instanceof VolumeRequest.ScheduleVerify)) {
-        ApiCall call =
-            ApiCall.toNode(
-                name,
-                Endpoints.NODE_STORAGE,
-                new InventoryQuery(request.target().disk(name), mountPoint, request.vmQuery()),
-                author);
+    queries.forEach((node, query) ->
         asked.put(
-            name,
-            api.apply(call)
-                .completeOnTimeout(silent, INVENTORY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
-      }
-    }
+            node,
+            api.apply(ApiCall.toNode(node, Endpoints.NODE_STORAGE, query, author))
+                .completeOnTimeout(silent, INVENTORY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)));
     return asked;
   }
 }

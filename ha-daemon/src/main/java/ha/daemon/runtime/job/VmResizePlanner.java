@@ -25,6 +25,7 @@ import ha.model.ledger.Revision;
 import ha.model.message.Fix;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.VmSizes;
+import ha.model.vm.VmSpec;
 import ha.model.yaml.syntax.Yaml;
 import ha.model.yaml.syntax.YamlEdit;
 import java.util.ArrayList;
@@ -47,6 +48,10 @@ record VmResizePlanner(Function<ApiCall, CompletableFuture<ApiReply>> api, Strin
     ConfiguredVm vm =
         ConfiguredVm.named(definitions, request.vm())
             .orElseThrow(() -> new Refusal(VmErrors.notFound(request.vm())));
+    VmSpec spec = definitions.vms().get(vm.name());
+    if (spec != null) {
+      return typed(request, spec, current);
+    }
     VmDefinition old = inlineDefinition(vm);
     long bytes = request.memoryBytes().orElse(old.memoryBytes());
     int cpus = request.cpus().orElse(old.cpus());
@@ -60,6 +65,20 @@ record VmResizePlanner(Function<ApiCall, CompletableFuture<ApiReply>> api, Strin
     return new VmResizePlan(current.number(), yaml, bytes, cpus);
   }
 
+  private VmResizePlan typed(VmResizeRequest request, VmSpec spec, Revision current)
+      throws Refusal {
+    long bytes = request.memoryBytes().orElse(spec.memoryBytes());
+    int cpus = request.cpus().orElse(spec.cpus());
+    requireSizes(bytes, cpus);
+    String yaml =
+        request.asChange().set().isEmpty()
+            ? current.yaml()
+            : ask(Endpoints.START_JOB, Json.text(new JobRequest(request.asChange(), true, "")))
+                .yaml()
+                .orElseThrow();
+    return new VmResizePlan(current.number(), yaml, bytes, cpus, Optional.of(true));
+  }
+
   private static VmDefinition inlineDefinition(ConfiguredVm vm) throws Refusal {
     if (vm.file().isPresent()) {
       throw new Refusal(
@@ -71,8 +90,7 @@ record VmResizePlanner(Function<ApiCall, CompletableFuture<ApiReply>> api, Strin
     return vm.definition().orElseThrow(() -> manualEdit("the VM's definition is invalid"));
   }
 
-  private static VmDefinition resized(
-      VmDefinition old, VmResizeRequest request, long bytes, int cpus) throws Refusal {
+  private static void requireSizes(long bytes, int cpus) throws Refusal {
     Optional<String> problem = VmSizes.problem(bytes, cpus);
     if (problem.isPresent()) {
       throw new Refusal(
@@ -81,6 +99,11 @@ record VmResizePlanner(Function<ApiCall, CompletableFuture<ApiReply>> api, Strin
           problem.get(),
           Fix.advice("use values such as 4 GiB of memory and 2 CPUs"));
     }
+  }
+
+  private static VmDefinition resized(
+      VmDefinition old, VmResizeRequest request, long bytes, int cpus) throws Refusal {
+    requireSizes(bytes, cpus);
     try {
       VmDefinition next = request.memoryBytes().isEmpty() ? old : old.withMemory(bytes >> 20);
       next = request.cpus().isEmpty() ? next : next.withCpus(cpus);

@@ -112,9 +112,9 @@ final class RemovalPreviewTest extends HandlerScene {
     RemovalWarnings warnings =
         new RemovalWarnings(read(YAML + DISK).orElseThrow(), definitions().orElseThrow());
 
-    assertThat(codes(warnings.omitted(List.of(volume))))
+    assertThat(codes(warnings.omitted(List.of(volume), List.of())))
         .containsExactly(ApplyWarning.VOLUME_OMITTED.code());
-    assertThat(warnings.omitted(List.of())).isEmpty();
+    assertThat(warnings.omitted(List.of(), List.of())).isEmpty();
   }
 
   @Test

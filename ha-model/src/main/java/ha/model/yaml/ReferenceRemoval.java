@@ -1,4 +1,4 @@
-package ha.cli.command.config;
+package ha.model.yaml;
 
 import ha.model.yaml.syntax.Yaml;
 import ha.model.yaml.syntax.YamlEdit;

@@ -1,0 +1,72 @@
+package ha.storage.plan;
+
+import ha.api.ApiError.Kind;
+import ha.api.Refusal;
+import ha.api.job.VolumeError;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.job.Job;
+import ha.model.message.Fix;
+import ha.model.volume.ManagedVolume;
+import ha.storage.job.VolumeResources;
+import java.util.List;
+
+/** Finds the managed volume for a job, or refuses the job. */
+record KnownVolumes(Preflight preflight) {
+  ManagedVolume existing(ResourceId name) throws Refusal {
+    return preflight
+        .context()
+        .record()
+        .volume(name)
+        .orElseThrow(() ->
+            new Refusal(
+                Kind.NOT_FOUND,
+                VolumeError.NO_SUCH_VOLUME,
+                "the cluster has not created a volume named '" + name + "'",
+                Fix.hactl("volume", "list")));
+  }
+
+  ManagedVolume idle(ResourceId name) throws Refusal {
+    ManagedVolume volume = existing(name);
+    requireNoJob(volume);
+    if (!volume.complete()) {
+      throw JobPlanner.notReady(
+          "the volume '" + name + "' is incomplete", Fix.hactl("volume", "remove", name));
+    }
+    return volume;
+  }
+
+  void requireNoJob(ManagedVolume volume) throws Refusal {
+    Job job = preflight.context().record().activeJob(volume.name()).orElse(null);
+    if (job != null) {
+      throw new Refusal(
+          Kind.CONFLICT,
+          VolumeError.VOLUME_BUSY,
+          "job " + job.id() + " (" + job.plan().title() + ") is still working on this volume",
+          Fix.hactl("jobs", "wait", job.id()),
+          Fix.hactl("jobs", "cancel", job.id()));
+    }
+  }
+
+  /** A second user would write to the disk without knowing of the first. */
+  ManagedVolume forNewVm(ResourceId name, ResourceId vm) throws Refusal {
+    ManagedVolume volume = idle(name);
+    if (volume.fileSystem().isPresent()) {
+      throw Preflight.invalid(
+          "the volume '" + name + "' has a file system that the cluster mounts",
+          "use a volume that was created without --filesystem and --shared");
+    }
+    new VolumeResources(preflight.context(), volume).requireNoUsersExcept(List.of(vm));
+    for (NodeName node : volume.nodes()) {
+      preflight.requireClosed(volume, node);
+    }
+    return volume;
+  }
+
+  /** The volume's nodes that are still in the cluster. */
+  List<NodeName> remainingNodes(ManagedVolume volume) {
+    return volume.nodes().stream()
+        .filter(preflight.context().definitions().nodes()::containsKey)
+        .toList();
+  }
+}

@@ -1,0 +1,250 @@
+package ha.storage.plan;
+
+import ha.api.Refusal;
+import ha.api.job.VolumeRequest.CreateVm;
+import ha.api.job.VolumeRequest.StorageTarget;
+import ha.model.ResourceId;
+import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
+import ha.model.job.JobPlan.JobKind;
+import ha.model.job.JobStep;
+import ha.model.job.VmTarget;
+import ha.model.vm.DiskImage;
+import ha.model.vm.HypervisorType;
+import ha.model.vm.PlannedVm;
+import ha.model.vm.VmDevice;
+import ha.model.vm.VmPlatform;
+import ha.model.vm.VmRecord;
+import ha.model.vm.VmSpec;
+import ha.model.volume.ManagedVolume;
+import ha.storage.job.JobContext;
+import ha.storage.job.VolumeResources;
+import ha.vm.CloudInitFiles;
+import ha.vm.InvalidVmException;
+import ha.vm.TypedVms;
+import ha.vm.VmChange;
+import ha.vm.VmPlanner;
+import ha.vm.VmRenderer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Turns the changes from the {@link VmPlanner} into a job that both nodes can run. Use it once. */
+final class TypedVmJob {
+  private final JobContext context;
+  private final JobDraft draft;
+  private final ResourceId name;
+  private final VmSpec spec;
+  private final VmPlanner planner;
+  private final List<VmChange> changes;
+  private final StorageTarget target;
+  private final VmHosts hosts;
+  private final DiskChanges disks;
+  private final List<DiskChanges.NewDisk> newDisks = new ArrayList<>();
+  private final boolean creates;
+
+  /** {@code command} is present for {@code hactl vm create}, which has more options than a spec. */
+  TypedVmJob(
+      Preflight preflight, JobDraft draft, ResourceId name, VmSpec spec, Optional<CreateVm> command)
+      throws Refusal, InvalidVmException {
+    context = preflight.context();
+    this.draft = draft;
+    this.name = name;
+    this.spec = spec;
+    // The command uses the data of a removed VM only if it names the volume.
+    boolean blank = command.isPresent() && spec.existingVolume().isEmpty();
+    planner = VmPlanner.of(name, spec, blank ? TypedVms.NONE : TypedVms.of(context.record()));
+    changes = planner.changes();
+    creates = command.isPresent() || planner.createsVm();
+    target =
+        command
+            .map(CreateVm::target)
+            .orElseGet(() ->
+                new StorageTarget(
+                    spec.storageNodes(),
+                    spec.value("storage.volume-group"),
+                    new TreeMap<>(),
+                    spec.value("storage.link").map(Integer::valueOf)));
+    if (creates && spec.existingVolume().isPresent()) {
+      new KnownVolumes(preflight).forNewVm(spec.volume(name), name);
+    } else if (planner.volume().isPresent()) {
+      new KnownVolumes(preflight).idle(spec.volume(name));
+    }
+    hosts =
+        new VmHosts(
+            preflight,
+            planner.volume().isPresent() ? planner.volume().get().nodes() : preflight.pair(target));
+    disks = new DiskChanges(context, preflight);
+  }
+
+  List<VmChange> changes() {
+    return changes;
+  }
+
+  /** {@code start} waits for the start of a new VM, or restarts an existing one. */
+  JobPlan plan(boolean start, Optional<String> deletedDisk) throws Refusal, InvalidVmException {
+    VmPlatform platform = checkedPlatform();
+    ManagedVolume volume = storage(platform);
+    VmRecord vm = planner.result(volume, platform, otherVms(volume));
+    if (deletedDisk.isPresent()) {
+      delete(vm, volume, deletedDisk.get());
+    }
+    VmOptions.requireStorable(List.of(vm, volume));
+    disks.reserved().forEach(draft::record);
+
+    VmSteps job =
+        new VmSteps(VmTarget.of(vm, deletedDisk)).on(volume.nodes(), JobAction.VALIDATE_VM);
+    if (creates && spec.flag("ssh-setup")) {
+      job.steps.addAll(JobPlans.setUpSsh(volume).steps());
+    }
+    job.steps.addAll(disks.preparation());
+    job.undoneBy(disks.rollback());
+    if (deletedDisk.isEmpty()) {
+      job.steps.addAll(disks.completion());
+    }
+    if (changes.stream()
+        .anyMatch(change -> change instanceof VmChange.DiskAttachment disk && disk.number() > 0)) {
+      // The job that created the disk may have failed at this step.
+      job.steps.add(new JobStep(JobAction.JOIN_DISKS, volume.name(), volume.nodes()));
+    }
+    job.byLeader(JobAction.RECORD_VM);
+    List<ManagedVolume> volumes = disks.volumes().isEmpty() ? List.of(volume) : disks.volumes();
+    if (creates) {
+      if (start) {
+        job.byLeader(JobAction.WAIT_UNTIL_VM_STARTED);
+      }
+      Optional<DiskImage> image = newDisks.stream().findFirst().flatMap(DiskChanges.NewDisk::image);
+      return job.plan(
+          JobKind.CREATE_VM,
+          volumes,
+          Optional.of(new PlannedVm(name, vm.hypervisor(), VmRenderer.render(vm), image, start)));
+    }
+    return changePlan(job, vm, volumes, start, deletedDisk);
+  }
+
+  private JobPlan changePlan(
+      VmSteps job,
+      VmRecord vm,
+      List<ManagedVolume> volumes,
+      boolean restart,
+      Optional<String> deletedDisk) {
+    if (restart) {
+      job.byLeader(JobAction.STOP_VM, JobAction.START_VM, JobAction.WAIT_UNTIL_VM_STARTED);
+    }
+    if (deletedDisk.isPresent() || !vm.devices().equals(planner.record().orElseThrow().devices())) {
+      job.on(volumes.getFirst().nodes(), JobAction.UPDATE_GUEST);
+    }
+    if (deletedDisk.isPresent()) {
+      job.steps.addAll(disks.completion());
+      job.byLeader(JobAction.FORGET_VM_DISK);
+    }
+    boolean onlyGrows =
+        changes.size() == 1
+            && changes.getFirst() instanceof VmChange.DiskGrowth growth
+            && growth.number() == 0;
+    return job.plan(onlyGrows ? JobKind.GROW : JobKind.CHANGE_VM, volumes, Optional.empty());
+  }
+
+  private VmPlatform checkedPlatform() throws Refusal {
+    if (creates) {
+      hosts.requireFreeName(name);
+      draft.warnings.addAll(hosts.creationWarnings(spec));
+    }
+    hosts.requireMemory(spec.memoryBytes());
+    for (String network : spec.networks()) {
+      hosts.bridge(Optional.of(spec.bridge(network)));
+    }
+    if (spec.iso().isPresent()
+        && (creates || changes.contains(new VmChange.SettingChange("iso")))) {
+      hosts.requireIso(spec.iso().get());
+    }
+    return planner.record().isPresent()
+        ? planner.record().get().platform()
+        : hosts.platform(spec.cpuModel());
+  }
+
+  private ManagedVolume storage(VmPlatform platform) throws Refusal {
+    for (VmChange change : changes) {
+      if (change instanceof VmChange.DiskCreation disk) {
+        newDisks.add(newDisk(disk));
+      }
+    }
+    if (planner.volume().isEmpty()) {
+      return disks.create(
+          spec.volume(name), target, newDisks, volume -> withSeed(volume, platform));
+    }
+    ManagedVolume volume = planner.volume().get();
+    if (planner.record().isEmpty() && spec.cloudInit() && volume.seed().isEmpty()) {
+      throw Preflight.invalid(
+          "cloud-init needs a new volume", "set 'cloud-init: false' for " + name);
+    }
+    if (!newDisks.isEmpty()) {
+      volume = disks.add(volume, newDisks);
+    }
+    for (VmChange change : changes) {
+      if (change instanceof VmChange.DiskGrowth growth) {
+        volume =
+            disks.grow(
+                volume, growth.number(), growth.bytes(), spec.hypervisor() != HypervisorType.XEN);
+      }
+    }
+    return volume;
+  }
+
+  private DiskChanges.NewDisk newDisk(VmChange.DiskCreation disk) throws Refusal {
+    if (disk.image().isEmpty()) {
+      return new DiskChanges.NewDisk(disk.number(), disk.bytes().orElseThrow(), Optional.empty());
+    }
+    DiskImage image = hosts.image(spec, disk.disk());
+    return new DiskChanges.NewDisk(
+        disk.number(),
+        hosts.diskBytes(disk.disk(), image, disk.bytes(), draft.warnings),
+        Optional.of(image));
+  }
+
+  /** The volume has only its first disk yet, and the seed does not depend on the others. */
+  private ManagedVolume withSeed(ManagedVolume volume, VmPlatform platform) {
+    if (!spec.cloudInit()) {
+      return volume;
+    }
+    VmSpec first =
+        new VmSpec(spec.disksInBootOrder().subList(0, 1), spec.networks(), true, spec.values());
+    try {
+      VmRecord vm =
+          VmPlanner.of(name, first, TypedVms.NONE).result(volume, platform, otherVms(volume));
+      return volume.withSeed(Optional.of(new CloudInitFiles(vm).seed()));
+    } catch (InvalidVmException e) {
+      return volume; // The caller builds the record again, and reports the error.
+    }
+  }
+
+  private void delete(VmRecord vm, ManagedVolume volume, String disk) throws Refusal {
+    Optional<Integer> number =
+        vm.disk(disk).filter(VmDevice::detached).flatMap(VmDevice::volumeNumber);
+    if (number.isEmpty() || !disks.volumes().isEmpty()) {
+      throw Preflight.invalid(
+          number.isEmpty()
+              ? name + " has no detached disk named '" + disk + "'"
+              : "a disk cannot be deleted while another one is added or grown",
+          "check the disks with: hactl vm show " + name);
+    }
+    // Another resource may use the device of a detached disk.
+    new VolumeResources(context, volume).requireNoUsersExcept(List.of(name));
+    if (volume.numbers().contains(number.get())) {
+      disks.delete(volume, number.get());
+    }
+  }
+
+  /** Includes the VMs that jobs are creating, so that MAC addresses stay unique. */
+  private List<VmRecord> otherVms(ManagedVolume volume) {
+    Stream<VmRecord> planned =
+        context.record().jobs().stream()
+            .filter(job -> job.state().isActive())
+            .flatMap(job -> job.plan().target().flatMap(VmTarget::record).stream());
+    return Stream.concat(context.record().vms().stream(), planned)
+        .filter(vm -> !vm.volumeId().equals(volume.id()))
+        .toList();
+  }
+}

@@ -1,0 +1,306 @@
+package ha.storage.plan;
+
+import ha.agents.guest.ConfiguredVm;
+import ha.api.ApiError.Kind;
+import ha.api.Refusal;
+import ha.api.RequestError;
+import ha.api.ResourceStatus.State;
+import ha.api.VmErrors;
+import ha.api.job.VolumeError;
+import ha.api.job.VolumeRequest;
+import ha.api.job.VolumeRequest.AdoptVm;
+import ha.api.job.VolumeRequest.ApplyVm;
+import ha.api.job.VolumeRequest.ChangeVm;
+import ha.api.job.VolumeRequest.ConvertVm;
+import ha.api.job.VolumeRequest.CreateVm;
+import ha.api.job.VolumeRequest.RemoveVm;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Role;
+import ha.model.definition.AttributeSet;
+import ha.model.definition.OptionNames;
+import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
+import ha.model.job.JobPlan.JobKind;
+import ha.model.job.JobStep;
+import ha.model.job.VmTarget;
+import ha.model.ledger.OperatorOverride;
+import ha.model.message.Fix;
+import ha.model.vm.VmPlatform;
+import ha.model.vm.VmRecord;
+import ha.model.vm.VmSpec;
+import ha.model.volume.ManagedVolume;
+import ha.model.yaml.YamlReader;
+import ha.model.yaml.check.ResourceDependencies;
+import ha.storage.job.JobContext;
+import ha.storage.job.VmEntry;
+import ha.storage.job.VmJobs;
+import ha.storage.job.VmResource;
+import ha.storage.job.VolumeResources;
+import ha.vm.InvalidVmException;
+import ha.vm.RunningVm;
+import ha.vm.VmChange;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+
+/** Plans the job for each kind of request about a VM. */
+record VmRequests(JobContext context, Preflight preflight, JobDraft draft) {
+  JobPlan create(CreateVm request) throws Refusal {
+    ResourceId name = request.name();
+    VmOptions.check(request);
+    VmResource.requireFreeName(context, name);
+    Optional<ManagedVolume> existing =
+        request.volume().isPresent()
+            ? Optional.of(new KnownVolumes(preflight).forNewVm(request.volume().get(), name))
+            : Optional.empty();
+    ResourceId volume = new ResourceId(VmSpec.defaultVolume(name.value()));
+    if (existing.isEmpty()
+        && (context.defines(volume) || context.record().volume(volume).isPresent())) {
+      throw new Refusal(
+          Kind.CONFLICT,
+          VolumeError.VOLUME_EXISTS,
+          "the volume or resource '" + volume + "' already exists",
+          Fix.advice("choose another name, or use the volume with --volume " + volume),
+          Fix.hactl("volume", "list"));
+    }
+    new VmJobs(context.record()).requireIdle(name);
+    List<NodeName> nodes =
+        existing.isPresent() ? existing.get().nodes() : preflight.pair(request.target());
+    VmHosts hosts = new VmHosts(preflight, nodes);
+    hosts.requireFreeName(name);
+    hosts.requireMemory(request.memoryBytes());
+    VmPlatform platform = hosts.platform(request.cpuModel());
+    Optional<VmSpec> former =
+        context.record().vms().stream()
+            .filter(vm -> request.volume().equals(Optional.of(vm.volume())))
+            .map(VmRecord::spec)
+            .findFirst();
+    VmSpec spec = RequestedSpecs.of(request, hosts, nodes, former);
+    VmOptions.requireStorable(List.of(spec));
+    try {
+      return context.typedVms()
+          ? new TypedVmJob(preflight, draft, name, written(name, spec), Optional.of(request))
+              .plan(request.start(), Optional.empty())
+          : new InlineVmJob(preflight, draft, hosts, request).plan(spec, platform, existing);
+    } catch (InvalidVmException e) {
+      throw new Refusal(VmErrors.invalidChange(name, e.getMessage()));
+    }
+  }
+
+  /** Empty if nothing has to change. */
+  Optional<JobPlan> plan(VolumeRequest.VmRequest request) throws Refusal {
+    if (!context.typedVms()) {
+      throw new Refusal(VmErrors.upgradeRequired());
+    }
+    new VmJobs(context.record()).requireIdle(request.name());
+    try {
+      return switch (request) {
+        case ApplyVm apply -> apply(apply);
+        case ChangeVm change -> change(change);
+        case ConvertVm convert -> convert(convert.name());
+        case AdoptVm adopt -> Optional.of(adopt(adopt));
+        case RemoveVm remove -> Optional.of(remove(remove));
+      };
+    } catch (InvalidVmException e) {
+      throw new Refusal(VmErrors.invalidChange(request.name(), e.getMessage()));
+    }
+  }
+
+  private Optional<JobPlan> apply(ApplyVm request) throws Refusal, InvalidVmException {
+    ResourceId name = request.name();
+    if (request.yaml().isPresent() && !preflight.submission().request().dryRun()) {
+      throw Preflight.invalid("'yaml' is only for a dry run", "apply the configuration first");
+    }
+    VmSpec spec =
+        request.yaml().isPresent()
+            ? new VmEntry(context, name).specIn(request.yaml().get())
+            : configured(name);
+    if (isRecorded(name, spec)
+        || (request.automatic() && new VmJobs(context.record()).failed(name, spec).isPresent())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new TypedVmJob(preflight, draft, name, spec, Optional.empty())
+            .plan(startsWhenCreated(name), Optional.empty()));
+  }
+
+  private Optional<JobPlan> change(ChangeVm request) throws Refusal, InvalidVmException {
+    ResourceId name = request.name();
+    VmSpec old = configured(name);
+    VmSpec spec = written(name, RequestedSpecs.changed(old, request));
+    boolean running = context.states(name).contains(State.STARTED);
+    boolean restart =
+        request.restart() && running && (!isRecorded(name, spec) || hasPendingChanges(name));
+    if (spec.equals(old) && isRecorded(name, spec) && request.deleteDisk().isEmpty() && !restart) {
+      return Optional.empty();
+    }
+    if (spec.hypervisor() != old.hypervisor()
+        || !spec.existingVolume().equals(old.existingVolume())) {
+      throw new Refusal(
+          VmErrors.invalidChange(name, "this command cannot change the hypervisor or the volume"));
+    }
+    TypedVmJob job = new TypedVmJob(preflight, draft, name, spec, Optional.empty());
+    for (VmChange change : job.changes()) {
+      if (change instanceof VmChange.IneffectiveChange(String key)
+          && request.set().containsKey(key)) {
+        throw new Refusal(VmErrors.invalidChange(name, change.text()));
+      } else if (change instanceof VmChange.DiskAttachment) {
+        draft.warnings.add("The job will " + change.text() + ".");
+      } else if (change instanceof VmChange.SettingChange(String key) && running && !restart) {
+        draft.warnings.add(
+            "'%s' changes at the next start. To restart the VM, run: hactl restart %s"
+                .formatted(key, name));
+      }
+    }
+    restart &= !job.changes().isEmpty() || hasPendingChanges(name);
+    return Optional.of(job.plan(restart || startsWhenCreated(name), request.deleteDisk()));
+  }
+
+  private boolean hasPendingChanges(ResourceId name) {
+    return context.record().attributes().values().stream()
+        .flatMap(values ->
+            Optional.ofNullable(values.get(RunningVm.attribute(name)))
+                .flatMap(RunningVm::parse)
+                .stream())
+        .anyMatch(guest ->
+            context.record().vm(name).filter(vm -> !guest.pending(vm).isEmpty()).isPresent());
+  }
+
+  private boolean startsWhenCreated(ResourceId name) {
+    var stop = new OperatorOverride.TargetRole(name, Role.STOPPED, Optional.empty());
+    return context.record().vm(name).isEmpty()
+        && context.record().overrides().stream().noneMatch(fact -> fact.override().equals(stop))
+        && ConfiguredVm.named(context.definitions(), name)
+            .flatMap(
+                vm -> AttributeSet.first(vm.resource().options(), OptionNames.Resource.TARGET_ROLE))
+            .filter("stopped"::equalsIgnoreCase)
+            .isEmpty();
+  }
+
+  private Optional<JobPlan> convert(ResourceId name) throws Refusal {
+    if (context.definitions().vms().containsKey(name)) {
+      return Optional.empty();
+    }
+    VmEntry entry = new VmEntry(context, name);
+    VmRecord vm = entry.conversion();
+    ManagedVolume volume = new KnownVolumes(preflight).idle(vm.volume());
+    for (NodeName node : volume.nodes()) {
+      preflight.host(node);
+    }
+    draft.check(entry.converted(vm.spec()));
+    return Optional.of(
+        new VmSteps(VmTarget.of(vm, Optional.empty()))
+            .on(volume.nodes(), JobAction.VALIDATE_VM)
+            .byLeader(JobAction.RECORD_VM)
+            .undoneBy(List.of())
+            .plan(JobKind.CONVERT_VM, List.of(volume), Optional.empty()));
+  }
+
+  /** The configuration is committed with the job, because a job cannot store a long definition. */
+  private JobPlan adopt(AdoptVm request) throws Refusal {
+    ResourceId name = request.name();
+    if (context.record().revision().orElseThrow().number() != request.base()) {
+      throw new Refusal(
+          Kind.CONFLICT,
+          RequestError.CONFIGURATION_CONFLICT,
+          "someone else changed the configuration",
+          Fix.advice("repeat the command"));
+    }
+    VmResource.requireFreeName(context, name);
+    draft.adopt(name, request.yaml());
+    ConfiguredVm vm =
+        YamlReader.definitionsIn("cluster.yaml", request.yaml())
+            .filter(next ->
+                next.vms().equals(context.definitions().vms())
+                    && context.members().contains(request.node()))
+            .flatMap(next -> ConfiguredVm.named(next, name))
+            .orElseThrow(() ->
+                Preflight.invalid(
+                    "the request must add "
+                        + name
+                        + " as a resource, name an online node, and keep the section 'vms'",
+                    "use hactl vm adopt"));
+    VmSteps job = new VmSteps(VmTarget.of(name));
+    if (!vm.isXen()) {
+      job.on(List.of(request.node()), JobAction.UNDEFINE_VM);
+    }
+    return job.byLeader(JobAction.WAIT_UNTIL_VM_STARTED)
+        .plan(JobKind.ADOPT_VM, List.of(), Optional.empty());
+  }
+
+  private JobPlan remove(RemoveVm request) throws Refusal {
+    ResourceId name = request.name();
+    requireVm(name);
+    draft.check(new VmEntry(context, name).removed());
+    VmSteps job =
+        new VmSteps(VmTarget.of(name))
+            .byLeader(JobAction.STOP_VM, JobAction.REMOVE_VM)
+            .undoneBy(List.of());
+    KnownVolumes known = new KnownVolumes(preflight);
+    List<ManagedVolume> volumes = new ArrayList<>();
+    for (String id : new LinkedHashSet<>(request.deleteVolumes())) {
+      ManagedVolume volume =
+          context.record().volumes().stream()
+              .filter(one ->
+                  one.id().equals(id)
+                      && new ResourceDependencies(context.definitions())
+                          .dependsOn(name, one.name()))
+              .findFirst()
+              .orElseThrow(() ->
+                  new Refusal(
+                      Kind.REFUSED,
+                      RequestError.WRONG_VOLUME,
+                      name + " has no volume with the ID " + id,
+                      Fix.hactl("vm", "show", name)));
+      known.requireNoJob(volume);
+      new VolumeResources(context, volume).requireNoUsersExcept(List.of(name));
+      List<NodeName> nodes = known.remainingNodes(volume);
+      for (NodeName node : nodes) {
+        preflight.host(node);
+      }
+      if (!nodes.isEmpty()) {
+        job.steps.add(new JobStep(JobAction.CHECK_CLOSED, volume.name(), nodes));
+      }
+      job.steps.addAll(JobPlans.remove(volume, nodes).steps());
+      volumes.add(volume);
+    }
+    return job.plan(JobKind.REMOVE_VM, volumes, Optional.empty());
+  }
+
+  /** The plan under which the refusal of an automatic request is recorded. */
+  JobPlan refused(ResourceId name) throws Refusal {
+    return new VmSteps(
+            new VmTarget(name, Optional.of(configured(name)), Optional.empty(), Optional.empty()))
+        .byLeader(JobAction.VALIDATE_VM)
+        .undoneBy(List.of())
+        .plan(
+            context.record().vm(name).isPresent() ? JobKind.CHANGE_VM : JobKind.CREATE_VM,
+            List.of(),
+            Optional.empty());
+  }
+
+  private VmSpec written(ResourceId name, VmSpec spec) throws Refusal {
+    VmEntry entry = new VmEntry(context, name);
+    VmSpec valid = entry.specIn(entry.with(spec));
+    draft.check(entry.with(valid));
+    return valid;
+  }
+
+  private boolean isRecorded(ResourceId name, VmSpec spec) {
+    return context.record().vm(name).filter(vm -> vm.spec().equals(spec)).isPresent();
+  }
+
+  private VmSpec configured(ResourceId name) throws Refusal {
+    requireVm(name);
+    return Optional.ofNullable(context.definitions().vms().get(name))
+        .orElseThrow(() -> new Refusal(VmErrors.notTyped(name)));
+  }
+
+  private void requireVm(ResourceId name) throws Refusal {
+    if (ConfiguredVm.named(context.definitions(), name).isEmpty()) {
+      throw new Refusal(VmErrors.notFound(name));
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package ha.vm;
+
+import ha.model.Sizes;
+import java.util.Optional;
+
+/** One difference between the configuration of a VM and the VM that exists. */
+public sealed interface VmChange {
+  String text();
+
+  record VmCreation() implements VmChange {
+    @Override
+    public String text() {
+      return "create the VM";
+    }
+  }
+
+  /** {@code number} is the disk's place in the VM's DRBD resource. */
+  record DiskCreation(String disk, int number, Optional<Long> bytes, Optional<String> image)
+      implements VmChange {
+    @Override
+    public String text() {
+      return "create the disk "
+          + disk
+          + bytes.map(size -> " (" + Sizes.rounded(size) + ")").orElse("")
+          + image.map(" from "::concat).orElse("");
+    }
+  }
+
+  record DiskAttachment(String disk, int number) implements VmChange {
+    @Override
+    public String text() {
+      return "attach the existing disk " + disk + " with its data";
+    }
+  }
+
+  record DiskGrowth(String disk, int number, long bytes) implements VmChange {
+    @Override
+    public String text() {
+      return "grow the disk " + disk + " to " + Sizes.rounded(bytes);
+    }
+  }
+
+  record DiskDetachment(String disk) implements VmChange {
+    @Override
+    public String text() {
+      return "detach the disk " + disk + ", and keep its data";
+    }
+  }
+
+  /** The bridge is absent if the interface is removed. */
+  record NetworkChange(String network, Optional<String> bridge) implements VmChange {
+    @Override
+    public String text() {
+      return bridge
+          .map(name -> "connect the network " + network + " to " + name)
+          .orElse("remove the network " + network);
+    }
+  }
+
+  record SettingChange(String key) implements VmChange {
+    @Override
+    public String text() {
+      return "change '" + key + "' at the next start";
+    }
+  }
+
+  record IneffectiveChange(String key) implements VmChange {
+    @Override
+    public String text() {
+      return "'" + key + "' has no effect, because it applies only to a new VM or disk";
+    }
+  }
+}

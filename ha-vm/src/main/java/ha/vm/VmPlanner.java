@@ -1,0 +1,224 @@
+package ha.vm;
+
+import ha.model.ResourceId;
+import ha.model.Sizes;
+import ha.model.definition.Definitions;
+import ha.model.ledger.ClusterRecord;
+import ha.model.vm.VmDevice;
+import ha.model.vm.VmDevice.DeviceType;
+import ha.model.vm.VmKeyGroup;
+import ha.model.vm.VmPlatform;
+import ha.model.vm.VmRecord;
+import ha.model.vm.VmSizes;
+import ha.model.vm.VmSpec;
+import ha.model.volume.ManagedVolume;
+import ha.vm.VmAllocator.DiskSource;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Compares the VM that the user wants with the VM that exists. No change deletes data.
+ *
+ * @param record absent for a new VM
+ * @param volume absent if it must be created
+ */
+public record VmPlanner(
+    ResourceId name, VmSpec spec, Optional<VmRecord> record, Optional<ManagedVolume> volume) {
+  /** A removed VM leaves its record with its volume, and the next VM on that volume inherits it. */
+  public static VmPlanner of(ResourceId name, VmSpec spec, TypedVms state) {
+    Optional<ManagedVolume> volume =
+        state.volumes().stream().filter(one -> one.name().equals(spec.volume(name))).findFirst();
+    Optional<VmRecord> record =
+        volume
+            .flatMap(own ->
+                state.vms().stream().filter(vm -> vm.volumeId().equals(own.id())).findFirst())
+            .filter(vm -> vm.hypervisor() == spec.hypervisor())
+            .filter(vm -> vm.name().equals(name) || spec.existingVolume().isPresent());
+    return new VmPlanner(
+        name,
+        spec,
+        record,
+        volume.filter(_ -> record.isPresent() || spec.existingVolume().isPresent()));
+  }
+
+  /** The configured VMs whose records are missing or have other settings. */
+  public static List<ResourceId> unapplied(Definitions definitions, ClusterRecord cluster) {
+    List<ResourceId> names = new ArrayList<>();
+    definitions
+        .vms()
+        .forEach((name, spec) -> {
+          if (cluster.vm(name).filter(vm -> vm.spec().equals(spec)).isEmpty()) {
+            names.add(name);
+          }
+        });
+    return names;
+  }
+
+  public boolean createsVm() {
+    return record.filter(vm -> vm.name().equals(name)).isEmpty();
+  }
+
+  /** Empty if the VM is as configured, or if only the notation differs. */
+  public List<VmChange> changes() throws InvalidVmException {
+    requireSameNodes();
+    List<VmChange> changes = new ArrayList<>();
+    if (createsVm()) {
+      changes.add(new VmChange.VmCreation());
+    }
+    addDisks(changes);
+    if (record.isPresent()) {
+      addRemovals(record.get(), changes);
+      addSettings(record.get(), changes);
+    }
+    for (String network : spec.networks()) {
+      if (record.map(VmRecord::spec).filter(old -> hasSameNetwork(old, network)).isEmpty()) {
+        changes.add(new VmChange.NetworkChange(network, Optional.of(spec.bridge(network))));
+      }
+    }
+    return changes;
+  }
+
+  /** The record after the changes. {@code storage} already has the new disks. */
+  public VmRecord result(ManagedVolume storage, VmPlatform platform, List<VmRecord> others)
+      throws InvalidVmException {
+    Map<String, DiskSource> sources = new TreeMap<>();
+    numbers()
+        .forEach((disk, number) ->
+            sources.put(disk, new DiskSource(number, storage.disk(number).device())));
+    if (record.isEmpty()) {
+      return VmAllocator.create(name, spec, platform, storage, sources, others).withComplete(true);
+    }
+    VmRecord old = record.get();
+    VmRecord named =
+        new VmRecord(
+            name,
+            old.uuid(),
+            platform,
+            old.volume(),
+            old.volumeId(),
+            old.devices(),
+            old.spec(),
+            old.convertedFrom(),
+            true);
+    return VmAllocator.update(named, spec, sources, others);
+  }
+
+  private Map<String, Integer> numbers() {
+    List<Integer> existing = volume.map(ManagedVolume::numbers).orElse(List.of());
+    Stream<Integer> recorded =
+        record.stream()
+            .flatMap(vm -> vm.devices().stream())
+            .flatMap(device -> device.volumeNumber().stream());
+    int unused = Stream.concat(existing.stream(), recorded).max(Integer::compare).orElse(-1) + 1;
+    Iterator<Integer> free =
+        Stream.concat(
+                existing.stream().filter(_ -> record.isEmpty()),
+                IntStream.range(unused, unused + spec.disks().size()).boxed())
+            .iterator();
+    Map<String, Integer> numbers = new LinkedHashMap<>();
+    for (String disk : spec.disksInBootOrder()) {
+      numbers.put(disk, device(disk).flatMap(VmDevice::volumeNumber).orElseGet(free::next));
+    }
+    return numbers;
+  }
+
+  private Optional<VmDevice> device(String disk) {
+    return record.flatMap(vm -> vm.disk(disk));
+  }
+
+  private void addDisks(List<VmChange> changes) throws InvalidVmException {
+    for (Map.Entry<String, Integer> entry : numbers().entrySet()) {
+      String disk = entry.getKey();
+      int number = entry.getValue();
+      if (volume.isPresent() && volume.get().numbers().contains(number)) {
+        addExistingDisk(disk, number, volume.get().disk(number).bytes(), changes);
+      } else if (device(disk).isPresent()) {
+        throw new InvalidVmException(
+            "the data of the disk '" + disk + "' was deleted; use another name for a new disk");
+      } else if (spec.diskBytes(disk).isEmpty() && spec.image(disk).isEmpty()) {
+        throw new InvalidVmException("the new disk '" + disk + "' needs a size or an image");
+      } else {
+        changes.add(
+            new VmChange.DiskCreation(disk, number, spec.diskBytes(disk), spec.image(disk)));
+      }
+    }
+  }
+
+  private void addExistingDisk(String disk, int number, long bytes, List<VmChange> changes)
+      throws InvalidVmException {
+    if (device(disk).map(VmDevice::detached).orElse(true)) {
+      changes.add(new VmChange.DiskAttachment(disk, number));
+    }
+    if (spec.image(disk).isPresent()
+        && !spec.image(disk).equals(record.flatMap(vm -> vm.spec().image(disk)))) {
+      changes.add(new VmChange.IneffectiveChange("disks." + disk + ".image"));
+    }
+    long wanted = spec.diskBytes(disk).orElse(bytes);
+    // After "hactl volume grow", the disk is larger than its unchanged setting.
+    long minimum = record.flatMap(vm -> vm.spec().diskBytes(disk)).orElse(bytes);
+    if (wanted > bytes) {
+      changes.add(new VmChange.DiskGrowth(disk, number, wanted));
+    } else if (wanted < bytes && wanted != minimum) {
+      throw new InvalidVmException(
+          "the disk '%s' cannot shrink to %s; set its size to at least %s"
+              .formatted(disk, Sizes.rounded(wanted), VmSizes.text(bytes)));
+    }
+  }
+
+  private void addRemovals(VmRecord old, List<VmChange> changes) throws InvalidVmException {
+    for (VmDevice disk : old.attached(DeviceType.DISK)) {
+      if (spec.disks().contains(disk.name())) {
+        continue;
+      }
+      if (disk.volumeNumber().equals(Optional.of(0))) {
+        throw new InvalidVmException(
+            "the boot disk cannot be removed or renamed; keep the disk '" + disk.name() + "'");
+      }
+      changes.add(new VmChange.DiskDetachment(disk.name()));
+    }
+    old.spec().networks().stream()
+        .filter(network -> !spec.networks().contains(network))
+        .forEach(network -> changes.add(new VmChange.NetworkChange(network, Optional.empty())));
+  }
+
+  private void addSettings(VmRecord old, List<VmChange> changes) {
+    StartSettings before = StartSettings.of(old.spec());
+    StartSettings after = StartSettings.of(spec);
+    for (String key : VmKeyGroup.SETTINGS.keys().names()) {
+      if (!before.get(key).equals(after.get(key))) {
+        changes.add(new VmChange.SettingChange(key));
+      }
+    }
+    spec.values()
+        .forEach((key, value) -> {
+          VmKeyGroup group = VmKeyGroup.of(key).orElseThrow();
+          if ((group == VmKeyGroup.CLOUD_INIT || group == VmKeyGroup.STORAGE)
+              && !value.equals(old.spec().values().get(key))) {
+            changes.add(new VmChange.IneffectiveChange(key));
+          }
+        });
+  }
+
+  private boolean hasSameNetwork(VmSpec old, String network) {
+    return old.networks().contains(network)
+        && old.bridge(network).equals(spec.bridge(network))
+        && old.mac(network).equals(spec.mac(network));
+  }
+
+  /** The setting also places the replicas, so a wrong value would stop one. */
+  private void requireSameNodes() throws InvalidVmException {
+    if (volume.isPresent()
+        && !spec.storageNodes().isEmpty()
+        && !spec.storageNodes().containsAll(volume.get().nodes())) {
+      throw new InvalidVmException(
+          "the disks cannot move to other nodes; set 'storage.nodes' to " + volume.get().nodes());
+    }
+  }
+}
