@@ -106,7 +106,9 @@ final class FailureReaction {
    * where it must end anyway.
    */
   private static void stay(DecisionFacts facts, Resource r, Node node, OperationResults reader) {
-    if (node.shutdown || !facts.quorate || r.targetRole.equals(Optional.of(Role.STOPPED))) {
+    boolean stopRequested =
+        r.orphan || facts.options.stopAll() || r.targetRole.equals(Optional.of(Role.STOPPED));
+    if (node.shutdown || !facts.quorate || stopRequested) {
       return;
     }
     var problem = new LiveMigrationFailed(r.id, node.name, operation(reader), result(reader));
