@@ -148,18 +148,28 @@ public final class LibvirtDefinition implements VmDefinition {
   @Override
   public VmDefinition withMemory(long mib) {
     requireAbsent("cpu/numa", "maxMemory");
-    String size = "<$1 unit='MiB'>" + mib + "</$1>";
-    return new LibvirtDefinition(
-        text().replaceAll("<(memory|currentMemory)\\b[^<>]*>\\s*\\d+\\s*</\\1>", size));
+    DomainText next = new DomainText(text());
+    for (String name : List.of("memory", "currentMemory")) {
+      next =
+          next.replacing(
+              name, "<%s%s unit='MiB'>%d</%s>".formatted(name, kept(name, "dumpCore"), mib, name));
+    }
+    return new LibvirtDefinition(next.text());
   }
 
   @Override
   public VmDefinition withCpus(int count) {
     requireAbsent("cpu/numa", "cpu/topology", "cputune", "vcpus");
-    return new LibvirtDefinition(
-        text()
-            .replaceFirst("(<vcpu\\b[^<>]*) current=['\"]\\d+['\"]", "$1")
-            .replaceFirst("(<vcpu\\b[^<>]*>)\\s*\\d+\\s*<", "$1" + count + "<"));
+    String element =
+        "<vcpu" + kept("vcpu", "placement") + kept("vcpu", "cpuset") + ">" + count + "</vcpu>";
+    return new LibvirtDefinition(new DomainText(text()).replacing("vcpu", element).text());
+  }
+
+  private String kept(String element, String attribute) {
+    return xml.root().attributes(element, attribute).stream()
+        .findFirst()
+        .map(value -> " " + attribute + "='" + value + "'")
+        .orElse("");
   }
 
   private void requireAbsent(String... paths) {

@@ -112,12 +112,12 @@ public record XenDefinition(String text) implements VmDefinition {
 
   @Override
   public VmDefinition withMemory(long mib) {
-    return with("memory|maxmem", mib);
+    return new XenDefinition(XlSettings.withNumber(text, List.of("memory", "maxmem"), mib));
   }
 
   @Override
   public VmDefinition withCpus(int count) {
-    return with("vcpus|maxvcpus", count);
+    return new XenDefinition(XlSettings.withNumber(text, List.of("vcpus", "maxvcpus"), count));
   }
 
   /**
@@ -139,10 +139,5 @@ public record XenDefinition(String text) implements VmDefinition {
                 .filter(disk -> disks().map(XlDisk::target).noneMatch(disk::equals))
                 .findFirst()
                 .map(disk -> "the running VM also has the disk " + disk));
-  }
-
-  private VmDefinition with(String keys, long value) {
-    return new XenDefinition(
-        text.replaceAll("(?m)^([ \\t]*(?:" + keys + ")\\s*=\\s*['\"]?)\\w+", "$1" + value));
   }
 }
