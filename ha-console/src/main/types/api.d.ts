@@ -311,13 +311,7 @@ type Answers = {
   "config/revisions": { revisions: Revision[] };
   "config/apply": { findings: Finding[]; diff: string; plan: PlanSummary };
   "managed-volumes": { volumes: ManagedVolume[] };
-  "vms/plan-resize": {
-    base: number;
-    yaml: string;
-    memoryBytes: number;
-    cpus: number;
-    pending?: boolean;
-  };
+  "vms/plan-resize": { base: number; yaml: string; memoryBytes: number; cpus: number };
   "node-alerts": {
     recipients: {
       name: string;

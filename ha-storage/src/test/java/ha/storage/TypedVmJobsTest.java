@@ -11,6 +11,7 @@ import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.VmHost;
 import ha.api.job.VmHost.HypervisorFacts;
 import ha.api.job.VmHost.InspectedImage;
+import ha.api.job.VmResizeRequest;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.AdoptVm;
 import ha.api.job.VolumeRequest.ApplyVm;
@@ -126,6 +127,25 @@ final class TypedVmJobsTest {
         .containsExactly(JobAction.VALIDATE_VM, JobAction.RECORD_VM);
     assertThat(leader.yaml()).isEqualTo(YAML.replace("4G", "8GiB"));
     assertThat(submit(set("memory", "8192M"))).isEmpty();
+  }
+
+  @Test
+  void theTextOfAResizeRestartsTheVmButItsRollbackDoesNot() throws Refusal {
+    create();
+    assertThat(submit(new VmResizeRequest(WEB, Optional.of(4 * GIB), Optional.empty()).asChange()))
+        .isEmpty();
+    ClusterRecord before = leader.record;
+    submit(new VmResizeRequest(WEB, Optional.of(8 * GIB), Optional.empty()).asChange());
+    finish();
+    String resized = leader.yaml();
+    leader.record = before;
+    for (String yaml : List.of(resized, YAML)) {
+      leader.configure(yaml);
+      apply(true);
+      assertThat(
+              finish().plan().steps().stream().anyMatch(step -> step.action() == JobAction.STOP_VM))
+          .isEqualTo(yaml.equals(resized));
+    }
   }
 
   @ParameterizedTest

@@ -61,6 +61,21 @@ public record VmPlanner(
     return names;
   }
 
+  /** True if the spec asks for a restart, and a running guest would have pending changes. */
+  public static boolean restarts(ResourceId name, VmSpec spec, ClusterRecord cluster) {
+    VmRecord vm = cluster.vm(name).orElse(null);
+    if (vm == null || spec.restartSerial() <= vm.spec().restartSerial()) {
+      return false;
+    }
+    return !StartSettings.of(spec).equals(StartSettings.of(vm.spec()))
+        || cluster.attributes().values().stream()
+            .flatMap(values ->
+                Optional.ofNullable(values.get(RunningVm.attribute(name)))
+                    .flatMap(RunningVm::parse)
+                    .stream())
+            .anyMatch(guest -> !guest.pending(vm).isEmpty());
+  }
+
   public boolean createsVm() {
     return record.filter(vm -> vm.name().equals(name)).isEmpty();
   }

@@ -20,7 +20,7 @@ export function VmResize({ vm, restarts, onClose }) {
       (refusal) => setAsked({ refusal }),
     );
   }, []);
-  const title = restarts && !plan?.pending ? `Resize and restart ${vm}` : `Resize ${vm}`;
+  const title = restarts ? `Resize and restart ${vm}` : `Resize ${vm}`;
   const change = plan && { ...plan, title, file: "<edited>", reason: `resized resource ${vm}` };
   return h(
     Modal,
@@ -55,13 +55,7 @@ function Sizes({ vm, current, onPlan }) {
   return el(
     "form",
     { onSubmit },
-    el(
-      "p",
-      current.pending
-        ? "A running VM gets its new size when you restart it."
-        : "A running VM restarts to get its new size.",
-      " To grow its disk, use the Volumes page.",
-    ),
+    el("p", "A running VM restarts to get its new size. To grow its disk, use the Volumes page."),
     field("Memory in GiB", memory, setMemory),
     field("CPUs", cpus, setCpus),
     el("div", { role: "alert" }, sent instanceof Error && refused(sent)),

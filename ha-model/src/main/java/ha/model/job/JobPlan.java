@@ -83,7 +83,7 @@ public record JobPlan(
   /** Such as {@code volume create web}. */
   public String title() {
     if (vmName().isPresent() && kind != JobKind.GROW) {
-      return "vm " + Spelling.of(kind).replace("-vm", " ") + vmName().get();
+      return "vm " + Spelling.of(kind).replace("-vm", "") + " " + vmName().get();
     }
     String command = (kind == JobKind.SETUP_SSH ? "vm " : "volume ") + Spelling.of(kind);
     return kind == JobKind.BENCH || kind == JobKind.SETUP_SSH || volumes.isEmpty()

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 /** A table of VM keys in {@code vms.keys}, with its place in a VM's configuration. */
 public enum VmKeyGroup {
   SETTINGS("", "vm settings", ChangeEffect.NEXT_START),
+  RESTART("", "vm restart", ChangeEffect.LIVE),
   CREATION("", "vm creation", ChangeEffect.CREATION),
   DISK("disks.*.", "vm disk", ChangeEffect.LIVE),
   DISK_IMAGE("disks.*.", "vm disk image", ChangeEffect.CREATION),

@@ -40,6 +40,7 @@ public record VmSpec(
   public static final String MEMORY = "memory";
   public static final String CPUS = "cpus";
   public static final String RAW = "raw";
+  public static final String RESTART_SERIAL = "restart-serial";
 
   public VmSpec {
     disks = List.copyOf(disks);
@@ -78,6 +79,10 @@ public record VmSpec(
 
   public int cpus() {
     return Integer.parseInt(value(CPUS).orElseThrow());
+  }
+
+  public int restartSerial() {
+    return Integer.parseInt(value(RESTART_SERIAL).orElseThrow());
   }
 
   public Optional<String> iso() {
@@ -140,7 +145,8 @@ public record VmSpec(
 
   /** The VM's entry as nested maps, for writing YAML. */
   public Map<String, Object> toYaml() {
-    Map<String, Object> vm = mapping("", VmKeyGroup.CREATION, VmKeyGroup.SETTINGS);
+    Map<String, Object> vm =
+        mapping("", VmKeyGroup.CREATION, VmKeyGroup.SETTINGS, VmKeyGroup.RESTART);
     vm.put("disks", devices("disks.", disks, VmKeyGroup.DISK, VmKeyGroup.DISK_IMAGE));
     vm.put("networks", devices("networks.", networks, VmKeyGroup.NETWORK));
     vm.put("storage", mapping("storage.", VmKeyGroup.STORAGE));

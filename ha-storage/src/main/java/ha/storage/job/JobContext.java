@@ -74,4 +74,9 @@ public record JobContext(
   public Optional<Replica> replica(ResourceId volume, NodeName node) {
     return Replica.of(record.attributes(), volume, node).filter(_ -> members.contains(node));
   }
+
+  public boolean isStopRequested(ResourceId resource) {
+    return record.overrides().stream()
+        .anyMatch(fact -> fact.override().equals(JobEntries.stopOf(resource)));
+  }
 }

@@ -18,14 +18,9 @@ record JobEntries(JobContext context, Job job) {
     return new OperatorOverride.TargetRole(resource, Role.STOPPED, Optional.empty());
   }
 
-  boolean isStopRequested(ResourceId resource) {
-    return context.record().overrides().stream()
-        .anyMatch(fact -> fact.override().equals(stopOf(resource)));
-  }
-
   /** An administrator's own stop is kept, so that a rollback does not lift it. */
   List<LedgerEntry> stop(ResourceId resource) {
-    return isStopRequested(resource)
+    return context.isStopRequested(resource)
         ? List.of()
         : List.of(
             new LedgerEntry.OverrideSet(

@@ -118,7 +118,7 @@ final class VmLeaderSteps {
   }
 
   boolean isStopped() throws Refusal {
-    if (!log.isStopRequested(name)) {
+    if (!context.isStopRequested(name)) {
       throw LeaderSteps.failure("another command has started " + name + " again");
     }
     // A lost node, or one that has not reported to a new leader yet, may still run the VM.
@@ -139,7 +139,7 @@ final class VmLeaderSteps {
     }
     LeaderSteps steps = new LeaderSteps(context, job);
     steps.requireNodeToTry(name);
-    if (log.isStopRequested(name) || steps.hasGivenUp()) {
+    if (context.isStopRequested(name) || steps.hasGivenUp()) {
       throw LeaderSteps.failure(
           "the VM exists, but the cluster has not started it; run: hactl explain " + name);
     }

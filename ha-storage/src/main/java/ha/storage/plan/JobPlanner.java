@@ -52,7 +52,8 @@ public final class JobPlanner {
 
   /** These jobs must not overlap with a live migration of their VM. */
   private static final Set<JobKind> LOCKING =
-      Set.of(JobKind.GROW, JobKind.CHANGE_VM, JobKind.CONVERT_VM, JobKind.REMOVE_VM);
+      Set.of(
+          JobKind.GROW, JobKind.REMOVE, JobKind.CHANGE_VM, JobKind.CONVERT_VM, JobKind.REMOVE_VM);
 
   /** After these refusals, the leader repeats an automatic request. */
   private static final List<Coded> TEMPORARY =

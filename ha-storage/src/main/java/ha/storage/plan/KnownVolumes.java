@@ -66,7 +66,7 @@ record KnownVolumes(Preflight preflight) {
   /** The volume's nodes that are still in the cluster. */
   List<NodeName> remainingNodes(ManagedVolume volume) {
     return volume.nodes().stream()
-        .filter(preflight.context().definitions().nodes()::containsKey)
+        .filter(node -> preflight.context().definitions().nodes().containsKey(node))
         .toList();
   }
 }

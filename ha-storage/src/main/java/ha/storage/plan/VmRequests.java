@@ -16,7 +16,6 @@ import ha.api.job.VolumeRequest.CreateVm;
 import ha.api.job.VolumeRequest.RemoveVm;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.Role;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.OptionNames;
 import ha.model.job.JobAction;
@@ -24,7 +23,6 @@ import ha.model.job.JobPlan;
 import ha.model.job.JobPlan.JobKind;
 import ha.model.job.JobStep;
 import ha.model.job.VmTarget;
-import ha.model.ledger.OperatorOverride;
 import ha.model.message.Fix;
 import ha.model.vm.VmPlatform;
 import ha.model.vm.VmRecord;
@@ -38,8 +36,8 @@ import ha.storage.job.VmJobs;
 import ha.storage.job.VmResource;
 import ha.storage.job.VolumeResources;
 import ha.vm.InvalidVmException;
-import ha.vm.RunningVm;
 import ha.vm.VmChange;
+import ha.vm.VmPlanner;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -123,17 +121,21 @@ record VmRequests(JobContext context, Preflight preflight, JobDraft draft) {
     }
     return Optional.of(
         new TypedVmJob(preflight, draft, name, spec, Optional.empty())
-            .plan(startsWhenCreated(name), Optional.empty()));
+            .plan(restarts(name, spec) || startsWhenCreated(name), Optional.empty()));
   }
 
   private Optional<JobPlan> change(ChangeVm request) throws Refusal, InvalidVmException {
     ResourceId name = request.name();
     VmSpec old = configured(name);
     VmSpec spec = written(name, RequestedSpecs.changed(old, request));
+    VmSpec restarting =
+        spec.with(VmSpec.RESTART_SERIAL, Integer.toString(spec.restartSerial() + 1));
+    if (request.restart() && restarts(name, restarting)) {
+      spec = written(name, restarting);
+    }
     boolean running = context.states(name).contains(State.STARTED);
-    boolean restart =
-        request.restart() && running && (!isRecorded(name, spec) || hasPendingChanges(name));
-    if (spec.equals(old) && isRecorded(name, spec) && request.deleteDisk().isEmpty() && !restart) {
+    boolean restart = restarts(name, spec);
+    if (spec.equals(old) && isRecorded(name, spec) && request.deleteDisk().isEmpty()) {
       return Optional.empty();
     }
     if (spec.hypervisor() != old.hypervisor()
@@ -154,24 +156,19 @@ record VmRequests(JobContext context, Preflight preflight, JobDraft draft) {
                 .formatted(key, name));
       }
     }
-    restart &= !job.changes().isEmpty() || hasPendingChanges(name);
     return Optional.of(job.plan(restart || startsWhenCreated(name), request.deleteDisk()));
   }
 
-  private boolean hasPendingChanges(ResourceId name) {
-    return context.record().attributes().values().stream()
-        .flatMap(values ->
-            Optional.ofNullable(values.get(RunningVm.attribute(name)))
-                .flatMap(RunningVm::parse)
-                .stream())
-        .anyMatch(guest ->
-            context.record().vm(name).filter(vm -> !guest.pending(vm).isEmpty()).isPresent());
+  /** A VM that the user is stopping stays stopped. */
+  private boolean restarts(ResourceId name, VmSpec spec) {
+    return context.states(name).contains(State.STARTED)
+        && !context.isStopRequested(name)
+        && VmPlanner.restarts(name, spec, context.record());
   }
 
   private boolean startsWhenCreated(ResourceId name) {
-    var stop = new OperatorOverride.TargetRole(name, Role.STOPPED, Optional.empty());
     return context.record().vm(name).isEmpty()
-        && context.record().overrides().stream().noneMatch(fact -> fact.override().equals(stop))
+        && !context.isStopRequested(name)
         && ConfiguredVm.named(context.definitions(), name)
             .flatMap(
                 vm -> AttributeSet.first(vm.resource().options(), OptionNames.Resource.TARGET_ROLE))
@@ -266,7 +263,8 @@ record VmRequests(JobContext context, Preflight preflight, JobDraft draft) {
       job.steps.addAll(JobPlans.remove(volume, nodes).steps());
       volumes.add(volume);
     }
-    return job.plan(JobKind.REMOVE_VM, volumes, Optional.empty());
+    return job.plan(
+        volumes.isEmpty() ? JobKind.REMOVE_VM : JobKind.REMOVE, volumes, Optional.empty());
   }
 
   /** The plan under which the refusal of an automatic request is recorded. */

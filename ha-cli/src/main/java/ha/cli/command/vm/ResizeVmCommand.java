@@ -8,9 +8,7 @@ import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.ChangeVm;
 import ha.cli.CommandFailure;
-import ha.cli.Consent;
 import ha.cli.Context;
-import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.cli.command.config.ResourceEditor;
 import ha.cli.command.support.PreviewOptions;
@@ -18,9 +16,7 @@ import ha.cli.command.support.RequestOptions;
 import ha.cli.command.volume.JobOptions;
 import ha.cli.command.volume.JobStarter;
 import ha.cli.command.volume.StorageOptions;
-import ha.cli.text.Line;
 import ha.model.ResourceId;
-import ha.model.job.JobAction;
 import ha.model.ledger.Revision;
 import ha.model.message.Fix;
 import ha.model.vm.VmSizes;
@@ -82,38 +78,9 @@ final class ResizeVmCommand implements Callable<Integer> {
     Optional<Long> bytes = Optional.ofNullable(memory).map(StorageOptions::bytes);
     VmResizeRequest request = new VmResizeRequest(name, bytes, Optional.ofNullable(cpus));
     VmResizePlan plan = session.ask(Endpoints.PLAN_VM_RESIZE, request);
-    if (plan.pending().orElse(false)) {
-      return resizeAndRestart(request.asChange(), plan.yaml());
-    }
     Revision base = session.revision(Optional.of(plan.base()));
     return new ResourceEditor(context, options, preview)
         .applyText(base, plan.yaml(), "resized resource " + name, false, () -> {});
-  }
-
-  private int resizeAndRestart(ChangeVm change, String yaml) {
-    VmJobClient jobs = new VmJobClient(context, options, preview);
-    if (preview.dryRun()) {
-      int code =
-          new ResourceEditor(context, options, preview).review(yaml, false, () -> ExitCode.OK);
-      if (!context.json() && restarts(jobs, change)) {
-        context.print(context.page().add(Line.WARNING, "The command restarts " + name + "."));
-      }
-      return code;
-    }
-    if (!options.yes() && restarts(jobs, change)) {
-      new Consent(context, false)
-          .ask(
-              List.of(
-                  "This restarts " + name + ". To resize it at its next start, use hactl vm set."),
-              "Apply?");
-    }
-    return jobs.run(change);
-  }
-
-  private static boolean restarts(VmJobClient jobs, ChangeVm change) {
-    return jobs.starter().send(change, true).job().stream()
-        .flatMap(job -> job.plan().steps().stream())
-        .anyMatch(step -> step.action() == JobAction.STOP_VM);
   }
 
   private int grow(ClusterVm vm, String size) {

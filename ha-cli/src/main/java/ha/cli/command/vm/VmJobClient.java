@@ -1,16 +1,20 @@
 package ha.cli.command.vm;
 
 import ha.api.ApiError.Kind;
+import ha.api.Endpoints;
+import ha.api.Queries;
 import ha.api.RequestError;
 import ha.api.job.VolumeRequest;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
+import ha.cli.Session;
 import ha.cli.command.support.PreviewOptions;
 import ha.cli.command.support.RequestOptions;
 import ha.cli.command.support.RequestOutcome;
 import ha.cli.command.volume.JobFollower;
 import ha.cli.command.volume.JobOptions;
 import ha.cli.command.volume.JobStarter;
+import ha.model.job.Job;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,15 +38,19 @@ record VmJobClient(Context context, RequestOptions options, PreviewOptions previ
   }
 
   int run(VolumeRequest request) {
-    return starter()
-        .send(request, false)
-        .job()
-        .map(job ->
-            options.waits()
-                ? new JobFollower(context).outcome(job, options.timeout())
-                : new RequestOutcome(
-                    true, false, "job " + job.id() + " has started", "", List.of()))
-        .orElseGet(() -> new RequestOutcome(true, true, "no changes", "", List.of()))
+    Session session = new Session(context);
+    String cursor =
+        session
+            .ask(Endpoints.PROGRESS, new Queries.OfProgress(Optional.empty(), Optional.empty()))
+            .cursor();
+    Job job = starter().send(request, false).job().orElseThrow();
+    if (!options.waits()) {
+      return new RequestOutcome(true, false, "job " + job.id() + " has started", cursor, List.of())
+          .show(context);
+    }
+    RequestOutcome end = new JobFollower(context).outcome(job, options.timeout());
+    return new RequestOutcome(
+            end.ok(), end.settled(), end.text(), cursor, session.status().errors())
         .show(context);
   }
 }

@@ -199,7 +199,7 @@ final class JobView {
                   : ", but some changes are pending: " + String.join("; ", job.result().pending()));
       case CONVERT_VM -> name + " is now in the section 'vms' of the configuration";
       case ADOPT_VM -> name + " is now managed by the cluster";
-      case REMOVE_VM -> name + (volumes.isEmpty() ? " was removed" : " and its data were deleted");
+      case REMOVE_VM -> name + " was removed";
       case CREATE_VM -> created(job.plan().vm().orElseThrow());
       case SETUP_SSH ->
           "root can log in between "

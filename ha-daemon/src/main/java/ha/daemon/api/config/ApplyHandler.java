@@ -71,22 +71,23 @@ public final class ApplyHandler {
     if (s.format() < Build.NEW_KEY_NAMES) {
       findings.addAll(YamlReader.errorsBeforeUpgrade(request.file(), request.yaml()));
     }
-    VmEdits vms = VmEdits.NONE;
     if (read.definitions().isPresent()) {
       Definitions next = read.definitions().get();
       requireHarmless(s, next);
-      vms = VmEdits.of(request, next, s);
       s.definitions().ifPresent(now -> findings.addAll(LinkChanges.needingRestart(now, next)));
     }
+    VmEdits vms =
+        read.definitions().isEmpty()
+            ? VmEdits.NONE
+            : VmEdits.of(request, read.definitions().get(), s);
     List<Finding> undone = reverted(request, s);
     findings.addAll(undone);
     String before = s.record().revision().map(Revision::yaml).orElse("");
     String diff = ConfigDiff.of(before, request.yaml(), Revision.label(base), request.file());
     PlanSummary plan =
         read.definitions()
-            .map(d -> planned(d, s, decider))
+            .map(d -> vms.addedTo(planned(d, s, decider), d, s))
             .orElse(PlanSummary.EMPTY)
-            .with(vms.risks())
             .with(undone.stream().map(Finding::message).toList());
     List<Finding> omitted = new ArrayList<>();
     if (s.definitions().isPresent() && read.definitions().isPresent()) {
@@ -109,13 +110,17 @@ public final class ApplyHandler {
             vms.previews(),
             vms.omitted());
     if (request.dryRun() && answer.valid()) {
-      return asking(answer, read.definitions().orElseThrow(), omitted, s, decider);
+      return asking(answer, read.definitions().orElseThrow(), omitted, vms, s, decider);
     }
     if (!answer.valid() || diff.isEmpty()) {
       return Considered.answered(answer);
     }
-    List<LedgerEntry> entries =
-        entries(request.yaml(), read.definitions().orElseThrow(), author, request.reason(), s);
+    return commit(request, read.definitions().orElseThrow(), answer, author, s);
+  }
+
+  private Considered commit(
+      ApplyRequest request, Definitions next, ApplyAnswer answer, String author, ApiView s) {
+    List<LedgerEntry> entries = entries(request.yaml(), next, author, request.reason(), s);
     return new Considered.ToRecord(
         entries, true, (cursor, record) -> recorded(answer, request.yaml(), cursor, record));
   }
@@ -203,7 +208,12 @@ public final class ApplyHandler {
 
   /** What nodes lack is a risk while it is new, and else only said again. */
   private static Considered asking(
-      ApplyAnswer answer, Definitions next, List<Finding> omitted, ApiView s, Decider decider) {
+      ApplyAnswer answer,
+      Definitions next,
+      List<Finding> omitted,
+      VmEdits vms,
+      ApiView s,
+      Decider decider) {
     List<String> warnings =
         answer.diff().isEmpty()
             ? List.of()
@@ -217,7 +227,9 @@ public final class ApplyHandler {
         needs,
         answers -> {
           MissingPrerequisites unmet = new MissingPrerequisites(next, needs, answers);
-          PlanSummary plan = unmet.replanned(answer.plan(), s, decider, d -> planned(next, s, d));
+          PlanSummary plan =
+              unmet.replanned(
+                  answer.plan(), s, decider, d -> vms.addedTo(planned(next, s, d), next, s));
           List<String> failures = omitted.stream().map(Finding::message).toList();
           return answer.with(
               unmet.findings(already, s),

@@ -3,6 +3,7 @@ package ha.daemon.api.config;
 import ha.agents.guest.ConfiguredVm;
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
+import ha.api.PlanSummary;
 import ha.api.Refusal;
 import ha.api.VmErrors;
 import ha.daemon.api.view.ApiView;
@@ -15,10 +16,12 @@ import ha.vm.InvalidVmException;
 import ha.vm.TypedVms;
 import ha.vm.VmChange;
 import ha.vm.VmPlanner;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -75,6 +78,31 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, L
       throw new Refusal(VmErrors.omitted(omitted));
     }
     return new VmEdits(previews, omitted, risks);
+  }
+
+  /** Adds what the scheduler's plan cannot know, because jobs will do it. */
+  PlanSummary addedTo(PlanSummary plan, Definitions next, ApiView view) {
+    List<PlanSummary.Step> steps = new ArrayList<>(plan.steps());
+    List<PlanSummary.Downtime> downtime = new ArrayList<>(plan.downtime());
+    next.vms()
+        .forEach((name, spec) ->
+            view.reports()
+                .forEach((node, report) -> {
+                  if (previews.stream().anyMatch(vm -> vm.name().equals(name))
+                      && VmPlanner.restarts(name, spec, view.record())
+                      && ResourceChanges.mayRun(name, report)) {
+                    steps.add(
+                        new PlanSummary.Step(
+                            "restart",
+                            name.value(),
+                            Optional.of(node),
+                            Optional.of(node),
+                            "its '" + VmSpec.RESTART_SERIAL + "' has increased"));
+                    downtime.add(new PlanSummary.Downtime(name, Duration.ZERO));
+                  }
+                }));
+    return new PlanSummary(steps, downtime, plan.risks(), plan.failures(), plan.warnings())
+        .with(risks);
   }
 
   private static List<VmChange> changes(

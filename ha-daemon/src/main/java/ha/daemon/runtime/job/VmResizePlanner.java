@@ -76,7 +76,7 @@ record VmResizePlanner(Function<ApiCall, CompletableFuture<ApiReply>> api, Strin
             : ask(Endpoints.START_JOB, Json.text(new JobRequest(request.asChange(), true, "")))
                 .yaml()
                 .orElseThrow();
-    return new VmResizePlan(current.number(), yaml, bytes, cpus, Optional.of(true));
+    return new VmResizePlan(current.number(), yaml, bytes, cpus);
   }
 
   private static VmDefinition inlineDefinition(ConfiguredVm vm) throws Refusal {
