@@ -269,10 +269,8 @@ public final class StepRunner {
           .ifPresent(resync -> progress(resync.percentInSync()));
       if (stall.isStalled(state, MonoClock.SYSTEM.now())) {
         throw new IOException(
-            "the resynchronization has not advanced for "
-                + ResyncStall.LIMIT.toMinutes()
-                + " minutes; a disk may have failed or have unreadable blocks, so check the kernel"
-                + " logs of both nodes and see docs/DISK-FAILURES.md"
+            "the resynchronization has stopped; a disk may have failed or have unreadable blocks,"
+                + " so check the kernel logs of both nodes and see docs/DISK-FAILURES.md"
                 + plan.replaced()
                     .map(old -> "; the old replica " + old.path() + " was not deleted")
                     .orElse(""));
@@ -323,17 +321,14 @@ public final class StepRunner {
     }
   }
 
-  /** The old disk has probably failed, so an error does not make the job fail. */
+  /**
+   * This includes the leftovers of earlier attempts and of a failed growth. The old disk has
+   * probably failed, so an error does not make the job fail.
+   */
   private void deleteReplaced() throws InterruptedException {
-    ManagedVolume.Backing old = plan.replaced().orElseThrow();
     try {
       for (Lvm.LvmRow row : lvm.logicalVolumes()) {
-        // The plan names only the old replica of disk 0. The others are in the same volume group.
-        boolean replaced =
-            step.disk().orElse(0) == 0
-                ? row.name().equals(Lvm.name(old))
-                : row.text("vg_name").equals(old.volumeGroup());
-        if (replaced && row.isOf(volume) && !row.name().equals(Lvm.name(replica))) {
+        if (row.isOf(volume) && !row.name().equals(Lvm.name(replica))) {
           lvm.remove(row);
         }
       }
