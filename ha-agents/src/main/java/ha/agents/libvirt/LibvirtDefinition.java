@@ -103,9 +103,7 @@ public final class LibvirtDefinition implements VmDefinition {
         .forEach(name ->
             found.add(
                 StartObstacle.missing(name, "the libvirt network " + name + " is not active")));
-    if (xml.root().attribute("type").equals(Optional.of("kvm"))
-        && host.software().contains("<guest>")
-        && !host.software().contains("<domain type='kvm'")) {
+    if (xml.root().attribute("type").equals(Optional.of("kvm")) && host.lacksKvm()) {
       found.add(
           StartObstacle.rejected(
               "KVM is not available; enable virtualization in the firmware, and check that /dev/kvm"

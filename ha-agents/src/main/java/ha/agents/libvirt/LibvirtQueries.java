@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.xml.stream.XMLStreamException;
 
 /** Queries a libvirt daemon for a host check. */
 public record LibvirtQueries(HostQueries queries, String uri) {
@@ -26,7 +27,18 @@ public record LibvirtQueries(HostQueries queries, String uri) {
         domains,
         names(optional("net-list", "--name")),
         hostUuid(capabilities),
+        lacksKvm(capabilities),
         capabilities.substring(Math.max(0, capabilities.indexOf("<guest>"))));
+  }
+
+  private static boolean lacksKvm(String capabilities) {
+    try {
+      List<String> types =
+          LibvirtXml.parse(capabilities).attributes("capabilities/guest/arch/domain", "type");
+      return !types.isEmpty() && !types.contains("kvm");
+    } catch (XMLStreamException e) {
+      return false;
+    }
   }
 
   static Optional<String> hostUuid(String capabilities) {

@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param domains the names of the running VMs
  * @param networks libvirt's active networks
  * @param uuid libvirt's host UUID
+ * @param lacksKvm true if libvirt lists its guest types, and KVM is not among them
  * @param software the guest types in libvirt's capabilities, which change with an upgrade of QEMU
  */
 public record HypervisorState(
@@ -18,4 +19,5 @@ public record HypervisorState(
     List<String> domains,
     List<String> networks,
     Optional<String> uuid,
+    boolean lacksKvm,
     String software) {}

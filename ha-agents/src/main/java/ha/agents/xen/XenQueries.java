@@ -22,6 +22,7 @@ public record XenQueries(HostQueries queries) {
         domains.stream().map(Domain::name).toList(),
         List.of(),
         Optional.empty(),
+        false,
         "");
   }
 

@@ -40,7 +40,10 @@ final class SpareHost implements CheckedHost {
             Duration.ZERO);
       }
     } else if (words.contains("capabilities")) {
-      output = "<guest><arch name='x86_64'><domain type='" + accelerator + "'/></arch></guest>";
+      output =
+          "<capabilities><guest><arch name='x86_64'><domain type='"
+              + accelerator
+              + "'/></arch></guest></capabilities>";
     } else if (words.contains("info")) {
       output =
           """
