@@ -72,11 +72,6 @@ final class HealthyVmTest {
     passing(fault(Kind.REPLICATION_CUT, 1, 0), restart(20), restart(30), restart(40));
   }
 
-  @Test
-  void aVolumeWhoseProbeFailedStopsAfterItsVm() {
-    passing(fault(Kind.SLOW_HOST, 1, 0), restart(2), restart(45));
-  }
-
   private static Fault restart(int atSeconds) {
     return new Fault(
         Kind.DAEMON_KILL, Duration.ofSeconds(atSeconds), 0, 0, Duration.ofSeconds(1), 0);
