@@ -1,6 +1,7 @@
 package ha.simulation;
 
 import ha.daemon.controller.state.LeaderView;
+import ha.membership.agreement.Build;
 import ha.model.ledger.Position;
 import ha.model.plan.Plan;
 import ha.simulation.cluster.Blueprint;
@@ -109,6 +110,7 @@ final class Simulation {
             });
     if (kind == RunKind.VMS) {
       world.speedUpJobs();
+      world.installFormat(seed % 4 == 2 ? Build.TYPED_VMS - 1 : Build.NEWEST);
     }
     this.verdict = made[0].verdict();
     this.pacer = new Pacer(world.timeline(), verdict);
@@ -212,9 +214,21 @@ final class Simulation {
     }
     if (kind == RunKind.VMS) {
       HealthyVmRule.install(world, verdict);
+      upgrade();
     } else if (!pacer.isStopped() && dice.chance(0.25)) {
       steps.loseServer();
       recover();
+    }
+  }
+
+  /** VMs that were created before an upgrade have their definition as text. */
+  private void upgrade() {
+    if (world.format() < Build.NEWEST) {
+      world.installFormat(Build.NEWEST);
+      for (Machine machine : world.machines()) {
+        machine.killDaemon(Duration.ofMillis(300));
+        pacer.require(LIVENESS, "the upgrade", steady(health::whyNotWell));
+      }
     }
   }
 
@@ -315,7 +329,7 @@ final class Simulation {
     if (world.counters().of("applied stickiness") == acknowledged) {
       verdict.report("LIVENESS", "a change of the configuration is not acknowledged");
     }
-    pacer.advance(Duration.ofSeconds(kind == RunKind.VMS ? 5 : 25));
+    pacer.advance(Duration.ofSeconds(25));
     if (world.fences() != fences) {
       verdict.report("S8", "a node of a healthy cluster is fenced");
     }

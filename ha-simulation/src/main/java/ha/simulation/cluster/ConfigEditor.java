@@ -61,8 +61,7 @@ public final class ConfigEditor {
 
   private String editVms(String yaml) {
     String line = dice.pick(List.of("", "<!-- edit " + edits + " -->"));
-    return yaml.replaceAll("(?m)^( +)<devices>", "$1" + line + "\n$0")
-        .replaceAll("(?m)^( +memory: ).*", "$1" + dice.between(1, 3) + "G");
+    return yaml.replaceAll("(?m)^( +)<devices>", "$1" + line + "\n$0");
   }
 
   private static List<String> jobs(String yaml) {

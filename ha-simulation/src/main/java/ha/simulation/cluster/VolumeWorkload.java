@@ -93,6 +93,11 @@ public enum VolumeWorkload {
                   Optional.of(new VolumeFileSystem(VolumeFileSystem.Type.EXT4, "/srv/data")),
                   Optional.empty());
         };
+    return submission(request, pair);
+  }
+
+  /** The request with the inventories of two KVM hosts. */
+  public static JobMessages.JobSubmission submission(VolumeRequest request, List<NodeName> pair) {
     return new JobMessages.JobSubmission(
         new JobMessages.JobRequest(request, false, ""),
         List.of(host(pair.getFirst(), "10.0.1.1"), host(pair.getLast(), "10.0.1.2")),

@@ -4,14 +4,18 @@ import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.api.PlanSummary;
+import ha.api.job.VolumeRequest;
+import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.simulation.cluster.ConfigEditor.Change;
+import ha.simulation.cluster.VolumeWorkload;
 import ha.simulation.world.Machine;
 import ha.simulation.world.SimulatedDaemon;
 import ha.simulation.world.World;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The administrator of a run with several VMs, who never accepts an interruption for a move. */
@@ -41,7 +45,7 @@ record VmAdministrator(World world, Operators operators) {
       case STOP_RESOURCE -> operators.setRole(at, vm, Role.STOPPED);
       case START_RESOURCE -> operators.setRole(at, vm, Role.STARTED);
       case RESTART_RESOURCE -> operators.order(at, new Order.RestartOrder(vm, ""));
-      case EDIT_VM -> operators.apply(at, Change.VM, about);
+      case EDIT_VM -> edit(at, vm, fault);
       case HOST_REBOOT ->
           about
               .daemon()
@@ -58,6 +62,27 @@ record VmAdministrator(World world, Operators operators) {
 
   private List<ResourceId> vms() {
     return world.volumes().stream().map(volume -> new ResourceId(volume.user())).toList();
+  }
+
+  /** {@code hactl vm set} for a typed VM, and otherwise {@code hactl config edit}. */
+  private void edit(Machine at, ResourceId vm, Fault fault) {
+    if (at.daemon().filter(daemon -> daemon.definitions().vms().containsKey(vm)).isEmpty()) {
+      operators.apply(at, Change.VM, at);
+      return;
+    }
+    List<NodeName> pair =
+        world.volumes().getFirst().servers().stream()
+            .map(server -> server.machine().name())
+            .toList();
+    Map<String, String> change =
+        fault.a() % 2 == 0
+            ? Map.of("memory", (2 + fault.chosen(3, 0)) + "G")
+            : Map.of("networks.net" + fault.chosen(3, 0) + ".bridge", "br0");
+    operators.call(
+        at,
+        Endpoints.SUBMIT_JOB,
+        VolumeWorkload.submission(VolumeRequest.ChangeVm.of(vm, change, List.of()), pair),
+        reply -> world.counters().count("vm set " + reply.status()));
   }
 
   private void orderIfLive(Machine at, Order order) {

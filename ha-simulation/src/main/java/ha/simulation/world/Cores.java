@@ -32,7 +32,7 @@ final class Cores {
     AgreementConfig config =
         new AgreementConfig(
             machine.name(),
-            Build.of("simulated"),
+            Build.of("simulated").heldAt(world.format()),
             definitions.cluster(),
             electorate(world, machine, definitions),
             text -> library.definitions(text).map(d -> electorate(world, machine, d)),

@@ -1,6 +1,7 @@
 package ha.simulation.world;
 
 import ha.daemon.controller.plan.Decider;
+import ha.membership.agreement.Build;
 import ha.membership.agreement.Unsafe;
 import ha.model.NodeName;
 import ha.model.definition.ClusterSettings;
@@ -46,6 +47,7 @@ public final class World {
   private GuestObserver guests = new GuestObserver() {};
   private long numbers;
   private int jobSpeed = 1;
+  private int format = Build.NEWEST;
 
   /**
    * What a world is made with.
@@ -105,6 +107,15 @@ public final class World {
   /** Shortens the steps of jobs, for a run in which they are only the setup. */
   public void speedUpJobs() {
     jobSpeed = 20;
+  }
+
+  /** Sets the newest format of the daemons that start from now on. */
+  public void installFormat(int newest) {
+    format = newest;
+  }
+
+  public int format() {
+    return format;
   }
 
   int jobSpeed() {
