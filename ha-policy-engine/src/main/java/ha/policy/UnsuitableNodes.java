@@ -2,14 +2,12 @@ package ha.policy;
 
 import ha.model.NodeName;
 import ha.model.Score;
-import ha.model.definition.AgentTrait;
 import ha.model.ledger.OperatorOverride;
 import ha.model.plan.Decision;
 import ha.model.plan.NodeVerdict;
 import ha.model.plan.Plan;
 import ha.model.plan.Reason;
 import ha.model.snapshot.CannotRun;
-import ha.model.snapshot.NodeState;
 import ha.model.snapshot.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +37,6 @@ final class UnsuitableNodes {
     Plan plain = planner.apply(List.of());
     List<CannotRun> bans = new ArrayList<>();
     snapshot.nodes().forEach((node, state) -> bans.addAll(CannotRun.in(node, state.attributes())));
-    bans.removeIf(ban -> isActiveVm(ban, snapshot, plain));
     for (int attempt = 0; attempt < MAX_ATTEMPTS && !bans.isEmpty(); attempt++) {
       Plan avoiding = planner.apply(bans);
       Set<String> stranded = stranded(plain, avoiding);
@@ -52,21 +49,6 @@ final class UnsuitableNodes {
       }
     }
     return plain;
-  }
-
-  /** A report is about the next start, and is no reason to move a VM that runs. */
-  private static boolean isActiveVm(CannotRun ban, Snapshot snapshot, Plan plain) {
-    NodeState node = snapshot.nodes().get(ban.node());
-    return node != null
-        && node.history().stream()
-            .anyMatch(op ->
-                op.resource().base().equals(ban.resource())
-                    && op.agent().has(AgentTrait.VIRTUAL_MACHINE))
-        && plain.decisions().stream()
-            .anyMatch(d ->
-                d.base().value().equals(ban.resource())
-                    && d.activeOn().contains(ban.node())
-                    && d.kind() != Decision.Kind.RECOVER);
   }
 
   /** Resources that get fewer instances because of the bans. */

@@ -61,7 +61,7 @@ final class Prerequisites {
   /** The agent and parameters of each resource on this node, from its latest probe. */
   private final Map<ResourceId, Need> needs = new TreeMap<>();
 
-  /** A report about a running VM would make an older leader move it. */
+  /** These are not checked, because only a spare node takes a failover. */
   private final Set<ResourceId> runningVms = new TreeSet<>();
 
   private final AtomicBoolean measurementQueued = new AtomicBoolean();
