@@ -9,7 +9,9 @@ import ha.agents.vm.TypedGuest;
 import ha.agents.vm.VmParameters;
 import ha.model.Durations;
 import ha.model.MonoTime;
+import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.DiskOverlay;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,11 +70,29 @@ final class ExternalChanges {
 
   /** Present if a start from this definition would discard writes. */
   Optional<String> startProblem(AgentCall call, ManagedDomain domain, DomainXml definition) {
-    return DiskOverlay.of(cluster.record(), call.resource()).stream()
-        .filter(overlay -> domain.uuid().equals(Optional.of(overlay.uuid())))
-        .filter(overlay -> !DomainHardware.of(definition).writesTo(overlay.overlay()))
-        .findFirst()
-        .map(DiskOverlay::text);
+    ClusterRecord record = cluster.record();
+    for (ResourceId resource : DiskOverlay.resources(record)) {
+      List<DiskOverlay> overlays =
+          DiskOverlay.of(record, resource).stream()
+              .filter(overlay -> domain.uuid().equals(Optional.of(overlay.uuid())))
+              .filter(overlay -> !DomainHardware.of(definition).writesTo(overlay.overlay()))
+              .toList();
+      if (overlays.isEmpty()) {
+        continue;
+      }
+      if (!resource.value().equals(call.resource().base())) {
+        // The resource was renamed. The status and the commands need the current name.
+        NodeName node = overlays.getFirst().node();
+        Optional<String> value =
+            Optional.of(
+                DiskOverlay.encode(
+                    overlays.stream().filter(one -> one.node().equals(node)).toList()));
+        call.attributes().order(node, DiskOverlay.attribute(call.resource()), value, true);
+        call.attributes().order(node, DiskOverlay.attribute(resource), Optional.empty(), true);
+      }
+      return Optional.of(overlays.getFirst().text());
+    }
+    return Optional.empty();
   }
 
   /** Checks an active domain, and returns warnings. Overlays are reported separately. */

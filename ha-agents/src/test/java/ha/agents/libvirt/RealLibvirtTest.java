@@ -7,6 +7,7 @@ import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.NotRunning;
 import ha.agents.AgentResult.Ok;
+import ha.agents.Calls;
 import ha.agents.Observer;
 import ha.agents.Operation;
 import ha.agents.Watch;
@@ -24,6 +25,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -247,6 +249,13 @@ final class RealLibvirtTest extends TwoLibvirtHosts {
     alice.host.virsh(snapshot + data + ".2");
     assertThat(alice.run(Operation.STOP)).isEqualTo(AgentResult.OK);
     assertFailed(alice.run(Operation.START), data + ".2");
+
+    Map<String, String> parameters = new TreeMap<>(alice.calls.of(Operation.START).parameters());
+    parameters.put("name", "web");
+    Calls renamed =
+        new Calls("libvirt", "www").with(parameters).reportingTo(cluster.lastingAttributes());
+    assertFailed(alice.agent.perform(renamed.of(Operation.START)), data + ".2");
+    assertThat(DiskOverlay.resources(cluster.state)).containsExactly(new ResourceId("www"));
   }
 
   @Test

@@ -15,9 +15,11 @@ import java.util.List;
  * @param overlay the file or device that has the newest writes
  */
 public record DiskOverlay(NodeName node, String uuid, String disk, String overlay) {
+  private static final String PREFIX = "#overlays/";
+
   /** The name of the attribute, without the prefix of {@link LastingAttributes}. */
   public static String attribute(ResourceId vm) {
-    return "#overlays/" + vm.base();
+    return PREFIX + vm.base();
   }
 
   /** The overlays that any node has reported for the VM. */
@@ -33,6 +35,17 @@ public record DiskOverlay(NodeName node, String uuid, String disk, String overla
           }
         });
     return all;
+  }
+
+  /** The resources that have overlays, including removed and renamed ones. */
+  public static List<ResourceId> resources(ClusterRecord record) {
+    String prefix = LastingAttributes.named(PREFIX);
+    return record.attributes().values().stream()
+        .flatMap(attributes -> attributes.keySet().stream())
+        .filter(name -> name.startsWith(prefix))
+        .map(name -> new ResourceId(name.substring(prefix.length())))
+        .distinct()
+        .toList();
   }
 
   /** The value of the attribute. */
