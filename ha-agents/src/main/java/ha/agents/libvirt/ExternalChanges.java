@@ -191,7 +191,7 @@ final class ExternalChanges {
     AtomicReference<Optional<FileTime>> last = new AtomicReference<>(modified(domain));
     return () -> {
       Optional<FileTime> now = modified(domain);
-      return !last.getAndSet(now).equals(now);
+      return !last.getAndSet(now).equals(now) && now.isPresent();
     };
   }
 

@@ -6,9 +6,9 @@ import static ha.daemon.controller.Samples.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.daemon.controller.event.CoreEvent;
-import ha.model.NodeName;
 import ha.model.event.GuestEvents.GuestPoweredOff;
 import ha.model.event.GuestEvents.VmMovedExternally;
+import ha.model.event.ResourceEvents;
 import ha.model.message.Described;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
@@ -41,17 +41,16 @@ final class GuestExitsTest {
   }
 
   private void vanish(String reason) {
-    NodeName node = cluster.on(ALICE).contains(WEB) ? ALICE : BOB;
-    cluster.on(node).remove(WEB);
+    cluster.on(ALICE).remove(WEB);
     OperationRecord monitor =
-        cluster.node(node).report().history().stream()
+        cluster.node(ALICE).report().history().stream()
             .filter(result -> result.resource().equals(WEB) && result.key().recurs())
             .findFirst()
             .orElseThrow();
     var gone =
         new OperationRecord.Answer(
             OperationRecord.Status.DONE, OcfExitCode.NOT_RUNNING, OcfExitCode.OK, reason);
-    cluster.step(node, new CoreEvent.OperationEnded(Optional.empty(), monitor.answered(gone)));
+    cluster.step(ALICE, new CoreEvent.OperationEnded(Optional.empty(), monitor.answered(gone)));
   }
 
   private List<String> actions() {
@@ -95,10 +94,11 @@ final class GuestExitsTest {
   }
 
   @Test
-  void aCrashIsStillAFailure() {
+  void aCrashIsOneFailureEvenIfTheMonitorRepeatsIt() {
+    vanish("");
     vanish("");
     assertThat(actions()).containsSubsequence("stop web on alice", "start web on alice");
-    assertThat(cluster.record().failures()).hasSize(1);
+    assertThat(events(ResourceEvents.OperationFailed.class)).isOne();
   }
 
   @Test

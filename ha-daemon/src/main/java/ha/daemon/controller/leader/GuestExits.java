@@ -101,7 +101,14 @@ final class GuestExits {
     HeldExit exit = held.get(vm);
     if (exit != null && exit.node().equals(node)) {
       if (isExit(result)) {
-        exit.results().add(ended);
+        // The monitor repeats its result, but one crash must count as one failure.
+        OperationEnded earlier = exit.results().getLast();
+        if (ended.operationId().isEmpty() && earlier.result().key().equals(result.key())) {
+          exit.results().removeLast();
+          exit.results().add(new OperationEnded(ended.version(), earlier.operationId(), result));
+        } else {
+          exit.results().add(ended);
+        }
         return false;
       }
       release(exit, view, step);
