@@ -295,24 +295,26 @@ final class CreateVmTest {
     leader.report(leader.job().stepId(), node, new StepOutcome.StepDone(JobResult.NONE));
   }
 
+  private VolumeRequest request() {
+    return new VolumeRequest.CreateVm(
+        new ResourceId(name),
+        memory,
+        2,
+        image,
+        iso,
+        volume,
+        diskBytes,
+        StorageTarget.DEFAULT,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        cloudInit,
+        start,
+        start,
+        new TreeMap<>());
+  }
+
   private JobAnswer submit(boolean dryRun) throws Refusal {
-    var request =
-        new VolumeRequest.CreateVm(
-            new ResourceId(name),
-            memory,
-            2,
-            image,
-            iso,
-            volume,
-            diskBytes,
-            StorageTarget.DEFAULT,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            cloudInit,
-            start,
-            start,
-            new TreeMap<>());
     var alice =
         new HypervisorFacts(
             List.of("mail"),
@@ -330,7 +332,7 @@ final class CreateVmTest {
             8 * GIB,
             0);
     return leader.submit(
-        request,
+        request(),
         dryRun,
         List.of(
             host(

@@ -104,7 +104,9 @@ final class ExtremeJson {
     }
     if (raw.isSealed()) {
       Class<?> variant = any(List.of(raw.getPermittedSubclasses()));
-      return object(variant, new StringJoiner(",").add(typeProperty(variant)));
+      return variant.isSealed()
+          ? value(variant, field)
+          : object(variant, new StringJoiner(",").add(typeProperty(variant)));
     }
     return scalar(raw, field).orElseGet(() -> object(raw, new StringJoiner(",")));
   }
