@@ -302,6 +302,68 @@ final class RealDrbdTest extends EmulatedPair {
   }
 
   @Test
+  @Order(12)
+  void addsADiskWhileTheFirstOneCanFailOver() throws Exception {
+    diskJobs().add(WEB, 1, 4 * MIB);
+    runUntil(JobAction.JOIN_DISKS);
+    hosts.values().forEach(host -> host.must("dmesg -C; drbdsetup new-minor web 102 1"));
+    assertThat(agent(BOB, WEB, Operation.DEMOTE, false)).isEqualTo(AgentResult.OK);
+    assertThat(agent(ALICE, WEB, Operation.PROMOTE, false)).isEqualTo(AgentResult.OK);
+    assertDone();
+
+    assertThat(monitors).isNotEmpty().allMatch(result -> result.reason().isEmpty());
+    assertThat(host(ALICE).must("dmesg; drbdadm --dry-run adjust web"))
+        .doesNotContain("susp(", "Inconsistent", "drbdsetup-84");
+    assertThat(leader.record.volumes()).hasSize(2);
+    host(ALICE).must("echo second | dd of=/dev/drbd102 bs=4k conv=sync,fsync");
+
+    diskJobs().grow(WEB, 1, 10 * MIB);
+    assertDone();
+    assertThat(host(BOB).must("cat /sys/block/drbd10[02]/size | xargs")).isEqualTo("65456 24496");
+  }
+
+  @Test
+  @Order(13)
+  void oneFailedDiskMakesTheReplicaUnfitUntilItIsRebuilt() throws Exception {
+    host(BOB).must("drbdadm detach web/1");
+    assertThat(agent(BOB, WEB, Operation.PROMOTE, false).reason())
+        .contains("0:UpToDate,1:Diskless");
+
+    // The agent attaches the last copy again, although disk 0 is not ahead of its peer.
+    host(ALICE).must("drbdsetup detach 102 --force");
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() ->
+            agent(ALICE, WEB, Operation.MONITOR, false)
+                .reason()
+                .equals("replica of peer is UpToDate+Diskless"));
+
+    submit(new VolumeRequest.ReplaceDisk(WEB, BOB, disk("/dev/vdc")));
+    assertDone();
+    assertThat(host(BOB).must("lvm lvs --noheadings -o lv_path | xargs"))
+        .isEqualTo("/dev/ha/web /dev/ha/web_disk1 /dev/ha2/data");
+    assertThat(host(BOB).must("dd if=/dev/ha/web_disk1 bs=4k count=1 iflag=direct status=none"))
+        .startsWith("second");
+  }
+
+  @Test
+  @Order(14)
+  void deletesADiskOnlyIfItIsClosed() throws Exception {
+    String pid = host(ALICE).must("exec 3>/dev/drbd102; sleep 600 >&3 2>&3 & echo $!");
+    diskJobs().delete(WEB, 1);
+    assertThat(StepRunner.run(host(ALICE), ALICE, leader.job(), _ -> {}))
+        .asString()
+        .contains("held open");
+    host(ALICE).must("kill " + pid + "; dmesg -C");
+    assertDone();
+
+    assertThat(host(ALICE).must("dmesg")).doesNotContain("drbd100");
+    assertThat(host(BOB).must("lvm lvs; cat /proc/drbd /etc/drbd.d/* /etc/udev/rules.d/*"))
+        .doesNotContain("disk1", "102: ");
+    assertRecordOn(ALICE);
+  }
+
+  @Test
   @Order(15)
   void removesOnlyItsOwnLogicalVolumes() throws Exception {
     host(ALICE).must("lvm lvcreate -y -n foreign -L 4m ha");

@@ -25,6 +25,7 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
   static final String FENCING = "resource-and-stonith";
   private static final String CHECKSUM =
       "  # The cluster updates the lines above unless you edit them. Checksum: ";
+  private static final String HOST_SECTION = "\n  on ";
   private static final Pattern SETTINGS_SECTION = Pattern.compile("\\b(net|disk|options)\\s*\\{");
 
   /** Otherwise DRBD 9 promotes a replica when any program opens it. */
@@ -106,7 +107,7 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
    * The file {@code old} with this volume's disks and addresses. Empty if its layout was edited.
    */
   Optional<String> withCurrentDisks(String old) {
-    int start = old.indexOf("\n  on ");
+    int start = old.indexOf(HOST_SECTION);
     return start < 0 ? Optional.empty() : Optional.of(old.substring(0, start + 1) + hosts());
   }
 
