@@ -3,6 +3,8 @@ package ha.policy.facts;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
+import ha.model.definition.AgentTrait;
+import ha.model.history.OperationOutcome;
 import ha.model.plan.FencingProblems.FencingNotConfigured;
 import ha.model.plan.Reason;
 import ha.model.plan.ResourceProblems.MultipleActive;
@@ -41,6 +43,7 @@ public final class HistoryReader {
 
   private final DecisionFacts facts;
   private final Instances instances;
+  private final List<Runnable> readLast = new ArrayList<>();
 
   private HistoryReader(DecisionFacts facts) {
     this.facts = facts;
@@ -78,6 +81,7 @@ public final class HistoryReader {
         NodeStandings.forgetFormerLife(facts, node);
       }
     }
+    reader.readLast.forEach(Runnable::run);
     leaveAlone(facts);
   }
 
@@ -116,8 +120,24 @@ public final class HistoryReader {
     for (Map.Entry<ResourceId, List<OperationRecord>> entry : byResource.entrySet()) {
       List<OperationRecord> operations = entry.getValue();
       operations.sort(HistoryReader::byAge);
-      resource(node, entry.getKey(), operations);
+      if (isDoubtfulReplica(operations) && !isPacemakers(node.attributes)) {
+        readLast.add(() -> resource(node, entry.getKey(), operations));
+      } else {
+        resource(node, entry.getKey(), operations);
+      }
     }
+  }
+
+  /**
+   * Whether only a failed probe suggests a DRBD replica. It must not take the clone instance of a
+   * real replica, which would then be stopped as a surplus instance, together with its VM.
+   */
+  private static boolean isDoubtfulReplica(List<OperationRecord> operations) {
+    OperationRecord first = operations.getFirst();
+    return first.key().probes()
+        && OperationOutcome.of(first) == OperationOutcome.FAILED
+        && first.agent().has(AgentTrait.DRBD)
+        && operations.stream().noneMatch(op -> op.operation().equals("start"));
   }
 
   private static @Nullable String positionByPacemaker(Map<String, String> attributes) {
