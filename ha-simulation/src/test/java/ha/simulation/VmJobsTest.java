@@ -21,6 +21,7 @@ import ha.simulation.VolumeJobsTest.Trouble;
 import ha.simulation.world.Machine;
 import ha.storage.job.VmJobs;
 import ha.vm.VmPlanner;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,7 +76,7 @@ final class VmJobsTest {
       Job started =
           VolumeJobsTest.startAndStrike(cluster, request(task, cluster), position, trouble, victim);
       steps = started.plan().steps().size();
-      Job job = VolumeJobsTest.awaitEnd(cluster);
+      Job job = ended(cluster);
       ClusterRecord after = cluster.record();
       String where =
           "step "
@@ -105,7 +106,31 @@ final class VmJobsTest {
             .hasSize(disks);
         assertThat(VmPlanner.unapplied(cluster.leader().definitions(), after)).as(where).isEmpty();
       }
+      if (task == VmTask.CREATE && after.vm(VM).isEmpty()) {
+        retryCreation(cluster);
+      }
+      cluster.awaitHealth();
     }
+  }
+
+  /** The steps that the status recommends. */
+  private static void retryCreation(ScriptedCluster cluster) {
+    cluster.pacer.advance(Duration.ofMinutes(2));
+    if (cluster.record().volume(VOLUME).isPresent()) {
+      VolumeJobsTest.start(cluster, new VolumeRequest.RemoveVolume(VOLUME));
+      assertThat(ended(cluster).state()).isEqualTo(JobState.DONE);
+    }
+    VolumeJobsTest.start(cluster, new ApplyVm(VM, Optional.empty(), false));
+    assertThat(ended(cluster).state()).isEqualTo(JobState.DONE);
+  }
+
+  private static Job ended(ScriptedCluster cluster) {
+    cluster.await(
+        "the end of the job",
+        () ->
+            cluster.health.leader().isPresent()
+                && !cluster.record().jobs().getLast().state().isActive());
+    return cluster.record().jobs().getLast();
   }
 
   @Test
