@@ -12,6 +12,7 @@ import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.vm.VmRenderer;
+import ha.vm.XenRenderer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,8 @@ record VmStepRunner(StorageTools tools, VmTarget target) {
     return new StartCheck(host)
         .obstacles(vm.hypervisor(), vm.name().value(), VmRenderer.render(vm)).stream()
             .filter(obstacle -> !seeds.contains(obstacle.subject()))
+            // The preflight checks report a missing boot loader, with the name of its package.
+            .filter(obstacle -> !obstacle.subject().equals(XenRenderer.BOOT_LOADER))
             .map(StartObstacle::text)
             .reduce((one, other) -> one + "; " + other);
   }
