@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The end of an operation that is only imagined, as a node's history would show it. */
+/** Converts a simulated operation result into a history entry. */
 final class ImaginedResult {
   private static final String MONITOR = "monitor";
 
@@ -40,7 +40,7 @@ final class ImaginedResult {
     this.weight = weight;
   }
 
-  /** What the history would show, or empty after an addition to {@code unknown}. */
+  /** If the resource is unknown, adds it to {@code unknown} and returns empty. */
   static Optional<ImaginedResult> of(
       Definitions definitions, Injection.Result result, List<UnknownName> unknown) {
     Map<ResourceId, Primitive> primitives = new LinkedHashMap<>();
@@ -57,7 +57,7 @@ final class ImaginedResult {
     return found.map(p -> new ImaginedResult(result, p, interval(result, p), weight));
   }
 
-  /** How much one such failure counts in a cluster. */
+  /** The amount that one failure adds to the fail count. */
   private static Score weight(Definitions definitions, String operation) {
     boolean fatal =
         OptionValues.flag(
@@ -78,7 +78,7 @@ final class ImaginedResult {
                 .orElse(Duration.ZERO));
   }
 
-  /** The state with this at the end of its history, and counted if it is a failure. */
+  /** Appends the result to the history, and updates the fail count if it is a failure. */
   NodeState addedTo(NodeState state, Instant now) {
     ResourceId instance = instance(state);
     List<OperationRecord> history = new ArrayList<>(state.history());
@@ -99,7 +99,7 @@ final class ImaginedResult {
     return WhatIf.with(state, history, failed ? counted(state.failures(), now) : state.failures());
   }
 
-  /** The instance that the node knows, where the clone was named. */
+  /** Resolves a cloned resource's name to the instance in the node's history. */
   private ResourceId instance(NodeState state) {
     if (!result.resource().equals(definition.id())) {
       return result.resource();
@@ -111,7 +111,7 @@ final class ImaginedResult {
         .orElse(definition.id());
   }
 
-  /** What it should have been: a probe finds nothing, a monitor what was found there before. */
+  /** A probe expects "not running". A recurring monitor expects the previous role. */
   private int expected(NodeState state, ResourceId instance) {
     if (!result.operation().equals(MONITOR)) {
       return OcfExitCode.OK;

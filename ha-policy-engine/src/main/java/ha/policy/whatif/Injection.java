@@ -6,23 +6,22 @@ import ha.model.Score;
 import java.time.Duration;
 import java.util.Optional;
 
-/** One thing that is imagined to have happened. */
+/** A simulated event. */
 public sealed interface Injection {
-  /** The node is gone without goodbye; what it held it may still hold. */
+  /** The node is lost without a clean shutdown, so its resources may still run. */
   record NodeDown(NodeName node) implements Injection {}
 
-  /** The node takes part. One that did not has just booted: only what was ordered of it holds. */
+  /** The node is online. An offline node is treated as just booted, and keeps its overrides. */
   record NodeUp(NodeName node) implements Injection {}
 
-  /** The node is not to run anything. */
+  /** The node is put on standby. */
   record Standby(NodeName node) implements Injection {}
 
-  /** The nodes that decide have quorum, or have none. */
+  /** The partition gains or loses quorum. */
   record Quorum(boolean held) implements Injection {}
 
   /** A ticket is granted to this site, taken from it, or granted but on standby. */
   record Ticket(String ticket, State state) implements Injection {
-    /** How the site stands to the ticket. */
     public enum State {
       GRANTED,
       REVOKED,
@@ -30,21 +29,21 @@ public sealed interface Injection {
     }
   }
 
-  /** What runs once runs here, and not where it did; what has a copy here stays as it is. */
+  /** Moves a running resource to this node, unless an instance already runs there. */
   record RunsHere(ResourceId resource, NodeName node) implements Injection {}
 
-  /** An attribute of the node has this value, whoever has set it. */
+  /** Sets a node attribute. */
   record Attribute(NodeName node, String name, String value) implements Injection {}
 
-  /** The resource's agent says that its instance there is so suitable for promotion. */
+  /** The agent sets a promotion score for its instance on the node. */
   record Suitable(ResourceId resource, NodeName node, Score score) implements Injection {}
 
   /**
    * An operation has just ended.
    *
    * @param resource a resource, or an instance of a clone
-   * @param interval absent: that of the first such operation that is defined to recur
-   * @param exitCode as the agent gave it, OCF numbers
+   * @param interval if empty, that of the first recurring operation with this name
+   * @param exitCode the OCF exit code
    */
   record Result(
       ResourceId resource,

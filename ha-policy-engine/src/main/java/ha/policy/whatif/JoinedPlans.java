@@ -28,13 +28,13 @@ final class JoinedPlans {
   private final Plan first;
   private final Plan second;
 
-  /** What became of each instance in the first plan, by its name in the second. */
+  /** The first plan's decision for each instance, keyed by its name in the second plan. */
   private final Map<ResourceId, Decision> before = new LinkedHashMap<>();
 
-  /** What the second plan does not know any more, such as orphans that were stopped. */
+  /** Decisions for instances that the second plan lacks, such as stopped orphans. */
   private final List<Decision> gone = new ArrayList<>();
 
-  /** An instance where it is when the second plan begins. */
+  /** Identifies an instance by its node at the start of the second plan. */
   private record Copy(ResourceId base, Optional<NodeName> node) {}
 
   private JoinedPlans(Plan first, Plan second) {
@@ -64,9 +64,9 @@ final class JoinedPlans {
   }
 
   /**
-   * One plan for both.
+   * Returns the combined plan.
    *
-   * @param news indices of the actions of {@code first} that brought the second about
+   * @param news the indexes of the actions in {@code first} that caused the second plan
    */
   static Plan of(Plan first, Plan second, List<Integer> news) {
     JoinedPlans joined = new JoinedPlans(first, second);
@@ -79,7 +79,7 @@ final class JoinedPlans {
         joined.problems());
   }
 
-  /** What kept a resource from running may be over by then; what is said of a node stays said. */
+  /** Drops the first plan's resource problems, which may be resolved. Keeps its node problems. */
   private List<Problem> problems() {
     return Stream.concat(
             first.problems().stream().filter(p -> p.resource().isEmpty()),
@@ -88,7 +88,7 @@ final class JoinedPlans {
         .toList();
   }
 
-  /** What is done to a resource goes on where it was left; all else begins with the news. */
+  /** Each operation of the second plan follows its resource's earlier ones, or else the news. */
   private List<Ordering> orders(List<Integer> news) {
     int shift = first.actions().size();
     Map<ResourceId, List<Integer>> begun = new LinkedHashMap<>();
@@ -138,7 +138,7 @@ final class JoinedPlans {
         earlier.to().equals(then.to()) ? earlier.nodes() : then.nodes());
   }
 
-  /** What becomes of something that ran nowhere before both plans. */
+  /** The combined decision for a resource that was stopped before the first plan. */
   private static Decision.Kind fromNowhere(Decision.Kind kind) {
     return switch (kind) {
       case MOVE, MIGRATE, RESTART, RECOVER, RELOAD -> Decision.Kind.START;

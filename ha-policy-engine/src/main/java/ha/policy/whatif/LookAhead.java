@@ -17,11 +17,11 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * What would be done where not everything is known yet: what agents say only once they have started
- * something, such as whether it can be promoted, is as after a good start.
+ * Predicts plans that depend on attributes which agents set only after a start, such as promotion
+ * scores. It assumes that every start succeeds.
  */
 public final class LookAhead {
-  /** More than any cluster needs to come to rest. */
+  /** More plans than any cluster needs to become stable. */
   private static final int MOST_PLANS = 12;
 
   private final Definitions definitions;
@@ -30,9 +30,9 @@ public final class LookAhead {
   private final SortedMap<String, SortedSet<String>> assumed = new TreeMap<>();
 
   /**
-   * For a cluster with these definitions.
+   * Creates a predictor for a configuration.
    *
-   * @param goodStart attributes that a start leaves on its node when all is well
+   * @param goodStart returns the node attributes that a successful start sets
    */
   public LookAhead(
       Definitions definitions,
@@ -43,12 +43,12 @@ public final class LookAhead {
     this.goodStart = goodStart;
   }
 
-  /** Attributes that agents were taken to set, with their values. */
+  /** The attributes that were assumed, with their values. */
   public SortedMap<String, SortedSet<String>> assumed() {
     return assumed;
   }
 
-  /** What will be done, with what follows from what agents say after the starts in it. */
+  /** The plan, joined with the follow-up plans that the assumed attributes cause. */
   public Plan plan(Snapshot snapshot) {
     Snapshot known = snapshot;
     Plan plan = Scheduler.decide(definitions, known, now);
@@ -85,9 +85,9 @@ public final class LookAhead {
   }
 
   /**
-   * An attribute that is new.
+   * An assumed attribute.
    *
-   * @param action index of the start that brings it
+   * @param action the index of the start that sets it
    */
   private record Assumption(int action, NodeName node, String name, String value) {}
 
@@ -98,7 +98,7 @@ public final class LookAhead {
       if (plan.actions().get(i) instanceof PlannedAction.Operation op
           && op.operation().equals("start")) {
         SortedMap<String, String> said = new TreeMap<>(goodStart.apply(op));
-        NodeState node = snapshot.nodes().get(op.node()); // a guest has none before it runs
+        NodeState node = snapshot.nodes().get(op.node()); // null for a guest that is not running
         if (node != null) {
           said.keySet().removeAll(node.attributes().keySet());
         }

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A snapshot after a plan of which every action succeeded. */
+/** Computes the snapshot after all actions of a plan have succeeded. */
 public final class SnapshotAfterPlan {
   private final SortedMap<NodeName, ChangingNode> nodes = new TreeMap<>();
   private final Instant now;
@@ -31,7 +31,6 @@ public final class SnapshotAfterPlan {
     this.now = now;
   }
 
-  /** The snapshot after all of the plan. */
   public static Snapshot of(Snapshot before, Plan plan, Instant now) {
     SnapshotAfterPlan after = new SnapshotAfterPlan(before, now);
     inOrder(plan).forEach(index -> after.carryOut(plan.actions().get(index)));
@@ -41,9 +40,9 @@ public final class SnapshotAfterPlan {
   }
 
   /**
-   * Indices of the actions in an order that keeps all that the plan asks for.
+   * The action indexes in topological order.
    *
-   * @throws IllegalStateException if they wait for each other in a circle
+   * @throws IllegalStateException if the orderings contain a cycle
    */
   public static List<Integer> inOrder(Plan plan) {
     int size = plan.actions().size();
@@ -103,7 +102,7 @@ public final class SnapshotAfterPlan {
     return nodes.computeIfAbsent(name, n -> new ChangingNode(WhatIf.fresh(n, Standing.MEMBER)));
   }
 
-  /** One node, as it changes. */
+  /** The mutable state of one node. */
   private static final class ChangingNode {
     private final NodeState before;
     private final Map<ResourceId, List<OperationRecord>> history = new LinkedHashMap<>();

@@ -3,10 +3,10 @@ package ha.policy.whatif;
 import java.util.List;
 
 /**
- * A name in an injection that the situation does not know.
+ * An unknown name in an injection.
  *
  * @param kind {@code node}, {@code resource} or {@code ticket}
- * @param known the names that there are, in order
+ * @param known the valid names, in order
  */
 public record UnknownName(String kind, String name, List<String> known) {
   public UnknownName {

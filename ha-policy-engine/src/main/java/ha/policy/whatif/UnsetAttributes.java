@@ -9,16 +9,13 @@ import ha.model.snapshot.Snapshot;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Attributes by which locations choose between nodes, and which no node has. */
+/** Finds attributes that location rules use but no node has. */
 public final class UnsetAttributes {
-  /**
-   * With which attributes begin that every node has, or that mean nothing where they are missing.
-   */
+  /** The prefix of built-in attributes, which are always set or may safely be missing. */
   private static final String OURS = "#";
 
   private UnsetAttributes() {}
 
-  /** Their names. */
   public static SortedSet<String> of(Definitions definitions, Snapshot snapshot) {
     SortedSet<String> asked = new TreeSet<>();
     for (Constraint constraint : definitions.constraints()) {
