@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Where a primitive is, and as what, when every planned action has succeeded. */
+/** The nodes and roles of a primitive after all planned actions have succeeded. */
 final class AfterState {
   private final ActionGraph graph;
   private final Set<Node> fenced = new HashSet<>();
@@ -25,7 +25,7 @@ final class AfterState {
     }
   }
 
-  /** Its role on each node where it is active then. */
+  /** The resource's role on each node where it will be active. */
   Map<Node, Role> of(Resource r) {
     Map<Node, Role> after = new TreeMap<>((a, b) -> Integer.compare(a.index, b.index));
     for (Node node : r.active) {

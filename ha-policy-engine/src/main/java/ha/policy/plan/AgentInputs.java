@@ -13,13 +13,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What agents are given for an operation. Mostly it is the same on every node, and so found out
- * once: a cluster that starts for the first time looks for each resource on each node.
+ * Computes the agent inputs for operations. Inputs that are the same on all nodes are cached,
+ * because a new cluster probes every resource on every node.
  */
 final class AgentInputs {
   private final ActionGraph graph;
 
-  /** By the resource's index, what is the same everywhere. */
+  /** The node-independent inputs, by resource index. */
   private final @Nullable Cached[] everywhere;
 
   AgentInputs(ActionGraph graph) {
@@ -27,11 +27,11 @@ final class AgentInputs {
     this.everywhere = new Cached[graph.facts.all.size()];
   }
 
-  /** The input of an operation, and that of another one of the same resource. */
+  /** An entry in the linked list of one resource's cached inputs. */
   private record Cached(
       String operation, Duration interval, Input input, @Nullable Cached another) {}
 
-  /** How an operation is run, with what. */
+  /** The settings and parameters of an operation. */
   record Input(
       OperationOptions.Run run,
       SortedMap<String, String> parameters,

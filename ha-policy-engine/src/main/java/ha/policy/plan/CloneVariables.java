@@ -8,15 +8,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the agent of a clone's instance is told of the clone, with each operation, by the names that
- * scripts know: {@code ocf:linbit:drbd} refuses to work where it is not told how many there are.
+ * The clone variables passed to every operation of an instance, under their OCF names. For example,
+ * {@code ocf:linbit:drbd} refuses to run without the instance count.
  */
 final class CloneVariables {
   private static final String PREFIX = "OCF_RESKEY_CRM_meta_";
 
   private CloneVariables() {}
 
-  /** Name and value of each; empty for what is in no clone. */
+  /** Empty if the primitive is not in a clone. */
   static SortedMap<String, String> of(Resource primitive) {
     SortedMap<String, String> variables = new TreeMap<>();
     if (primitive.cloneOf().isPresent()) {
@@ -26,7 +26,7 @@ final class CloneVariables {
     return variables;
   }
 
-  /** Which instance it is, or is part of. */
+  /** The instance number of the primitive or its enclosing group. */
   private static int number(Resource primitive) {
     Resource up = primitive;
     while (up.instance < 0 && up.parent != null) {
@@ -48,7 +48,7 @@ final class CloneVariables {
       if (OptionValues.flag(clone.options, OptionNames.Resource.PROMOTE_FOR_MIGRATION, false)) {
         variables.put(MigrationVolumes.ENABLED, "true");
       }
-      // By the name of old, which released scripts still read.
+      // Legacy names, which released agents still read.
       variables.put(PREFIX + "master_max", max);
       variables.put(PREFIX + "master_node_max", nodeMax);
     }

@@ -12,15 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How each node was judged for an instance. */
+/** Builds the score and reasons of each node for an instance. */
 final class NodeVerdicts {
   private final ActionGraph graph;
   private final List<Node> nodes;
 
-  /** By the node's index, why nothing may run there; null where something may. */
+  /** Why each node is unavailable, by node index. Null for available nodes. */
   private final @Nullable Reason[] obstacles;
 
-  /** By the node's index, the last verdict that nothing contributed to: nearly all are alike. */
+  /** The last verdict without contributions for each node. Reused, as most are identical. */
   private final @Nullable NodeVerdict[] plain;
 
   NodeVerdicts(ActionGraph graph) {

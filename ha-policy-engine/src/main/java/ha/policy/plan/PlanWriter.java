@@ -23,14 +23,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Phase: the plan as the rest of the system reads it. */
+/** Phase: converts the action graph into a {@link Plan}. */
 public final class PlanWriter {
   private final ActionGraph graph;
 
   private final NodeVerdicts verdicts;
   private final AgentInputs inputs;
 
-  /** What the agent of each resource is told of its clone. */
+  /** Caches the clone variables of each resource. */
   private final Map<Resource, SortedMap<String, String>> ofClones = new HashMap<>();
 
   private PlanWriter(ActionGraph graph) {
@@ -58,7 +58,7 @@ public final class PlanWriter {
         List.copyOf(graph.facts.problems));
   }
 
-  /** Each once, by what is before, then by what is after. */
+  /** The distinct orderings, sorted by predecessor and then by successor. */
   private static List<Plan.Ordering> orderings(List<Action> planned, int[] number) {
     List<Plan.Ordering> orderings = new ArrayList<>(2 * planned.size());
     int[] after = new int[16];
@@ -127,7 +127,7 @@ public final class PlanWriter {
     };
   }
 
-  /** A copy that nobody wants has no place in the plan, where others find its plain name. */
+  /** Uses an orphan's base name, because the plan has no placement from which to look it up. */
   private static ResourceId named(Action a) {
     Resource r = resource(a);
     return r.orphan ? r.base() : r.id;
@@ -138,7 +138,7 @@ public final class PlanWriter {
     return new PlannedAction.Milestone(id, a.operation, reason);
   }
 
-  /** The end of a guest comes with that of its container. */
+  /** Fencing a guest is only a milestone, because stopping its container does the work. */
   private PlannedAction guestFence(Action a, Reason reason) {
     ResourceId container =
         node(a).container().map(r -> r.id).orElse(new ResourceId(node(a).name.value()));
@@ -174,7 +174,7 @@ public final class PlanWriter {
         reason);
   }
 
-  /** What the agent is told of the clone, and of this step. */
+  /** The clone variables plus the action's own variables. */
   private SortedMap<String, String> environment(Action a, Resource r) {
     SortedMap<String, String> ofClone =
         ofClones.computeIfAbsent(r, p -> FixedMap.copyOf(CloneVariables.of(p)));
@@ -189,7 +189,7 @@ public final class PlanWriter {
     return environment;
   }
 
-  /** The name by which the node knows the instance. */
+  /** The instance's name in the node's history. */
   private static ResourceId known(Resource r, Node node) {
     if (r.unique) {
       return r.id;

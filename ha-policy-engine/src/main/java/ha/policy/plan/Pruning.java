@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Leaves out of the plan what only marks a point with nothing before or nothing after it. */
+/** Removes pseudo actions that have no predecessor or no successor. */
 final class Pruning {
   private final boolean[] in;
 
@@ -40,7 +40,7 @@ final class Pruning {
     return planned;
   }
 
-  /** It tells what ends with a guest, of which nothing else tells: its fence is no act. */
+  /** Operations implied by a guest fence stay, because no real action shows their effect. */
   private boolean endsWithGuest(Action action) {
     return action.kind == Action.Kind.OPERATION
         && action.incoming.stream()
