@@ -13,15 +13,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps resources off nodes that have no room for them; where some node has room for all that must
- * be together, off those that have not.
+ * Bans a resource from nodes with insufficient capacity. If any node can fit the resource together
+ * with its mandatory colocation partners, bans the nodes that cannot.
  */
 final class CapacityBans {
   private CapacityBans() {}
 
   /**
-   * Bans where there is too little room. The node with the most room is returned if none has room
-   * for all that must be together: as much of it as possible shall run.
+   * Applies the bans. If no node fits all colocated resources, returns the node with the most free
+   * capacity, so that as many as possible can run.
    */
   static @Nullable Node banWhereTooMuch(Placements places, Resource r) {
     Set<Resource> together = together(places, r);
@@ -61,8 +61,8 @@ final class CapacityBans {
   }
 
   /**
-   * The primitives that must be on the same node. Of another clone that is one instance; what
-   * depends on a clone may be with any instance of it, so that is not counted with one.
+   * The primitives that must run on the same node. Another clone contributes one instance. A
+   * clone's dependents are excluded, because they can run with any instance.
    */
   private static Set<Resource> together(Placements places, Resource r) {
     Set<Resource> seen = new LinkedHashSet<>(List.of(r));

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Spreads a clone's instances over the nodes: those that run stay, the others fill up. */
+/** Distributes a clone's instances. Running instances stay, and the others fill free slots. */
 final class ClonePlacer {
   private final Placements places;
   private final Placer placer;
@@ -63,12 +63,12 @@ final class ClonePlacer {
     }
   }
 
-  /** One too many that is left alone takes nobody's place; one that could not be stopped does. */
+  /** A surplus instance counts toward the limits only if it is blocked. */
   private static int counts(Resource instance) {
     return instance.orphan && instance.primitives().stream().noneMatch(p -> p.blocked) ? 0 : 1;
   }
 
-  /** Part of it is where it is, whatever is decided: it could not be stopped, or may not be. */
+  /** Whether part of the instance is active and cannot move, being blocked or unmanaged. */
   private static boolean stuck(Resource instance) {
     return counts(instance) > 0
         && instance.primitives().stream().anyMatch(p -> !p.managed && p.isActive());
@@ -142,7 +142,7 @@ final class ClonePlacer {
         : null;
   }
 
-  /** How many of those that are not placed yet hold their room on the node against a newcomer. */
+  /** The number of slots on the node that are reserved for stuck instances not yet placed. */
   private int held(Resource instance, Node node, List<Resource> stuck) {
     if (stuck.isEmpty() || instance.active.contains(node)) {
       return 0;

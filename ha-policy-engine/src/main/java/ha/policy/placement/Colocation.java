@@ -6,7 +6,7 @@ import ha.policy.facts.Resource;
 import ha.policy.facts.Scores;
 import java.util.Optional;
 
-/** {@code dependent} wants to be where {@code primary} is (below zero: is not). */
+/** Attracts {@code dependent} to the node of {@code primary}. A negative score repels it. */
 public record Colocation(
     String id,
     String kind,
@@ -20,10 +20,10 @@ public record Colocation(
     SourcePosition position) {
   public static final String NODE_NAME = "#uname";
 
-  /** Kind of a colocation of what lives in a container with it. */
+  /** The kind of colocation that ties a resource to its container. */
   public static final String CONTAINER = "container";
 
-  /** One that follows from how resources are put together: on one node, in whatever role. */
+  /** An implicit colocation from the resource structure. It applies by node and to all roles. */
   static Colocation implied(
       String id,
       String kind,
@@ -37,7 +37,7 @@ public record Colocation(
         id, kind, dependent, any, primary, any, score, NODE_NAME, influence, position);
   }
 
-  /** What lives in a container is where that is. */
+  /** Colocates a resource with its container. */
   static Colocation within(Resource filler, Resource container, int score) {
     return implied(
         filler + " in " + container, CONTAINER, filler, container, score, true, filler.position());
@@ -48,12 +48,12 @@ public record Colocation(
     return score >= Scores.INFINITY;
   }
 
-  /** Whether it is said of the dependent's promoted instances only. */
+  /** Whether it applies only to the dependent's promoted instances. */
   public boolean ofPromoted() {
     return dependentRole.orElse(null) == Role.PROMOTED;
   }
 
-  /** Whether the dependent's wishes count when the primary is placed: they may not move it. */
+  /** Whether the dependent's preferences affect the placement of the primary. */
   boolean influences() {
     boolean cheapToMove = kind.equals(CONTAINER) && score < Scores.INFINITY;
     if (cheapToMove && !primary.failed && primary.active.size() == 1) {

@@ -9,9 +9,9 @@ import ha.policy.facts.Scores;
 import java.util.List;
 import java.util.Optional;
 
-/** Phase: pairs of resources that want to be together or apart. */
+/** Phase: collects the explicit and implicit colocations as pairs. */
 public final class ColocationReader {
-  /** Where a container may run on a remote node, its connection starts from elsewhere. */
+  /** Finite, because the connection to a container on a remote node must run elsewhere. */
   private static final int STRONG = 10_000;
 
   private final Placements places;
@@ -96,7 +96,7 @@ public final class ColocationReader {
         .orElse(r);
   }
 
-  /** "Started" says no more than that the resource runs. */
+  /** The role "Started" matches every active role. */
   private static Optional<Role> role(Optional<Role> role) {
     return role.filter(r -> r != Role.STARTED);
   }

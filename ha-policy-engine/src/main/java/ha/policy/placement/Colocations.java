@@ -5,14 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Which colocations bear on a resource when it is placed, in the order in which they count. Those
- * of a group or clone pass to its parts when these are placed. Of several with the same resource
- * the one defined last counts first.
+ * Lists the colocations that affect a resource, in the order in which they apply. Children inherit
+ * the colocations of their group or clone. Among several with the same resource, the one defined
+ * last applies first.
  */
 final class Colocations {
   private Colocations() {}
 
-  /** The more important first, then the one that is more than a primitive, then by name. */
+  /** Higher priority first, then collective resources before primitives, then by name. */
   private static int compare(Resource a, Resource b) {
     int order = Integer.compare(b.priority, a.priority);
     if (order == 0) {
@@ -31,8 +31,8 @@ final class Colocations {
   }
 
   /**
-   * Those in which the resource is the dependent. A group's count for its first member; the strict
-   * ones for all, in case the first is left where it is.
+   * The colocations in which the resource is the dependent. A group's colocations apply to its
+   * first member. Mandatory ones apply to all members, in case the first is unmanaged.
    */
   static List<Colocation> of(Placements places, Resource r) {
     List<Colocation> list = new ArrayList<>(places.of(r).colocatedWith);
@@ -61,7 +61,7 @@ final class Colocations {
     return list;
   }
 
-  /** Those in which others depend on the resource. A group's count for its last member. */
+  /** The colocations in which the resource is the primary. A group's apply to its last member. */
   static List<Colocation> dependingOn(Placements places, Resource r) {
     List<Colocation> list = new ArrayList<>(places.of(r).dependents);
     Resource below = r;
@@ -90,8 +90,8 @@ final class Colocations {
   }
 
   /**
-   * How often what a clone says counts for an instance: once for each time that it was tried to
-   * place it (measured with 2.1.5).
+   * A clone's colocations apply to an instance once per placement attempt (measured with Pacemaker
+   * 2.1.5).
    */
   private static int times(Placements places, Resource instance) {
     Place place = places.of(instance);
@@ -99,8 +99,8 @@ final class Colocations {
   }
 
   /**
-   * While a clone has an instance for every node, only strict colocations bear on instances; of a
-   * cloned group these bear on all members if the first is left where it is.
+   * If a clone has an instance for every node, its instances inherit only mandatory and negative
+   * colocations. Mandatory ones apply to all members of a cloned group if the first is unmanaged.
    */
   private static void addShared(
       Placements places, List<Colocation> list, Resource clone, boolean leads) {

@@ -8,10 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Which instance of a clone gets a place first: those that run well, then those that run badly,
- * then those that do not run.
- */
+/** The placement order of clone instances: healthy, then unhealthy, then inactive. */
 final class InstanceComparator implements Comparator<Resource> {
   private final Placements places;
   private final Resource clone;
@@ -37,7 +34,7 @@ final class InstanceComparator implements Comparator<Resource> {
     return order != 0 ? order : Integer.compare(a.instance, b.instance);
   }
 
-  /** What counts first, here and for promotion: how each runs, and whether it may stay there. */
+  /** The primary criteria, also for promotion: where each runs, and whether it may stay there. */
   static int byHome(Resource a, @Nullable Node homeA, Resource b, @Nullable Node homeB) {
     int activeA = a.active.size();
     int activeB = b.active.size();
@@ -65,7 +62,7 @@ final class InstanceComparator implements Comparator<Resource> {
     return order != 0 ? order : Integer.compare(pull(b, nodeB), pull(a, nodeA));
   }
 
-  /** How much it is wanted where it is wanted most. */
+  /** The instance's highest score on any available node. */
   private int best(Resource instance) {
     int best = -Scores.INFINITY;
     for (Node node : places.facts.nodes) {
@@ -76,7 +73,7 @@ final class InstanceComparator implements Comparator<Resource> {
     return best;
   }
 
-  /** How strongly colocations and the instance's own scores draw it to where it is. */
+  /** The instance's score on its current node, including colocations. */
   private int pull(Resource instance, Node node) {
     return Scores.sum(pull.computeIfAbsent(node, this::pullOfClone), places.score(instance, node));
   }

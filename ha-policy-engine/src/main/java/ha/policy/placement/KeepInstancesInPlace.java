@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Instances that are alike do not trade places: one that runs where another was placed stays, and
- * the other takes its place.
+ * Prevents anonymous instances from swapping nodes. If an instance runs on the node assigned to
+ * another one, the two exchange their assignments.
  */
 final class KeepInstancesInPlace {
   private KeepInstancesInPlace() {}

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Phase: which nodes resources like or dislike, from the definitions. */
+/** Phase: applies location constraints to the node scores. */
 public final class Locations {
   private final Placements places;
 
@@ -53,8 +53,8 @@ public final class Locations {
   }
 
   /**
-   * Allows what needs nobody's permission: connections into containers wherever members are, since
-   * they follow these, and the children of bundles in theirs.
+   * Allows nodes that need no constraint. A guest connection follows its container, so it may run
+   * on any member. A bundle's child may run in its container.
    */
   private static void allowParts(Placements places) {
     for (Resource r : places.facts.all) {
@@ -74,7 +74,7 @@ public final class Locations {
     }
   }
 
-  /** Whether it can be there, whatever is wished. */
+  /** Whether the node can run the resource at all, regardless of constraints. */
   static boolean possible(Placements places, Resource r, Node node) {
     return (!node.remote() || !r.isFenceDevice()) && places.facts.bundles.permit(r, node);
   }
@@ -99,7 +99,7 @@ public final class Locations {
     }
   }
 
-  /** What {@code %0} to {@code %9} stand for. */
+  /** The values for {@code %0} to {@code %9}. */
   private static List<String> groups(MatchResult matcher) {
     List<String> groups = new ArrayList<>();
     for (int i = 0; i <= 9; i++) {
@@ -174,7 +174,7 @@ public final class Locations {
     }
   }
 
-  /** Of a bundle the containers and addresses, or, where a role is named, the child. */
+  /** For a bundle: the containers and virtual IPs, or the child if only promotion is affected. */
   static List<Resource> parts(Resource r, boolean promotedOnly) {
     if (!r.isBundle()) {
       return r.children;

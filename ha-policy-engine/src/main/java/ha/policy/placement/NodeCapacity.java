@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What a node has been given so far, and what it has left of each capacity. */
+/** The number of instances assigned to a node, and its remaining capacities. */
 final class NodeCapacity {
   private final Map<String, Long> left;
   private int instances;
@@ -16,7 +16,7 @@ final class NodeCapacity {
     this.left = new TreeMap<>(node.capacity);
   }
 
-  /** The one with more left of more kinds comes first. */
+  /** Sorts first the node that has more free capacity in more categories. */
   static int compareLeft(NodeCapacity a, NodeCapacity b) {
     int balance = 0;
     TreeSet<String> kinds = new TreeSet<>(a.left.keySet());
@@ -35,7 +35,6 @@ final class NodeCapacity {
     return instances;
   }
 
-  /** Whether there is room for all of this. */
   boolean fits(Map<String, Long> needed) {
     return needed.entrySet().stream().allMatch(e -> e.getValue() <= left(e.getKey()));
   }
@@ -54,13 +53,13 @@ final class NodeCapacity {
         .collect(Collectors.joining(" and "));
   }
 
-  /** One instance more, which takes of the kinds that the node has at all. */
+  /** Assigns an instance. Ignores capacities that the node does not declare. */
   void take(Map<String, Long> needed) {
     instances++;
     needed.forEach((kind, amount) -> left.computeIfPresent(kind, (k, v) -> v - amount));
   }
 
-  /** One instance less. */
+  /** Reverses {@link #take}. */
   void give(Map<String, Long> freed) {
     instances--;
     freed.forEach((kind, amount) -> left.computeIfPresent(kind, (k, v) -> v + amount));

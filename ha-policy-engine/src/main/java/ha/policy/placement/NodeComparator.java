@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which node is best: usable and with the highest score; then by the placement strategy; then with
- * the fewest instances; then where the resource is already; then by name.
+ * Sorts nodes best first: by availability and score, then by placement strategy, then by fewest
+ * instances, then the resource's current node, then by name.
  */
 final class NodeComparator implements Comparator<Node> {
   private final Placements places;
@@ -19,7 +19,7 @@ final class NodeComparator implements Comparator<Node> {
   private final Scores scores;
   private final @Nullable Node active;
 
-  /** By the scores in a table, which need not be those of a resource. */
+  /** The scores need not belong to a resource. */
   NodeComparator(Placements places, Scores scores, @Nullable Node active) {
     this.places = places;
     this.strategy = places.facts.options.strategy();
@@ -27,7 +27,7 @@ final class NodeComparator implements Comparator<Node> {
     this.active = active;
   }
 
-  /** The best of the nodes that the resource may have; null if it may have none. */
+  /** The best allowed node, or null if no node is allowed. */
   static @Nullable Node best(Placements places, Resource r, @Nullable Node active) {
     NodeComparator order = new NodeComparator(places, places.scores(r), active);
     Node best = null;
@@ -39,7 +39,7 @@ final class NodeComparator implements Comparator<Node> {
     return best;
   }
 
-  /** The nodes that the resource may have, best first. */
+  /** The allowed nodes, best first. */
   static List<Node> sorted(Placements places, Resource r) {
     List<Node> nodes = new ArrayList<>(places.facts.nodes.size());
     for (Node node : places.facts.nodes) {

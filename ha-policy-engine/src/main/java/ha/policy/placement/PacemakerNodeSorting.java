@@ -8,11 +8,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The order in which Pacemaker looks at nodes where it has no reason for another: as they are in
- * its table, by a number made of their ids (measured with 2.1.5).
+ * Reproduces Pacemaker's default node order, which is the iteration order of a hash table keyed by
+ * node ID (measured with Pacemaker 2.1.5).
  */
 final class PacemakerNodeSorting {
-  /** What the number is divided by, for tables with 2³, 2⁴, … places. */
+  /** The hash moduli for tables with 2³, 2⁴, … slots. */
   private static final int[] MODULI = {7, 13, 31, 61, 127, 251, 509, 1021, 2039, 4093};
 
   private PacemakerNodeSorting() {}

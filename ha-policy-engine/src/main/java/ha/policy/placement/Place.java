@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Where one resource will be, in which role, and what speaks for that. */
+/** The placement state of one resource: its scores, node and next role. */
 final class Place {
   private static final int[] NOWHERE = {};
 
-  /** Begins with what the histories say. */
+  /** Initialized from the scores that the history produced. */
   final Scores scores;
 
   final List<Colocation> colocatedWith = new ArrayList<>();
@@ -25,10 +25,10 @@ final class Place {
   boolean assigning;
   @Nullable Node assigned;
 
-  /** How often it was tried to place this instance of a clone: what its clone wishes adds up. */
+  /** Placement attempts for this clone instance. The clone's colocations apply once for each. */
   int attempts;
 
-  /** The instance that was given this one's place: they are alike, and each stays where it was. */
+  /** The instance that originally had this assignment; see {@link KeepInstancesInPlace}. */
   Resource standsFor;
 
   Optional<NextRole> next;
@@ -37,7 +37,7 @@ final class Place {
   /** Fewer instances are wanted than nodes are available. */
   boolean fewerThanNodes;
 
-  /** Of a clone, how many instances each node has been given, by the node's index. */
+  /** For a clone: the number of instances assigned to each node, by node index. */
   final int[] instancesOn;
 
   /** Why no instance of it may be promoted. */
@@ -45,7 +45,7 @@ final class Place {
 
   int promotionPriority;
 
-  /** What was said last about that. */
+  /** The most recent reason for the promotion priority. */
   @Nullable Reason promotionReason;
 
   final List<PromotedScore> promotedLocations = new ArrayList<>();
@@ -60,10 +60,10 @@ final class Place {
     this.instancesOn = r.isMultiple() ? new int[scores.size()] : NOWHERE;
   }
 
-  /** A live migration that is under way goes on to where the resource is placed. */
+  /** True if a live migration in progress continues to the assigned node. */
   boolean migratesOn;
 
-  /** How much the instance wants to be promoted, and why so much. */
+  /** Sets the promotion priority and its reason. */
   void promote(int priority, Reason why) {
     promotionPriority = priority;
     promotionReason = why.scoring(Score.of(priority));
@@ -73,17 +73,16 @@ final class Place {
     promotionPriority = Scores.sum(promotionPriority, score);
   }
 
-  /** Decides the role to come. */
   void setNextRole(Role role, Reason why) {
     next = Optional.of(new NextRole(role, why));
   }
 
-  /** Whether this is decided to be the role to come. */
+  /** Whether the next role is already set to this role. */
   boolean becomes(Role role) {
     return next.isPresent() && next.get().role() == role;
   }
 
-  /** Whether it has its place, or is being given one. */
+  /** Whether placement is in progress or complete. */
   boolean begun() {
     return assigning || !provisional;
   }

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Who is placed first where capacities count: by priority, then who wants its present node more,
- * then who wants the best nodes more.
+ * The placement order when capacities apply: by priority, then by the score on the current node,
+ * then by the scores on the best nodes.
  */
 final class PlacementSorting {
   private PlacementSorting() {}

@@ -17,16 +17,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Where each resource will be. */
+/** The result of the placement stage: each resource's node, role and scores. */
 public final class Placements {
   public final DecisionFacts facts;
 
-  /** Outermost resources in the order in which they are placed. */
+  /** Top-level resources in placement order. */
   public final List<Resource> resources;
 
   public final List<Colocation> colocations = new ArrayList<>();
 
-  /** What nodes need not remember any longer, now that it was looked at. */
+  /** History that placement found to be obsolete. */
   public final List<DecisionFacts.Obsolete> obsolete = new ArrayList<>();
 
   public final Handovers handovers;
@@ -56,12 +56,12 @@ public final class Placements {
     of(colocation.primary()).dependents.addFirst(colocation);
   }
 
-  /** The node that the resource is given; null if it is given none. */
+  /** The resource's assigned node, or null. */
   public @Nullable Node assigned(Resource r) {
     return of(r).assigned;
   }
 
-  /** Where a resource will be: of a group where its first placed member will be. */
+  /** The planned node of a resource. For a group, that of its first placed member. */
   @Nullable Node placeOf(Resource r) {
     if (r.isPrimitive()) {
       return assigned(r);
@@ -85,12 +85,12 @@ public final class Placements {
     return null;
   }
 
-  /** The role to come of a primitive: each has one when placement is over. */
+  /** The next role of a primitive. Always present after placement. */
   public NextRole next(Resource primitive) {
     return of(primitive).next.orElseThrow();
   }
 
-  /** The role to come, as far as it is decided. */
+  /** The next role, if it is already decided. */
   Optional<Role> nextRole(Resource r) {
     return of(r).next.map(NextRole::role);
   }
@@ -99,13 +99,12 @@ public final class Placements {
     return of(r).scores;
   }
 
-  /** Rules a node out for the resource. */
   void ban(Resource r, Node node, Reason why) {
     Reason scored = why.score().isPresent() ? why : why.scoring(Score.MINUS_INFINITY);
     scores(r).add(node.index, -Scores.INFINITY, scored);
   }
 
-  /** The same with all its parts. */
+  /** Bans the resource and all its descendants. */
   void banWhole(Resource r, Node node, Reason why) {
     ban(r, node, why);
     for (Resource child : r.children) {
@@ -113,22 +112,22 @@ public final class Placements {
     }
   }
 
-  /** Whether the resource may have the node, however much it wants that. */
+  /** Whether the node is allowed for the resource, regardless of its score. */
   public boolean allows(Resource r, Node node) {
     return scores(r).allows(node.index);
   }
 
-  /** How much the resource wants the node; −INFINITY if it may not have it. */
+  /** The resource's score on the node; −INFINITY if the node is not allowed. */
   public int score(Resource r, Node node) {
     return scores(r).get(node.index);
   }
 
-  /** What contributed to that, in the order added. */
+  /** The reasons for the score, in the order added. */
   public List<Reason> contributions(Resource r, Node node) {
     return scores(r).contributions(node.index);
   }
 
-  /** Whether the resource is looked for on the node. */
+  /** Whether the resource is probed on the node. */
   public boolean discovers(Resource r, Node node) {
     Discovery discovery = scores(r).discovery(node.index);
     boolean exclusive = of(r).exclusiveDiscovery || of(r.top()).exclusiveDiscovery;
@@ -137,14 +136,14 @@ public final class Placements {
         : discovery != Discovery.NEVER;
   }
 
-  /** The greatest role that it, or a part of it, will have. */
+  /** The highest planned role of the resource or its descendants. */
   Role plannedRole(Resource r) {
     return r.isPrimitive()
         ? nextRole(r).orElse(Role.STOPPED)
         : r.children.stream().map(this::plannedRole).max(Role::compareTo).orElse(Role.STOPPED);
   }
 
-  /** The node where this instance runs, if neither it nor its clone has anything against that. */
+  /** The instance's current node, if its own score and the clone's allow it to stay. */
   @Nullable Node home(Resource instance, Resource clone) {
     Node node = instance.current();
     boolean stays =
@@ -154,24 +153,22 @@ public final class Placements {
     return stays ? node : null;
   }
 
-  /**
-   * The node it is active on; of several the source of a migration that goes on, else the first.
-   */
+  /** The active node. If there are several, the source of a continuing migration or the first. */
   public @Nullable Node current(Resource r) {
     return r.partialTarget == null || of(r).migratesOn ? r.current() : r.firstActive();
   }
 
-  /** Where a live migration arrives that has begun and goes on. */
+  /** The target of a live migration that is in progress and will continue. */
   public @Nullable Node arrivingAt(Resource r) {
     return of(r).migratesOn ? r.partialTarget : null;
   }
 
-  /** Where one cannot go on, half of the resource may be anywhere. */
+  /** False after an aborted migration, because either node may have a partial copy. */
   public boolean mayMigrate(Resource r) {
     return r.liveMigration && (r.partialTarget == null || of(r).migratesOn);
   }
 
-  /** Whether an operator's order for it, or for what it is in, drives it that way. */
+  /** Whether a move override on the resource or an ancestor causes this move. */
   public boolean isOrdered(Resource r, Node from, Node to) {
     return Stream.iterate(r, Objects::nonNull, level -> level.parent)
         .anyMatch(level -> ordered(level, from) < 0 || ordered(level, to) > 0);

@@ -7,21 +7,21 @@ import ha.policy.facts.Scores;
 import java.util.BitSet;
 import java.util.List;
 
-/** What others wish who must be with a resource, or apart from it, before that gets its place. */
+/** Merges the preferences of colocated resources into a resource's scores before it is placed. */
 final class PreferenceMerger {
-  /** A score that a wish has driven below zero and that later wishes leave alone. */
+  /** Marks a score that a preference made negative. Later preferences do not change it. */
   private static final int GIVEN_UP = Scores.INFINITY * -100;
 
   private final Placements places;
 
-  /** Resources whose wishes are being added: colocations may go round in a circle. */
+  /** The resources being merged, tracked because colocations can form cycles. */
   private final BitSet asked = new BitSet();
 
   PreferenceMerger(Placements places) {
     this.places = places;
   }
 
-  /** Adds what those who depend on {@code r} wish to its scores; none of them may leave no node. */
+  /** Merges the preferences of each dependent, unless that would leave no node. */
   void addDependents(Resource r, boolean onlyNonNegative) {
     for (Colocation c : Colocations.dependingOn(places, r)) {
       if (c.influences()) {
@@ -36,11 +36,11 @@ final class PreferenceMerger {
   }
 
   /**
-   * The table with the wishes of {@code r} and of all that depend on it (or, {@code upward}, that
-   * it depends on) added.
+   * Returns the table plus the preferences of {@code r} and its dependents (or its primaries, if
+   * {@code upward}).
    *
-   * @param sign by which the score of the colocation is multiplied
-   * @param rollback give the table back unchanged if it would leave no node
+   * @param sign multiplies the colocation's score
+   * @param rollback return the table unchanged if the result would leave no node
    */
   Scores add(
       Resource r,
@@ -59,7 +59,7 @@ final class PreferenceMerger {
       if (r.isGroup() && !r.children.isEmpty()) {
         Resource first = r.children.getFirst();
         Scores work = add(first, table, c, sign, onlyNonNegative, rollback, upward);
-        boolean apart = upward && !places.of(r).begun(); // else it passed these to the first
+        boolean apart = upward && !places.of(r).begun(); // otherwise the first member has them
         return apart ? settled(others(r, work, factor, onlyNonNegative, rollback, true)) : work;
       }
       Scores work = table.workingCopy();
@@ -73,7 +73,7 @@ final class PreferenceMerger {
     }
   }
 
-  /** The resource's own scores with the wishes of all that it depends on: how it is ranked. */
+  /** The scores for the placement order: the resource's own plus those of its primaries. */
   Scores ranking(Resource r) {
     asked.set(r.index);
     try {
@@ -87,7 +87,7 @@ final class PreferenceMerger {
     }
   }
 
-  /** A score that wishes drove below zero ends as the least above it. */
+  /** Replaces {@link #GIVEN_UP} with the lowest positive score. */
   private static Scores settled(Scores table) {
     for (int node = 0; node < table.size(); node++) {
       if (table.allows(node) && table.get(node) == GIVEN_UP) {
@@ -137,8 +137,8 @@ final class PreferenceMerger {
   }
 
   /**
-   * The product. What is too little to count counts as one, for a colocation that draws together;
-   * even a dislike does (measured with 2.1.5).
+   * The rounded product. A nonzero product that rounds to zero becomes 1 with the sign of the
+   * factor, even if the score is negative (measured with Pacemaker 2.1.5).
    */
   private static int scaled(double factor, int score) {
     double product = factor * score;

@@ -8,9 +8,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which instances are promoted first: those whose place is wanted most, of these what is promoted
- * now. Of several that are equally good one that runs well where it may stay, then one that does
- * not run, then the others (measured with 2.1.5).
+ * The promotion order: highest rank first, then currently promoted instances. Ties go to a healthy
+ * instance that may stay on its node, then an inactive one, then the others (measured with
+ * Pacemaker 2.1.5).
  */
 final class PromotionComparator implements Comparator<Resource> {
   private final Placements places;
@@ -20,7 +20,7 @@ final class PromotionComparator implements Comparator<Resource> {
   /**
    * For the instances of one clone.
    *
-   * @param rank how much each wants to be promoted where it is
+   * @param rank each instance's promotion score on its assigned node
    */
   PromotionComparator(Placements places, Resource clone, Map<Resource, Integer> rank) {
     this.places = places;

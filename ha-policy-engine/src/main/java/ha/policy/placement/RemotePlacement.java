@@ -4,7 +4,7 @@ import ha.model.plan.Reason;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 
-/** Phase: where connections, containers and what lives in these may run at all. */
+/** Phase: restricts the nodes for connections, containers and contained resources. */
 public final class RemotePlacement {
   private RemotePlacement() {}
 

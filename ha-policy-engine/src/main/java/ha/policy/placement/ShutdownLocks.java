@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Phase: what ran on a node that left cleanly waits for it, where that is wanted. */
+/** Phase: with shutdown-lock, resources wait for a cleanly shut down node instead of moving. */
 public final class ShutdownLocks {
-  /** The rule that speaks in the reasons. */
+  /** The rule name used in reasons. */
   public static final String RULE = "shutdown-lock";
 
   private ShutdownLocks() {}
@@ -33,7 +33,7 @@ public final class ShutdownLocks {
     }
   }
 
-  /** What never waits may have been recorded as waiting all the same. */
+  /** A resource that cannot be locked may still have a lock in the history. */
   private static void forgetOld(Placements places, Resource r) {
     for (Node node : places.facts.nodes) {
       if (lockedSince(r, node).filter(since -> expired(places, since)).isPresent()) {
@@ -42,7 +42,7 @@ public final class ShutdownLocks {
     }
   }
 
-  /** The node for which the resource waits. */
+  /** The node that the resource is locked to. */
   private static Optional<Node> node(Placements places, Resource r) {
     if (r.active.size() == 1) {
       Node node = r.active.getFirst();
@@ -77,7 +77,7 @@ public final class ShutdownLocks {
     return !limit.isZero() && places.facts.now.isAfter(since.plus(limit));
   }
 
-  /** What the node remembers of the resource is of no use any longer. */
+  /** Releases the lock by deleting the resource's history on the node. */
   private static void release(Placements places, Resource r, Node node) {
     if (!r.managed) {
       return;

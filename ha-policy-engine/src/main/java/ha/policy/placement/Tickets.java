@@ -14,7 +14,7 @@ import ha.policy.facts.Resource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Phase: what this site may not run because it does not hold a ticket. */
+/** Phase: bans resources or their promotion if this site does not have the required ticket. */
 public final class Tickets {
   private final Placements places;
   private final Constraint.Ticket constraint;
