@@ -14,15 +14,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Phase: no plan waits for itself. Actions that wait for each other in a circle would wait for
- * ever. Of a circle's waits one gives way: one that holds only if both happen, probes first, ways
- * down before ways up. What it was between is still done one after the other, as the rest of the
- * circle says.
+ * Phase: breaks ordering cycles, which would deadlock the plan. It removes one optional ordering
+ * per cycle, preferring those that follow a probe, then those that follow a stop or demotion. The
+ * rest of the cycle still serializes the two actions.
  */
 public final class Circles {
   private final ActionGraph graph;
 
-  /** What is in a circle or between two, by the number of the action. */
+  /** Marks the actions in a cycle or between two cycles, by action ID. */
   private final boolean[] core;
 
   private Circles(ActionGraph graph) {
@@ -30,7 +29,7 @@ public final class Circles {
     this.core = new boolean[graph.actions().size()];
   }
 
-  /** Opens the circles that can be opened, and gives up the others. */
+  /** Breaks cycles where possible, and blocks the actions of the remaining ones. */
   public static void open(ActionGraph graph) {
     Circles circles = new Circles(graph);
     while (circles.findCore()) {
@@ -39,8 +38,8 @@ public final class Circles {
   }
 
   /**
-   * Where definitions leave no way out, what waits in the circle and what waits for that is left
-   * undone, the rest is done, and there is a problem to be solved.
+   * Reports an unbreakable cycle and blocks its actions and their dependents. The rest of the plan
+   * still runs.
    */
   private void giveUp() {
     List<Action> circle = circle();
@@ -50,7 +49,7 @@ public final class Circles {
     Waits.without(circle.getFirst()).forEach(action -> action.forbid(obstacle));
   }
 
-  /** Whether anything is in a circle or between two: the others are done before or after these. */
+  /** Computes {@link #core} and returns whether it contains any action. */
   private boolean findCore() {
     for (Action action : graph.actions()) {
       core[action.id] = action.planned();
@@ -100,7 +99,7 @@ public final class Circles {
     return count;
   }
 
-  /** What is in the core is planned, so such an ordering binds unless it is none. */
+  /** Equivalent to {@link Ordering#binds} within the core, where all actions are planned. */
   private boolean within(Ordering ordering) {
     return core[ordering.first.id] && core[ordering.then.id] && !ordering.has(Flag.UNORDERED);
   }
@@ -120,7 +119,7 @@ public final class Circles {
                 .thenComparingInt(ordering -> ordering.then.id));
   }
 
-  /** Whether without it there would be one circle less. */
+  /** Whether removing this ordering helps to break a cycle. */
   private static boolean inCircle(Ordering ordering) {
     boolean onlyOne =
         ordering.first.outgoing.stream()
@@ -136,7 +135,7 @@ public final class Circles {
     };
   }
 
-  /** One that cannot be opened, in the order of waiting. */
+  /** The actions of one unbreakable cycle, in dependency order. */
   private List<Action> circle() {
     List<Action> path = new ArrayList<>();
     Action next = inCore().getFirst();

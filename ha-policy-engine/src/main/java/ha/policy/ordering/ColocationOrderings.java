@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Phase: what must be with another cannot run when it turns out that the other cannot; of two
- * resources that must be apart, one leaves a node before the other comes.
+ * Phase: blocks a resource if its mandatory colocation partner cannot run. For a mandatory
+ * anti-colocation, one resource leaves a node before the other arrives.
  */
 public final class ColocationOrderings {
   private ColocationOrderings() {}
@@ -48,7 +48,7 @@ public final class ColocationOrderings {
     graph.order(firsts, thens, c.id(), c.position(), Flag.NEEDS_FIRST, Flag.UNORDERED);
   }
 
-  /** An instance of a cloned group is there as far as its members may run, which is meant so. */
+  /** A cloned group instance intentionally counts as present if only some members can run. */
   private static boolean heldBack(ActionGraph graph, Resource member) {
     Resource group = member.parent;
     return graph.assigned(member) == null
@@ -74,14 +74,14 @@ public final class ColocationOrderings {
     for (Action begin : each(graph, comes, gaining(comingRole))) {
       for (Action probe : each(graph, leaves, List.of("monitor"))) {
         if (begin.node != null && begin.node == probe.node && probe.required) {
-          // Where containers must be apart, one cannot be asked before it runs.
+          // May form a cycle: an anti-colocated container cannot be queried before it runs.
           graph.order(probe, begin, c.id(), c.position(), Flag.GIVES_WAY);
         }
       }
     }
   }
 
-  /** Of what has parts all of them end, wherever they are. */
+  /** For a collective resource, the milestones that cover its children on all nodes. */
   private static List<Action> ends(ActionGraph graph, Resource r, List<String> operations) {
     return r.isPrimitive()
         ? each(graph, r, operations)
@@ -94,7 +94,7 @@ public final class ColocationOrderings {
         : operations.stream().map(o -> graph.milestone(r, o)).toList();
   }
 
-  /** What ends a role. */
+  /** The operations that leave a role. */
   private static List<String> losing(Optional<Role> role) {
     if (role.equals(Optional.of(Role.PROMOTED))) {
       return List.of("demote");
@@ -102,7 +102,7 @@ public final class ColocationOrderings {
     return role.equals(Optional.of(Role.UNPROMOTED)) ? List.of("stop", "promote") : List.of("stop");
   }
 
-  /** What begins a role. */
+  /** The operations that enter a role. */
   private static List<String> gaining(Optional<Role> role) {
     if (role.equals(Optional.of(Role.PROMOTED))) {
       return List.of("promote");

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Phase: which actions of which resources wait for each other, from the definitions. */
+/** Phase: converts ordering constraints into orderings between actions. */
 public final class ConstraintOrderings {
   private final ActionGraph graph;
   private final InterleavedInstances partners;
@@ -59,10 +59,10 @@ public final class ConstraintOrderings {
         int least = first.resource.limits.least();
         boolean some =
             first.resource.isMultiple() && (!order.requireAll().orElse(true) || least > 0);
-        if (some) { // only a pair heeds how many instances there must be, no set
+        if (some) { // clone-min applies only to pairs, not to sets
           graph.end(first.resource, first.action).requiredRunnable = Math.max(1, least);
         }
-        // A number of instances that must be there must be there whatever the kind.
+        // A minimum number of instances makes the ordering mandatory.
         both(first, then, some ? OrderingKind.MANDATORY : order.kind(), symmetrical, some);
       }
     }
@@ -93,7 +93,7 @@ public final class ConstraintOrderings {
       List<Side> members = members(set);
       if (kind == OrderingKind.SERIALIZE || set.sequential()) {
         for (int i = 0; i < members.size(); i++) {
-          // Of what must not happen at once each has to wait for each, not only for its neighbour.
+          // Serialization orders every pair, not only neighbors.
           int last = kind == OrderingKind.SERIALIZE ? members.size() - 1 : i + 1;
           for (int j = i + 1; j <= last && j < members.size(); j++) {
             both(members.get(i), members.get(j), kind, symmetrical, false);
@@ -133,7 +133,7 @@ public final class ConstraintOrderings {
     }
   }
 
-  /** One of the first set is enough. */
+  /** The second set requires only one member of the first set. */
   private void someOf(String set, List<Side> firsts, List<Side> thens) {
     Action gate = graph.make(Action.Kind.MILESTONE, null, "one-of:" + set, Duration.ZERO, null);
     gate.requiredRunnable = 1;
@@ -145,7 +145,7 @@ public final class ConstraintOrderings {
     }
   }
 
-  /** Which one was enough nobody knows: all of the first set wait for what ends in the second. */
+  /** Any member of the first set may be in use, so all stop after the second set. */
   private void noneBefore(List<Side> firsts, List<Side> thens) {
     for (Side above : thens) {
       for (Side below : firsts) {
@@ -178,7 +178,7 @@ public final class ConstraintOrderings {
     if (symmetrical) {
       Set<Flag> inverse = EnumSet.noneOf(Flag.class);
       if (kind == OrderingKind.MANDATORY && !someInstances) {
-        if (!isDown(first.action)) { // what starts stops nobody
+        if (!isDown(first.action)) { // a start never forces a stop
           inverse.add(Flag.FIRST_TOO);
         }
         inverse.add(Flag.NEEDS_FIRST_DONE);
@@ -246,7 +246,7 @@ public final class ConstraintOrderings {
       direct.remove(Flag.THEN_TOO);
     }
     if (then.resource.isMultiple() && direct.remove(Flag.FIRST_TOO)) {
-      direct.add(Flag.FIRST_NOT_LIVE); // whichever instance is gone for a while
+      direct.add(Flag.FIRST_NOT_LIVE); // any instance that is temporarily down
     }
     for (Action end : ends) {
       begins.forEach(begin -> order(end, begin, direct));
@@ -261,8 +261,8 @@ public final class ConstraintOrderings {
   }
 
   /**
-   * What happens to an instance of a clone matters to what is on its node; to another clone that
-   * does not interleave it matters everywhere.
+   * An action on a clone instance affects dependents on the same node. It affects all instances of
+   * a dependent clone that is not interleaved.
    */
   private void spread(Side first, List<Action> ends, Side then) {
     for (Action begin : each(then)) {
@@ -279,9 +279,9 @@ public final class ConstraintOrderings {
   }
 
   /**
-   * A clone that loses one instance is still there for what stands on it; only a live migration
-   * would not notice that the instance is gone for a while. Nobody is demoted because what its
-   * promotion waited for stops (measured with 2.1.5).
+   * A clone that loses one instance still satisfies its dependents. It only prevents their live
+   * migration, which would overlook that the instance is temporarily down. Stopping a prerequisite
+   * of a promotion does not force a demotion (measured with Pacemaker 2.1.5).
    */
   private void spreadBack(Side first, Side then, List<Action> begins) {
     for (Action end : each(first)) {
@@ -309,7 +309,7 @@ public final class ConstraintOrderings {
     graph.order(first, then, id, position, lasting.toArray(Flag[]::new));
   }
 
-  /** The stop of what nobody manages never comes, and nothing waits for it. */
+  /** An unmanaged resource is never stopped or demoted, so nothing may wait for that. */
   static boolean leftAlone(Action action) {
     Resource r = action.resource;
     return r != null && r.isPrimitive() && !r.managed && !r.blocked && isDown(action.operation);
@@ -362,7 +362,7 @@ public final class ConstraintOrderings {
     }
   }
 
-  /** The instance of a bundle's child, where that is promoted or demoted and not the container. */
+  /** In a bundle, promote and demote apply to the child instead of the container. */
   private Side acting(Resource copy, String action) {
     boolean inRole = action.equals("promote") || action.equals("demote");
     return new Side(inRole ? graph.facts.bundles.childOr(copy) : copy, action);

@@ -8,7 +8,7 @@ import ha.policy.actions.Starts;
 import ha.policy.facts.Resource;
 import java.util.List;
 
-/** Phase: what lives in a container starts after it and stops before it. */
+/** Phase: a contained resource starts after its container and stops before it. */
 public final class ContainerOrderings {
   private ContainerOrderings() {}
 
@@ -38,8 +38,8 @@ public final class ContainerOrderings {
   }
 
   /**
-   * What may run on a guest starts when its container has stopped, if that stops, wherever it is to
-   * start: so it does not start while it may still run inside.
+   * A resource that may run on a guest starts, on any node, only after a planned stop of the
+   * guest's container. Until then, it could still be active in the guest.
    */
   public static void afterStops(ActionGraph graph) {
     if (graph.facts.nodes.stream().allMatch(node -> node.connection.isEmpty())) {
@@ -58,8 +58,8 @@ public final class ContainerOrderings {
   }
 
   /**
-   * A container's stop is what fences its guest; so it does not wait for what that fence ends, but
-   * for all else that would have to end before.
+   * Stopping a container fences its guest. The stop therefore cannot wait for actions that the
+   * fence implies, and waits for their other predecessors instead.
    */
   public static void untangle(ActionGraph graph) {
     for (Action fence : List.copyOf(graph.actions())) {

@@ -133,7 +133,7 @@ public final class FormerOrderings {
         && implicit.users(used.base()).contains(user.base());
   }
 
-  /** Adds the orderings. They give way if they contradict the current configuration. */
+  /** Adds the orderings. They are dropped if they contradict the current configuration. */
   public void apply() {
     for (FormerWait wait : waits) {
       current(wait.first)

@@ -34,7 +34,7 @@ public final class HandoverOrderings {
         && (action.operation.equals("stop") || action.operation.equals("demote"));
   }
 
-  /** Lets the target be promoted while the source still is. */
+  /** Allows the target to be promoted before the source is demoted. */
   public static void apply(ActionGraph graph) {
     for (Handover handover : graph.places.handovers.all()) {
       if (graph.migrating.contains(handover.vm())) {

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Instances of interleaved clones that can run only where their partner does: who has none stops,
- * and with it whoever needed it as a partner.
+ * Stops instances of interleaved clones that have no partner instance on their node. This cascades
+ * to the instances that depend on them.
  */
 final class InterleavedInstances {
   private final ActionGraph graph;
@@ -30,7 +30,7 @@ final class InterleavedInstances {
     needs.add(new Need(first, then, action, order, position));
   }
 
-  /** Stops those without a partner until all that are left have theirs. */
+  /** Repeats until every remaining instance has a partner. */
   void settle() {
     boolean more = true;
     while (more) {

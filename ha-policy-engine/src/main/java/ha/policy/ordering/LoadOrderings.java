@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Phase: on each node what leaves makes room before what needs room comes. Where two would wait for
- * each other, neither does.
+ * Phase: on each node, stops that free capacity run before starts that need it. An ordering that
+ * would create a cycle is omitted.
  */
 public final class LoadOrderings {
   private LoadOrderings() {}
@@ -40,7 +40,7 @@ public final class LoadOrderings {
     }
   }
 
-  /** What begins to use room on the node: a start, and the first step of a migration. */
+  /** Collects the actions that claim capacity on the node: starts and incoming migrations. */
   private static void arrival(ActionGraph graph, Resource r, Node node, List<Action> coming) {
     for (Action start : graph.actions(r, "start")) {
       if (start.node == node && start.planned()) {

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Phase: instances of a clone that wish it are told before and after others of them change: before,
- * all that are active; after, all that will be.
+ * Phase: creates clone notifications. Pre-notifications go to the instances that are active before
+ * a change, and post-notifications to those that are active after it.
  */
 public final class Notifications {
   private static final String PREFIX = "OCF_RESKEY_CRM_meta_notify_";
@@ -45,14 +45,14 @@ public final class Notifications {
     }
   }
 
-  /** Whether the instances wish to be told although the clone does not. */
+  /** Whether notify is set on the instance itself. */
   private static boolean wishes(Resource instance) {
     return "true".equals(instance.options.get(OptionNames.Resource.NOTIFY));
   }
 
   /**
-   * Who runs until its own stop is told of those that a fence stops, where no round of
-   * notifications tells it.
+   * Without regular notifications, surviving instances are still notified of stops that fencing
+   * implies. This happens before their own stop.
    */
   private void afterFences() {
     lists();
@@ -101,7 +101,7 @@ public final class Notifications {
     graph.order(List.of(notify), graph.actions(r, "stop"));
   }
 
-  /** Whether the instance on the node can be told anything. */
+  /** Whether the instance on the node can receive notifications. */
   private boolean hears(Resource r, Node node) {
     return r.managed && node.online && !node.pending && !node.unclean && !node.doubtful;
   }
@@ -112,7 +112,7 @@ public final class Notifications {
     if (end.planned()) {
       told.require(Reason.of("notify", clone + " has notifications enabled"));
     }
-    // What is under way has been announced.
+    // A pending operation has already had its pre-notification.
     boolean ahead =
         graph.actions(clone.primitives(), operation).stream()
             .anyMatch(action -> action.required && action.planned());
@@ -142,7 +142,7 @@ public final class Notifications {
     }
   }
 
-  /** Monitors begin when all were told; what ends one comes before, and must not wait for it. */
+  /** Monitors start after the notifications. Cancellations come earlier and must not wait. */
   private void told(Resource r, Action told) {
     for (Action recurring : graph.actions(r)) {
       if (recurring.kind == Action.Kind.OPERATION && !recurring.interval.isZero()) {
@@ -151,7 +151,7 @@ public final class Notifications {
     }
   }
 
-  /** Whether an instance is on the node just before or just after a step: down first, then up. */
+  /** Whether the instance is active just before or after a step. Stops precede starts. */
   private boolean there(Resource r, Node node, String operation, boolean after) {
     boolean active = r.role.isActive() && r.active.contains(node);
     boolean stays =
@@ -162,7 +162,7 @@ public final class Notifications {
     return switch (operation) {
       case "demote" -> active;
       case "stop" -> after ? stays : active;
-      // Whose own start is under way hears of the others' once it is there.
+      // An instance with a pending start gets only the post-notification.
       case "start" -> after ? stays || comes : stays && r.pendingStart != node;
       default -> stays || comes;
     };

@@ -5,13 +5,13 @@ import ha.policy.actions.ActionGraph;
 import ha.policy.facts.Resource;
 
 /**
- * Phase: a start that is under way requires nothing, for that would restart what stands on it. Who
- * waits for its group or clone still has to wait, and to be told of it.
+ * Phase: handles pending starts. They are not marked as required, because that would restart their
+ * dependents. Actions that wait for the group or clone must still wait and be notified.
  */
 public final class PendingStarts {
   private PendingStarts() {}
 
-  /** Makes the points that groups and clones pass with such a start a part of the plan. */
+  /** Adds the start milestones of the enclosing groups and clones to the plan. */
   public static void mark(ActionGraph graph) {
     for (Resource r : graph.facts.all) {
       if (r.pendingStart != null

@@ -14,9 +14,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Phase: what else waits for a probe. A probe may find that a resource runs and has to stop; so
- * whatever waits for its stop waits for its probe, and whatever a start of it would restart does
- * not stop before.
+ * Phase: adds orderings after probes. A probe may find a resource that must stop, so actions that
+ * wait for its stop also wait for its probe. So do the stops of resources that its start would
+ * restart.
  */
 public final class ProbeOrderings {
   private static final Flag[] NO_FLAG = {};
@@ -52,8 +52,8 @@ public final class ProbeOrderings {
   }
 
   /**
-   * A stop or fence may come first where the probe would have to wait for it, and anything but a
-   * start where the probe waits for a connection that comes up only after that.
+   * The ordering may be dropped to break a cycle if it delays a stop, demotion or fence. A probe on
+   * a remote node needs the connection, so there it is mandatory only for starts.
    */
   private static void before(ActionGraph graph, Action probe, Action then) {
     boolean stop = then.operation.equals("stop") || then.operation.equals("demote");
@@ -64,11 +64,11 @@ public final class ProbeOrderings {
   }
 
   /**
-   * What is looked for only when something else has started says nothing about when that may stop
-   * before: a connection is looked for when its container runs again.
+   * Whether the probe waits for the other resource's start, and so cannot precede its stop. For
+   * example, a connection is probed only after its container has restarted.
    */
   private static boolean startsBefore(@Nullable Resource other, Action probe) {
-    for (int i = 0; i < probe.incoming.size(); i++) { // an iterator for each probe costs
+    for (int i = 0; i < probe.incoming.size(); i++) { // avoids an iterator per probe
       Action first = probe.incoming.get(i).first;
       if (other != null && first.resource == other && first.operation.equals("start")) {
         return true;
@@ -77,7 +77,7 @@ public final class ProbeOrderings {
     return false;
   }
 
-  /** Instances of one clone do not restart each other; members of a group in them do. */
+  /** Instances of one clone do not restart each other, but members of a cloned group do. */
   private static boolean together(Resource a, Resource b) {
     return a.equals(b)
         || (a.cloneOf().isPresent()
@@ -89,7 +89,7 @@ public final class ProbeOrderings {
     Set<Action> seen = new HashSet<>();
     Deque<Action> open = new ArrayDeque<>();
     for (Action probe : probes) {
-      for (int i = 0; i < probe.outgoing.size(); i++) { // here too
+      for (int i = 0; i < probe.outgoing.size(); i++) { // avoids an iterator per probe
         Action then = probe.outgoing.get(i).then;
         if (then.operation.equals("start") && seen.add(then)) {
           open.add(then);

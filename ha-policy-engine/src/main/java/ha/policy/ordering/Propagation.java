@@ -17,8 +17,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets actions decide each other's fate until nothing changes. Actions only ever become required,
- * become impossible, or lose the right to be part of a live migration, so this ends.
+ * Propagates action flags along the orderings until nothing changes. This terminates because
+ * changes are monotonic: an action can only become required, unrunnable or unmigratable.
  */
 public final class Propagation {
   private final ArrayDeque<Action> open = new ArrayDeque<>();
@@ -42,7 +42,7 @@ public final class Propagation {
   }
 
   private void apply(List<Ordering> orderings) {
-    for (int i = 0; i < orderings.size(); i++) { // an iterator for each of a hundred thousand costs
+    for (int i = 0; i < orderings.size(); i++) { // hot path: avoids an iterator
       apply(orderings.get(i));
     }
   }
@@ -111,8 +111,8 @@ public final class Propagation {
   }
 
   /**
-   * What stands on a group can migrate while all its members can; what stands on a clone, while no
-   * instance of it restarts.
+   * A dependent of a group can migrate live only if all members can. A dependent of a clone can
+   * migrate live only if no instance restarts.
    */
   private void wholes(Action stop) {
     Resource r = stop.resource;
@@ -136,8 +136,8 @@ public final class Propagation {
   }
 
   /**
-   * An instance of a clone that only stops does not hinder what stood on it from moving live; nor
-   * does one that is demoted, unless another is promoted in its place afterwards.
+   * A clone instance that stops without restarting does not prevent a dependent's live migration.
+   * Neither does a demotion, unless another instance is promoted afterward.
    */
   private boolean goesAway(Action down, Action before) {
     Resource r = down.resource;
@@ -162,7 +162,7 @@ public final class Propagation {
     return graph.actions(r, operation).stream().anyMatch(action -> action.required);
   }
 
-  /** What stands on something that moves live does not notice. */
+  /** A live migration does not affect dependent resources. */
   private static boolean movesLive(Action stop) {
     return stop.migratable && stop.resource != null && stop.resource.isPrimitive();
   }
@@ -249,7 +249,7 @@ public final class Propagation {
         ordering, awaited(ordering, because), because.describe() + " is not possible" + why);
   }
 
-  /** What has to follow a real stop or start cannot go on living while it moves. */
+  /** An action that is tied to a real stop or start cannot be part of a live migration. */
   private void unmigratable(Action action, Action because) {
     if (action.migratable && !because.migratable) {
       action.migratable = false;
@@ -257,7 +257,7 @@ public final class Propagation {
     }
   }
 
-  /** Of several in a row that one definition orders, the one for which all others wait. */
+  /** The resource at the root of a chain of blocked actions that one definition orders. */
   private static @Nullable ResourceId awaited(Ordering ordering, Action because) {
     Reason obstacle = because.obstacle;
     return obstacle != null

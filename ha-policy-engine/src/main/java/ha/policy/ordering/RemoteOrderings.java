@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Phase: what is done on a remote node or guest is done while its connection is up. Where that
- * cannot be, the node has to be fenced.
+ * Phase: orders actions on a remote or guest node so that they run while its connection is up. If
+ * that is impossible, the node must be fenced.
  */
 public final class RemoteOrderings {
   private final ActionGraph graph;
@@ -23,17 +23,17 @@ public final class RemoteOrderings {
     this.graph = graph;
   }
 
-  /** What a connection is good for during this plan. */
+  /** The availability of a connection during this plan. */
   private enum ConnectionState {
-    /** Up, and it stays or is stopped in order. */
+    /** Up, and either stays up or is stopped cleanly. */
     ALIVE,
-    /** Its host is gone or it moves: it is up again later. */
+    /** Temporarily down, because its host is lost or it is moving. */
     RESTING,
-    /** It is down and comes up, or nothing is known of it. */
+    /** Down and about to start, or in an unknown state. */
     UNKNOWN,
-    /** It is down in order, and stays down. */
+    /** Stopped cleanly, and not started again. */
     STOPPED,
-    /** It cannot be had back. */
+    /** Cannot be recovered. */
     FAILED
   }
 
@@ -52,7 +52,7 @@ public final class RemoteOrderings {
     }
   }
 
-  /** A connection begins anew without the failures that are forgotten, wherever these were. */
+  /** A connection starts only after the planned failure cleanups on all nodes. */
   private void clearedFirst(Resource connection) {
     for (Action clear : List.copyOf(graph.actions(connection))) {
       if (clear.kind == Action.Kind.CLEAR_FAILURES) {
@@ -61,7 +61,7 @@ public final class RemoteOrderings {
     }
   }
 
-  /** Where nothing can be looked for, nothing is known. */
+  /** Fences remote nodes that cannot be probed, because their state is unknown. */
   private void lost() {
     for (Node node : graph.facts.nodes) {
       boolean unknown =
@@ -85,7 +85,7 @@ public final class RemoteOrderings {
     }
   }
 
-  /** What moves to the node stays where it is until the connection is up, if it comes up. */
+  /** A resource that moves to the node stops only after any planned start of the connection. */
   private void leaveLate(Resource r, Node node, Resource connection) {
     for (Action stop : graph.actions(r, "stop")) {
       if (stop.node != node) {
@@ -172,7 +172,7 @@ public final class RemoteOrderings {
     return host.unclean || !host.online || moving ? ConnectionState.RESTING : ConnectionState.ALIVE;
   }
 
-  /** It needs the start; and, if {@code anew}, is done again whenever there is one. */
+  /** Makes the action depend on the start. If {@code anew}, each start repeats the action. */
   private void afterStart(Resource connection, Action action, boolean anew) {
     Flag[] flags =
         anew ? new Flag[] {Flag.NEEDS_FIRST, Flag.THEN_TOO} : new Flag[] {Flag.NEEDS_FIRST};

@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Who waits for whom among what is planned. */
+/** Reachability queries on the planned actions. */
 final class Waits {
   private Waits() {}
 
-  /** What waits for the action, directly or not, and itself. */
+  /** The action and all of its direct and indirect successors. */
   static Set<Action> after(Action action) {
     return reached(action, Ordering::binds);
   }
 
-  /** What is not done unless the action is: what waits for it, and what must be with it. */
+  /** The actions that cannot run without this one: its successors and colocated dependents. */
   static Set<Action> without(Action action) {
     return reached(
         action,
@@ -43,8 +43,8 @@ final class Waits {
   }
 
   /**
-   * Where {@code action} brings about {@code end}, it cannot wait for what waits for {@code end}:
-   * instead it waits for whatever else that waits for.
+   * Because {@code action} causes {@code end}, it cannot wait for successors of {@code end}. Makes
+   * it wait for their other predecessors instead.
    */
   static void bypass(ActionGraph graph, Action action, Action end) {
     Set<Action> late = after(end);
@@ -69,7 +69,7 @@ final class Waits {
     sorted(before).forEach(first -> graph.order(first, action));
   }
 
-  /** By age, so that the order in which a set lists its elements does not count. */
+  /** Sorts by creation order, so that the plan does not depend on set iteration order. */
   static List<Action> sorted(Collection<Action> actions) {
     return actions.stream().sorted((a, b) -> Integer.compare(a.id, b.id)).toList();
   }
