@@ -6,20 +6,20 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Merges sets of named values into one: greatest priority first, then the order written. */
+/** Merges attribute sets by descending priority, then in configuration order. */
 public final class AttributeSets {
   private AttributeSets() {}
 
-  /** The values that hold. */
+  /** The effective values in this context. */
   public static SortedMap<String, String> values(List<AttributeSet> sets, RuleContext context) {
     SortedMap<String, String> values = new TreeMap<>();
     addMissing(values, sets, context);
     return values;
   }
 
-  /** Whether what holds of them depends on a rule. */
+  /** Whether any set has a rule. */
   public static boolean haveRules(List<AttributeSet> sets) {
-    for (int i = 0; i < sets.size(); i++) { // asked for each resource
+    for (int i = 0; i < sets.size(); i++) { // hot path: called for every resource
       if (sets.get(i).rule().isPresent()) {
         return true;
       }
@@ -27,7 +27,7 @@ public final class AttributeSets {
     return false;
   }
 
-  /** Adds those values that hold and whose name is not in {@code values} yet. */
+  /** Adds the effective values whose names are not in {@code values} yet. */
   public static void addMissing(
       Map<String, String> values, List<AttributeSet> sets, RuleContext context) {
     if (sets.isEmpty()) {

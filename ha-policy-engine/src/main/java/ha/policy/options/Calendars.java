@@ -21,7 +21,7 @@ final class Calendars {
   /** From new moon to new moon, on average. */
   private static final double MONTH_DAYS = 29.530589;
 
-  /** Longer spans than any calendar has. */
+  /** Keeps the year within the range of java.time. */
   private static final long MOST_YEARS = 1_000_000;
 
   /** {@code 5}, {@code 1-5}, {@code 5-}, {@code -5}. */
@@ -31,8 +31,8 @@ final class Calendars {
   private Calendars() {}
 
   /**
-   * Whether {@code now} lies between the start and the start plus the duration. Parts that are none
-   * count for nothing.
+   * Whether {@code now} lies between the start and the start plus the duration. Unknown units are
+   * ignored.
    */
   static boolean within(Expression.DateDuration duration, Instant now) {
     OffsetDateTime end = duration.start().atOffset(ZoneOffset.UTC);
@@ -54,8 +54,8 @@ final class Calendars {
   }
 
   /**
-   * Whether every field given contains the moment's. What is no field or no range says nothing, as
-   * with Pacemaker.
+   * Whether the time is within the range of every field. As in Pacemaker, unknown fields and
+   * invalid ranges are ignored.
    */
   static boolean matches(Expression.DateSpec spec, Instant now) {
     OffsetDateTime time = now.atZone(ZoneId.of(spec.zone().orElse("UTC"))).toOffsetDateTime();

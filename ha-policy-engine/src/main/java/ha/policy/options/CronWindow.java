@@ -12,19 +12,18 @@ import java.util.TimeZone;
 import org.quartz.CronExpression;
 
 /**
- * A window that opens whenever a Quartz cron expression fires, and stays open for a time.
+ * A time window of fixed length that opens whenever a Quartz cron expression fires.
  *
- * <p>Quartz leaves out what falls into an hour that clocks skip in spring, and many clocks do that
- * on a Sunday at 2, when maintenance likes to begin. So it is asked as for a clock that never
- * changes: what would begin in that hour begins an hour later by the clock, and in the hour that
- * autumn repeats, once.
+ * <p>Quartz skips times in the daylight saving gap, which is often Sunday at 02:00, a common
+ * maintenance time. The expression is therefore evaluated without daylight saving. A window in the
+ * skipped hour opens one hour later, and a window in the repeated hour opens once.
  */
 final class CronWindow {
   private CronWindow() {}
 
   /**
-   * Whether the last opening before {@code now} is still within its length. One that cannot be read
-   * never opens: it is refused when definitions are applied, and a decision must not break on it.
+   * Whether the window is open at {@code now}. An invalid expression never opens it. Validation
+   * rejects such expressions, but the scheduler must not fail on one.
    */
   static boolean open(Expression.Window window, Instant now) {
     try {
@@ -32,7 +31,7 @@ final class CronWindow {
       cron.setTimeZone(TimeZone.getTimeZone(ZoneOffset.UTC));
       ZoneId zone = ZoneId.of(window.zone());
       Instant since = now.minus(window.length());
-      // By local time the order may differ by the hour that clocks are changed by.
+      // Widen the search by an hour, because daylight saving can reorder local times.
       LocalDateTime last = LocalDateTime.ofInstant(now, zone).plusHours(1);
       var fires = next(cron, LocalDateTime.ofInstant(since, zone).minusHours(1));
       while (fires.isPresent() && !fires.get().isAfter(last)) {

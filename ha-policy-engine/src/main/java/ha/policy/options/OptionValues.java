@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 public final class OptionValues {
   private OptionValues() {}
 
-  /** Whether the option says yes; {@code otherwise} if absent or unreadable. */
+  /** The option as a boolean; {@code otherwise} if absent or invalid. */
   public static boolean flag(Map<String, String> options, String name, boolean otherwise) {
     return flag(options.get(name), otherwise);
   }
 
-  /** Whether {@code text} says yes; {@code otherwise} if absent or unreadable. */
+  /** Parses a boolean; {@code otherwise} if null or invalid. */
   public static boolean flag(@Nullable String text, boolean otherwise) {
     if (text == null) {
       return otherwise;
@@ -27,8 +27,8 @@ public final class OptionValues {
   }
 
   /**
-   * An amount: the whole number that {@code text} begins with, which may be followed by a unit of
-   * no meaning; zero where there is none, or none that fits.
+   * Parses the leading integer and ignores any unit after it. Returns zero if the integer is
+   * missing or overflows.
    */
   public static long amount(String text) {
     String stripped = text.strip();
@@ -43,13 +43,13 @@ public final class OptionValues {
     }
   }
 
-  /** Whether the option, where it is given, says yes: what is no word for that says no. */
+  /** The option as a boolean; {@code otherwise} if absent, and false if invalid. */
   public static boolean agrees(Map<String, String> options, String name, boolean otherwise) {
     String text = options.get(name);
     return text == null ? otherwise : flag(text, false);
   }
 
-  /** How many of something the option wants; {@code otherwise} if absent. */
+  /** The option as a count; {@code otherwise} if absent. */
   public static int count(Map<String, String> options, String name, int otherwise) {
     String text = options.get(name);
     return text == null ? otherwise : Score.of(amount(text)).value();

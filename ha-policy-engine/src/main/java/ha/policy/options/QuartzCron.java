@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.quartz.CronExpression;
 
-/** Cron expressions are what Quartz takes. */
+/** Parses and validates cron expressions in Quartz syntax. */
 public final class QuartzCron implements CronValidator {
   private static final Pattern AFTER_9999 = Pattern.compile("[1-9][0-9]{4,}");
 

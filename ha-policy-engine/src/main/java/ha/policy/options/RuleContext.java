@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a rule can see when it is evaluated.
+ * The inputs of rule evaluation.
  *
- * @param nodeAttributes absent where no node is involved; attribute conditions are false then
- * @param windows which are open now, as far as it was asked: cron expressions take long to read
+ * @param nodeAttributes empty if no node is involved, which makes attribute conditions false
+ * @param windows caches whether each window is open, because cron expressions are slow to parse
  */
 public record RuleContext(
     Instant now,
@@ -22,18 +22,17 @@ public record RuleContext(
     Optional<RuledOperation> operation,
     OwnValues resource,
     Map<Window, Boolean> windows) {
-  /** An operation, and how often it recurs. */
   record RuledOperation(String name, Duration interval) {}
 
   /**
    * A resource's own values.
    *
-   * @param groups of the resource pattern that it matched, {@code %0} first
+   * @param groups the capture groups of the matching resource pattern, {@code %0} first
    */
   record OwnValues(
       List<String> groups, Map<String, String> parameters, Map<String, String> options) {}
 
-  /** Sees only the time. */
+  /** A context that contains only the time. */
   public static RuleContext at(Instant now) {
     OwnValues none = new OwnValues(List.of(), Map.of(), Map.of());
     return new RuleContext(
@@ -44,24 +43,24 @@ public record RuleContext(
     return windows.computeIfAbsent(window, w -> CronWindow.open(w, now));
   }
 
-  /** The same, looking at a node. */
+  /** Returns a copy with a node's attributes. */
   public RuleContext onNode(Map<String, String> attributes) {
     return new RuleContext(now, Optional.of(attributes), agent, operation, resource, windows);
   }
 
-  /** The same, looking at a resource of this agent. */
+  /** Returns a copy for a resource with this agent. */
   public RuleContext forAgent(AgentRef agentRef) {
     return new RuleContext(
         now, nodeAttributes, Optional.of(agentRef), operation, resource, windows);
   }
 
-  /** The same, looking at an operation. */
+  /** Returns a copy for an operation. */
   public RuleContext forOperation(String name, Duration every) {
     RuledOperation ruled = new RuledOperation(name, every);
     return new RuleContext(now, nodeAttributes, agent, Optional.of(ruled), resource, windows);
   }
 
-  /** The same, with a resource's own values and what of its name a pattern matched. */
+  /** Returns a copy with a resource's values and the capture groups of its name pattern. */
   public RuleContext forResource(
       List<String> groups, Map<String, String> parameters, Map<String, String> options) {
     OwnValues values = new OwnValues(groups, parameters, options);

@@ -20,7 +20,7 @@ public final class Rules {
 
   private Rules() {}
 
-  /** Whether {@code rule} holds. A rule without conditions holds. */
+  /** Whether the rule matches. A rule without conditions always matches. */
   public static boolean holds(Rule rule, RuleContext context) {
     return switch (rule.combine()) {
       case AND -> rule.expressions().stream().allMatch(e -> holds(e, context));
@@ -51,7 +51,7 @@ public final class Rules {
     };
   }
 
-  /** Without a provider only agents that have none are meant, as in Pacemaker. */
+  /** As in Pacemaker, an omitted provider matches only agents without a provider. */
   private static boolean matches(Expression.ResourceMatch match, AgentRef agent) {
     return match.standard().map(agent.standard()::equals).orElse(true)
         && match.provider().equals(agent.provider())
@@ -72,7 +72,7 @@ public final class Rules {
     };
   }
 
-  /** A node attribute's name with what a resource pattern matched in place of {@code %1}. */
+  /** Replaces {@code %0} to {@code %9} in an attribute name with the pattern's capture groups. */
   public static String expand(String name, RuleContext context) {
     String expanded = name;
     for (int i = 0; i < context.resource().groups().size(); i++) {
@@ -133,7 +133,7 @@ public final class Rules {
     };
   }
 
-  /** Compares the numbers that both begin with; both as text where one begins with none. */
+  /** Compares the leading numbers. Falls back to text comparison if either has none. */
   private static int numbers(String left, String right, Pattern number) {
     Matcher a = number.matcher(left.strip());
     Matcher b = number.matcher(right.strip());
