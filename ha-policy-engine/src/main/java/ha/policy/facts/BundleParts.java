@@ -18,8 +18,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The resources of which a bundle consists: for each replica a container, where wanted an address,
- * and, where the bundle has a child, a connection; and the child as a clone over the containers.
+ * Generates the resources of a bundle. Each replica has a container, an optional virtual IP and, if
+ * the bundle has a child, a connection. The child is cloned across the containers.
  */
 public final class BundleParts {
   private static final String DEFAULT_PORT = "3121";
@@ -32,29 +32,28 @@ public final class BundleParts {
     this.bundle = bundle;
   }
 
-  /** The guest in a container. */
+  /** The name of the guest node in a replica's container. */
   public NodeName guest(int replica) {
     return new NodeName(bundle.id() + "-" + replica);
   }
 
-  /** The name of each container up to its number. */
+  /** The part of a container's name before the replica number. */
   public static String containerPrefix(Bundle bundle) {
     return bundle.id() + "-" + bundle.container().runtime() + "-";
   }
 
-  /** The name of each address up to the address itself. */
+  /** The part of a virtual IP's resource name before the IP address. */
   public static String addressPrefix(Bundle bundle) {
     return bundle.id() + "-ip-";
   }
 
-  /** The replica's container. */
   public ResourceDefinition.Primitive container(int replica) {
     ResourceId id = new ResourceId(containerPrefix(bundle) + replica);
     return watched(
         id, bundle.container().runtime(), new ContainerParameters(bundle, replica).values());
   }
 
-  /** The replica's address. */
+  /** The replica's virtual IP. */
   public Optional<ResourceDefinition.Primitive> address(int replica) {
     return ipAddress(bundle, replica)
         .map(ip -> {
@@ -117,13 +116,13 @@ public final class BundleParts {
     return bundle.network().flatMap(Network::controlPort).orElse(DEFAULT_PORT);
   }
 
-  /** How many containers run on one node at most: guests are told apart by address. */
+  /** The maximum number of containers per node. Guests on one node need distinct addresses. */
   static int perHost(Bundle bundle) {
     boolean sharesAddress = bundle.child().isPresent() && ipAddress(bundle, 0).isEmpty();
     return sharesAddress ? 1 : bundle.container().replicasPerHost();
   }
 
-  /** The address of a replica: that of the first, counted on. */
+  /** The start of the address range, incremented once per preceding replica. */
   static Optional<String> ipAddress(Bundle bundle, int replica) {
     Optional<String> address = bundle.network().flatMap(Network::rangeStart);
     for (int i = 0; i < replica; i++) {
@@ -132,7 +131,7 @@ public final class BundleParts {
     return address;
   }
 
-  /** None after what is no IPv4 address, and where the third place is full too. */
+  /** Empty if the address is not IPv4, or if the third octet would overflow. */
   private static Optional<String> next(String address) {
     Matcher parts = ADDRESS.matcher(address);
     if (!parts.matches()) {

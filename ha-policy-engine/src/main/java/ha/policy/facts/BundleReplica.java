@@ -3,10 +3,10 @@ package ha.policy.facts;
 import java.util.Optional;
 
 /**
- * One container of a bundle with what belongs to it.
+ * One container of a bundle and its associated resources.
  *
- * @param number from 0
- * @param connection into the container, where the bundle has a child
+ * @param number zero-based
+ * @param connection the connection to the container, if the bundle has a child
  * @param guest the node that the connection reaches
  * @param child the instance of the bundle's child that runs in the container
  */

@@ -33,13 +33,13 @@ public final class Bundles {
     return Optional.ofNullable(byGuest.get(guest));
   }
 
-  /** What has roles in a copy: in the container of a bundle its child, else the copy itself. */
+  /** The resource that has the role: a bundle container's child, otherwise the instance itself. */
   public Resource childOr(Resource copy) {
     BundleReplica replica = byContainer.get(copy);
     return replica == null ? copy : replica.child().orElse(copy);
   }
 
-  /** In the container of a bundle runs its instance of the child, and nothing else. */
+  /** A bundle's container runs only its own instance of the child, which runs nowhere else. */
   public boolean permit(Resource r, Node node) {
     if (replicas.isEmpty()) {
       return true;

@@ -1,13 +1,13 @@
 package ha.policy.facts;
 
 /**
- * How many instances of a clone, or containers of a bundle, there may be.
+ * Limits on the number of clone instances or bundle containers.
  *
- * @param perNode of all of them on one node
- * @param least of them must run for those who wait for the clone
- * @param promotedPerNode of the promoted ones on one node
+ * @param perNode the maximum number of instances per node
+ * @param least the number of instances that must run before dependent resources start
+ * @param promotedPerNode the maximum number of promoted instances per node
  */
 public record CloneLimits(int all, int perNode, int least, int promoted, int promotedPerNode) {
-  /** Of what is no clone. */
+  /** For resources that are not clones. */
   static final CloneLimits NONE = new CloneLimits(0, 1, 0, 0, 0);
 }

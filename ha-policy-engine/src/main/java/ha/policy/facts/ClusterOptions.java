@@ -16,10 +16,10 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Options of the cluster, read and typed.
+ * The parsed cluster options.
  *
- * @param healthBase counts for one strategy only
- * @param healthColours the score of each; empty where health does not count
+ * @param healthBase used only by the progressive health strategy
+ * @param healthColours the score of each color; empty if node health is ignored
  */
 public record ClusterOptions(
     QuorumPolicy quorumPolicy,
@@ -52,7 +52,7 @@ public record ClusterOptions(
     FENCE
   }
 
-  /** How capacities count in placement. */
+  /** How node capacity affects placement. */
   public enum PlacementStrategy {
     DEFAULT,
     UTILIZATION,
@@ -60,7 +60,7 @@ public record ClusterOptions(
     BALANCED
   }
 
-  /** Reads the options that hold at {@code now}. */
+  /** Reads the options that apply at {@code now}. */
   public static ClusterOptions of(Definitions definitions, Instant now) {
     Written o =
         new Written(AttributeSets.values(definitions.clusterOptions(), RuleContext.at(now)));
@@ -91,9 +91,7 @@ public record ClusterOptions(
         o.flag(OptionNames.Cluster.WAIT_FOR_WHOLE_CLONE));
   }
 
-  /**
-   * Options as written; of others, and of what cannot be read, the table of keys tells the value.
-   */
+  /** The configured options. Missing or invalid ones take their default from the key table. */
   private record Written(Map<String, String> values) {
     String text(String name) {
       return values.getOrDefault(name, usual(name));

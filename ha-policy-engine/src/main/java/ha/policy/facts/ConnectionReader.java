@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Connects nodes with the resources through which they are reached. */
+/** Links remote and guest nodes to their connection resources. */
 final class ConnectionReader {
   private ConnectionReader() {}
 
-  /** The connections to guests that follow from what holds them. */
+  /** The implicit connections for resources that contain a guest node. */
   static List<ResourceDefinition.Primitive> implied(DecisionFacts facts) {
     List<ResourceDefinition.Primitive> implied = new ArrayList<>();
     for (ResourceDefinition definition : facts.definitions.resources().values()) {
@@ -61,7 +61,7 @@ final class ConnectionReader {
     }
   }
 
-  /** Links the primitive to the node that it reaches, and to the container in which it lives. */
+  /** Links the primitive to the node that it connects to, and to its container. */
   static void link(DecisionFacts facts, Resource r) {
     if (RemoteNodes.connects(r.agent())) {
       @Nullable Node node = facts.node(new NodeName(r.id.value()));

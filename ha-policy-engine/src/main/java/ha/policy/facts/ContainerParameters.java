@@ -11,8 +11,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the agent of a container runtime is told of one container. The texts are those that
- * Pacemaker makes, so that containers that it started need not restart.
+ * The agent parameters for one container. The values are identical to Pacemaker's, so that
+ * containers started by Pacemaker need no restart.
  */
 final class ContainerParameters {
   private static final String LOGS = "/var/log/pacemaker/bundles/";
@@ -79,7 +79,7 @@ final class ContainerParameters {
   private void ports(StringBuilder text) {
     boolean asHost = bundle.container().network().equals(Optional.of("host"));
     if (address.isEmpty() && asHost) {
-      return; // its ports are those of the host
+      return; // the container uses the host's ports
     }
     List<Port> ports = new ArrayList<>(bundle.network().map(Network::ports).orElse(List.of()));
     if (bundle.child().isPresent()) {
@@ -93,7 +93,7 @@ final class ContainerParameters {
     }
   }
 
-  /** The containers' names for each other. */
+  /** Host entries that let the containers resolve each other's names. */
   private String hosts() {
     StringBuilder text = new StringBuilder();
     if (bundle.network().map(Network::addHosts).orElse(false)) {
@@ -106,7 +106,7 @@ final class ContainerParameters {
     return text.toString();
   }
 
-  /** Directories that are made on the host before the container starts. */
+  /** Directories that are created on the host before the container starts. */
   private List<String> directories() {
     List<String> directories = new ArrayList<>();
     for (Mount mount : bundle.storage()) {

@@ -20,17 +20,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Phase: resources from their definitions, with a clone's instances. */
+/** Phase: creates the resources and clone instances from the configuration. */
 public final class DefinedResources {
-  /** Standards whose agents are told which copy of a clone they look after. */
+  /** Agent standards that pass the clone instance number to the agent. */
   private static final Set<String> TOLD_APART = Set.of("ocf", "fence", AgentRef.BUILT_IN);
 
   private final DecisionFacts facts;
 
-  /** Of each node. */
+  /** The attributes of each node. */
   private final List<Map<String, String>> attributes;
 
-  /** How much memory nodes have, as far as they say it. */
+  /** The memory capacity of each node that declares one. */
   private final List<Long> memories;
 
   private final boolean limitsCpus;
@@ -61,12 +61,12 @@ public final class DefinedResources {
             || facts.all.stream().anyMatch(Resource::isFenceDevice);
   }
 
-  /** Most important first, otherwise as written. */
+  /** Sorts by descending priority, then in configuration order. */
   public static void sort(DecisionFacts facts) {
     facts.resources.sort((a, b) -> Integer.compare(b.priority, a.priority));
   }
 
-  /** Adds a resource that only history knows. */
+  /** Adds a resource that appears in the history but not in the configuration. */
   public static Resource orphan(DecisionFacts facts, ResourceDefinition definition) {
     DefinedResources reader = new DefinedResources(facts);
     Resource orphan = reader.build(definition, null, -1);
@@ -90,7 +90,7 @@ public final class DefinedResources {
     }
   }
 
-  /** Adds an instance to a clone: one that history knows beyond those wanted. */
+  /** Adds a surplus clone instance that was found in the history. */
   static Resource addInstance(DecisionFacts facts, Resource clone, int number) {
     ResourceDefinition.Clone definition = (ResourceDefinition.Clone) clone.definition;
     Resource extra = new DefinedResources(facts).build(definition.child(), clone, number);
@@ -120,7 +120,7 @@ public final class DefinedResources {
           r.children.add(build(clone.child(), r, i));
         }
         if (r.children.isEmpty()) {
-          // By this one histories know what still runs of a clone that shall have no instance.
+          // With clone-max 0, this orphan lets the history match instances that still run.
           r.children.add(build(clone.child(), r, 0));
           r.children.getFirst().makeOrphan();
         }
@@ -134,7 +134,7 @@ public final class DefinedResources {
     };
   }
 
-  /** A resource with its options, without what is in it. */
+  /** Adds a resource with its options, but without its children. */
   private Resource add(
       Resource.Variant variant,
       ResourceDefinition definition,
@@ -174,7 +174,7 @@ public final class DefinedResources {
     }
   }
 
-  /** What lives in a container uses the room where the container is. */
+  /** A resource in a container uses the capacity of the container's host. */
   private static void takesRoom(Resource container, Resource filler) {
     for (Resource p : filler.primitives()) {
       p.utilization.forEach((kind, amount) -> container.utilization.merge(kind, amount, Long::sum));
@@ -203,7 +203,7 @@ public final class DefinedResources {
       context = context.forAgent(primitive.agent());
     }
     AttributeSets.addMissing(options, r.definition.options(), context);
-    if (r.isGroup()) { // what a clone says of its copies does not concern their members
+    if (r.isGroup()) { // read first, so that these are not inherited from a clone
       r.ordered = OptionValues.agrees(options, OptionNames.Resource.ORDERED, true);
       r.together = r.cloneOf().isPresent() || OptionValues.agrees(options, "collocated", true);
     }
@@ -211,7 +211,7 @@ public final class DefinedResources {
       AttributeSets.addMissing(options, outer.definition.options(), context);
     }
     AttributeSets.addMissing(options, facts.definitions.resourceDefaults(), context);
-    if (r.parent != null) { // a clone has a stickiness whatever is said
+    if (r.parent != null) { // includes a clone's implicit stickiness
       r.parent.options.forEach(options::putIfAbsent);
     }
     r.options = options;
@@ -273,7 +273,7 @@ public final class DefinedResources {
         .ifPresent(text -> targetRole(r, text));
   }
 
-  /** A script or unit of the system is not told which copy it is: its copies are alike. */
+  /** Init scripts and systemd units get no instance number, so their instances are anonymous. */
   private static boolean canDiffer(ResourceDefinition copied) {
     return copied.primitives().stream().allMatch(p -> TOLD_APART.contains(p.agent().standard()));
   }

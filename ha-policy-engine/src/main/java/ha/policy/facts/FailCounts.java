@@ -16,7 +16,7 @@ import java.util.Optional;
 public final class FailCounts {
   private FailCounts() {}
 
-  /** Failures of the resource on the node that count: those that have not expired. */
+  /** The resource's fail count on the node, or 0 if the failures have expired. */
   public static int effective(DecisionFacts facts, Resource r, Node node) {
     if (expired(facts, r, node)) {
       return 0;
@@ -37,7 +37,7 @@ public final class FailCounts {
         && !waitsForPerson(r, node);
   }
 
-  /** Whether what failed last there is to block the resource: that does not end by itself. */
+  /** Whether an operation with on-fail=block failed on its last run. That never expires. */
   private static boolean waitsForPerson(Resource r, Node node) {
     return OperationOptions.operations(r).stream()
         .filter(o -> "block".equals(OperationOptions.written(o, OptionNames.Operation.ON_FAIL)))
@@ -54,7 +54,7 @@ public final class FailCounts {
         .isPresent();
   }
 
-  /** Whether the node remembers an operation from before the time that failures count. */
+  /** Whether the node's history has an operation that is older than the failure-timeout. */
   public static boolean oldHistory(DecisionFacts facts, Resource r, Node node) {
     return node.history().stream()
         .anyMatch(op -> means(op.resource(), r) && old(facts, r, node, op));
@@ -128,7 +128,7 @@ public final class FailCounts {
     return Optional.empty();
   }
 
-  /** What is recorded of the resource's failures on the node. */
+  /** The recorded failures of the resource on the node. */
   public static List<FailureCount> failures(Resource r, Node node) {
     List<FailureCount> alike = node.failuresOf(r.plainId.value());
     if (alike.isEmpty()) {

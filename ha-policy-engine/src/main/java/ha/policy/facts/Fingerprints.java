@@ -6,19 +6,19 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * Fingerprints of one decision, each calculated once: instances of a clone and operations of a
- * resource are mostly given the same parameters.
+ * Caches fingerprints for one scheduler run. Clone instances, and the operations of a resource,
+ * usually have the same parameters.
  */
 public final class Fingerprints {
   private final Map<Map<String, String>, String> ours = new HashMap<>();
   private final Map<Map<String, String>, String> pacemakers = new HashMap<>();
 
-  /** Ours; the parameters are not changed any more. */
+  /** The native fingerprint. The map becomes a cache key and must not change afterward. */
   public String of(SortedMap<String, String> parameters) {
     return ours.computeIfAbsent(parameters, Fingerprint::of);
   }
 
-  /** Whether a recorded one is that of these parameters, which are not changed any more. */
+  /** Whether a recorded fingerprint matches. The map must not change afterward. */
   public boolean matches(String recorded, SortedMap<String, String> parameters) {
     if (!Fingerprint.isKnown(recorded)) {
       return false;

@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Definitions that nobody wrote: the parts of a bundle, the connection to a guest. */
+/** Builds implicit resource definitions: bundle parts and guest connections. */
 final class ImpliedResources {
   private ImpliedResources() {}
 
-  /** It stands where the definition does from which it follows. */
+  /** The source position is that of the definition that implies this resource. */
   static Primitive primitive(
       ResourceId id,
       String agent,
@@ -42,7 +42,6 @@ final class ImpliedResources {
     return new OperationDefinition(full, name, interval, set(full, options), SourcePosition.NONE);
   }
 
-  /** How every connection is watched. */
   static OperationDefinition connectionMonitor(ResourceId id) {
     return operation(
         id, "monitor", Duration.ofSeconds(30), Map.of(OptionNames.Operation.TIMEOUT, "30s"));

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Which instance a node's history means by a name; one is made where there is none. */
+/** Maps names in a node's history to instances, and creates orphans for unknown names. */
 final class Instances {
   private final DecisionFacts facts;
 
-  /** By connections to guests that nobody defines any longer: in what these lived. */
+  /** The former container of each orphaned guest connection. */
   private final Map<Resource, ResourceId> forgottenContainers = new LinkedHashMap<>();
 
   Instances(DecisionFacts facts) {
@@ -22,15 +22,15 @@ final class Instances {
   }
 
   /**
-   * The instance that the node knows by this name.
+   * The instance that this name refers to on the node.
    *
-   * @param sample an operation of it, from which it is made if nobody defines it any longer
+   * @param sample one of its operations, used to create an orphan if it is no longer configured
    */
   Resource named(Node node, ResourceId id, OperationRecord sample) {
     return find(node, id).orElseGet(() -> orphan(id, sample));
   }
 
-  /** Guests that nobody defines any longer live where history says. */
+  /** Links orphaned guest connections to the containers recorded in the history. */
   void linkForgotten() {
     forgottenContainers.forEach((connection, id) ->
         facts.named(id.value()).filter(Resource::isPrimitive).ifPresent(connection::liveIn));
@@ -78,9 +78,9 @@ final class Instances {
   }
 
   /**
-   * Instances of an anonymous clone are alike: any that is free will do. A second one on a node, or
-   * one on a node that is lost where the clone does not care, is one too many. In a bundle each
-   * container has its own, and what runs elsewhere is left from when there were more containers.
+   * Anonymous clone instances are interchangeable, so any free one is used. A second instance on a
+   * node is surplus, and so is one on a lost node if it requires no fencing. In a bundle, each
+   * container has its own instance, and any other is left over from a removed container.
    */
   private Resource anonymousInstance(Resource clone, Node node, String base) {
     if (clone.inBundle()) {
@@ -121,7 +121,7 @@ final class Instances {
     return instance.active.isEmpty() && !member.blocked && !pendingElsewhere;
   }
 
-  /** What needs no fencing is not waited for; another instance may take its place elsewhere. */
+  /** An instance that requires no fencing can be replaced on another node without waiting. */
   private boolean lostWithoutLoss(Resource clone, Resource member, Node node) {
     boolean everywhere = clone.limits.all() >= facts.nodes.size();
     return !member.needsFencing() && !node.sound() && !everywhere;
@@ -136,7 +136,7 @@ final class Instances {
     return null;
   }
 
-  /** The member of an instance that nobody wants. */
+  /** Marks the instance as an orphan and returns its member with that name. */
   private static Resource orphaned(Resource instance, String base) {
     instance.makeOrphan();
     Resource found = member(instance, base);

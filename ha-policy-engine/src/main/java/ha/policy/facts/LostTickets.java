@@ -9,11 +9,11 @@ import ha.model.snapshot.TicketState;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What runs here although its ticket was lost, where more follows than that it stops. */
+/** Applies the fence and freeze loss policies to active resources whose ticket was lost. */
 public final class LostTickets {
   private LostTickets() {}
 
-  /** What counts: without fencing nobody is fenced. */
+  /** The effective policy: fence becomes stop if fencing is disabled. */
   public static LossPolicy policy(DecisionFacts facts, Constraint.Ticket constraint) {
     return constraint.lossPolicy() == LossPolicy.FENCE && !facts.options.fencing()
         ? LossPolicy.STOP

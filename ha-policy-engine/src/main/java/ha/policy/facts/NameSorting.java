@@ -3,11 +3,11 @@ package ha.policy.facts;
 import ha.model.NodeName;
 import java.math.BigInteger;
 
-/** How names are sorted where nothing else decides. */
+/** The node name order that breaks ties. */
 final class NameSorting {
   private NameSorting() {}
 
-  /** By name, numbers in it by value: {@code node2} before {@code node10}. */
+  /** Natural order: {@code node2} sorts before {@code node10}. */
   static int compare(NodeName a, NodeName b) {
     String x = a.value();
     String y = b.value();

@@ -3,5 +3,5 @@ package ha.policy.facts;
 import ha.model.Role;
 import ha.model.plan.Reason;
 
-/** The role that a resource is to have, and why. */
+/** The planned role of a resource, with the reason. */
 public record NextRole(Role role, Reason why) {}

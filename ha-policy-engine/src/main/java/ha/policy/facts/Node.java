@@ -16,15 +16,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A node during one decision. */
+/** The state of a node during one scheduler run. */
 public final class Node {
-  /** How a node takes part. */
+  /** How a node is connected to the cluster. */
   public enum Kind {
-    /** By itself. */
+    /** A full cluster member. */
     MEMBER,
-    /** Through a connection that some member holds. */
+    /** Reached through a connection resource that runs on a member. */
     REMOTE,
-    /** Like a remote node, but it lives in a container that the cluster runs. */
+    /** A remote node inside a container that the cluster manages. */
     GUEST
   }
 
@@ -38,10 +38,10 @@ public final class Node {
   public final Optional<NodeDefinition> definition;
   private final Map<String, List<FailureCount>> failures = new HashMap<>();
 
-  /** Operations can be run there. */
+  /** True if the node can run operations. */
   public boolean online;
 
-  /** Must be fenced before what it may hold is taken over. */
+  /** True if the node must be fenced before its resources are recovered elsewhere. */
   public boolean unclean;
 
   public boolean pending;
@@ -51,22 +51,22 @@ public final class Node {
   public boolean shutdown;
   public boolean unseen;
 
-  /** The connection through which it is reached. */
+  /** The connection resource of a remote or guest node. */
   public Optional<Resource> connection = Optional.empty();
 
-  /** What ran there is not certain to be gone before it was fenced or its container ended. */
+  /** True if its resources may still run until it is fenced or its container is stopped. */
   public boolean doubtful;
 
-  /** Whether resources are looked for there. */
+  /** Whether resources are probed on this node. */
   public boolean discovery = true;
 
   /** Why it must be fenced. */
   public @Nullable String fenceReason;
 
-  /** True if that reason is that it became unreachable. */
+  /** True if the fence reason is that the node became unreachable. */
   public boolean lost;
 
-  /** Resources active there. */
+  /** The resources that are active on this node. */
   public final List<Resource> active = new ArrayList<>();
 
   public int health;
@@ -91,12 +91,12 @@ public final class Node {
     });
   }
 
-  /** Operations that it remembers, oldest first; none where nothing is known of it. */
+  /** The recorded operations, oldest first. Empty if the node's state is unknown. */
   public List<OperationRecord> history() {
     return state.map(NodeState::history).orElse(List.of());
   }
 
-  /** Failures recorded here of resources with this name, instance numbers aside. */
+  /** The failures of all instances of a resource on this node. */
   List<FailureCount> failuresOf(String base) {
     return failures.isEmpty() ? List.of() : failures.getOrDefault(base, List.of());
   }
@@ -110,22 +110,22 @@ public final class Node {
     return kind != Kind.MEMBER;
   }
 
-  /** The container in which this guest lives; none of any other node. */
+  /** The container of a guest node. Empty for other nodes. */
   public Optional<Resource> container() {
     return connection.flatMap(through -> through.container);
   }
 
-  /** Whether it can be told something and is not going to be fenced. */
+  /** Whether the node is online and does not need fencing. */
   public boolean sound() {
     return online && !unclean;
   }
 
-  /** Whether resources may run there at all. */
+  /** Whether the node may run resources. */
   public boolean available() {
     return online && !shutdown && !unclean && !standby && !maintenance && !pending;
   }
 
-  /** Why no resource may run there; empty if it may. */
+  /** The reason why the node may not run resources. Empty if it is available. */
   public Optional<Unavailable> unavailability() {
     if (available()) {
       return Optional.empty();
@@ -147,7 +147,7 @@ public final class Node {
     return Optional.of(new Unavailable(name, because));
   }
 
-  /** That it must be fenced, and why. */
+  /** Describes the node as requiring fencing, with the cause. */
   public Unavailable mustBeFenced() {
     return new Unavailable(
         name,
@@ -155,7 +155,7 @@ public final class Node {
         fenceReason == null ? "its state is unknown" : fenceReason);
   }
 
-  /** That it takes no part, and how it stands. */
+  /** Describes the node as offline, with its membership state. */
   public Unavailable noMember() {
     return new Unavailable(name, Because.NO_MEMBER, standingWord());
   }

@@ -15,17 +15,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Phase: what each node is to the cluster. */
+/** Phase: creates the nodes and determines their state. */
 public final class NodeStandings {
   /**
-   * Attribute of a lost node: that the membership still counts it in. It is on this side of a
-   * split, so it may be fenced without quorum.
+   * Attribute of a lost node that the membership layer still lists. The node is in this partition,
+   * so it may be fenced without quorum.
    */
   public static final String STILL_MEMBER = "#still-member";
 
   /**
-   * Attribute of a node: that its partition had quorum before. Only what had it is fenced for
-   * having lost it; else a cluster that comes up node by node would never get as far.
+   * Node attribute: the node's partition had quorum earlier. Only such nodes are fenced for lack of
+   * quorum. Otherwise, a cluster that starts node by node would never reach quorum.
    */
   public static final String HAD_QUORUM = "#had-quorum";
 
@@ -59,8 +59,8 @@ public final class NodeStandings {
   }
 
   /**
-   * What the node said of itself in an earlier life does not count: attributes that went with that,
-   * and failures. That it shall rest does.
+   * Discards the transient attributes and failures of an earlier incarnation. Standby and
+   * maintenance are kept.
    */
   static void forgetFormerLife(DecisionFacts facts, Node node) {
     node.attributes.clear();
@@ -71,20 +71,20 @@ public final class NodeStandings {
     node.health = health(facts.options, node);
   }
 
-  /** Whether the attribute {@code terminate} says yes, or since when. */
+  /** Whether the {@code terminate} attribute is true or a timestamp. */
   public static boolean asksForFence(@Nullable String terminate) {
     return OptionValues.flag(terminate, false)
         || (terminate != null && terminate.matches("[1-9].*"));
   }
 
   /**
-   * What is said of the node for now, as rules see it: how often an operation failed there is an
-   * attribute of the name that it has in a CIB.
+   * The node's transient attributes for rule evaluation. Fail counts are included under their CIB
+   * attribute names.
    */
   public static SortedMap<String, String> transientAttributes(NodeState state) {
     SortedMap<String, String> said = new TreeMap<>(state.attributes());
     for (FailureCount failure : state.failures()) {
-      if (!failure.operation().isEmpty()) { // an old CIB counts them for the resource only
+      if (!failure.operation().isEmpty()) { // an old CIB has only per-resource counts
         String operation = failure.operation() + "_" + failure.interval().toMillis();
         said.putIfAbsent(
             "fail-count-" + failure.resource() + "#" + operation, failure.count().toString());
@@ -96,7 +96,7 @@ public final class NodeStandings {
   private static void defined(DecisionFacts facts, Node node) {
     node.attributes.put("#uname", node.name.value());
     node.attributes.put("#kind", kindWord(node));
-    // Rules within what a node is given do not see what it has.
+    // Rules in a node's own attribute sets cannot refer to its attributes.
     node.definition.ifPresent(d -> {
       AttributeSets.addMissing(node.attributes, d.attributes(), facts.rules);
       Map<String, String> capacity = AttributeSets.values(d.utilization(), facts.rules);
@@ -107,7 +107,7 @@ public final class NodeStandings {
       node.attributes.putIfAbsent("#site-name", site);
     }
     String cluster = facts.definitions.cluster().name();
-    if (!cluster.isEmpty()) { // as it may be in a CIB
+    if (!cluster.isEmpty()) { // a CIB may have no cluster name
       node.attributes.put("#cluster-name", cluster);
       node.attributes.putIfAbsent("#site-name", cluster);
     }
@@ -171,7 +171,7 @@ public final class NodeStandings {
         && OptionValues.flag(node.attributes, HAD_QUORUM, false);
   }
 
-  /** A number that an agent sets counts for every strategy. */
+  /** Numeric health attributes are added under every health strategy. */
   private static int health(ClusterOptions options, Node node) {
     Map<String, Integer> colours = options.healthColours();
     if (colours.isEmpty()) {

@@ -1,13 +1,13 @@
 package ha.policy.facts;
 
-/** What a failed operation leads to, in rising severity. */
+/** The reaction to a failed operation, in order of increasing severity. */
 public enum OnFail {
   IGNORE,
-  /** Of a migration from here: it is left where it is, rather than stopped and started. */
+  /** After a failed outgoing migration, leave the resource running instead of restarting it. */
   STAY,
   DEMOTE,
   RESTART,
-  /** The node behind the connection is fenced, then the connection started again. */
+  /** Fence the remote node, then restart the connection. */
   RESET_REMOTE,
   RESTART_CONTAINER,
   MIGRATE,

@@ -18,9 +18,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** How the operations of a resource are to be run, from its definition and the defaults. */
+/** Resolves operation options from the resource's configuration and the defaults. */
 public final class OperationOptions {
-  /** Where nothing is defined; an agent that suggests more gets it. */
+  /** Used if no timeout is configured and the agent does not suggest a longer one. */
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
 
   private OperationOptions() {}
@@ -28,7 +28,7 @@ public final class OperationOptions {
   /** The operation that is defined under this name and interval. */
   public static Optional<OperationDefinition> find(Resource r, String name, Duration interval) {
     List<OperationDefinition> operations = operations(r);
-    for (int i = 0; i < operations.size(); i++) { // asked for each operation of a history
+    for (int i = 0; i < operations.size(); i++) { // hot path: called for every history entry
       OperationDefinition operation = operations.get(i);
       if (operation.name().equals(name) && operation.interval().equals(interval)) {
         return Optional.of(operation);
@@ -38,8 +38,8 @@ public final class OperationOptions {
   }
 
   /**
-   * Whether another operation has the same name and interval. Such operations cannot be told apart
-   * and are not run; those that run already are left alone.
+   * Whether another operation has the same name and interval. Such operations are indistinguishable
+   * and are not scheduled. Those that already run are left alone.
    */
   public static boolean ambiguous(Resource r, OperationDefinition operation) {
     int alike = 0;
@@ -51,12 +51,12 @@ public final class OperationOptions {
     return alike > 1;
   }
 
-  /** All operations that are defined. */
+  /** The resource's configured operations. */
   public static List<OperationDefinition> operations(Resource r) {
     return r.definition instanceof ResourceDefinition.Primitive p ? p.operations() : List.of();
   }
 
-  /** Options of a defined operation. */
+  /** The options of a configured operation, including defaults. */
   public static Map<String, String> options(
       DecisionFacts facts, Resource r, OperationDefinition operation) {
     return r.operationOptions.computeIfAbsent(
@@ -81,7 +81,7 @@ public final class OperationOptions {
     return values;
   }
 
-  /** What the agent is given for this operation only. */
+  /** The agent parameters that apply only to this operation. */
   public static Map<String, String> parameters(
       DecisionFacts facts, Resource r, String name, Duration interval, Node node) {
     Optional<OperationDefinition> operation = find(r, name, interval);
@@ -94,10 +94,10 @@ public final class OperationOptions {
   }
 
   /**
-   * All that the agent is given: the parameters that hold on the node, under those that the
-   * operation has itself. Not to be changed.
+   * All agent parameters: the resource's parameters on the node, overridden by the operation's own.
+   * The caller must not modify the result.
    *
-   * @param host of a connection into a container without an address of its own: where that is
+   * @param host for a connection to a container without its own address, the container's host
    */
   public static SortedMap<String, String> given(
       DecisionFacts facts, Resource r, Node node, Map<String, String> own, Optional<Node> host) {
@@ -112,15 +112,14 @@ public final class OperationOptions {
   }
 
   /**
-   * How one run goes.
+   * The settings for one execution of an operation.
    *
-   * @param timeOpen nothing is defined of its time
-   * @param timeoutsAllowed of a recurring monitor: so many timeouts in a row are no failure
-   * @param force of stop: one that failed is tried once more, by force
+   * @param timeOpen true if no timeout is configured
+   * @param timeoutsAllowed the number of consecutive timeouts tolerated for a recurring monitor
+   * @param force whether a failed stop is retried once with force
    */
   public record Run(Duration timeout, boolean timeOpen, int timeoutsAllowed, boolean force) {}
 
-  /** How a run of this operation goes. */
   public static Run run(DecisionFacts facts, Resource r, String name, Duration interval) {
     Optional<OperationDefinition> operation = find(r, name, interval);
     if (operation.isEmpty() && name.equals("monitor")) {
@@ -139,18 +138,17 @@ public final class OperationOptions {
         name.equals("stop") && OptionValues.flag(values, OptionNames.Operation.FORCE, true));
   }
 
-  /** How long one run may take. */
   public static Duration timeout(DecisionFacts facts, Resource r, String name, Duration interval) {
     return run(facts, r, name, interval).timeout();
   }
 
-  /** The role for which a monitor is meant; empty where none is named. */
+  /** The role that a monitor applies to. Empty if none is configured. */
   public static Optional<Role> role(Map<String, String> options) {
     return Optional.ofNullable(options.get(OptionNames.Operation.ROLE))
         .flatMap(OperationOptions::role);
   }
 
-  /** A role by its name, old names included. */
+  /** Parses a role name, including the legacy names. */
   public static Optional<Role> role(String text) {
     return switch (text.toLowerCase(Locale.ROOT)) {
       case "stopped" -> Optional.of(Role.STOPPED);
@@ -161,7 +159,6 @@ public final class OperationOptions {
     };
   }
 
-  /** What a failure of the operation leads to. */
   static OnFail onFail(DecisionFacts facts, Resource r, String name, Duration interval) {
     Map<String, String> options = values(facts, r, name, interval, find(r, name, interval));
     boolean stop = name.equals("stop");
@@ -197,8 +194,8 @@ public final class OperationOptions {
   }
 
   /**
-   * What the monitor of a promoted instance says of failures. To demote one that failed again is no
-   * answer to a demotion that failed.
+   * The on-fail setting of the promoted role's monitor. The value "demote" is skipped, because it
+   * cannot recover from a failed demotion.
    */
   private static @Nullable String whilePromoted(DecisionFacts facts, Resource r) {
     for (OperationDefinition operation : operations(r)) {
@@ -216,7 +213,7 @@ public final class OperationOptions {
     return null;
   }
 
-  /** What is written at the operation itself, whatever defaults and further sets say. */
+  /** The option as set directly on the operation, ignoring defaults and additional sets. */
   public static @Nullable String written(OperationDefinition operation, String option) {
     return operation.options().isEmpty()
         ? null
@@ -244,7 +241,6 @@ public final class OperationOptions {
             && role(options).equals(Optional.of(Role.PROMOTED)));
   }
 
-  /** Whether the operation is to be run at all. */
   public static boolean enabled(Map<String, String> options) {
     return OptionValues.flag(options, OptionNames.Operation.ENABLED, true);
   }

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads one resource's operations on one node, oldest first, into its state and a reaction. */
+/** Derives a resource's state and on-fail reaction from its operations on a node, oldest first. */
 final class OperationResults {
   private final DecisionFacts facts;
   private final Resource r;
@@ -24,7 +24,6 @@ final class OperationResults {
   private OnFail onFail = OnFail.IGNORE;
   private boolean dangling;
 
-  /** Failures that are too old to count. */
   private final List<OperationRecord> expired = new ArrayList<>(0);
 
   OperationResults(DecisionFacts facts, Resource r, Node node, List<OperationRecord> operations) {
@@ -34,7 +33,7 @@ final class OperationResults {
     this.operations = operations;
   }
 
-  /** Empty: nothing is known. */
+  /** Empty if the role is unknown. */
   Optional<Role> role() {
     return state.role().map(role -> role == Role.STARTED ? r.startedRole() : role);
   }
@@ -52,7 +51,7 @@ final class OperationResults {
     return dangling;
   }
 
-  /** Whether the operation failed, and too long ago to count. */
+  /** Whether the operation is an expired failure. */
   boolean expired(OperationRecord op) {
     return expired.contains(op);
   }
@@ -97,8 +96,8 @@ final class OperationResults {
   }
 
   /**
-   * Pacemaker cannot tell an operation under way from one whose end was never recorded: where
-   * failures count for a while only, it takes an old one for the latter. We can.
+   * Pacemaker cannot distinguish a pending operation from one whose result was lost, and assumes
+   * the latter after the failure-timeout. Native histories have no such ambiguity.
    */
   private boolean forgotten(OperationRecord op) {
     return HistoryReader.isPacemakers(node.attributes) && tooOld(op);
@@ -111,7 +110,7 @@ final class OperationResults {
       case "migrate_to" -> MigrationHistory.pending(facts, r, node, op);
       default -> {}
     }
-    // Where it is only looked for it has no need of this copy: another node may have that one.
+    // A pending probe does not reserve the instance, so another node may use it.
     if (r.pendingNode == null && !op.key().probes()) {
       r.pendingNode = node;
     }
@@ -135,7 +134,7 @@ final class OperationResults {
     }
   }
 
-  /** Whether a person has to see to the failure, or a fence: no later success makes up for it. */
+  /** Whether the failure needs an administrator or fencing. A later success does not clear it. */
   private boolean lasts() {
     return switch (onFail) {
       case RESET_REMOTE -> RemoteFailures.reconnects(facts, r);
@@ -144,7 +143,7 @@ final class OperationResults {
     };
   }
 
-  /** A stop that no repetition makes succeed, where no fence helps either. */
+  /** Whether a stop failed with a hard error on a node that cannot be fenced. */
   private boolean hopeless(OperationRecord op, OperationOutcome outcome) {
     return op.operation().equals("stop")
         && outcome == OperationOutcome.FAILED_HERE
@@ -208,7 +207,7 @@ final class OperationResults {
     bans(op, outcome, reaction);
   }
 
-  /** Nobody minds the failure: it is taken for what was expected, except where something is. */
+  /** Treats an ignored failure as success. A monitor result still updates the role. */
   private void ignored(OperationRecord op, OperationOutcome outcome) {
     if (!op.operation().equals("monitor")) {
       succeeded(op.answered(new Answer(Status.DONE, expectedOf(op), expectedOf(op), "")));
@@ -218,8 +217,9 @@ final class OperationResults {
   }
 
   /**
-   * Where nothing was expected Pacemaker takes an ignored failure for no news, and looks again if
-   * nothing was known before. In our own history what may be there counts as there.
+   * If the resource was expected to be stopped, Pacemaker discards an ignored failure and probes
+   * again if the state is unknown. In a native history, a resource that may be active is treated as
+   * active.
    */
   private boolean saysNothing(OperationRecord op) {
     return HistoryReader.isPacemakers(node.attributes)
@@ -227,7 +227,7 @@ final class OperationResults {
         && !OperationOutcome.isFoundPromoted(op);
   }
 
-  /** Where the failure keeps the resource from running. */
+  /** Bans the resource from this node or from all nodes, depending on the failure. */
   private void bans(OperationRecord op, OperationOutcome outcome, OnFail reaction) {
     if (reaction == OnFail.STOP) {
       r.setNextRole(
@@ -256,7 +256,7 @@ final class OperationResults {
     }
   }
 
-  /** The source of a migration says that it has done its half. */
+  /** Handles a successful migrate_to on the source node. */
   private void sent(OperationRecord op, InstanceState before) {
     switch (MigrationHistory.sent(facts, r, node, op)) {
       case ELSEWHERE -> dangling = true;

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Failures with other parameters than those defined now say nothing of these: they are cleared. A
- * history of Pacemaker keeps the last failure apart, whether or not it is counted.
+ * Clears failures that occurred with parameters that have since changed. A Pacemaker history stores
+ * the last failure separately, whether or not it is part of the fail count.
  */
 public final class OutdatedFailures {
   private static final Set<String> CHECKED = Set.of("start", "monitor");
@@ -27,9 +27,9 @@ public final class OutdatedFailures {
   }
 
   /**
-   * After placement: parameters of connections into containers hold where these are.
+   * Runs after placement, because the parameters of a container connection depend on its host.
    *
-   * @param hostOf where the container of a connection is
+   * @param hostOf returns the host of a connection's container
    */
   public static List<Obsolete> ofConnections(
       DecisionFacts facts, Function<Resource, Optional<Node>> hostOf) {
@@ -46,7 +46,7 @@ public final class OutdatedFailures {
     return found;
   }
 
-  /** In our own history, where a probe is no failure whatever it found. */
+  /** For native histories, in which a probe is never a failure. */
   private static boolean isFailure(OperationRecord op) {
     return !op.key().probes() && OperationOutcome.of(op).isFailure();
   }
@@ -85,13 +85,13 @@ public final class OutdatedFailures {
     }
   }
 
-  /** That what failed is defined otherwise now. */
+  /** The reason for clearing an outdated failure. */
   public static Reason why(Resource r) {
     return Reason.of(
         "failures", "the configuration of " + r.base() + " has changed since it failed");
   }
 
-  /** Whether the node is no place for the resource as long as its history holds this. */
+  /** Whether this entry bans the resource from the node for as long as it is in the history. */
   private static boolean bansByItself(OperationRecord op) {
     return (op.operation().equals("start") || op.key().probes())
         && switch (OperationOutcome.of(op)) {
@@ -100,7 +100,7 @@ public final class OutdatedFailures {
         };
   }
 
-  /** It could not run there as it was defined; what else is known of it is about that as well. */
+  /** After a hard error with old parameters, the rest of the history is outdated too. */
   private static boolean looksAgain(
       DecisionFacts facts, Resource r, Node node, OperationRecord failed, Optional<Node> host) {
     boolean came =

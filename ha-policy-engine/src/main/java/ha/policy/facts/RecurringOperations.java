@@ -6,14 +6,14 @@ import ha.model.snapshot.OperationRecord.Status;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Which recurring operations are still under way on a node. */
+/** Determines which recurring operations are still active on a node. */
 public final class RecurringOperations {
   private RecurringOperations() {}
 
   /**
-   * A recurring operation runs from the last start until the next stop, one that watches what is
-   * stopped from then on. Pacemaker begins one anew of which it knows nothing better than a failure
-   * that has expired.
+   * A recurring operation is active from the last start to the next stop. A monitor for the stopped
+   * role is active after that stop. Pacemaker reschedules an operation whose only known result is
+   * an expired failure.
    */
   static void read(
       DecisionFacts facts,
@@ -64,8 +64,8 @@ public final class RecurringOperations {
   }
 
   /**
-   * Where the present life of the resource begins: at its start; where history no longer has that,
-   * at a promotion or demotion; else at the first monitor that found it active.
+   * The index at which the resource became active: its start if the history still has it, otherwise
+   * a promotion or demotion, otherwise the first monitor that found it active.
    */
   private static int activeSince(List<OperationRecord> operations, int stop) {
     int start = -1;
@@ -89,7 +89,7 @@ public final class RecurringOperations {
     return start >= 0 ? start : role >= 0 ? role : found;
   }
 
-  /** What tells one recurring operation from all others. */
+  /** The unique key of a recurring operation. */
   public static String key(Resource r, String operation, long intervalMillis, Node node) {
     return r + "|" + operation + "|" + intervalMillis + "|" + node;
   }

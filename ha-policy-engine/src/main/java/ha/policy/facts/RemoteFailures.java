@@ -5,16 +5,16 @@ import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.Standing;
 import java.time.Duration;
 
-/** What is special about the failure of a connection. */
+/** Failure handling for remote connections. */
 public final class RemoteFailures {
   private RemoteFailures() {}
 
-  /** Whether a failed connection is tried again only after a while. */
+  /** Whether a failed connection is retried only after a delay. */
   public static boolean reconnects(DecisionFacts facts, Resource connection) {
     return !reconnectInterval(facts, connection).isZero();
   }
 
-  /** A lost connection stays a failure until its node was fenced, however long ago it was lost. */
+  /** A connection failure does not expire until the remote node has been fenced. */
   static boolean waitsForFence(DecisionFacts facts, Resource connection, OperationRecord op) {
     boolean watched = op.operation().equals("monitor") && !op.interval().isZero();
     return watched
@@ -24,7 +24,7 @@ public final class RemoteFailures {
         && connection.remoteNode.map(node -> node.standing != Standing.FENCED).orElse(false);
   }
 
-  /** How long to wait before a failed connection is tried again; zero: not at all. */
+  /** The delay before a failed connection is retried. Zero means no delay. */
   static Duration reconnectInterval(DecisionFacts facts, Resource connection) {
     String text = connection.parameters(facts.rules, null).get("reconnect_interval");
     return text == null ? Duration.ZERO : Durations.readAny(text).orElse(Duration.ZERO);

@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Which nodes are reached through a connection: a resource of the agent {@value #AGENT} is a remote
- * node of its own name, a resource with the option {@code remote-node} holds a guest of that name.
+ * Finds remote and guest nodes. A resource with the agent {@value #AGENT} defines a remote node of
+ * the same name. The option {@code remote-node} names a guest node inside a resource.
  */
 public final class RemoteNodes {
   /** The agent whose resources are connections. */
@@ -44,7 +44,7 @@ public final class RemoteNodes {
     return found;
   }
 
-  /** The nodes that these definitions reach, whatever the time. */
+  /** The remote and guest nodes in a configuration, independent of the current time. */
   public static SortedSet<NodeName> defined(Definitions definitions) {
     RemoteNodes found = new RemoteNodes(RuleContext.at(Instant.EPOCH));
     definitions.resources().values().forEach(found::add);
@@ -56,7 +56,7 @@ public final class RemoteNodes {
     return agent.type().equals(CONNECTION.type()) && agent.equals(CONNECTION);
   }
 
-  /** The guest that the resource holds, if it holds one. */
+  /** The guest node inside the resource, if any. */
   static Optional<NodeName> guestIn(ResourceDefinition.Primitive definition, RuleContext context) {
     return Optional.ofNullable(
             AttributeSets.values(definition.options(), context.forAgent(definition.agent()))
@@ -74,7 +74,7 @@ public final class RemoteNodes {
     single(definition).forEach(this::reachedBy);
   }
 
-  /** The primitives of which there is one each: nothing else leads to a node. */
+  /** The primitives outside clones and bundles. Only these can declare a remote or guest node. */
   static List<ResourceDefinition.Primitive> single(ResourceDefinition top) {
     boolean copied =
         top instanceof ResourceDefinition.Clone || top instanceof ResourceDefinition.Bundle;
@@ -88,7 +88,7 @@ public final class RemoteNodes {
     guestIn(primitive, rules).ifPresent(guest -> kinds.put(guest, Node.Kind.GUEST));
   }
 
-  /** Connections that nobody defines any longer, but that histories know. */
+  /** Adds connections that are in the history but no longer configured. */
   private void forgotten(DecisionFacts facts) {
     Set<NodeName> defined = facts.definitions.nodes().keySet();
     Collection<NodeState> states = facts.snapshot.nodes().values();

@@ -4,11 +4,11 @@ import ha.model.Role;
 import ha.model.plan.Reason;
 import org.jspecify.annotations.Nullable;
 
-/** What remote nodes and guests are to the cluster: it follows from their connections. */
+/** Derives the state of remote and guest nodes from their connections. */
 public final class RemoteStatus {
   private RemoteStatus() {}
 
-  /** Before histories are read: a remote node that was never seen may hold anything. */
+  /** Runs before histories are read. A remote node that never joined may run any resource. */
   public static void unseen(DecisionFacts facts) {
     for (Node node : facts.nodes) {
       boolean reached = node.kind == Node.Kind.REMOTE && node.connection.isPresent();
@@ -20,13 +20,13 @@ public final class RemoteStatus {
     }
   }
 
-  /** Whether enough is known of others' histories to read the node's own. */
+  /** Whether the histories read so far show the node's connection and container as started. */
   static boolean reached(DecisionFacts facts, Node node) {
     return node.connection.filter(c -> c.role == Role.STARTED).isPresent()
         && node.container().map(c -> c.role == Role.STARTED).orElse(true);
   }
 
-  /** Whether operations can be run on the node now. */
+  /** Sets the node's state from the state of its connection and container. */
   static void judge(DecisionFacts facts, Node node) {
     if (node.connection.isEmpty()) {
       node.online = false;
@@ -64,7 +64,7 @@ public final class RemoteStatus {
     }
   }
 
-  /** A node is there while the connection to it is, which is known once that has its place. */
+  /** Updates a remote node after placement has decided whether its connection will run. */
   public static void placed(Resource connection, boolean comesUp) {
     Node node = connection.remoteNode.orElse(null);
     if (node == null) {

@@ -15,7 +15,7 @@ public final class ReportedCpus {
   /**
    * Empty if no agent has reported it.
    *
-   * @param attributes of each node
+   * @param attributes the attributes of each node
    */
   public static OptionalLong of(
       ResourceId resource, Collection<? extends Map<String, String>> attributes) {

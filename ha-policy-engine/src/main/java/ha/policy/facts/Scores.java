@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much a resource wants each node, by the node's index, with what contributed to it. Nodes that
- * are not allowed have no score at all.
+ * A resource's score for each node, by node index, with the contributing reasons. Nodes that are
+ * not allowed have no score.
  */
 public final class Scores {
   public static final int INFINITY = 1_000_000;
@@ -21,10 +21,10 @@ public final class Scores {
   /** Null until something contributes. */
   private @Nullable List<Reason> @Nullable [] contributions;
 
-  /** Null until it is another than always. */
+  /** Null until a discovery mode is set. The default is ALWAYS. */
   private Discovery @Nullable [] discovery;
 
-  /** No node allowed. */
+  /** Creates scores that allow no node. */
   public Scores(int nodes) {
     this(new int[nodes], new boolean[nodes]);
   }
@@ -34,7 +34,7 @@ public final class Scores {
     this.allowed = allowed;
   }
 
-  /** Every node allowed, and none preferred. */
+  /** Creates scores that allow every node with score zero. */
   public static Scores level(int nodes) {
     Scores level = new Scores(nodes);
     Arrays.fill(level.allowed, true);
@@ -116,7 +116,7 @@ public final class Scores {
     list.add(reason);
   }
 
-  /** What contributed to the node's score, in the order added. */
+  /** The reasons for the node's score, in the order added. */
   public List<Reason> contributions(int node) {
     List<Reason> list = contributions == null ? null : contributions[node];
     return list == null ? List.of() : list;
@@ -129,7 +129,7 @@ public final class Scores {
     return copy;
   }
 
-  /** A full copy to return to. */
+  /** A full copy for {@link #restore}. */
   public Scores copy() {
     Scores copy = new Scores(values.clone(), allowed.clone());
     copy.discovery = discovery == null ? null : discovery.clone();
@@ -143,7 +143,7 @@ public final class Scores {
     return copy;
   }
 
-  /** Goes back to a full copy, which is not used any more. */
+  /** Restores a full copy, which must not be used afterward. */
   public void restore(Scores saved) {
     System.arraycopy(saved.values, 0, values, 0, values.length);
     System.arraycopy(saved.allowed, 0, allowed, 0, values.length);
@@ -163,7 +163,7 @@ public final class Scores {
     }
   }
 
-  /** Makes the reason of a difference. */
+  /** Creates the reason for a score difference. */
   public interface DifferenceReason {
     Reason of(int node, Score difference);
   }
