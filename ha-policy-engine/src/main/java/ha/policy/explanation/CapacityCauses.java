@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Why a node has no room for a resource: what it has, who takes how much of it. */
+/** Explains insufficient capacity: the node's total and the resources that use it. */
 final class CapacityCauses {
   private final PlanFacts known;
 
@@ -100,7 +100,7 @@ final class CapacityCauses {
         .orElseGet(TreeMap::new);
   }
 
-  /** Who will be on the node and takes of this. */
+  /** The other resources planned on the node, with their use of this capacity. */
   private SortedMap<String, Long> takers(String kind, NodeName node, ResourceId but) {
     SortedMap<String, Long> takers = new TreeMap<>();
     for (Decision decision : known.plan.decisions()) {

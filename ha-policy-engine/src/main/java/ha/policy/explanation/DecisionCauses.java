@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What decided about a resource as a whole, on whatever node. */
+/** Explains the reasons for a decision that are not specific to one node. */
 final class DecisionCauses {
   private static final int DEEPEST = 3;
 
@@ -31,10 +31,10 @@ final class DecisionCauses {
   private final PartnerAnswers partners;
   private final NodeObjections objections;
 
-  /** Questions that have no answer yet: to ask one of them again would go on for ever. */
+  /** The inquiries in progress, tracked to prevent infinite recursion. */
   private final Set<Inquiry> open = new HashSet<>();
 
-  /** For the causes of an instance, after so many resources were seen. */
+  /** A lookup of an instance's causes, with the number of resources visited before it. */
   private record Inquiry(ResourceId instance, int seen) {}
 
   DecisionCauses(PlanFacts known, NodeObjections objections) {
@@ -45,7 +45,7 @@ final class DecisionCauses {
     this.objections = objections;
   }
 
-  /** The recorded reasons in words, the deciding one first; those that say nothing left out. */
+  /** Describes the recorded reasons, the deciding one first. Omits uninformative ones. */
   List<Cause> of(Decision decision) {
     return of(decision, new TreeSet<>());
   }
@@ -116,7 +116,7 @@ final class DecisionCauses {
     };
   }
 
-  /** What drives it from where it is, or else that another node is better. */
+  /** The first objection to the current node, or otherwise that another node is better. */
   private Cause move(Reason reason, Decision d) {
     for (NodeName node : d.activeOn()) {
       List<Cause> against = objections.against(d, node);
@@ -223,7 +223,7 @@ final class DecisionCauses {
     return new Cause(reason.text() + how, reason.position(), remedies);
   }
 
-  /** Maintenance or unmanaged: of the cluster, its node or itself. */
+  /** Finds whether the cluster, the node or the resource is in maintenance or unmanaged. */
   private Cause unmanaged(Reason reason, Decision d) {
     String text = "the cluster does not start, stop or monitor the resource";
     String maintenance = OptionNames.Cluster.MAINTENANCE;
@@ -263,7 +263,7 @@ final class DecisionCauses {
         .orElseGet(() -> Cause.at(reason.position(), reason.text()));
   }
 
-  /** What the resource says, or something that it is in: only under that name can it be undone. */
+  /** The remedy names the resource or ancestor that sets the option, as only it can unset it. */
   private Cause ofResource(String text, PlanFacts.Option option, String written) {
     ResourceId owner = option.names().getFirst();
     return switched(
@@ -287,7 +287,7 @@ final class DecisionCauses {
         Remedy.edit(SourcePosition.NONE, "remove 'stop-all-resources: true' from 'cluster'"));
   }
 
-  /** A reason that speaks of a node. */
+  /** Explains a reason that concerns a node. */
   private Cause node(Reason reason) {
     if (reason.meaning() instanceof Unavailable node
         && known.snapshot.nodes().containsKey(node.node())) {

@@ -21,11 +21,11 @@ public final class Explainer {
   private final NodeAnswers nodes;
 
   /**
-   * For one plan.
+   * Creates an explainer for one plan.
    *
-   * @param plan made from these definitions and this snapshot
-   * @param orders operators' orders in force: by key, who gave it and why; may be empty
-   * @param witnesses nodes that only vote, of which the definitions say nothing
+   * @param plan the plan computed from this configuration and snapshot
+   * @param orders the author and reason of each active override, by key; may be empty
+   * @param witnesses voting-only nodes, which {@code definitions} does not contain
    */
   public Explainer(
       Definitions definitions,
@@ -40,10 +40,10 @@ public final class Explainer {
   }
 
   /**
-   * Why something is as it is; empty if nothing of that name is known.
+   * Explains the state of a resource or node. Empty if the name is unknown.
    *
    * @param name a resource, group, clone, bundle, instance, or else a node
-   * @param on of a resource, only what concerns this node
+   * @param on limits the answer for a resource to this node
    */
   public List<Answer> about(String name, Optional<NodeName> on) {
     List<Decision> decisions = known.decisions(name);
@@ -71,7 +71,7 @@ public final class Explainer {
     return known.decisions(name);
   }
 
-  /** What can be asked about. */
+  /** The names of the resources and nodes that can be explained. */
   public List<String> names() {
     TreeSet<String> names = new TreeSet<>();
     for (Decision d : known.plan.decisions()) {

@@ -22,7 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Why failures keep a resource from a node, and what would change that. */
+/** Explains bans caused by failures, and their remedies. */
 final class FailureAnswers {
   private final PlanFacts known;
 
@@ -30,7 +30,7 @@ final class FailureAnswers {
     this.known = known;
   }
 
-  /** Failed as often as it may, or once in a way that counts for ever. */
+  /** Explains a ban after the migration threshold was reached or a fatal failure occurred. */
   Cause tooMany(Reason reason, ResourceId resource, NodeName node) {
     List<FailureCount> counts = counts(resource, node);
     int sum = counts.stream().mapToInt(c -> c.count().value()).sum();
@@ -98,7 +98,7 @@ final class FailureAnswers {
         .toList();
   }
 
-  /** {@code monitor failed with 'port 80 does not answer'}. */
+  /** For example, {@code monitor failed with 'port 80 does not answer'}. */
   Optional<String> lastFailure(ResourceId resource, NodeName node) {
     return known.state(node).map(NodeState::history).orElse(List.of()).stream()
         .filter(op -> op.resource().base().equals(resource.base()))
@@ -123,7 +123,7 @@ final class FailureAnswers {
     return op.operation() + " " + how;
   }
 
-  /** A stop failed and nothing else may be done. */
+  /** Explains a resource that is blocked after a failed stop. */
   Cause blocked(ResourceId resource, Optional<NodeName> node, String text) {
     return Cause.at(
         known.position(resource),

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Answers about nodes. */
+/** Explains the state of nodes. */
 final class NodeAnswers {
   private final PlanFacts known;
   private final NodeStates states;
@@ -29,7 +29,7 @@ final class NodeAnswers {
     this.resources = resources;
   }
 
-  /** How the node is, why, and what of the resources. */
+  /** The node's state, its cause, and its effect on each resource. */
   Answer of(NodeName node) {
     Optional<Unavailable> obstacle = obstacle(node);
     List<Cause> causes = obstacle.map(states::cause).stream().toList();
@@ -41,7 +41,7 @@ final class NodeAnswers {
         places(node, obstacle.isPresent()));
   }
 
-  /** What the engine said of the node as such; the same at every resource. */
+  /** Why the node is unavailable. The scheduler records the same reason for every resource. */
   private Optional<Unavailable> obstacle(NodeName node) {
     Stream<Reason> verdicts =
         known.plan.decisions().stream()
@@ -100,7 +100,7 @@ final class NodeAnswers {
     };
   }
 
-  /** What becomes of what is there. */
+  /** The planned changes to the instances on the node. */
   private List<Cause> next(List<Decision> all, NodeName node) {
     return all.stream()
         .filter(d -> d.activeOn().contains(node))

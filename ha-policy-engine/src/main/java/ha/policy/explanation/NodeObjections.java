@@ -23,13 +23,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What keeps a resource from a node, or speaks against it, one reason at a time. */
+/** Explains each reason that bans a resource from a node or lowers its score there. */
 final class NodeObjections {
-  /** Rules that forbid a node without saying a score. */
+  /** Rules that ban a node without recording a score. */
   private static final Set<String> UNSCORED =
       Set.of("asymmetric", "failed-stop", "fatal-error", "hard-error", "on-fail");
 
-  /** Rules that follow from where others are. */
+  /** Rules that depend on the placement of other resources. */
   private static final Set<String> FOLLOWING = Set.of("colocation", "group");
 
   private final PlanFacts known;
@@ -46,7 +46,7 @@ final class NodeObjections {
     this.capacity = new CapacityCauses(known);
   }
 
-  /** The reason in words without the node's name, with what would change it. */
+  /** Describes the reason and its remedies, without the node's name. */
   Cause cause(Reason reason, ResourceId resource, NodeName node) {
     return switch (reason.rule()) {
       case "node", "clone" ->
@@ -259,7 +259,7 @@ final class NodeObjections {
         moving(other, node));
   }
 
-  /** One that the engine made, between the parts of a bundle. */
+  /** Explains an implicit colocation between the parts of a bundle. */
   private Cause unwritten(Reason reason) {
     if (reason.meaning() instanceof Together together
         && (together.bond() == Relation.NOWHERE || together.bond() == Relation.WISHES)
@@ -273,7 +273,7 @@ final class NodeObjections {
     return plain(reason, reason.text());
   }
 
-  /** How to bring a resource to a node; where that is not allowed either, who says why. */
+  /** Suggests a move to the node, or the explain command if the move is not allowed. */
   private Remedy moving(ResourceId resource, NodeName node) {
     boolean free =
         known.decisions(resource.value()).stream()
@@ -291,7 +291,7 @@ final class NodeObjections {
     return reason.definition().map(id -> " (constraint " + id + ")").orElse("");
   }
 
-  /** The constraint behind it. */
+  /** The ID of the constraint that caused the reason. */
   private static String constraint(Reason reason) {
     return reason.definition().orElse("");
   }
@@ -318,7 +318,7 @@ final class NodeObjections {
             : Remedy.hactl("migrate", group, "--to", node));
   }
 
-  /** What depends on it has a say where it runs. */
+  /** Explains how a dependent resource's preferences affect this resource. */
   private Cause wish(Reason reason, ResourceId dependent, ResourceId resource, NodeName node) {
     String start = "it is colocated with ";
     for (Decision d : known.decisions(dependent.value())) {
@@ -392,8 +392,8 @@ final class NodeObjections {
   }
 
   /**
-   * The deciding reasons of a node that may not run it; each once, the node's own state first.
-   * Where that forbids everything, where others run for the same reason is not told again.
+   * The distinct reasons that ban the resource from the node, with the node's own state first. If
+   * the node is unavailable, colocation reasons are omitted because they have the same cause.
    */
   List<Cause> against(Decision decision, NodeName node) {
     List<Reason> reasons =
@@ -405,7 +405,7 @@ final class NodeObjections {
     boolean failed = reasons.stream().anyMatch(c -> c.rule().equals("failures"));
     return reasons.stream()
         .filter(c -> !unusable || !FOLLOWING.contains(c.rule()))
-        .filter(c -> !failed || !c.rule().equals("hard-error")) // The same failure, said twice.
+        .filter(c -> !failed || !c.rule().equals("hard-error")) // duplicates the failure
         .sorted(Comparator.comparing((Reason c) -> !isOfNode(c)))
         .map(c -> cause(c, decision.base(), node))
         .distinct()

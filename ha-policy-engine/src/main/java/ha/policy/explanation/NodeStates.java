@@ -13,7 +13,7 @@ import ha.model.plan.Meaning.Unavailable.Because;
 import ha.model.plan.Problem;
 import java.util.stream.Stream;
 
-/** Why a node as such takes nothing, and what would change that. */
+/** Explains why a node cannot run any resource, and the remedies. */
 final class NodeStates {
   static final String STANDBY = "standby";
   static final String MAINTENANCE = OptionNames.Cluster.MAINTENANCE;
@@ -25,9 +25,9 @@ final class NodeStates {
   }
 
   /**
-   * In words without the node's name, so that nodes in the same state can be told of together.
+   * Omits the node's name from the text, so that nodes in the same state can be grouped.
    *
-   * @param recorded what the engine said of the node
+   * @param recorded the reason that the scheduler recorded
    */
   Cause cause(Unavailable recorded) {
     NodeName node = recorded.node();
@@ -75,7 +75,7 @@ final class NodeStates {
         : switched(node, STANDBY, "the node is on standby", Remedy.hactl("unstandby", node));
   }
 
-  /** Something that an order switches, or an attribute in the definitions. */
+  /** Explains a state that an override or a configured attribute sets. */
   private Cause switched(NodeName node, String attribute, String text, Remedy command) {
     if (known.transientAttribute(node, attribute).isPresent()) {
       String by = known.ordered(attribute + "/" + node);

@@ -9,7 +9,7 @@ import ha.model.plan.Reason;
 import java.util.List;
 import java.util.Optional;
 
-/** The other resource of a constraint that speaks of two. */
+/** Finds the other resource in a colocation or ordering constraint. */
 final class PartnerAnswers {
   private final PlanFacts known;
 
@@ -37,7 +37,7 @@ final class PartnerAnswers {
         .or(() -> others.stream().findFirst());
   }
 
-  /** The member of the same group that the reason names, where the group is the reason. */
+  /** If the group itself is the cause, the other member that the reason names. */
   private Optional<ResourceId> inGroup(Reason reason, ResourceId mine) {
     return known.chain(mine).stream()
         .filter(d -> reason.definition().equals(Optional.of(d.id().value())))
@@ -48,13 +48,13 @@ final class PartnerAnswers {
         .findFirst();
   }
 
-  /** A tag or template means several. */
+  /** Expands a tag or template to its resources. */
   private List<ResourceId> meant(ResourceId name) {
     List<ResourceId> several = known.definitions.meantBy(name);
     return several.isEmpty() ? List.of(name) : several;
   }
 
-  /** Whether the reason speaks of the resource, or of an instance or part of it. */
+  /** Whether the reason refers to the resource, or to one of its instances or children. */
   private boolean names(Meaning meaning, ResourceId resource) {
     return other(meaning)
         .filter(other ->
@@ -65,7 +65,7 @@ final class PartnerAnswers {
         .isPresent();
   }
 
-  /** The resource of which a reason speaks beside the one that it is about. */
+  /** The other resource that a reason refers to. */
   static Optional<ResourceId> other(Meaning meaning) {
     return switch (meaning) {
       case Meaning.Together together -> Optional.of(together.other());

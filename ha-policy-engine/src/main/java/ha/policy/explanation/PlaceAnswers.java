@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** How each node stands to a resource. */
+/** Explains for each node whether a resource can run there. */
 final class PlaceAnswers {
   private static final Set<String> LEFT_ALONE =
       Set.of("maintenance", "unmanaged", "no-fence-device");
@@ -38,7 +38,7 @@ final class PlaceAnswers {
     this.objections = objections;
   }
 
-  /** All nodes, where it is first; of instances that are alike, how the luckiest stands to each. */
+  /** All nodes, the current one first. Anonymous instances share the best verdict for each node. */
   List<Place> of(List<Decision> alike) {
     Map<String, Place> best = new LinkedHashMap<>();
     for (Decision d : alike) {
@@ -77,12 +77,12 @@ final class PlaceAnswers {
         wantedDown || isLeftAlone(d) ? List.of() : beaten(d, verdict));
   }
 
-  /** It goes on by itself. */
+  /** Whether the resource only waits for a joining node, which needs no intervention. */
   static boolean isJoining(Decision d) {
     return d.reasons().stream().findFirst().map(r -> r.rule().equals("joining")).orElse(false);
   }
 
-  /** Where nothing can be done, who would be better does not matter. */
+  /** Scores are not compared for a blocked resource, because it cannot move. */
   private static Place whileBlocked(Decision d, NodeName node, List<Cause> against) {
     if (d.activeOn().contains(node)) {
       return new Place(node.value(), Verdict.HERE, List.of());
@@ -98,7 +98,7 @@ final class PlaceAnswers {
         node.value(), Verdict.NO, List.of(Cause.of("it may still be running on " + where)));
   }
 
-  /** What keeps it there; of what can be promoted, first whether it is. */
+  /** The reasons for staying on the node, preceded by the role if the resource is promotable. */
   private List<Cause> stays(Decision d, NodeVerdict verdict) {
     List<Cause> causes = new ArrayList<>();
     if (known.isPromotable(d.base())) {
@@ -124,7 +124,7 @@ final class PlaceAnswers {
         "not promoted" + reason.map(r -> ": " + r.text()).orElse(""));
   }
 
-  /** Nothing is started, stopped or watched. */
+  /** Whether the cluster currently does not manage the resource. */
   private static boolean isLeftAlone(Decision d) {
     return d.reasons().stream().anyMatch(r -> LEFT_ALONE.contains(r.rule()));
   }
@@ -136,7 +136,7 @@ final class PlaceAnswers {
     };
   }
 
-  /** What speaks for the node. */
+  /** The positive contributions to the node's score. */
   private List<Cause> inFavour(Decision d, NodeVerdict verdict) {
     return verdict.contributions().stream()
         .filter(c -> PlanFacts.score(c).value() > 0)
@@ -221,7 +221,7 @@ final class PlaceAnswers {
     return List.of(new Cause(text, SourcePosition.NONE, remedies));
   }
 
-  /** What 'prefers' has to be for the node to win. */
+  /** The minimum 'prefers' score that makes this node win. */
   private static int needed(NodeVerdict verdict, Score there) {
     int own =
         verdict.contributions().stream()

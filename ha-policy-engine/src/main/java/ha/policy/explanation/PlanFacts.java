@@ -38,9 +38,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A plan with all that it was made from, by name. */
+/** Looks up parts of a plan and its inputs by name. */
 final class PlanFacts {
-  /** Sets that orders lay over the definitions are called so, before the option's name. */
+  /** The ID prefix of attribute sets that overrides add. The option name follows it. */
   static final String ORDERED = "override-";
 
   final Definitions definitions;
@@ -48,13 +48,13 @@ final class PlanFacts {
   final Instant now;
   final Plan plan;
 
-  /** They only vote: nothing else here knows of them. */
+  /** Voting-only nodes, which appear in none of the other inputs. */
   final SortedSet<NodeName> witnesses;
 
-  /** By an order's key, who gave it and why. */
+  /** The author and reason of each override, by key. */
   private final Map<String, String> orders;
 
-  /** From the outermost to the one itself. */
+  /** The path from the top-level ancestor down to each resource. */
   private final Map<ResourceId, List<ResourceDefinition>> chains = new LinkedHashMap<>();
 
   private final Map<String, Constraint> constraints = new TreeMap<>();
@@ -84,13 +84,13 @@ final class PlanFacts {
   }
 
   /**
-   * An option as somebody set it.
+   * An explicitly set option.
    *
-   * @param names of the resource that has it, the one that people use first; none: the cluster
+   * @param names the names of the resource that sets it, the usual one first; empty for the cluster
    */
   record Option(String value, SourcePosition position, boolean ordered, List<ResourceId> names) {}
 
-  /** The option of the resource or of what it is in, the innermost first; empty if none says it. */
+  /** The option as set on the resource or its nearest ancestor. Empty if none sets it. */
   Optional<Option> option(ResourceId resource, String key) {
     for (ResourceDefinition definition : chain(resource).reversed()) {
       String value = values(definition.options()).get(key);
@@ -102,21 +102,20 @@ final class PlanFacts {
     return Optional.empty();
   }
 
-  /** What holds for the resource: its option, or else the default of all. */
+  /** The effective value: the resource's option, or else the resource default. */
   Optional<String> inForce(ResourceId resource, String key) {
     Optional<String> standard =
         Optional.ofNullable(values(definitions.resourceDefaults()).get(key));
     return option(resource, key).map(Option::value).or(() -> standard);
   }
 
-  /** The option of the cluster. */
   Optional<Option> clusterOption(String key) {
     List<AttributeSet> sets = definitions.clusterOptions();
     return Optional.ofNullable(values(sets).get(key))
         .map(value -> new Option(value, SourcePosition.NONE, isOrdered(sets, key), List.of()));
   }
 
-  /** The values that hold now, on whatever node. */
+  /** The current values, evaluated without node attributes. */
   SortedMap<String, String> values(List<AttributeSet> sets) {
     return AttributeSets.values(sets, RuleContext.at(now));
   }
@@ -125,7 +124,7 @@ final class PlanFacts {
     return sets.stream().anyMatch(set -> set.id().equals(ORDERED + key));
   }
 
-  /** The definitions of the resource and what it is in, the outermost first. */
+  /** The definitions of the resource and its ancestors, outermost first. */
   List<ResourceDefinition> chain(ResourceId resource) {
     List<ResourceDefinition> found = chains.get(resource);
     return found == null
@@ -133,7 +132,7 @@ final class PlanFacts {
         : found;
   }
 
-  /** The bundle of which the resource is a part that nobody wrote: a container, an address. */
+  /** The bundle that implicitly defines this container, virtual IP or connection. */
   private List<ResourceDefinition> partOf(ResourceId resource) {
     return definitions.resources().values().stream()
         .filter(d -> d instanceof ResourceDefinition.Bundle b && isPart(b, resource.value()))
@@ -147,13 +146,13 @@ final class PlanFacts {
         || (name.startsWith(connection) && name.substring(connection.length()).matches("\\d{1,4}"));
   }
 
-  /** What an operator has to name: the clone, group or bundle that it is in, or itself. */
+  /** The name to use in commands: the enclosing clone, group or bundle, or the resource itself. */
   ResourceId top(ResourceId resource) {
     List<ResourceDefinition> chain = chain(resource);
     return chain.isEmpty() ? new ResourceId(resource.base()) : names(chain.getFirst()).getFirst();
   }
 
-  /** A clone and what it copies are one under two names; the one that was written comes first. */
+  /** A clone and its child are two names for one resource. The configured name comes first. */
   private List<ResourceId> names(ResourceDefinition definition) {
     ResourceId id = definition.id();
     return chain(id).stream()
@@ -165,7 +164,6 @@ final class PlanFacts {
         .orElse(List.of(id));
   }
 
-  /** Whether its instances can be promoted. */
   boolean isPromotable(ResourceId resource) {
     return option(resource, OptionNames.Resource.PROMOTABLE)
         .filter(o -> o.value().equals("true"))
@@ -192,7 +190,7 @@ final class PlanFacts {
     return id.map(constraints::get);
   }
 
-  /** Decisions that a name means: the instance, or all of a resource, clone, group or bundle. */
+  /** The decision for an instance, or all decisions for a resource, clone, group or bundle. */
   List<Decision> decisions(String name) {
     List<Decision> exact =
         plan.decisions().stream().filter(d -> d.resource().value().equals(name)).toList();
@@ -208,28 +206,28 @@ final class PlanFacts {
         || chain(decision.base()).stream().anyMatch(d -> d.id().value().equals(name));
   }
 
-  /** Instances that are alike together, in the order of the plan. */
+  /** Groups the instances of each anonymous clone, in plan order. */
   static Collection<List<Decision>> alike(List<Decision> decisions) {
     return decisions.stream()
         .collect(Collectors.groupingBy(Decision::base, LinkedHashMap::new, Collectors.toList()))
         .values();
   }
 
-  /** The node on which it is going to be. */
+  /** The node on which the resource will run. */
   static Optional<NodeName> destination(Decision decision) {
     return decision
         .to()
         .or(() -> decision.kind() == Decision.Kind.STAY ? decision.from() : Optional.empty());
   }
 
-  /** What counted for or against the node. */
+  /** The contributions to the node's score. */
   static Stream<Reason> contributions(Decision decision, NodeName node) {
     return decision.nodes().stream()
         .filter(v -> v.node().equals(node))
         .flatMap(v -> v.contributions().stream());
   }
 
-  /** What the reason added to a node's score; nothing where it does not say. */
+  /** The reason's contribution to a node's score, or zero if it has none. */
   static Score score(Reason reason) {
     return reason.score().orElse(Score.ZERO);
   }
@@ -246,12 +244,12 @@ final class PlanFacts {
     return Optional.ofNullable(snapshot.nodes().get(name));
   }
 
-  /** An attribute that agents or orders set on the node. */
+  /** An attribute that agents or overrides set on the node. */
   Optional<String> transientAttribute(NodeName name, String key) {
     return state(name).map(state -> NodeStandings.transientAttributes(state).get(key));
   }
 
-  /** Attributes of the node; what agents say of it counts more than what is defined. */
+  /** The node's attributes. Transient values take precedence over configured ones. */
   SortedMap<String, String> attributes(NodeName name) {
     SortedMap<String, String> all = new TreeMap<>();
     node(name).ifPresent(d -> all.putAll(values(d.attributes())));
@@ -260,7 +258,7 @@ final class PlanFacts {
     return all;
   }
 
-  /** The fence of the node in the plan. */
+  /** The planned fence action for the node. */
   Optional<PlannedAction.Fence> fence(NodeName name) {
     return plan.actions().stream()
         .filter(a -> a instanceof PlannedAction.Fence f && f.node().equals(name))
@@ -269,13 +267,13 @@ final class PlanFacts {
         .findFirst();
   }
 
-  /** {@code ", requested by root@alice: new disk"}, or nothing where no such order is known. */
+  /** For example, {@code ", requested by root@alice: new disk"}. Empty for an unknown override. */
   String ordered(String key) {
     String by = orders.get(key);
     return by == null ? "" : ", requested by " + by;
   }
 
-  /** The same of the order of this kind that made the option what it is. */
+  /** Describes who requested the override of this kind that set the option. */
   String ordered(String kind, Option option) {
     return option.names().stream()
         .map(name -> ordered(kind + "/" + name))

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Answers about resources. */
+/** Explains the state of resources. */
 final class ResourceAnswers {
   private static final int MOST_CAUSES = 3;
 
@@ -31,7 +31,7 @@ final class ResourceAnswers {
     this.waits = new WaitAnswers(known);
   }
 
-  /** One answer for each primitive, or for each instance where one is meant. */
+  /** One answer per primitive, or for a single instance if that was requested. */
   List<Answer> of(List<Decision> decisions) {
     return PlanFacts.alike(decisions).stream()
         .map(all -> all.size() == 1 ? one(all.getFirst()) : copies(all))
@@ -44,7 +44,7 @@ final class ResourceAnswers {
     return new Answer(d.resource().value(), assessment(d), headline(d, causes), causes, nodes);
   }
 
-  /** Remedies that stand above are not repeated at the node. */
+  /** Removes remedies from the node's entry that the main causes already list. */
   private static Place saidOnce(Place place, List<Cause> causes) {
     List<Cause> shorter =
         place.causes().stream()
@@ -135,7 +135,7 @@ final class ResourceAnswers {
 
   // ---- copies --------------------------------------------------------------------------------
 
-  /** Instances that are alike: one answer for all. */
+  /** One combined answer for all instances of an anonymous clone. */
   private Answer copies(List<Decision> all) {
     ResourceId top = known.top(all.getFirst().base());
     TreeSet<String> nodes = new TreeSet<>();
@@ -169,14 +169,14 @@ final class ResourceAnswers {
     return d.kind() != Decision.Kind.STAY && d.kind() != Decision.Kind.REMAIN_STOPPED;
   }
 
-  /** A copy for which no node is left, which is no fault. */
+  /** Whether no node is left for this instance, which is not an error. */
   private static boolean isSpare(Decision d) {
     return d.kind() == Decision.Kind.REMAIN_STOPPED
         && d.nodes().stream()
             .allMatch(v -> v.contributions().stream().anyMatch(c -> c.rule().startsWith("clone")));
   }
 
-  /** Some node cannot be used, so that there are fewer copies than there might be. */
+  /** Whether an unavailable node reduces the number of instances. */
   private static boolean isShort(Decision d) {
     return d.nodes().stream()
         .flatMap(v -> v.contributions().stream())
@@ -193,7 +193,7 @@ final class ResourceAnswers {
         answer.places().stream().filter(p -> p.name().equals(node.value())).toList());
   }
 
-  /** How the node stands to instances that are alike; empty if it was not considered. */
+  /** The node's verdict for a set of anonymous instances. Empty if it was not considered. */
   Optional<Place> on(NodeName node, List<Decision> alike) {
     return places.of(alike).stream().filter(p -> p.name().equals(node.value())).findFirst();
   }

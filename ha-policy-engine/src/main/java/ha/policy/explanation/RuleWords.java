@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Rules that hold for a node, in words; and until when they do. */
+/** Describes why a rule matches a node, and until when. */
 final class RuleWords {
   private static final DateTimeFormatter MOMENT =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT);
@@ -33,7 +33,7 @@ final class RuleWords {
     return Rules.holds(rule, context);
   }
 
-  /** What makes it hold: {@code disk is 'hdd', not 'ssd'}. */
+  /** The matching conditions, such as {@code disk is 'hdd', not 'ssd'}. */
   String text() {
     return text(rule);
   }
@@ -103,7 +103,7 @@ final class RuleWords {
     };
   }
 
-  /** Attributes that make it hold. */
+  /** The attribute conditions that match. */
   List<Expression.Attribute> attributes() {
     return rule.expressions().stream()
         .filter(Expression.Attribute.class::isInstance)
@@ -113,7 +113,7 @@ final class RuleWords {
         .toList();
   }
 
-  /** The first minute within eight days at which it does not hold any more. */
+  /** The first minute within eight days at which the rule no longer matches. */
   Optional<Instant> ends() {
     if (!speaksOfTime(rule)) {
       return Optional.empty();
@@ -144,7 +144,7 @@ final class RuleWords {
             });
   }
 
-  /** A moment for people. */
+  /** Formats a time for display. */
   static String moment(Instant at) {
     return MOMENT.format(at.atOffset(ZoneOffset.UTC));
   }

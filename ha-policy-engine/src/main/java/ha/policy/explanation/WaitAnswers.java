@@ -18,7 +18,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What has to have happened before a decision can be carried out. */
+/** Explains which actions a decision waits for. */
 final class WaitAnswers {
   private static final int MOST = 4;
 
@@ -31,7 +31,7 @@ final class WaitAnswers {
     known.plan.orders().forEach(o -> before.get(o.after()).add(o.before()));
   }
 
-  /** Empty where nothing is to be done, or nothing is waited for. */
+  /** Empty if the decision has no action, or the action waits for nothing. */
   Optional<Cause> of(Decision decision) {
     OptionalInt action = action(decision);
     if (action.isEmpty()) {
@@ -47,7 +47,7 @@ final class WaitAnswers {
             Remedy.wait("the cluster continues automatically; follow it with hactl status -w")));
   }
 
-  /** The last thing that the decision amounts to. */
+  /** The index of the action that represents the decision. */
   private OptionalInt action(Decision decision) {
     List<String> names =
         switch (decision.kind()) {
@@ -73,7 +73,7 @@ final class WaitAnswers {
     return OptionalInt.empty();
   }
 
-  /** What must have ended just before, seen through points at which nothing happens. */
+  /** The direct predecessors of an action, skipping over milestones and history deletions. */
   private List<PlannedAction> nearest(int action) {
     Set<Integer> found = new LinkedHashSet<>();
     BitSet seen = new BitSet();
