@@ -13,11 +13,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that may have to be done. Whether it is done follows from {@link #required} and {@link
- * #runnable} when the orderings have been applied.
+ * A candidate action. After the orderings are applied, {@link #required} and {@link #runnable}
+ * determine whether it is planned.
  */
 public final class Action {
-  /** What kind of thing is done. */
   public enum Kind {
     OPERATION,
     MILESTONE,
@@ -36,13 +35,11 @@ public final class Action {
   public final Duration interval;
   public final @Nullable Node node;
 
-  /** Has to be done. */
   public boolean required;
 
-  /** Can be done. */
   public boolean runnable = true;
 
-  /** Does nothing by itself: its effect comes with another action, or it marks a point. */
+  /** True if nothing is executed, because another action implies this one or it is a milestone. */
   public boolean pseudo;
 
   /** Part of the plan even though nothing requires it, such as a start already under way. */
@@ -54,7 +51,7 @@ public final class Action {
   /** May be done as part of a live migration. */
   public boolean migratable;
 
-  /** Waits until nodes that may hold the resource are fenced. */
+  /** Waits until nodes that may run the resource are fenced. */
   public boolean needsFencing;
 
   public int expectedExitCode;
@@ -64,13 +61,13 @@ public final class Action {
   public FenceMode fenceMode = FenceMode.REBOOT;
   private @Nullable SortedMap<String, String> environment;
 
-  /** Why it is required. */
+  /** Why the action is required. */
   public @Nullable Reason reason;
 
-  /** Why it cannot be done. */
+  /** Why the action is not runnable. */
   public @Nullable Reason obstacle;
 
-  /** None for a probe, and most actions are probes. */
+  /** Initial capacity 0, because most actions are probes, which have no predecessors. */
   public final List<Ordering> incoming = new ArrayList<>(0);
 
   public final List<Ordering> outgoing = new ArrayList<>(4);
@@ -91,12 +88,12 @@ public final class Action {
     this.pseudo = kind == Kind.MILESTONE;
   }
 
-  /** What the agent is told beside its parameters. */
+  /** The variables that the agent receives in addition to its parameters. */
   public SortedMap<String, String> environment() {
     return environment == null ? Collections.emptySortedMap() : environment;
   }
 
-  /** Tells the agent one thing more. */
+  /** Sets an environment variable for the agent. */
   public void tell(String variable, String value) {
     if (environment == null) {
       environment = new TreeMap<>();
@@ -104,7 +101,7 @@ public final class Action {
     environment.put(variable, value);
   }
 
-  /** Makes it required; the first reason stays. */
+  /** Marks the action as required. Keeps the first reason. */
   public void require(Reason why) {
     if (!required) {
       required = true;
@@ -114,7 +111,7 @@ public final class Action {
     }
   }
 
-  /** Makes it impossible; the first reason stays. */
+  /** Marks the action as not runnable. Keeps the first reason. */
   public void forbid(Reason why) {
     if (runnable) {
       runnable = false;
@@ -127,7 +124,7 @@ public final class Action {
     return !dropped && runnable && (always || required);
   }
 
-  /** For reasons: {@code start of web on alice}. */
+  /** A description for use in reasons, such as {@code start of web on alice}. */
   public String describe() {
     return operation
         + (resource == null ? "" : " of " + resource)

@@ -15,16 +15,16 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** All actions that were thought of, and how they hang together. */
+/** All candidate actions and the orderings between them. */
 public final class ActionGraph {
   public final Placements places;
   public final DecisionFacts facts;
   public final Redefinitions redefinitions;
 
-  /** What moves live. */
+  /** The resources that migrate live. */
   public final Set<Resource> migrating = new LinkedHashSet<>();
 
-  /** By the resource's index, why it loses its place after all. */
+  /** The reason why a resource's placement was revoked, by resource index. */
   private final @Nullable Reason[] withdrawn;
 
   private final List<Action> actions = new ArrayList<>();
@@ -39,7 +39,7 @@ public final class ActionGraph {
     this.redefinitions = new Redefinitions(facts.repeated);
   }
 
-  /** Takes its place from a resource that cannot run there after all. */
+  /** Revokes the placement of a resource that turns out to be unable to run there. */
   public void withdraw(Resource r, Reason why) {
     withdrawn[r.index] = why;
   }
@@ -49,12 +49,12 @@ public final class ActionGraph {
     redefinitions.restarts.putIfAbsent(r, why);
   }
 
-  /** The node that the resource is given; null if it is given none. */
+  /** The resource's assigned node, or null. */
   public @Nullable Node assigned(Resource r) {
     return withdrawn[r.index] == null ? places.assigned(r) : null;
   }
 
-  /** The role that a primitive is to have. */
+  /** The planned role of a primitive. */
   public Role nextRole(Resource r) {
     return withdrawn[r.index] == null ? places.next(r).role() : Role.STOPPED;
   }
@@ -64,7 +64,7 @@ public final class ActionGraph {
     return why == null ? places.next(r).why() : why;
   }
 
-  /** Where a resource will be: of a group where its first placed member will be. */
+  /** The planned node of a resource. For a group, that of its first placed member. */
   public @Nullable Node placeOf(Resource r) {
     for (Resource part : r.primitives()) {
       Node place = assigned(part);
@@ -75,7 +75,7 @@ public final class ActionGraph {
     return null;
   }
 
-  /** Where the container of a connection is, if that has no address of its own. */
+  /** The host of a bundle connection's container, used if the container has no address. */
   public Optional<Node> hostOf(Resource connection) {
     return connection.isConnection()
         ? connection
@@ -85,22 +85,22 @@ public final class ActionGraph {
         : Optional.empty();
   }
 
-  /** In the order in which they were made. */
+  /** All actions in creation order. */
   public List<Action> actions() {
     return actions;
   }
 
-  /** Every action of the resource that was thought of, in the order in which they were made. */
+  /** The resource's actions in creation order. */
   public List<Action> actions(Resource r) {
     return of(r).all;
   }
 
-  /** The resource's actions for this operation that do not recur, as they are at this moment. */
+  /** A snapshot of the resource's non-recurring actions for this operation. */
   public List<Action> actions(Resource r, String operation) {
     return List.copyOf(of(r).once(operation));
   }
 
-  /** The same of several resources, one after the other. */
+  /** The non-recurring actions of several resources, concatenated. */
   public List<Action> actions(List<Resource> resources, String operation) {
     List<Action> all = new ArrayList<>();
     for (Resource r : resources) {
@@ -109,17 +109,17 @@ public final class ActionGraph {
     return all;
   }
 
-  /** Those with which the operation is complete: of what has parts, a milestone. */
+  /** The actions that complete the operation. For a collective resource, this is a milestone. */
   public List<Action> ends(Resource r, String operation) {
     return actions(r, r.isPrimitive() ? operation : Milestones.end(operation));
   }
 
-  /** Where the resource is going to be looked for: it may be found. */
+  /** The required probes, any of which may find the resource active. */
   public List<Action> probes(Resource r) {
     return actions(r, "monitor").stream().filter(probe -> probe.required).toList();
   }
 
-  /** The first such action, on the node where one is given. */
+  /** The first non-recurring action for the operation. A null node matches any node. */
   public @Nullable Action action(Resource r, String operation, @Nullable Node node) {
     return of(r).action(operation, node);
   }
@@ -131,18 +131,18 @@ public final class ActionGraph {
     return byResource.get(r.index);
   }
 
-  /** The resource's operation on the node, made if it was not there. */
+  /** Gets or creates the resource's operation on the node. */
   public Action operation(Resource r, String operation, @Nullable Node node) {
     return operation(r, operation, Duration.ZERO, node);
   }
 
-  /** The same for an operation that recurs. */
+  /** Gets or creates an operation with an interval. */
   public Action operation(Resource r, String operation, Duration interval, @Nullable Node node) {
     Action there = of(r).operation(operation, interval, node);
     return there != null ? there : make(Action.Kind.OPERATION, r, operation, interval, node);
   }
 
-  /** A point in the life of a group or clone, made if it was not there. */
+  /** Gets or creates a milestone of a group or clone. */
   public Action milestone(Resource r, String name) {
     Action there = action(r, name, null);
     return there != null ? there : make(Action.Kind.MILESTONE, r, name, Duration.ZERO, null);
@@ -153,15 +153,12 @@ public final class ActionGraph {
     return milestone(whole, Milestones.end(operation));
   }
 
-  /** The milestone at which everybody was told that the operation is complete. */
+  /** The milestone at which all post-notifications for the operation are complete. */
   public Action notified(Resource clone, String operation) {
     return milestone(clone, Milestones.notified(operation));
   }
 
-  /**
-   * An operation that will not be done, made where there is none, so that what would wait for it is
-   * known.
-   */
+  /** Creates a dropped operation if none exists, so that orderings can refer to it. */
   void placeholder(Resource r, String operation) {
     if (action(r, operation, null) == null) {
       make(Action.Kind.OPERATION, r, operation, Duration.ZERO, null).dropped = true;
@@ -187,12 +184,12 @@ public final class ActionGraph {
     order(first, then, "", SourcePosition.NONE, flags);
   }
 
-  /** Orders each of the first before each of the others. */
+  /** Orders each of {@code firsts} before each of {@code thens}. */
   public void order(List<Action> firsts, List<Action> thens, Ordering.Flag... flags) {
     order(firsts, thens, "", SourcePosition.NONE, flags);
   }
 
-  /** The same because a definition says so. */
+  /** Orders two lists of actions and records the definition that requires it. */
   public void order(
       List<Action> firsts,
       List<Action> thens,
@@ -206,7 +203,7 @@ public final class ActionGraph {
     }
   }
 
-  /** Orders two actions because a definition says so. */
+  /** Orders two actions and records the definition that requires it. */
   public void order(
       Action first,
       Action then,
@@ -221,7 +218,7 @@ public final class ActionGraph {
     then.incoming.add(ordering);
   }
 
-  /** Takes an ordering back. */
+  /** Removes an ordering. */
   public void waive(Ordering ordering) {
     ordering.first.outgoing.remove(ordering);
     ordering.then.incoming.remove(ordering);

@@ -4,7 +4,7 @@ import ha.policy.actions.Ordering.Flag;
 import ha.policy.facts.BundleReplica;
 import ha.policy.facts.Resource;
 
-/** How the parts of a bundle wait for each other. */
+/** Orders the parts of a bundle. */
 public final class BundleActions {
   private BundleActions() {}
 
@@ -34,8 +34,8 @@ public final class BundleActions {
   }
 
   /**
-   * A container starts only after it was looked for on its node, and so were the others where only
-   * one may run; its connection is looked for when it runs.
+   * A container starts only after it is probed on its node. With one replica per node, it also
+   * waits for the probes of the other containers. Its connection is probed after the start.
    */
   public static void orderProbes(ActionGraph graph) {
     for (BundleReplica replica : graph.facts.bundles.all()) {

@@ -12,8 +12,8 @@ import ha.policy.facts.Resource;
 import java.util.Set;
 
 /**
- * Phase: resources that were started with other parameters than those defined now are restarted, or
- * reloaded if their agent can take over the change; recurring operations are given anew.
+ * Phase: restarts resources whose parameters have changed, or reloads them if the agent supports
+ * that. Changed recurring operations are rescheduled.
  */
 public final class ChangedDefinitions {
   private static final Set<String> CHECKED = Set.of("monitor", "start", "promote", "migrate_from");
@@ -74,8 +74,8 @@ public final class ChangedDefinitions {
   }
 
   /**
-   * Whether a reload has brought what is defined now. The record of a start has the parameters of
-   * the last reload, and with them those that only a reload is given.
+   * Whether a reload has already applied the current parameters. The start record has the
+   * parameters of the last reload, including those specific to the reload operation.
    */
   private boolean isTakenOver(DecisionFacts.History history, OperationRecord op) {
     return op.interval().isZero()

@@ -11,13 +11,13 @@ import ha.policy.facts.Retries;
 import java.time.Duration;
 
 /**
- * Phase: forgets what is of no use any longer: expired failures, what was never defined or is not
- * any longer, and what another agent did under the same name.
+ * Phase: deletes expired failures, the history of orphans, and the history of resources whose agent
+ * has changed.
  */
 public final class Cleanup {
   private Cleanup() {}
 
-  /** What is known to be of no use before anything else is decided. */
+  /** Deletes the entries that earlier stages marked as obsolete. */
   public static void outdated(ActionGraph graph) {
     graph.facts.obsolete.forEach(known -> forget(graph, known));
     graph.places.obsolete.forEach(known -> forget(graph, known));
@@ -71,7 +71,7 @@ public final class Cleanup {
     }
   }
 
-  /** Whether the resource is, or of instances that are alike the one that the node knows. */
+  /** For an anonymous clone, checks the instance that is in the node's history. */
   private static boolean managed(ActionGraph graph, Resource r, Node node) {
     return graph.facts.histories.stream()
         .filter(history -> history.node() == node && history.resource().base().equals(r.base()))
@@ -80,7 +80,7 @@ public final class Cleanup {
         .orElse(r.managed);
   }
 
-  /** Whether nobody defines it; of a clone that wants no copies the definition is there. */
+  /** Whether the resource is no longer configured. A clone with zero instances still is. */
   private static boolean isGone(Resource r) {
     return r.removedFrom.isPresent() || (r.orphan && !r.inAnonymousClone());
   }
@@ -114,7 +114,7 @@ public final class Cleanup {
     }
   }
 
-  /** Forgets the failures that count because the operation that failed is not the same any more. */
+  /** Clears the fail count because the configuration of the failed operation has changed. */
   public static void changed(ActionGraph graph, Resource r, Node node) {
     if (r.managed && FailCounts.effective(graph.facts, r, node) > 0) {
       clear(graph, r, node, OutdatedFailures.why(r));
@@ -132,7 +132,7 @@ public final class Cleanup {
     return clear;
   }
 
-  /** An instance too many of a clone whose instances are alike stands for the first of them. */
+  /** Maps a surplus instance of an anonymous clone to the first regular instance. */
   private static Resource definedFor(Resource r) {
     return !r.orphan
         ? r

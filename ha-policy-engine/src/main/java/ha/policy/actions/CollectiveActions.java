@@ -114,7 +114,7 @@ public final class CollectiveActions {
     }
   }
 
-  /** Of a clone its instances, of a bundle its containers. */
+  /** Orders the instances of a clone or the containers of a bundle. */
   private static void copies(ActionGraph graph, Resource whole, String called) {
     Action running = graph.milestone(whole, "running");
     running.requiredRunnable = 1;
@@ -136,7 +136,7 @@ public final class CollectiveActions {
     neverPromoted(graph, whole);
   }
 
-  /** Who waits for a promotion waits in vain where nothing is promoted. */
+  /** Blocks actions that wait for a promotion if no instance will be promoted. */
   private static void neverPromoted(ActionGraph graph, Resource whole) {
     if (whole.promotable && graph.actions(whole.acting("promote"), "promote").isEmpty()) {
       graph
@@ -145,7 +145,7 @@ public final class CollectiveActions {
     }
   }
 
-  /** Each with all before it: any of them may turn out to have nothing to do. */
+  /** Orders each instance against all earlier ones, because any of them may have no action. */
   private static void oneAfterAnother(ActionGraph graph, List<Resource> instances) {
     for (int i = 1; i < instances.size(); i++) {
       Resource later = instances.get(i);

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Phase: nodes that must be off before others take over, and nodes that may leave. */
+/** Phase: fences unclean nodes and releases nodes that are shutting down. */
 public final class FenceActions {
   private final ActionGraph graph;
 
@@ -74,9 +74,7 @@ public final class FenceActions {
     return fence;
   }
 
-  /**
-   * That the connection failed is forgotten when its node was fenced: then it may be tried again.
-   */
+  /** Clears a connection's failures only after fencing, because that permits a reconnect. */
   private void forgottenAfter(Action fence, Node node) {
     node
         .connection
@@ -94,7 +92,7 @@ public final class FenceActions {
     }
   }
 
-  /** What a fenced node was to stop is stopped by the fence. */
+  /** Fencing a node implies the stops and demotions on it. */
   private void implied(Resource r, Node node, Action fence) {
     boolean failedHere = node.online && r.failed && r.active.contains(node);
     boolean waits = failedHere || r.needsFencing();
@@ -136,7 +134,7 @@ public final class FenceActions {
     }
   }
 
-  /** Maintenance means no action at all; a node is fenced when it ends. */
+  /** Maintenance mode permits no actions, so fencing is postponed until it ends. */
   private void rests(Node node) {
     String cause = node.mustBeFenced().detail();
     graph.facts.warn(null, node, new FencingPostponed(node.name, cause, node.lost));
@@ -171,7 +169,7 @@ public final class FenceActions {
     LostInstances.keepTheirPlace(graph, lost, obstacle);
   }
 
-  /** An instance of a clone does not care what the others do. */
+  /** An anonymous clone instance is independent of the instances on other nodes. */
   private static boolean aliveElsewhere(Resource r, Node node) {
     return (r.inAnonymousClone() && !r.active.contains(node))
         || (!r.active.isEmpty() && !r.active.contains(node));
@@ -199,7 +197,7 @@ public final class FenceActions {
     }
   }
 
-  /** Whether the node decides for the cluster; it is fenced last. */
+  /** Whether the action targets the leader, which is fenced last. */
   private static boolean leads(Action fence) {
     return fence.node != null && "true".equals(fence.node.attributes.get("#is_dc"));
   }

@@ -11,11 +11,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A guest is fenced by ending its container; what waits for the fence waits for that. */
+/** Fences a guest by stopping its container. Actions that wait for fencing wait for that stop. */
 final class GuestFencing {
   private GuestFencing() {}
 
-  /** The moment at which the guest is certainly gone. Nothing is done at it. */
+  /** Creates a pseudo action that marks the point at which the guest is certainly down. */
   static Action fence(ActionGraph graph, Node guest) {
     Optional<Resource> container = guest.container();
     boolean comesBack =
@@ -36,7 +36,7 @@ final class GuestFencing {
     return fence;
   }
 
-  /** Where the container's host is fenced, the guest is gone with it, and its stop is no act. */
+  /** Fencing the host also fences the guest, and implies the container's stop. */
   static void withHost(ActionGraph graph, Node guest, Action fence, List<Action> others) {
     for (Resource container : guest.container().stream().toList()) {
       for (Action end : graph.actions(container, "stop")) {

@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What a clone may have on nodes that are lost and cannot be fenced keeps its place: it counts, so
- * that no more instances run, or are promoted, than may.
+ * Counts clone instances that may be active on lost, unfenceable nodes against the clone's limits,
+ * so that too many instances are never started or promoted.
  */
 final class LostInstances {
   private final ActionGraph graph;
@@ -25,10 +25,10 @@ final class LostInstances {
   }
 
   /**
-   * Forbids starts and promotions for which no place is left.
+   * Forbids starts and promotions that would exceed the limits.
    *
-   * @param lost nodes that cannot be fenced
-   * @param obstacle why not
+   * @param lost the nodes that cannot be fenced
+   * @param obstacle the reason why they cannot be fenced
    */
   static void keepTheirPlace(ActionGraph graph, List<Node> lost, Reason obstacle) {
     LostInstances instances = new LostInstances(graph, lost, obstacle);
@@ -50,7 +50,7 @@ final class LostInstances {
     }
   }
 
-  /** Of {@code copies} at most so many may be so. */
+  /** Allows at most {@code most} instances in the state that {@code isSo} tests. */
   private void limit(String operation, int most, List<Resource> copies, Predicate<Resource> isSo) {
     long held = lost.stream().filter(node -> mayHold(node, copies, isSo)).count();
     if (held == 0) {

@@ -3,20 +3,20 @@ package ha.policy.actions;
 import java.util.List;
 
 /**
- * Names of the points that a group, clone or bundle passes; where it begins has the operation's.
+ * Milestone names for groups, clones and bundles. An opening milestone has the operation's name.
  */
 public final class Milestones {
-  /** Those that a whole passes when it stops. */
+  /** The milestones of a stop. */
   public static final List<String> OF_STOP = List.of("stop", "stopped", "stopped-told");
 
   private Milestones() {}
 
-  /** The operations for which a whole has milestones. */
+  /** The operations that have milestones. */
   static List<String> operations(boolean promotable) {
     return promotable ? List.of("start", "stop", "promote", "demote") : List.of("start", "stop");
   }
 
-  /** Where the operation is complete for all parts. */
+  /** The milestone at which the operation is complete for all children. */
   public static String end(String operation) {
     return switch (operation) {
       case "start" -> "running";
@@ -27,7 +27,7 @@ public final class Milestones {
     };
   }
 
-  /** Where everybody was told that the operation is complete. */
+  /** The milestone at which all post-notifications are complete. */
   public static String notified(String operation) {
     return end(operation) + "-told";
   }

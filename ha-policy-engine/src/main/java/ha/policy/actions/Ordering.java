@@ -2,20 +2,20 @@ package ha.policy.actions;
 
 import ha.model.definition.SourcePosition;
 
-/** {@code first} ends before {@code then} begins, if both are done; and what more follows. */
+/** If both are planned, {@code first} completes before {@code then} starts. Flags add rules. */
 public final class Ordering {
   public final Action first;
   public final Action then;
 
-  /** In the order in which they are applied. Not to be changed. */
+  /** The flags in the order in which they are applied. Must not be modified. */
   public final Flag[] flags;
 
-  /** The id of the definition that says so; empty where none does. */
+  /** The ID of the definition that requires this ordering. Empty for an implicit ordering. */
   public final String definition;
 
   public final SourcePosition position;
 
-  /** The flags as bits: nothing is asked for as often. */
+  /** The flags as a bit mask, because they are tested very often. */
   private final int bits;
 
   Ordering(Action first, Action then, Flag[] flags, String definition, SourcePosition position) {
@@ -31,29 +31,29 @@ public final class Ordering {
     this.bits = all;
   }
 
-  /** How one action's fate decides the other's. */
+  /** How the state of one action affects the other. */
   public enum Flag {
     /** If the first is required, so is the second. */
     THEN_TOO(1 << 0),
     /** If the second is required, so is the first. */
     FIRST_TOO(1 << 1),
-    /** If the second happens, the first is no part of a migration. */
+    /** If the second is executed, the first cannot be part of a live migration. */
     FIRST_NOT_LIVE(1 << 2),
-    /** The second is impossible while the first is impossible. */
+    /** The second is runnable only if the first is. */
     NEEDS_FIRST(1 << 3),
-    /** Of several such firsts, {@link Action#requiredRunnable} must be possible. */
+    /** At least {@link Action#requiredRunnable} predecessors with this flag must be runnable. */
     NEEDS_SOME(1 << 4),
-    /** The second is impossible while the first is required and impossible. */
+    /** The second is not runnable if the first is required but not runnable. */
     NEEDS_FIRST_DONE(1 << 5),
-    /** Stop before start of one resource: a start that is required or impossible needs the stop. */
+    /** Orders a resource's stop before its start. A required or blocked start requires the stop. */
     RESTART(1 << 6),
     /** If the second is required while its resource is promoted, so is the first. */
     PROMOTED_FIRST_TOO(1 << 7),
     /** The first need not end before the second begins. */
     UNORDERED(1 << 8),
-    /** The second is impossible while the first is, unless its aim is reached already. */
+    /** Like {@link #NEEDS_FIRST}, unless the second's target state is already reached. */
     NEEDS_FIRST_ONCE(1 << 9),
-    /** Where waits would go round in a circle, this one is waived. */
+    /** This ordering may be removed to break a cycle. */
     GIVES_WAY(1 << 10);
 
     private final int bit;
@@ -63,12 +63,11 @@ public final class Ordering {
     }
   }
 
-  /** Whether the plan keeps the order, if both are done. */
+  /** Whether both actions are planned and must run in this order. */
   public boolean binds() {
     return first.planned() && then.planned() && !has(Flag.UNORDERED);
   }
 
-  /** Whether it has the flag. */
   public boolean has(Flag flag) {
     return (bits & flag.bit) != 0;
   }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Phase: what has to be done to bring each primitive from where it is to where it will be. */
+/** Phase: creates the actions that take each primitive to its planned node and role. */
 public final class PrimitiveActions {
   private final ActionGraph graph;
   private final Resource r;
@@ -21,7 +21,7 @@ public final class PrimitiveActions {
   private boolean needStop;
   private boolean needPromote;
 
-  /** Active more than once, it goes on where it was expected and stops only elsewhere. */
+  /** True if a multiply active resource keeps running on the chosen node and stops elsewhere. */
   private boolean expected;
 
   private Reason why = Reason.of("none", "");
@@ -95,7 +95,7 @@ public final class PrimitiveActions {
     }
   }
 
-  /** Down and up again to where it is: not required, unless something says so. */
+  /** Creates the actions for a restart. They stay optional unless something requires them. */
   private void bounce() {
     if (!r.role.isActive()) {
       return;
@@ -131,7 +131,7 @@ public final class PrimitiveActions {
     switch (next) {
       case STOPPED -> goDown(from, reason);
       case STARTED -> {
-        if (from.isActive()) { // what has no such roles, and yet is in one of them, begins anew
+        if (from.isActive()) { // restart a non-promotable resource found in a promotable role
           goDown(from, reason);
         }
         start(true);
@@ -152,7 +152,7 @@ public final class PrimitiveActions {
     }
   }
 
-  /** Down from whatever role, wherever it is. */
+  /** Demotes the resource if necessary and stops it on all nodes. */
   private void goDown(Role from, Reason reason) {
     if (from == Role.PROMOTED) {
       demote(true);
@@ -188,7 +188,7 @@ public final class PrimitiveActions {
     return start;
   }
 
-  /** Nothing is done to what is unmanaged; but whoever waits for a state that it has, has it. */
+  /** Skips an unmanaged resource's action. Dependents proceed if its state is already reached. */
   private void leave(Action action, boolean achieved) {
     if (achieved && chosen != null && chosen.sound()) {
       action.dropped = true;

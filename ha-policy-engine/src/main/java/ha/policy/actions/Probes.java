@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Phase: looks for resources on nodes where nothing is known of them, before they are started. What
- * runs nowhere does not start while a node that is still joining cannot be asked.
+ * Phase: before a resource starts, probes it on nodes where its state is unknown. An inactive
+ * resource does not start while a joining node cannot be probed.
  */
 public final class Probes {
   private static final Flag[] NO_FLAG = {};
@@ -67,7 +67,7 @@ public final class Probes {
     }
   }
 
-  /** Instances that are alike need one probe on each node. */
+  /** An anonymous clone needs only one probe per node. */
   private Resource representative(Resource clone, Node node) {
     Resource planned = null;
     for (Resource instance : clone.children) {
@@ -133,7 +133,7 @@ public final class Probes {
     return false;
   }
 
-  /** What lives in a container is looked for by what is inside, which is nothing of ours. */
+  /** A contained resource would have to be probed inside the container, which we cannot do. */
   private boolean possible(Resource r, Node node) {
     boolean contained = r.container.isPresent() && !r.isConnection();
     if (contained || !node.remote()) {
@@ -144,7 +144,7 @@ public final class Probes {
     return !onlyOnMembers && graph.facts.bundles.permit(r, node) && !fresh(node);
   }
 
-  /** In a container that only just starts, or is about to, nothing runs yet. */
+  /** A container that is starting, or about to start, runs no resources yet. */
   private boolean fresh(Node node) {
     Optional<Resource> found = node.container();
     if (found.isEmpty()) {

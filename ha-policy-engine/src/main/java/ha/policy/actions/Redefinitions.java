@@ -8,15 +8,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** What runs with other parameters than those defined now, and what is to be done about it. */
+/** The actions that parameter changes require. */
 final class Redefinitions {
   final Map<Resource, Reason> restarts = new LinkedHashMap<>();
   final Map<Resource, Reason> reloads = new LinkedHashMap<>();
 
-  /** Nodes that are let at their disks anew: a fence device there has changed. */
+  /** Nodes that must be unfenced again because a fence device has changed. */
   final Map<Node, Reason> unfences = new LinkedHashMap<>();
 
-  /** Recurring operations that are given anew; some whatever is defined. */
+  /** Recurring operations to reschedule, including some whose configuration is unchanged. */
   final Set<String> repeated;
 
   Redefinitions(Set<String> repeated) {

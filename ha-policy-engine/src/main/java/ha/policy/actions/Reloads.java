@@ -6,9 +6,9 @@ import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 import java.util.List;
 
-/** Phases: agents take over changed parameters without a restart, unless there is one anyway. */
+/** Phases: applies changed parameters with a reload, unless the resource restarts anyway. */
 public final class Reloads {
-  /** The operation by which an agent takes over changed parameters. */
+  /** The operation by which an agent applies changed parameters. */
   public static final String RELOAD = InstanceHistory.RELOAD;
 
   private Reloads() {}
@@ -24,7 +24,7 @@ public final class Reloads {
     }
   }
 
-  /** What is looked for is looked for before; what is watched is watched afterwards. */
+  /** Orders a reload after probes and before recurring monitors. */
   public static void order(ActionGraph graph) {
     for (Resource r : graph.facts.all) {
       for (Action reload : graph.actions(r, RELOAD)) {
@@ -39,7 +39,7 @@ public final class Reloads {
     }
   }
 
-  /** A reload before a stop or demotion is of no use. */
+  /** Drops the reload of a resource that will be stopped or demoted. */
   public static void drop(ActionGraph graph) {
     for (Resource r : graph.facts.all) {
       for (Action reload : graph.actions(r, RELOAD)) {

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The actions of one resource, found quickly: nothing is asked for as often. */
+/** The actions of one resource, indexed because lookups are very frequent. */
 final class ResourceActions {
-  /** In the order in which they were made. */
+  /** In creation order. */
   final List<Action> all = new ArrayList<>(2);
 
-  /** Those that do not recur, by their operation. */
+  /** The non-recurring actions, by operation name. */
   private final Map<String, List<Action>> once = new HashMap<>();
 
-  /** The nodes of all actions: most questions for one on some node are answered by that. */
+  /** The nodes that have an action. This answers most lookups without a search. */
   private final BitSet actedOn = new BitSet();
 
   void add(Action action) {
@@ -48,7 +48,7 @@ final class ResourceActions {
     return null;
   }
 
-  /** The operation with this interval on just this node, or on none. */
+  /** The operation with exactly this interval and node. Null matches only an unset node. */
   @Nullable Action operation(String operation, Duration interval, @Nullable Node node) {
     if (node != null && !actedOn.get(node.index)) {
       return null;

@@ -9,7 +9,7 @@ import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 import java.util.Optional;
 
-/** Whether an operation can be run at all, by the state of its node and by quorum. */
+/** Determines whether the node's state and quorum allow an operation to run. */
 final class Runnability {
   private Runnability() {}
 

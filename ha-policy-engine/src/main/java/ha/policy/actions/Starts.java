@@ -4,16 +4,16 @@ import ha.model.Role;
 import ha.model.plan.Reason;
 import ha.policy.facts.Resource;
 
-/** The action that others wait for when they wait for a resource. */
+/** Provides the start or promote action that dependent resources wait for. */
 public final class Starts {
   private Starts() {}
 
-  /** The start of a primitive; an impossible one if it will not run anywhere. */
+  /** The start of a primitive. It is not runnable if the primitive will not run anywhere. */
   public static Action of(ActionGraph graph, Resource primitive) {
     return of(graph, primitive, "start");
   }
 
-  /** The same for promotions. */
+  /** Gets or creates the given operation, such as a promotion. */
   public static Action of(ActionGraph graph, Resource primitive, String operation) {
     Action there = graph.action(primitive, operation, null);
     if (there != null) {

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Phase: some fence devices let a node at its disks only after they were told to (unfencing). What
- * needs that, and the devices themselves, are looked for and started afterwards only.
+ * Phase: unfences nodes, because some fence devices must explicitly grant disk access. The devices,
+ * and resources that require unfencing, are probed and started only afterward.
  */
 public final class Unfencing {
   private static final String DONE = "#node-unfenced";
 
-  /** The rule that speaks in the reasons where only a definition has changed since. */
+  /** The reason's rule name if unfencing is repeated only because the configuration changed. */
   public static final String CHANGED = "unfenced-otherwise";
 
   private final ActionGraph graph;

@@ -9,19 +9,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Pacemaker records at each node which devices have let it at its disks, with fingerprints of their
- * parameters: {@code NAME:TYPE:FINGERPRINT,…}. Where one has changed it is done again.
+ * Pacemaker records which devices unfenced each node, with fingerprints of their parameters: {@code
+ * NAME:TYPE:FINGERPRINT,…}. Unfencing is repeated if a device has changed.
  */
 final class UnfencingDevices {
   private static final String ALL = "#digests-all";
   private static final String OPEN = "#digests-secure";
 
-  /** What is left out of the fingerprints of open parameters (measured with 2.1.5). */
+  /** The parameters that "#digests-secure" omits (measured with Pacemaker 2.1.5). */
   private static final Set<String> SECRET = Set.of("passwd", "password", "user");
 
   private UnfencingDevices() {}
 
-  /** Whether other devices have done it than those that are defined now. */
+  /** Whether the configured devices differ from those that unfenced the node. */
   static boolean changed(ActionGraph graph, Node node) {
     String recorded = node.attributes.get(ALL);
     if (recorded == null) {
