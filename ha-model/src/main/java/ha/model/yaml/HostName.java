@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What a machine calls itself, as {@code uname -n} says it. */
+/** A host name, as {@code uname -n} prints it. */
 public record HostName(String value) {
-  /** That of this one, as the kernel has it: no name server is waited for. */
+  /** Reads the local host name from the kernel, without a DNS lookup. */
   public static Optional<HostName> read() {
     try {
       return Optional.of(TextFile.readAny(Path.of("/proc/sys/kernel/hostname")).strip())
@@ -18,12 +18,12 @@ public record HostName(String value) {
     }
   }
 
-  /** Whether a node is called so, with or without the domain. */
+  /** Whether the node name equals this host name, with or without the domain. */
   public boolean isOf(String node) {
     return node.equals(value) || node.equals(value.split("\\.", 2)[0]);
   }
 
-  /** For who finds another name in this machine's {@code had.yaml}. */
+  /** Advice for a {@code had.yaml} whose node name differs from the host name. */
   public String ifCopied() {
     return "if the file was copied from another node, set the key 'node' to " + value;
   }

@@ -7,18 +7,19 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a daemon must know before it knows the cluster.
+ * The node-local configuration in {@code had.yaml}.
  *
- * @param node its name, as in the definitions
- * @param stateDirectory holds the ledger; one daemon at a time
- * @param runDirectory holds what need not survive a reboot: sockets, pid files of resources
+ * @param node this node's name in the cluster configuration
+ * @param stateDirectory contains the replicated log; one daemon at a time
+ * @param runDirectory contains files that need not survive a reboot: sockets, pid files of
+ *     resources
  * @param keyFile the cluster's key
  * @param previousKeyFile accepted as well while keys are being changed
- * @param clusterFile definitions to begin with, read only while the ledger holds none
- * @param socket of the API
+ * @param clusterFile the initial configuration, read only if the log has none
+ * @param socket the API socket
  * @param agentDirectory jars with further agents
- * @param watchdog device (or pipe) that resets this machine when it is not fed
- * @param metrics where they are served over HTTP
+ * @param watchdog device (or pipe) that resets this host when it is not fed
+ * @param metrics the address of the HTTP metrics listener
  */
 public record NodeConfig(
     NodeName node,
@@ -32,27 +33,27 @@ public record NodeConfig(
     Optional<Watchdog> watchdog,
     Optional<InetSocketAddress> metrics,
     Console console) {
-  /** Where it is unless somebody says otherwise. */
+  /** The default path. */
   public static final String USUAL_FILE = "/etc/had/had.yaml";
 
-  /** What relative names of files in definitions start from. */
+  /** The base of relative file names in the configuration. */
   public Path directory() {
     return clusterFile.toAbsolutePath().resolveSibling(".").normalize();
   }
 
   /**
-   * This machine's watchdog.
+   * This host's watchdog.
    *
-   * @param timeout whole seconds from 2 to 300 without being fed until the machine is reset
+   * @param timeout the time without feeding until the reset, in whole seconds from 2 to 300
    */
   public record Watchdog(Path path, Duration timeout) {}
 
   /**
    * This node's web console.
    *
-   * @param address port 0: any that is free
-   * @param certificate absent: the daemon makes one
-   * @param key of that certificate; absent: it is in the same file
+   * @param address port 0 selects any free port
+   * @param certificate empty if the daemon generates one
+   * @param key the certificate's key; empty if it is in the same file
    */
   public record Console(
       Opening opening, InetSocketAddress address, Optional<Path> certificate, Optional<Path> key) {}

@@ -26,12 +26,12 @@ import java.util.regex.Pattern;
 
 /** Reads {@link NodeConfig} as {@code had.keys} declares it. */
 public final class NodeConfigReader {
-  /** What may stand in the file. */
+  /** The keys that the file allows. */
   public static final Map<String, Keys> TABLES = Keys.read(NodeConfigReader.class, "had.keys");
 
   private static final Keys KEYS = TABLES.values().iterator().next();
 
-  /** What one writes to switch something on or off. */
+  /** Matches boolean values. */
   private static final Pattern SWITCH = Pattern.compile("(?i)yes|no|true|false|on|off");
 
   private static final Pattern ADDRESS =
@@ -48,8 +48,8 @@ public final class NodeConfigReader {
   /**
    * Reads the file.
    *
-   * @param warned hears what is wrong with it and does not keep a daemon from starting
-   * @throws InvalidNodeConfig with every mistake, one a line, each with its place
+   * @param warned receives warnings, which do not prevent startup
+   * @throws InvalidNodeConfig with one line for each error and its position
    */
   public static NodeConfig read(Path file, Consumer<Finding> warned) throws InvalidNodeConfig {
     try {
@@ -68,7 +68,7 @@ public final class NodeConfigReader {
     }
   }
 
-  /** Why not, and what to do. */
+  /** The error message for an unreadable file, with a remedy. */
   static String unreadable(Path file, IOException e) {
     return "cannot read "
         + file
@@ -78,9 +78,9 @@ public final class NodeConfigReader {
   }
 
   /**
-   * What is wrong with the text of such a file; empty: nothing.
+   * The errors and warnings for a file's text.
    *
-   * @param machine whose file it is, where that is known
+   * @param machine the host that the file is for, if known
    */
   public static List<Finding> findings(String label, String text, Optional<HostName> machine) {
     PlainFile file = checked(label, text, DuplicateKeys.AN_ERROR);
@@ -142,7 +142,7 @@ public final class NodeConfigReader {
     return DefinedNames.good(text, 63);
   }
 
-  /** Nobody is asked for names: that may take long while a machine boots. */
+  /** Accepts only IP literals, because DNS lookups can be slow during boot. */
   private static Optional<InetSocketAddress> address(String text) {
     Matcher parts = ADDRESS.matcher(text);
     try {
@@ -181,7 +181,7 @@ public final class NodeConfigReader {
     return Durations.parse(value("watchdog-timeout").orElseThrow());
   }
 
-  /** What is written, or what usually holds. */
+  /** The configured value or its default. */
   private Optional<String> value(String key) {
     return written.value(key).or(KEYS.get(key)::usual);
   }

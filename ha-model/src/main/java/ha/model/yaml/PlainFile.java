@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** A small file of keys with single values, and what is wrong with it. Not thread-safe. */
+/** Parses and validates a small file of scalar keys. Not thread-safe. */
 public final class PlainFile {
   private final Findings findings = new Findings();
   private final Optional<Fields> fields;
@@ -22,8 +22,8 @@ public final class PlainFile {
   /**
    * Reads a file's text.
    *
-   * @param label what findings call the file
-   * @param keys that it may have
+   * @param label the file name to use in findings
+   * @param keys the allowed keys
    */
   public PlainFile(String label, String text, Keys keys, DuplicateKeys repeated) {
     fields =
@@ -38,12 +38,12 @@ public final class PlainFile {
     keys.names().forEach(this::value);
   }
 
-  /** What is written, as it is kept. */
+  /** The configured value in normalized form. */
   public Optional<String> value(String key) {
     return fields.flatMap(all -> all.given(key));
   }
 
-  /** Tells of a value that is wrong in a way that its declaration does not know. */
+  /** Reports a value that fails a check beyond its declared type. */
   void require(String key, Predicate<String> good, String expected, String fix) {
     if (value(key).filter(good.negate()).isPresent()) {
       fields.orElseThrow().wrong(key, expected, fix);
@@ -59,7 +59,7 @@ public final class PlainFile {
                 FindingCode.HOSTNAME_MISMATCH, entry.value().position(), message, "", fix));
   }
 
-  /** All that is wrong, by place. */
+  /** All findings, sorted by position. */
   public List<Finding> findings() {
     return findings.sorted();
   }

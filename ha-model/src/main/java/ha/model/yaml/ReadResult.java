@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a file came to.
+ * The result of parsing a configuration.
  *
- * @param definitions present when there are no errors (warnings do not matter)
- * @param findings every mistake and doubt, by place in the file
+ * @param definitions present if there are no errors; warnings are allowed
+ * @param findings all errors and warnings, sorted by position
  */
 public record ReadResult(Optional<Definitions> definitions, List<Finding> findings) {
   public ReadResult {
     findings = List.copyOf(findings);
   }
 
-  /** The first error: why there are no definitions. */
+  /** The first error, if any. */
   public Optional<Finding> error() {
     return findings.stream().filter(f -> f.severity() == Finding.Severity.ERROR).findFirst();
   }

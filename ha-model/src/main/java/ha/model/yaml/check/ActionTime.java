@@ -12,8 +12,8 @@ import ha.model.definition.ResourceDefinition.Primitive;
 import java.util.function.BiConsumer;
 
 /**
- * Begin or end of an action; a group's action begins before and ends after its members'. A clone
- * goes by the name of what it copies.
+ * The start or end of an action. A group's action encloses those of its members. A clone is
+ * identified by its child's name.
  */
 record ActionTime(ResourceId resource, String action, boolean end) {
   static ActionTime begin(ResourceId resource, String action) {
@@ -24,7 +24,7 @@ record ActionTime(ResourceId resource, String action, boolean end) {
     return new ActionTime(resource, action, true);
   }
 
-  /** Tells of each moment of the resource, and of all in it, which one comes after it. */
+  /** Reports the implicit orderings within the resource and its descendants. */
   static void order(ResourceDefinition resource, BiConsumer<ActionTime, ActionTime> then) {
     switch (resource) {
       case Clone clone -> order(clone.child(), then);

@@ -18,9 +18,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Attributes that rules and colocations go by, and that neither a node nor an agent sets. */
+/** Finds attributes that rules and colocations use but no node or agent sets. */
 final class AttributeChecks {
-  /** What the cluster itself knows of a node. */
+  /** The attributes that the cluster sets itself. */
   private static final Pattern OWN =
       Pattern.compile("#.*|standby|maintenance|terminate|shutdown|(fail-count|last-failure)-.*");
 
@@ -28,7 +28,7 @@ final class AttributeChecks {
   private final Set<String> set = new TreeSet<>();
   private final Set<String> ofPings = new TreeSet<>();
 
-  /** Whether there are scripts, which may set any. */
+  /** Whether any resource uses a script agent, which can set any attribute. */
   private boolean scripts;
 
   AttributeChecks(Findings findings) {
@@ -94,7 +94,9 @@ final class AttributeChecks {
     }
   }
 
-  /** What the one agent sets that does the same as the one that the name is known from. */
+  /**
+   * If the name is a ping agent's default attribute, suggests the one configured ping attribute.
+   */
   private Optional<String> ping(String name) {
     boolean usual =
         AgentTrait.declaredAgents().stream()

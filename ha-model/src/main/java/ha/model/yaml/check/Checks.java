@@ -7,7 +7,7 @@ import ha.model.yaml.read.ReadContext;
 import ha.model.yaml.syntax.Findings;
 import java.util.List;
 
-/** What can only be said of the definitions as a whole. Each check tells of its findings once. */
+/** Runs the checks that need the whole configuration. Each finding is reported once. */
 public final class Checks {
   private Checks() {}
 

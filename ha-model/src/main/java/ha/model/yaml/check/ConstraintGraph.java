@@ -25,24 +25,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * What a resource must come after, and with whom it must run: by groups and by constraints that
- * hold without exception, directly or through other resources.
- */
+/** The transitive orderings and colocations that follow from groups and mandatory constraints. */
 final class ConstraintGraph {
-  /** From each moment to those that are over by then. */
+  /** Edges from each action time to the times that precede it. */
   private final Digraph<ActionTime> earlier = new Digraph<>();
 
-  /** From each resource to those that are where it is. */
+  /** Edges from each resource to the resources that must run on its node. */
   private final Digraph<Reference> company = new Digraph<>();
 
   private final Map<ResourceId, ResourceId> wholes = new HashMap<>();
   private final Map<ResourceId, ResourceId> copied = new HashMap<>();
 
-  /** What may run on several nodes. */
+  /** The resources that can run on several nodes. */
   private final Set<ResourceId> spread = new HashSet<>();
 
-  /** What tags and templates stand for. */
+  /** The members of each tag and template. */
   private final Map<ResourceId, List<ResourceId>> several;
 
   private int sets;
@@ -75,35 +72,35 @@ final class ConstraintGraph {
     }
   }
 
-  /** What moves as one with it: its group, or itself; a clone by the name of what it copies. */
+  /** The resource's group, or else the resource itself. A clone is identified by its child. */
   ResourceId whole(ResourceId resource) {
     return wholes.getOrDefault(resource, resource);
   }
 
-  /** Whether it has copies on several nodes. */
+  /** Whether the resource has instances on several nodes. */
   boolean isSpread(ResourceId resource) {
     return spread.contains(whole(resource));
   }
 
-  /** The resources that a name in a constraint stands for: itself, or all of a tag or template. */
+  /** Expands a tag or template to its members. Any other name refers to itself. */
   List<ResourceId> meantBy(ResourceId name) {
     return several.getOrDefault(name, List.of(name));
   }
 
-  /** The last thing of a kind that is certain to be over by then. */
+  /** The nearest matching action time that cannot be later than {@code moment}. */
   Optional<ActionTime> before(ActionTime moment, Predicate<ActionTime> wanted) {
     return earlier.nearest(moment, wanted);
   }
 
   /**
-   * One of a kind that is certain to be on each node on which the resource is; with a role where it
-   * is that copy.
+   * A matching resource that must run on each node that runs {@code resource}. The result has a
+   * role if the colocation is with that role.
    */
   Optional<Reference> beside(ResourceId resource, Predicate<Reference> wanted) {
     return company.nearest(anywhere(whole(resource)), wanted);
   }
 
-  /** Whether the one is wherever the other is. */
+  /** Whether either resource must run with the other. */
   boolean together(ResourceId one, ResourceId other) {
     return beside(one, anywhere(whole(other))::equals).isPresent()
         || beside(other, anywhere(whole(one))::equals).isPresent();
@@ -117,7 +114,7 @@ final class ConstraintGraph {
     return new Reference(whole, Optional.empty(), Optional.empty());
   }
 
-  /** The moments of a name begin before and end after those of what it stands for. */
+  /** An action of a tag or template begins before and ends after the actions of its members. */
   private void around(ResourceId name, List<ResourceId> members, String action) {
     for (ResourceId member : members) {
       earlier.edge(begin(member, action), begin(name, action));
@@ -144,7 +141,7 @@ final class ConstraintGraph {
     }
   }
 
-  /** Stopped in reverse: who stops first starts last. */
+  /** A symmetrical ordering also applies in reverse to the inverse actions. */
   private void order(Order order) {
     ResourceId first = order.first().resource();
     ResourceId then = order.then().resource();
@@ -167,12 +164,12 @@ final class ConstraintGraph {
       }
       last.ifPresent(moment -> earlier.edge(begin(name, action), moment));
       if (set.requireAll() || set.members().size() == 1) {
-        last = Optional.of(end(name, action)); // Else it goes on after any of them.
+        last = Optional.of(end(name, action)); // Otherwise any one member is enough.
       }
     }
   }
 
-  /** No resource has a name that ends like this one. */
+  /** A synthetic ID. Its instance suffix cannot occur in a configured name. */
   private ResourceId nameless() {
     return new ResourceId("set").instance(sets++);
   }
@@ -186,7 +183,7 @@ final class ConstraintGraph {
     }
   }
 
-  /** Who follows whom does not matter here: all of them are on one node. */
+  /** The direction does not matter here, because all members run on one node. */
   private void together(List<ResourceSet> all) {
     Reference node = anywhere(nameless());
     for (ResourceSet set : all) {
@@ -199,7 +196,7 @@ final class ConstraintGraph {
     }
   }
 
-  /** Where a copy in that role is, there is a copy. */
+  /** A colocation with a role implies a colocation with the resource. */
   private Reference place(ResourceId resource, Optional<Role> role) {
     Reference one = anywhere(whole(resource));
     Optional<Role> certain = role.filter(Role::ofPromotable);

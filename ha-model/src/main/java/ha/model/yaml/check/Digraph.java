@@ -15,11 +15,11 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
-/** A directed graph that can name its cycles, and find what a vertex leads to. */
+/** A directed graph with cycle detection and reachability search. */
 final class Digraph<T> {
   private final Map<T, List<T>> edges = new LinkedHashMap<>();
 
-  /** An edge that is written somewhere. */
+  /** An edge with its position in the configuration file. */
   record Edge<T>(T from, T to, SourcePosition position) {}
 
   void edge(T from, T to) {
@@ -27,8 +27,8 @@ final class Digraph<T> {
   }
 
   /**
-   * Adds edges one by one. Those that close a cycle are left out and told of, with a shortest way
-   * from their end back to their beginning, both included.
+   * Adds edges one by one. An edge that closes a cycle is omitted and reported with a shortest path
+   * from its target back to its source, both included.
    */
   void add(List<Edge<T>> more, BiConsumer<List<T>, Edge<T>> closing) {
     Digraph<T> all = new Digraph<>();
@@ -36,7 +36,7 @@ final class Digraph<T> {
     more.forEach(edge -> all.edge(edge.from(), edge.to()));
     Set<T> inCycles = all.notBefore();
     if (inCycles.isEmpty()) {
-      return; // Nearly always, and all that follows takes its time.
+      return; // The common case. The search below is expensive.
     }
     Digraph<T> reversed = new Digraph<>();
     all.edges.forEach((from, targets) -> targets.forEach(to -> reversed.edge(to, from)));
@@ -57,7 +57,7 @@ final class Digraph<T> {
     }
   }
 
-  /** The vertices in cycles and behind them: what is left when beginnings are taken away. */
+  /** The vertices in or reachable from a cycle, which remain after a topological sort. */
   private Set<T> notBefore() {
     Map<T, Integer> incoming = new HashMap<>();
     edges.values().forEach(targets -> targets.forEach(to -> incoming.merge(to, 1, Integer::sum)));
@@ -74,7 +74,7 @@ final class Digraph<T> {
     return new HashSet<>(incoming.keySet());
   }
 
-  /** A shortest way to one that is wanted, both ends included; it may be the vertex itself. */
+  /** A shortest path to a matching vertex, both ends included. {@code from} itself may match. */
   private Optional<List<T>> path(T from, Predicate<T> wanted) {
     Map<T, T> cameFrom = new HashMap<>(Map.of(from, from));
     Deque<T> open = new ArrayDeque<>(List.of(from));
@@ -96,7 +96,7 @@ final class Digraph<T> {
     return Optional.empty();
   }
 
-  /** The nearest that is wanted of those to which there is a way, the vertex itself included. */
+  /** The nearest reachable vertex that matches, which may be {@code from} itself. */
   Optional<T> nearest(T from, Predicate<T> wanted) {
     return path(from, wanted).map(List::getLast);
   }

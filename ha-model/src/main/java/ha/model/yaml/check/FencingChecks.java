@@ -33,20 +33,18 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Whether every node can be fenced, by a device of its own and in time, and every device is of use.
- */
+/** Checks that each node can be fenced in time by its own device, and that each device is used. */
 record FencingChecks(Definitions definitions, ReadContext context, Findings findings) {
   private static final String REQUIRES = OptionNames.Resource.REQUIRES;
   private static final Set<String> WITHOUT_FENCING = Set.of("nothing", "quorum");
 
-  /** For less a machine stands still when it is moved live or a snapshot of it is taken. */
+  /** Longer than the pause of a VM during a live migration or a snapshot. */
   private static final Duration ENOUGH = Duration.ofSeconds(5);
 
-  /** What O2CB waits where nobody says otherwise. */
+  /** The O2CB default. */
   private static final Duration USUAL_DEAD_AFTER = Duration.ofSeconds(60);
 
-  /** What a person needs who has to look whether a node is off. */
+  /** The time that an operator needs to verify that a node is off. */
   private static final Duration PERSON = Duration.ofMinutes(10);
 
   void run() {
@@ -108,7 +106,7 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
     }
   }
 
-  /** Members that no device is there for, and that say nothing of fencing. */
+  /** The members that have no fence device and no {@code fence} key. */
   private List<NodeDefinition> unfenced() {
     return definitions.nodes().values().stream()
         .filter(node -> node.kind() == NodeDefinition.Kind.MEMBER)
@@ -139,8 +137,9 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
   }
 
   /**
-   * A node that may not act is reset by its watchdog. Of two nodes that lose each other neither may
-   * act until the other is off, so both are reset; with three there is a majority that goes on.
+   * The watchdog resets a node that is not allowed to act. In a partitioned two-node cluster
+   * neither node may act until the other is off, so both are reset. With three, the majority
+   * continues.
    */
   private void watchdogs() {
     long members =
@@ -167,7 +166,7 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
     }
   }
 
-  /** Whoever believed such a device would take over from a node that may be alive. */
+  /** Trusting such a device could fail over resources from a node that is still running. */
   private void unreliableAgents() {
     for (FenceDeviceDefinition device : definitions.fenceDevices().values()) {
       Optional<UnreliableFenceAgent> known = UnreliableFenceAgent.of(device.agent());
@@ -206,7 +205,7 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
     }
   }
 
-  /** Whether there is a level on which no device proves anything. */
+  /** Whether the device is in a fencing level that has only unreliable devices. */
   private boolean alone(FenceDeviceDefinition device) {
     return levels(device)
         .anyMatch(level ->
@@ -238,7 +237,7 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
     return levels(device).findAny().isPresent();
   }
 
-  /** Whether nodes that are virtual machines are given the time for which these stand still. */
+  /** Checks that the failure timeout tolerates the pauses of nodes that are VMs. */
   private void virtualNodes() {
     DetectionBounds bounds = definitions.cluster().range();
     Duration detection = bounds.written() ? bounds.least() : definitions.cluster().detection();
@@ -266,7 +265,7 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
         "set 'detection: 10s' under 'cluster'");
   }
 
-  /** Who fences one node through the controller of another switches off the wrong one. */
+  /** If two nodes are configured with the same BMC, fencing one powers off the wrong machine. */
   private void controllers() {
     Map<String, Set<NodeName>> served = new TreeMap<>();
     for (FenceDeviceDefinition device : definitions.fenceDevices().values()) {
@@ -294,7 +293,7 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
     return level.target() instanceof Target.Node node ? Stream.of(node.name()) : Stream.empty();
   }
 
-  /** Address of a device that belongs to one machine, and what tells machines behind one apart. */
+  /** The address of a single-machine device, plus any parameter that selects a machine there. */
   private static Optional<String> controller(FenceDeviceDefinition device) {
     Map<String, String> given = device.parameters();
     if (!device.has(DeviceTrait.ONE_NODE_PER_ADDRESS) || given.containsKey("host-map")) {
@@ -314,9 +313,9 @@ record FencingChecks(Definitions definitions, ReadContext context, Findings find
   }
 
   /**
-   * Until the other node is off DRBD holds all writes back, O2CB's own beats too, and a node that
-   * cannot beat for {@code dead-after} resets itself: the one that is to go on. Where the fence
-   * device is dead as well, that lasts until a person has looked (seen in the lab).
+   * DRBD blocks all writes, including O2CB's disk heartbeats, until the peer is fenced. A node that
+   * cannot write heartbeats for {@code dead-after} resets itself, so the survivor would be lost. If
+   * the fence device has failed too, the block lasts until an operator confirms (seen in the lab).
    */
   private void deadAfter(Primitive stack) {
     Optional<String> written = AgentTrait.DISK_HEARTBEAT.parameter(stack);

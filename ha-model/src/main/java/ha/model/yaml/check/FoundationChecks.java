@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Whether each resource starts after what it stands on, and on the same node. */
+/** Checks that each resource starts after the resources it depends on, and on the same node. */
 final class FoundationChecks {
   private static final String PROMOTE = "promote";
   private static final String REVERSED = " instead of the reversed constraint";
@@ -24,13 +24,13 @@ final class FoundationChecks {
   private final ConstraintGraph graph;
   private final Findings findings;
 
-  /** What follows what, or would if the advice were taken: groups follow as a whole. */
+  /** The dependencies that exist or have been suggested. A group counts as one resource. */
   private final Set<List<ResourceId>> told = new HashSet<>();
 
-  /** Who provides something of which several are alike, such as volumes of DRBD by number. */
+  /** The providers already assigned among ambiguous ones, such as DRBD volumes by number. */
   private final Set<ResourceId> taken = new HashSet<>();
 
-  /** A tie that is missing, and the constraint that would be it. */
+  /** A missing dependency and the constraint that would add it. */
   private record Gap(String what, String line) {}
 
   FoundationChecks(ConstraintGraph graph, Findings findings) {
@@ -80,7 +80,7 @@ final class FoundationChecks {
     }
   }
 
-  /** Of several that may be meant the one that it is tied to, or else one that nobody uses. */
+  /** Among several candidates, prefers one that a constraint links to, then an unused one. */
   private ResourceId provider(Foundation foundation) {
     SequencedSet<ResourceId> providers = foundation.providers();
     return providers.size() == 1
@@ -119,7 +119,7 @@ final class FoundationChecks {
       return Optional.empty();
     }
     ActionTime ready = ActionTime.begin(provider, action);
-    // Where a member of its group comes before the provider, the whole group cannot come after.
+    // If a member of the group precedes the provider, the whole group cannot follow it.
     Optional<ResourceId> free =
         Stream.of(graph.whole(resource), resource)
             .filter(name -> !isOver(ActionTime.begin(name, START), ready))

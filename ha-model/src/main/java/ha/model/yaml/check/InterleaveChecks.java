@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Clones that stand on other clones. Without {@code interleave} a copy depends on all copies of the
- * other, so what happens on one node restarts what runs on the others.
+ * Checks clones that depend on other clones. Without {@code interleave}, an instance depends on all
+ * instances of the other clone, so an event on one node causes restarts on the others.
  */
 final class InterleaveChecks {
   private final Map<ResourceId, Clone> clones = new HashMap<>();

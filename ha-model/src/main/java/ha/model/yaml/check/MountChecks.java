@@ -23,15 +23,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Devices that two resources mount, on two nodes at once, which destroys what is on them; and
- * directories on which two are mounted.
+ * Finds devices that two resources could mount on two nodes at once, which corrupts the data, and
+ * mount points that two resources share.
  */
 final class MountChecks {
   private final Definitions definitions;
   private final ConstraintGraph graph;
   private final Findings findings;
 
-  /** What {@code drbd.conf} calls the volumes. */
+  /** The resource names in {@code drbd.conf}. */
   private final List<String> volumes;
 
   private final Map<DeviceName, MountedFileSystem> mounted = new HashMap<>();
@@ -40,7 +40,7 @@ final class MountChecks {
   /** Pairs that are never on one node. */
   private final Set<Set<ResourceId>> apart = new HashSet<>();
 
-  /** What may not run everywhere, perhaps because each node has a disk of its own for it. */
+  /** Resources that are banned from some nodes, possibly because they use a local disk. */
   private final Set<ResourceId> barred = new HashSet<>();
 
   private boolean anyMayBeBarred;
@@ -137,7 +137,7 @@ final class MountChecks {
             + "]");
   }
 
-  /** Whether that is a mistake, which was told of. */
+  /** Returns true if a duplicate mount was reported. */
   private boolean mounted(MountedFileSystem mount, DeviceName disk) {
     MountedFileSystem other = mounted.putIfAbsent(numbered(disk), mount);
     if (other == null || meant(mount, other) || (!disk.sameEverywhere() && parted(mount, other))) {
@@ -161,7 +161,7 @@ final class MountChecks {
     return true;
   }
 
-  /** With one resource of DRBD its volumes have the numbers of the devices. */
+  /** With a single DRBD resource, the volume numbers are taken as the device numbers. */
   private DeviceName numbered(DeviceName disk) {
     String prefix = volumes.size() == 1 ? "/dev/drbd/by-res/" + volumes.getFirst() + "/" : "";
     return !prefix.isEmpty() && disk.path().startsWith(prefix)
@@ -177,7 +177,7 @@ final class MountChecks {
             && graph.together(one.resource().id(), other.resource().id()));
   }
 
-  /** Several of btrfs may be mounted on one node; the agent of our own refuses the second. */
+  /** Several btrfs subvolumes can be mounted on one node, but not by the built-in agent. */
   private static boolean ofSubvolume(MountedFileSystem mount) {
     return !mount.resource().agent().standard().equals(AgentRef.BUILT_IN)
         && mount.options().stream().anyMatch(option -> option.startsWith("subvol"));

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Links and votes of all nodes together, and what two nodes should think of. */
+/** Checks links and votes across all nodes, and the requirements of two-node clusters. */
 record NodeChecks(
     Definitions definitions, Map<String, SourcePosition> clusterPlaces, Findings findings) {
   void run() {
@@ -58,7 +58,7 @@ record NodeChecks(
     }
   }
 
-  /** Two links of a node that are in each other's network, going by the first node. */
+  /** Detects two links that are swapped, compared with the networks of the first node. */
   private void linkOrder(NodeDefinition model, NodeDefinition node) {
     List<Optional<ByteBuffer>> expected = networks(model);
     List<Optional<ByteBuffer>> found = networks(node);
@@ -86,7 +86,7 @@ record NodeChecks(
     }
   }
 
-  /** The network of each link, taken for a /24 or /64; empty for a name. */
+  /** The network of each link, assuming /24 or /64. Empty for a host name. */
   private static List<Optional<ByteBuffer>> networks(NodeDefinition node) {
     return node.links().stream()
         .map(link ->
@@ -111,7 +111,7 @@ record NodeChecks(
     }
   }
 
-  /** A witness breaks a tie; it must never be able to outvote those that hold the data. */
+  /** A witness breaks ties. It must never outvote the nodes that have the data. */
   private void witnesses(List<NodeDefinition> all) {
     List<NodeDefinition> witnesses =
         all.stream().filter(node -> node.kind() == NodeDefinition.Kind.WITNESS).toList();

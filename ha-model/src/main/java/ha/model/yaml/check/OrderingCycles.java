@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Mandatory orders that wait for each other. Constraints are added one by one; one that closes a
- * cycle is told of and left out, so that each cycle is told of once.
+ * Finds cycles of mandatory orderings. Constraints are added one by one. One that closes a cycle is
+ * reported and omitted, so that each cycle is reported once.
  */
 record OrderingCycles(ConstraintGraph graph, Findings findings) {
-  /** Begins the action of a moment when all of a set are done, and the next set may begin. */
+  /** The prefix of the pseudo-action between the end of one set and the start of the next. */
   private static final String BETWEEN = " ";
 
   void run(Definitions definitions) {
@@ -40,7 +40,7 @@ record OrderingCycles(ConstraintGraph graph, Findings findings) {
     };
   }
 
-  /** What is on both sides because of a tag or template does not wait for itself. */
+  /** A resource that a tag or template puts on both sides does not wait for itself. */
   private List<Edge<ActionTime>> waits(Order order) {
     boolean itself = order.first().resource().equals(order.then().resource());
     List<Edge<ActionTime>> waits = new ArrayList<>();

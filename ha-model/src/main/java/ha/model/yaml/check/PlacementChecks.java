@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Resources that no node can ever run: they must be together in a circle, or together and apart at
- * once, or plain locations leave no node.
+ * Finds resources that no node can run: their colocations form a cycle or contradict each other, or
+ * their locations without rules exclude every node.
  */
 final class PlacementChecks {
   private final Definitions definitions;
@@ -52,7 +52,7 @@ final class PlacementChecks {
     circles();
     contradictions();
     if (context.names.nodes.size() != definitions.nodes().size() || definitions.nodes().isEmpty()) {
-      return; // Which nodes are left is not known.
+      return; // The remaining nodes are unknown.
     }
     definitions.constraints(Location.class).forEach(this::location);
     never.forEach((resource, nodes) -> check(List.of(resource)));
@@ -79,7 +79,7 @@ final class PlacementChecks {
     }
   }
 
-  /** Whether resources that share a node have one left. */
+  /** Checks that colocated resources have at least one allowed node in common. */
   private void check(List<ResourceId> bound) {
     Set<NodeName> left = new TreeSet<>(definitions.nodes().keySet());
     List<String> guilty = new ArrayList<>();
@@ -127,7 +127,7 @@ final class PlacementChecks {
     }
   }
 
-  /** Groups of resources that are on one node if they run at all; single ones are left out. */
+  /** The sets of two or more resources that must run on the same node. */
   private Collection<List<ResourceId>> bound() {
     Map<ResourceId, List<ResourceId>> byRoot = new LinkedHashMap<>();
     for (ResourceId resource : sameNodeAs.keySet()) {
@@ -143,7 +143,7 @@ final class PlacementChecks {
         .filter(c -> c.score().equals(score) && c.ofNodes());
   }
 
-  /** From each dependent resource to each that it goes by, also of tags and templates. */
+  /** Edges from each dependent resource to its primary, with tags and templates expanded. */
   private List<Edge<Reference>> each(Score score) {
     List<Edge<Reference>> all = new ArrayList<>();
     for (Colocation one : ofNodes(score).toList()) {
@@ -243,7 +243,7 @@ final class PlacementChecks {
     while (next != null) {
       ResourceId further = sameNodeAs.get(next);
       if (further != null) {
-        sameNodeAs.put(current, further); // Half the way for whoever asks next.
+        sameNodeAs.put(current, further); // Path compression.
       }
       current = next;
       next = further;

@@ -22,17 +22,17 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What several would use at once that bears only one: a disk, a machine, an address. */
+/** Finds concurrent use of a disk, VM or address that allows only one user. */
 record SharingChecks(Definitions definitions, Findings findings) {
 
-  /** Kinds that know of nobody else; {@code auto} may be one. */
+  /** File system types that are not cluster-aware. {@code auto} may resolve to one. */
   private static final Set<String> OF_ONE_NODE =
       Set.of("auto", "ext2", "ext3", "ext4", "xfs", "btrfs", "f2fs", "jfs", "reiserfs");
 
-  /** Interfaces on which an address is heard of by nobody else, as servers behind a balancer do. */
+  /** Interfaces whose addresses are not announced, as used by servers behind a load balancer. */
   private static final Pattern OF_NO_NETWORK = Pattern.compile("lo|dummy.*");
 
-  /** Options with which nothing is written, or no device mounted. */
+  /** Mount options that write nothing or mount no device. */
   private static final Set<String> HARMLESS = Set.of("ro", "bind", "rbind");
 
   void run() {
@@ -90,7 +90,7 @@ record SharingChecks(Definitions definitions, Findings findings) {
   private void mounted(MountedFileSystem mount) {
     String type = mount.type();
     if (OF_ONE_NODE.contains(type) && mount.options().stream().noneMatch(HARMLESS::contains)) {
-      // A disk of each node's own may well be mounted on all of them.
+      // A local disk can safely be mounted on each node.
       findings.add(
           FindingCode.CONFIG_UNSAFE_CLONE,
           mount.device().startsWith("/dev/drbd") && !type.equals("auto"),
@@ -105,7 +105,7 @@ record SharingChecks(Definitions definitions, Findings findings) {
     }
   }
 
-  /** Addresses that the cluster would move although a node or a fence device has them for good. */
+  /** Finds floating addresses that are also the static address of a node or fence device. */
   private void ownedAddresses() {
     Map<InetAddress, String> owners = new HashMap<>();
     BiConsumer<String, String> owned =
@@ -136,7 +136,7 @@ record SharingChecks(Definitions definitions, Findings findings) {
     }
   }
 
-  /** Where a device is reached, by any of the names that agents have for that. */
+  /** The device's address, under any of the parameter names that agents use for it. */
   static Optional<String> address(FenceDeviceDefinition device) {
     return Stream.of("address", "ip", "ipaddr")
         .flatMap(name -> Stream.ofNullable(device.parameters().get(name)))

@@ -9,12 +9,12 @@ import ha.model.yaml.syntax.FindingCode;
 import ha.model.yaml.syntax.Findings;
 import java.util.List;
 
-/** Whether names and numbers stay within what every part of a cluster can hold. */
+/** Checks name lengths and counts against the limits that all components support. */
 final class SizeChecks {
-  /** A file's name takes 255 bytes, and agents, scripts among them, put up to 15 around this. */
+  /** A file name has at most 255 bytes, and agents, including scripts, add up to 15. */
   static final int LONGEST_NAME = 240;
 
-  /** Each replica's container, address and node has this name with more behind it. */
+  /** Leaves room for the suffixes of each replica's container, address and node. */
   static final int LONGEST_BUNDLE_NAME = 220;
 
   static final int MOST_RESOURCES = 10_000;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads which agent a resource has, and what that is given. */
+/** Reads the agent of a resource and its parameters. */
 record AgentReader(ReadContext context) {
   private static final List<String> STANDARDS =
       List.of("ocf", "systemd", "lsb", "service", "fence", AgentRef.BUILT_IN);
@@ -23,7 +23,7 @@ record AgentReader(ReadContext context) {
 
   private static final Pattern PARAMETER = Pattern.compile("[A-Za-z_][A-Za-z0-9_.-]*");
 
-  /** Variables of OCF scripts that are given like parameters, with every script. */
+  /** OCF variables that every script accepts as parameters. */
   private static final List<String> OF_ALL_SCRIPTS =
       List.of("OCF_CHECK_LEVEL", "trace_ra", "trace_file");
 
@@ -95,7 +95,7 @@ record AgentReader(ReadContext context) {
     return false;
   }
 
-  /** Whether the name has allowed characters; if not, after a finding. */
+  /** Reports an error and returns false if the name has invalid characters. */
   boolean isParameterName(Yaml.Entry entry) {
     boolean good = PARAMETER.matcher(entry.key()).matches();
     if (!good && !MissingSpace.told(entry, context.findings)) {
@@ -130,7 +130,7 @@ record AgentReader(ReadContext context) {
     return context.text(entry.value(), entry.key());
   }
 
-  /** Reads one parameter, and holds it against what the agent takes. */
+  /** Reads one parameter and validates it against the agent's schema. */
   Optional<String> parameter(AgentRef agent, Yaml.Entry entry) {
     Optional<String> value = parameter(entry);
     value.ifPresent(text -> context.schema(agent).ifPresent(s -> check(agent, s, entry, text)));

@@ -51,7 +51,7 @@ record AlertReader(ReadContext context) {
     Fields fields = new Fields(context, mapping, owner, ALL);
     List<String> named = CHANNELS.stream().filter(mapping::has).toList();
     if (named.size() != 1) {
-      fields.checked(); // What it was to say may be misspelt.
+      fields.checked(); // The destination key may be misspelled.
       fields.error(
           named.isEmpty() ? FindingCode.CONFIG_MISSING_KEY : FindingCode.CONFIG_CONFLICTING_KEYS,
           owner + (named.isEmpty() ? " has no destination" : " has " + String.join(" and ", named)),

@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Reads bundles: {@code containers:}, and what is to {@code run:} in each.
+ * Reads bundles: the keys {@code containers} and {@code run}.
  *
- * @param member reads what runs in the containers
+ * @param member reads the resource that runs in the containers
  */
 public record BundleReader(ReadContext context, Function<Yaml.Entry, Optional<Primitive>> member) {
   public static final String CONTAINERS = "containers";

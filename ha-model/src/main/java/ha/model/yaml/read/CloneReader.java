@@ -15,27 +15,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Reads {@code clone:} and {@code promotable:}, with their options under them or beside them. */
+/** Reads {@code clone:} and {@code promotable:}, with nested or sibling options. */
 public record CloneReader(ReadContext context) {
   public static final String PROMOTABLE = OptionNames.Resource.PROMOTABLE;
 
-  /** Those of resources, and those that only clones have. */
   static final Keys OPTIONS = DefinitionKeys.RESOURCE_OPTIONS.and(DefinitionKeys.CLONE_OPTIONS);
 
   private static final Keys UNDER = DefinitionKeys.of("clone").and(OPTIONS);
 
-  /** Beside it, {@code promotable} means something else. */
+  /** As a sibling key, {@code promotable} declares the clone and is not an option. */
   private static final Keys BESIDE = DefinitionKeys.CLONE_OPTIONS.without(PROMOTABLE);
 
   /**
-   * How a resource says that it is a clone.
+   * The clone declaration of a resource.
    *
-   * @param entry absent: it is none
-   * @param beside options of clones that stand beside it
+   * @param entry absent if the resource is not cloned
+   * @param beside the clone options that are written as siblings of the entry
    */
   record Cloning(Optional<Yaml.Entry> entry, SortedMap<String, String> beside) {}
 
-  /** Takes everything that has to do with clones from a resource's keys. */
+  /** Extracts the clone-related keys of a resource. */
   Cloning cloning(Fields fields) {
     if (fields.has("clone") && fields.has(PROMOTABLE)) {
       fields.refuse(
@@ -66,7 +65,7 @@ public record CloneReader(ReadContext context) {
         (promoting ? "add promotable: true" : "add clone: true") + ", or remove " + option);
   }
 
-  /** The resource as it is, or the clone of it. */
+  /** Wraps the resource in a clone if it declares one. */
   Optional<ResourceDefinition> wrapped(ResourceDefinition child, Cloning cloning) {
     return cloning.entry().isEmpty()
         ? Optional.of(child)
@@ -116,7 +115,7 @@ public record CloneReader(ReadContext context) {
     return Optional.of(new Clone(new ResourceId(id), child, parameters, sets, entry.position()));
   }
 
-  /** What a clone is called where nothing is written. */
+  /** The default ID of a clone. */
   public static String standardId(String child) {
     return child + "-clone";
   }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class ClusterReader {
   public static final String OPTIONS_ID = "cluster-options";
 
-  /** What stands for a cluster without a name, while its other mistakes are looked for. */
+  /** A placeholder for a missing cluster name, so that validation can continue. */
   private static final String NAMELESS = "cluster";
 
   private static final int LONGEST_NAME = 63;
@@ -108,11 +108,11 @@ public final class ClusterReader {
     return name.orElse(NAMELESS);
   }
 
-  /** Whether the three times that depend on each other fit. */
+  /** Checks that the heartbeat interval, failure timeout and lease are consistent. */
   private static void times(ClusterSettings settings, Fields fields) {
     if (Stream.concat(ClusterSettings.TIMES.stream(), ClusterSettings.BOUNDS.stream())
         .anyMatch(key -> fields.has(key) && fields.given(key).isEmpty())) {
-      return; // What cannot be read was told of, and nothing is known of the others.
+      return; // An invalid value was already reported, and the others cannot be compared.
     }
     String detection = Durations.text(settings.detection());
     Duration least = settings.heartbeat().multipliedBy(LEAST_BEATS);
@@ -168,7 +168,7 @@ public final class ClusterReader {
     }
   }
 
-  /** Whether what the cluster may choose fits the other times. */
+  /** Checks the bounds of the adaptive failure timeout against the other timing settings. */
   private static void bounds(ClusterSettings settings, Fields fields) {
     DetectionBounds bounds = settings.range();
     Duration detection = settings.detection();

@@ -48,7 +48,7 @@ public record ConstraintReader(ReadContext context, List<Constraint> constraints
     }
   }
 
-  /** Advice for who has misspelt the key that says what a mapping is. */
+  /** Suggests a correction for a misspelled key that selects the type of a mapping. */
   static Optional<String> meant(Yaml mapping, List<String> kinds) {
     return mapping.entries().stream()
         .map(entry -> Spelling.meant(entry.key(), kinds))
@@ -69,7 +69,7 @@ public record ConstraintReader(ReadContext context, List<Constraint> constraints
         none ? meant(mapping, KINDS).orElse("") : "write them as two constraints");
   }
 
-  /** The targets of a chain: each place holds one, or several that count alike. */
+  /** The targets of a chain. Each position has one target or several equivalent ones. */
   private List<List<Target>> places(Fields fields, String key, Suffix suffix) {
     Optional<Yaml.Sequence> list = fields.sequence(key);
     if (list.isEmpty()) {
@@ -89,7 +89,7 @@ public record ConstraintReader(ReadContext context, List<Constraint> constraints
 
   private record Pair(Target first, Target second) {}
 
-  /** Each target with each of the next place. */
+  /** Pairs each target with each target at the next position. */
   private static List<Pair> neighbours(List<List<Target>> places) {
     List<Pair> pairs = new ArrayList<>();
     for (int i = 1; i < places.size(); i++) {
@@ -102,7 +102,7 @@ public record ConstraintReader(ReadContext context, List<Constraint> constraints
     return pairs;
   }
 
-  /** Ids for as many constraints as one entry makes. */
+  /** The ID of one of the constraints that an entry expands to. */
   private String id(Fields fields, Optional<String> written, int number, int of, String base) {
     return written
         .map(id -> of == 1 ? id : id + "-" + (number + 1))

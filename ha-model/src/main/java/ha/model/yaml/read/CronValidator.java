@@ -2,10 +2,10 @@ package ha.model.yaml.read;
 
 import java.util.Optional;
 
-/** Says whether a text is a cron expression. Implemented where the scheduler's library is. */
+/** Validates cron expressions. Implemented in the module that has the scheduler library. */
 @FunctionalInterface
 public interface CronValidator {
-  /** Accepts what has the shape of a Quartz expression: six or seven fields. */
+  /** Checks only that there are six or seven fields, as in a Quartz expression. */
   CronValidator SHAPE_ONLY =
       cron -> {
         int fields = cron.strip().split("\\s+").length;
@@ -14,6 +14,6 @@ public interface CronValidator {
             : Optional.of("it has " + fields + " fields");
       };
 
-  /** What is wrong with {@code cron}, or empty if nothing is. */
+  /** The error in {@code cron}, or empty if it is valid. */
   Optional<String> problem(String cron);
 }

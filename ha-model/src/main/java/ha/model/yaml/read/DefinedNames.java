@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Every name that the file defines, found before anything else is read: what is broken in itself is
- * still known by name, so that one mistake is told of once.
+ * All names that the file defines, collected in a first pass. An invalid definition is still known
+ * by name, so references to it cause no further errors.
  */
 public final class DefinedNames {
 
@@ -29,10 +29,10 @@ public final class DefinedNames {
   /** Nodes that are reached through a resource. */
   final Set<String> remoteNodes = new LinkedHashSet<>();
 
-  /** Nodes that say anything of how they are fenced, be it right or wrong. */
+  /** Nodes that have a {@code fence} key, valid or not. */
   public final Set<String> withFence = new LinkedHashSet<>();
 
-  /** Whatever a constraint may speak of: resources, tags and templates. */
+  /** The names that a constraint can refer to: resources, tags and templates. */
   final Set<String> targets = new LinkedHashSet<>();
 
   private final Map<String, SourcePosition> resources = new LinkedHashMap<>();
@@ -77,7 +77,7 @@ public final class DefinedNames {
     }
   }
 
-  /** What runs in containers, and the nodes that these are. */
+  /** Collects the resource inside a bundle and the guest nodes of its replicas. */
   private void bundle(String name, Yaml containers, List<Yaml.Entry> run) {
     int most = count(containers, "replicas").orElse(1);
     for (int i = 0; i < most; i++) {
@@ -96,7 +96,7 @@ public final class DefinedNames {
     return mapping.text(key).filter(t -> t.matches("\\d{1,4}")).map(Integer::parseInt);
   }
 
-  /** Nodes that come with a resource: one reached through it, or a guest in it. */
+  /** Collects the remote or guest node that a resource defines. */
   private void remoteNodes(String name, Yaml resource) {
     if (resource.text("agent").flatMap(AgentTrait.REMOTE_NODE::argument).isPresent()) {
       remoteNodes.add(name);
@@ -104,7 +104,7 @@ public final class DefinedNames {
     resource.text(OptionNames.Resource.REMOTE_NODE).ifPresent(remoteNodes::add);
   }
 
-  /** Whether the option is set, plainly or in any of the listed sets. */
+  /** Whether the option is set, directly or in any of the listed sets. */
   private static boolean saysPromotable(Yaml clone) {
     return Stream.concat(Stream.of(clone), OptionReader.listedValues(clone.get("options")))
         .anyMatch(options -> options.text("promotable").equals(Optional.of("true")));
@@ -138,7 +138,7 @@ public final class DefinedNames {
     return promotable.contains(name);
   }
 
-  /** Whether a role or promotion makes sense for it; unknown for tags and templates, so yes. */
+  /** Whether the resource is promotable. True for tags and templates, where it is unknown. */
   boolean mayBePromoted(String name) {
     return promotable.contains(name) || !resources.containsKey(name);
   }

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /** Reads {@code fence-devices:}, {@code fence-topology:} and the levels that nodes name. */
 record DeviceReader(ReadContext context) {
-  /** Refused in clear text; others are left to the device, whose own names they may be. */
+  /** Parameters refused in clear text. Other names may be device-specific and are not checked. */
   private static final Set<String> SECRETS =
       Set.of("password", "passwd", "passphrase", "secret", "privpass", "login_passwd");
 
@@ -88,7 +88,7 @@ record DeviceReader(ReadContext context) {
     return !unknown;
   }
 
-  /** Advice for who names an agent as other cluster managers do, perhaps after its class. */
+  /** Suggests a replacement for another cluster manager's agent name, with or without its class. */
   private static Optional<String> successor(String written, Set<String> parameters) {
     String name = written.substring(written.indexOf(':') + 1);
     Optional<String> itself =
@@ -121,7 +121,7 @@ record DeviceReader(ReadContext context) {
         : Optional.empty();
   }
 
-  /** The value of a node's {@code fence}: a device, or a list with one level an element. */
+  /** Reads a node's {@code fence}: a device, or a list with one element per level. */
   List<FencingLevel> levels(NodeName node, Yaml value) {
     if (value.items().size() > MOST_LEVELS) {
       context.wrong(value, "fence", "at most " + MOST_LEVELS + " levels", "remove some levels");

@@ -15,10 +15,12 @@ import java.util.function.Function;
 
 /** The values of one mapping, each read as its key is declared. */
 public final class Fields {
-  /** Longer lists of valid keys help nobody. */
+  /** The most valid keys that an error message lists. */
   static final int MOST_LISTED = 14;
 
-  /** The owner of a file's outermost keys. All are listed, for it need not hold definitions. */
+  /**
+   * The owner of top-level keys. Errors list them all, as it may not be a cluster configuration.
+   */
   public static final String WHOLE_FILE = "the file";
 
   final ReadContext context;
@@ -27,7 +29,7 @@ public final class Fields {
   private final String owner;
   private final Keys keys;
 
-  /** {@code owner}: whose keys these are, for people, as in {@code node 'alice'}. */
+  /** {@code owner} names the mapping in messages, as in {@code node 'alice'}. */
   Fields(ReadContext context, Yaml.Mapping mapping, String owner, Keys keys) {
     this.context = context;
     this.mapping = mapping;
@@ -61,7 +63,7 @@ public final class Fields {
     return entry(key).map(Yaml.Entry::key).orElse(key);
   }
 
-  /** The value of a key; where it is required and missing, after a finding. */
+  /** The value of a key. Reports an error if a required key is missing. */
   Optional<Yaml> take(String key) {
     Key declared = keys.get(key);
     Optional<Yaml> value = declared.lookUp(mapping::get);
@@ -75,12 +77,12 @@ public final class Fields {
     return value;
   }
 
-  /** The single value that is written, as it is kept. */
+  /** The explicit scalar value, normalized. */
   public Optional<String> given(String key) {
     return take(key).flatMap(value -> context.plain(value, writtenName(key), keys.get(key).kind()));
   }
 
-  /** The single value that is written, or the one that usually holds. */
+  /** The explicit scalar value, or the default. */
   String text(String key) {
     return given(key).or(keys.get(key)::usual).orElse("");
   }
@@ -101,12 +103,10 @@ public final class Fields {
     return Score.parse(text(key));
   }
 
-  /** One of an enum's constants. */
   <E extends Enum<E>> E word(String key, Class<E> type) {
     return Spelling.constant(type, text(key));
   }
 
-  /** One of an enum's constants, if it is written. */
   <E extends Enum<E>> Optional<E> givenWord(String key, Class<E> type) {
     return given(key).map(word -> Spelling.constant(type, word));
   }
@@ -119,32 +119,32 @@ public final class Fields {
     return take(key).flatMap(value -> context.sequence(value, key, example(key)));
   }
 
-  /** The entries of the mapping under {@code key}; none where it is missing, or no mapping. */
+  /** The entries under {@code key}. Empty if it is missing or not a mapping. */
   List<Yaml.Entry> entries(String key) {
     return mapping(key).map(Yaml::entries).orElse(List.of());
   }
 
-  /** The elements of the list under {@code key}; none where it is missing, or no list. */
+  /** The elements under {@code key}. Empty if it is missing or not a list. */
   List<Yaml> items(String key) {
     return sequence(key).map(Yaml.Sequence::items).orElse(List.of());
   }
 
-  /** What {@code read} can read of a list, or of a single value that stands for one. */
+  /** The valid elements of a list. A single value counts as a list of one. */
   <T> List<T> each(String key, Function<Yaml, Optional<T>> read) {
     return take(key).map(value -> context.each(value, read)).orElse(List.of());
   }
 
-  /** Tells of what is wrong with the mapping as a whole. */
+  /** Reports an error in the mapping as a whole. */
   void error(FindingCode code, String message, String expected, String fix) {
     context.findings.error(code, position(), message, expected, fix);
   }
 
-  /** Tells of a value that is wrong in a way that its declaration does not know. */
+  /** Reports a value that is invalid for a reason that its declaration does not cover. */
   public void wrong(String key, String expected, String fix) {
     entry(key).ifPresent(entry -> context.wrong(entry.value(), entry.key(), expected, fix));
   }
 
-  /** Tells of a key that is declared, but must not stand here. */
+  /** Reports a key that is declared but not allowed here. */
   void refuse(FindingCode code, String key, String message, String expected, String fix) {
     entry(key)
         .ifPresent(entry -> context.findings.error(code, entry.position(), message, expected, fix));
@@ -159,17 +159,17 @@ public final class Fields {
     return key + ": " + keys.get(key).example();
   }
 
-  /** The explicit {@code id}, claimed, or {@code standard}. */
+  /** Reserves and returns the explicit {@code id}, or returns {@code standard}. */
   String id(String standard) {
     return writtenId().orElse(standard);
   }
 
-  /** The explicit {@code id}, or {@code base} made unique; claimed in any case. */
+  /** Reserves and returns the explicit {@code id}, or else {@code base} made unique. */
   String uniqueId(String base) {
     return writtenId().orElseGet(() -> context.ids.unique(base, position()));
   }
 
-  /** The explicit {@code id}, claimed. */
+  /** Reserves and returns the explicit {@code id}. */
   Optional<String> writtenId() {
     return given("id")
         .filter(id -> context.ids.claim(id, mapping.get("id").orElseThrow().position()));
@@ -185,7 +185,7 @@ public final class Fields {
     return mapping.entries().stream().filter(e -> keys.find(e.key()).isEmpty()).toList();
   }
 
-  /** Tells of keys that are not declared. */
+  /** Reports unknown keys. */
   Fields checked() {
     Aliases.check(mapping.entries(), keys, context.findings);
     for (Yaml.Entry entry : others()) {
@@ -204,7 +204,7 @@ public final class Fields {
     return this;
   }
 
-  /** What says how an operation is done stands at the operation. */
+  /** Suggests moving an operation's option from the resource to the operation. */
   private Optional<String> ofOperation(Yaml.Entry unknown) {
     boolean belongs =
         keys.find("operations").isPresent()

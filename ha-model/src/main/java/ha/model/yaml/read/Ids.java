@@ -6,9 +6,7 @@ import ha.model.yaml.syntax.Findings;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Ids of constraints, sets, rules and operations: written once each, or made up and then unique.
- */
+/** Keeps the explicit and generated IDs of constraints, sets, rules and operations unique. */
 final class Ids {
   private final Findings findings;
   private final Map<String, SourcePosition> taken = new HashMap<>();
@@ -17,7 +15,7 @@ final class Ids {
     this.findings = findings;
   }
 
-  /** Takes an id that the user wrote; false after a finding. */
+  /** Reserves an explicit ID. Reports an error and returns false if it is invalid or in use. */
   boolean claim(String id, SourcePosition position) {
     if (!DefinedNames.good(id, 255)) {
       findings.error(
@@ -44,7 +42,7 @@ final class Ids {
     return true;
   }
 
-  /** {@code base}, or it with the first number that makes it unique; taken from now on. */
+  /** Reserves {@code base}, with the first numeric suffix that makes it unique if necessary. */
   String unique(String base, SourcePosition position) {
     String id = base;
     for (int number = 2; taken.containsKey(id); number++) {

@@ -4,11 +4,11 @@ import java.net.InetAddress;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Tells addresses of links from other text, without asking any name service. */
+/** Validates link addresses without name resolution. */
 public final class LinkAddresses {
   private static final Pattern DIGITS_AND_DOTS = Pattern.compile("[0-9.]+");
 
-  /** Java takes more: fewer parts, zeros before a number, brackets. */
+  /** Stricter than Java, which also accepts fewer parts, leading zeros and brackets. */
   private static final Pattern FIGURES =
       Pattern.compile(
           "([0-9a-fA-F]{0,4}:){2,8}[0-9a-fA-F]{0,4}|(([0-9a-fA-F]{0,4}:){2,7})?((0|[1-9][0-9]{0,2})\\.){3}(0|[1-9][0-9]{0,2})");
@@ -28,7 +28,7 @@ public final class LinkAddresses {
         : figures(text.replaceFirst("(:.*?)%.*", "$1")).isPresent();
   }
 
-  /** The address of some host that is written in figures, whatever interface or prefix follows. */
+  /** Parses a literal host address, ignoring any interface or prefix length after it. */
   public static Optional<InetAddress> read(String text) {
     String address = text.split("[%/]", 2)[0];
     return good(address) ? figures(address) : Optional.empty();
@@ -42,7 +42,7 @@ public final class LinkAddresses {
     }
   }
 
-  /** Whether a good address is a name, for which somebody has to be asked. */
+  /** Whether a valid address is a host name that must be resolved. */
   static boolean isName(String text) {
     return text.indexOf(':') < 0 && !DIGITS_AND_DOTS.matcher(text).matches();
   }

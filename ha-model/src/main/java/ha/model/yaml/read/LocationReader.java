@@ -41,7 +41,7 @@ public record LocationReader(ReadContext context) {
         s -> preference.map(p -> new Location(id, s, role, p, discovery, fields.position())));
   }
 
-  /** What a location is called where nothing is written. */
+  /** The default ID of a location constraint. */
   public static String standardId(Selector selector) {
     return switch (selector) {
       case Selector.Ids ids ->
@@ -101,7 +101,7 @@ public record LocationReader(ReadContext context) {
     return Optional.of(new Preference.ByRule(rules(fields, id)));
   }
 
-  /** Tells of keys that mean nothing beside another one. */
+  /** Reports keys that conflict with the key {@code beside}. */
   private static void refuse(Fields fields, String beside, List<String> keys) {
     for (String key : keys) {
       fields.refuse(
@@ -113,7 +113,7 @@ public record LocationReader(ReadContext context) {
     }
   }
 
-  /** What the rule at this place of a location is called where nothing is written. */
+  /** The default ID of a location constraint's rule. */
   public static String ruleId(String constraint, int index) {
     return constraint + "-rule-" + (index + 1);
   }

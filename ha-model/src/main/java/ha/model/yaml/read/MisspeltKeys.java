@@ -10,12 +10,12 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * A misspelt key of a resource is told of, and from there on read as what was meant: else all that
- * builds on it ({@code promotabel}, and who needs the promoted one) would be wrong, too.
+ * Reports a misspelled resource key and then reads it as the intended key. Otherwise a typo such as
+ * {@code promotabel} would also cause an error at each reference to the promoted role.
  */
 public record MisspeltKeys(Keys keys, Findings findings) {
 
-  /** The whole file, with the keys of its resources as they were meant. */
+  /** The whole file with its resource keys corrected. */
   public Yaml mended(Yaml root) {
     return values(
         root,

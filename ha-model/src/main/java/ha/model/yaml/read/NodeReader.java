@@ -120,7 +120,7 @@ public final class NodeReader {
     for (Yaml item : items) {
       Optional<String> address = context.plain(item, "a link address", ADDRESS);
       address.ifPresent(good -> claim(good, item));
-      links.add(address.orElse("")); // Wrong ones count, so that they are told of once.
+      links.add(address.orElse("")); // Invalid links count too, to avoid a second error.
     }
     return links;
   }

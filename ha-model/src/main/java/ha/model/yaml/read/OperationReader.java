@@ -25,13 +25,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/**
- * Reads {@code operations:} of a resource, and adds the monitors that nobody should have to write.
- */
+/** Reads {@code operations:} of a resource and adds the default monitors. */
 public record OperationReader(ReadContext context) {
   public static final String MONITOR = "monitor";
 
-  /** How often a resource is watched where nothing is said. */
+  /** The default monitor interval. */
   private static final Duration USUAL_INTERVAL = Duration.ofSeconds(10);
 
   private static final Keys KEYS =
@@ -39,7 +37,7 @@ public record OperationReader(ReadContext context) {
   private static final Keys LISTED = DefinitionKeys.of("listed operation").and(KEYS);
   private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*");
 
-  /** For whom operations are read. */
+  /** The resource that the operations belong to. */
   record Owner(String name, AgentRef agent, boolean promotable, SourcePosition position) {}
 
   List<OperationDefinition> read(Optional<Yaml> value, Owner owner) {
@@ -61,7 +59,7 @@ public record OperationReader(ReadContext context) {
     return operations;
   }
 
-  /** What a resource without monitors of its own gets; two for those that can be promoted. */
+  /** The default monitors: one, or one per role for a promotable resource. */
   private List<OperationDefinition> usualMonitors(Owner owner) {
     if (!owner.promotable()) {
       return List.of(usualMonitor(owner, USUAL_INTERVAL, Map.of()));
@@ -183,7 +181,10 @@ public record OperationReader(ReadContext context) {
     }
   }
 
-  /** Nobody would notice a failure. In a mapping, only a monitor written by hand can be missing. */
+  /**
+   * Reports missing monitors, since failures would go undetected. In the mapping form, this can
+   * happen only if explicit monitors replace the defaults.
+   */
   private void unwatched(List<OperationDefinition> operations, Yaml written, Owner owner) {
     List<Optional<String>> roles =
         operations.stream()

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /** Reads options, parameters and the like: plain values, or sets with priorities and rules. */
 public final class OptionReader {
-  /** What Pacemaker has and this cluster does not act on, as docs/CONFIGURATION.md says. */
+  /** Pacemaker options that have no effect here. See docs/CONFIGURATION.md. */
   private static final Set<String> IDLE =
       Set.of(
           OptionNames.Cluster.SHUTDOWN_LOCK,
@@ -46,12 +46,12 @@ public final class OptionReader {
    */
   record ValueReader(Findings findings, Keys keys, Function<Yaml.Entry, Optional<String>> read) {}
 
-  /** The options of a mapping: those that stand among its keys, then its list of sets. */
+  /** The options of a mapping: first its inline options, then its list of sets. */
   static List<AttributeSet> options(Fields fields, String id, Keys beside, Keys listed) {
     return joined(id, Score.ZERO, beside(fields, beside), listed(fields, id, listed));
   }
 
-  /** Those options that stand among the keys of a mapping. */
+  /** The options that are written directly as keys of the mapping. */
   static SortedMap<String, String> beside(Fields fields, Keys options) {
     return plain(fields.among(options), optionsOf(fields.context, options));
   }
@@ -72,7 +72,7 @@ public final class OptionReader {
         fields.context, fields.items("options"), standardId, optionsOf(fields.context, options));
   }
 
-  /** What is written as the values of each set of a list, be it right or wrong. */
+  /** The unvalidated {@code values} of each set in a list. */
   static Stream<Yaml> listedValues(Optional<Yaml> list) {
     return list.filter(Yaml.Sequence.class::isInstance).stream()
         .flatMap(sets -> sets.items().stream())
@@ -91,7 +91,7 @@ public final class OptionReader {
         : joined(id, Score.ZERO, plain(fields.entries(key), reader), List.of());
   }
 
-  /** Plain options first, as one set that always holds, then the listed ones. */
+  /** The inline options as one unconditional set, followed by the listed sets. */
   static List<AttributeSet> joined(
       String id, Score priority, SortedMap<String, String> plain, List<AttributeSet> listed) {
     List<AttributeSet> all = new ArrayList<>();
@@ -133,7 +133,7 @@ public final class OptionReader {
         e -> fields.context.plain(e.value(), e.key(), new Kind.Capacity()));
   }
 
-  /** What stands under {@code key}: plain values, which make one set, or a list of sets. */
+  /** Reads {@code key} as either a mapping, which forms one set, or a list of sets. */
   static List<AttributeSet> under(
       Fields fields,
       String key,
@@ -179,7 +179,7 @@ public final class OptionReader {
     return sets;
   }
 
-  /** What the set at this place of a list is called where nothing is written. */
+  /** The default ID of a set in a list. */
   public static String listedId(String standardId, int index) {
     return standardId + "-" + (index + 1);
   }
@@ -195,7 +195,7 @@ public final class OptionReader {
     return new AttributeSet(id, priority, rule, plain(fields.entries("values"), reader));
   }
 
-  /** What holds under a condition is meant to win over what always holds. */
+  /** By default, a set with a rule takes precedence over an unconditional set. */
   public static Score usualPriority(boolean hasRule) {
     return hasRule ? new Score(1) : Score.ZERO;
   }

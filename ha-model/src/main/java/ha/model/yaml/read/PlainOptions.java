@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Advice for who put options into a mapping of their own: here they stand beside the others. */
+/** Suggests a fix for options that are nested in a mapping but must be written inline. */
 final class PlainOptions {
   private PlainOptions() {}
 
-  /** What to write in place of {@code name} and its mapping, if that holds some of these keys. */
+  /** The replacement for {@code name} and its mapping, if the mapping has any of these keys. */
   static Optional<String> advice(String name, Yaml value, Keys keys) {
     List<Yaml.Entry> entries = value.entries();
     boolean known = entries.stream().anyMatch(entry -> key(entry, keys).isPresent());

@@ -21,8 +21,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * What all parts of the reader share while they read one file, and how they read its values. What
- * cannot be read is told of and comes back empty; {@code what} names the value to the user.
+ * The shared state and value readers for one file. An invalid value is reported and returned as
+ * empty. The parameter {@code what} names the value in messages.
  */
 public final class ReadContext {
   private static final Pattern INSTANCE = Pattern.compile(".*:[0-9]+");
@@ -40,7 +40,7 @@ public final class ReadContext {
   /** Fence devices that some level mentions. */
   public final Set<String> usedDevices = new HashSet<>();
 
-  /** Where each key of {@code cluster} stands that is written. */
+  /** The position of each explicit key under {@code cluster}. */
   public final Map<String, SourcePosition> clusterPlaces = new HashMap<>();
 
   private final Map<AgentRef, Optional<AgentSchema>> schemas = new HashMap<>();
@@ -55,14 +55,12 @@ public final class ReadContext {
     this.names = names;
   }
 
-  /** What an agent takes, where that is known. Asked once: it may run a program. */
+  /** The agent's schema, if known. Cached, because the lookup may run a program. */
   public Optional<AgentSchema> schema(AgentRef agent) {
     return schemas.computeIfAbsent(agent, ref -> catalog.flatMap(known -> known.schema(ref)));
   }
 
-  /**
-   * Whether a name is among the {@code known} of a section of the file; if not, after a finding.
-   */
+  /** Reports an error and returns false if the name is not in {@code known}. */
   boolean isDefined(
       String kind, String name, String section, Set<String> known, SourcePosition position) {
     if (!known.contains(name)) {
@@ -90,12 +88,12 @@ public final class ReadContext {
         : Optional.empty();
   }
 
-  /** The values of a mapping; keys that it must not have are told of. */
+  /** The fields of a mapping. Reports unknown keys. */
   public Fields fields(Yaml.Mapping mapping, String owner, Keys keys) {
     return new Fields(this, mapping, owner, keys).checked();
   }
 
-  /** The values of what should be a mapping; empty after a finding. */
+  /** The fields of a mapping. Reports an error and returns empty for any other value. */
   public Optional<Fields> fields(Yaml value, String owner, Keys keys) {
     return mapping(value, owner, keys.example()).map(mapping -> fields(mapping, owner, keys));
   }
@@ -104,9 +102,7 @@ public final class ReadContext {
     return isName(entry.key(), entry.position(), kind);
   }
 
-  /**
-   * Whether a resource, device, template, tag or alert may be called so; if not, after a finding.
-   */
+  /** Validates a resource, device, template, tag or alert name, and reports an invalid one. */
   boolean isName(String name, SourcePosition position, String kind) {
     if (!DefinedNames.good(name, 255)) {
       findings.error(
@@ -152,7 +148,7 @@ public final class ReadContext {
     return Optional.empty();
   }
 
-  /** For who wrote names as a list: {@code - disk: {…}}. */
+  /** Suggests a fix for named entries that are written as a list: {@code - disk: {…}}. */
   private static Optional<String> dashed(Yaml value) {
     return value instanceof Yaml.Sequence list
             && !list.items().isEmpty()
@@ -194,7 +190,7 @@ public final class ReadContext {
     return Optional.empty();
   }
 
-  /** A single value of this kind, spelled as it is kept. */
+  /** A scalar of this kind, normalized. */
   Optional<String> plain(Yaml value, String what, Kind kind) {
     return text(value, what)
         .flatMap(text -> {

@@ -23,7 +23,7 @@ record References(ReadContext context) {
   private static final Keys REFERENCE = DefinitionKeys.of("reference");
   private static final List<String> ROLES = Arrays.stream(Role.values()).map(Spelling::of).toList();
 
-  /** What only promotable resources have: the role for each action, and the other way round. */
+  /** Maps each promotion action to its role, and each role to its action. */
   private static final Map<String, String> OTHER_KIND =
       Map.of(
           "promote",
@@ -35,10 +35,10 @@ record References(ReadContext context) {
           "unpromoted",
           "demote");
 
-  /** What a name says without any of them. */
+  /** The suffixes that a bare name implies. */
   private static final List<String> ALWAYS_MEANT = List.of("start", "started");
 
-  /** What may follow the name. */
+  /** The kind of suffix that may follow the name. */
   enum Suffix {
     ROLE,
     ACTION,
@@ -52,7 +52,7 @@ record References(ReadContext context) {
       };
     }
 
-    /** A reference that has only its own word. */
+    /** The keys that a reference with this kind of suffix may have. */
     private Keys keys() {
       return switch (this) {
         case ROLE -> REFERENCE.without("action");
@@ -66,7 +66,7 @@ record References(ReadContext context) {
     }
   }
 
-  /** A resource and, where given, its role or action and the number of a copy. */
+  /** A resource with an optional role or action and an optional instance number. */
   record Target(
       ResourceId resource,
       Optional<String> suffix,
@@ -77,12 +77,12 @@ record References(ReadContext context) {
     }
   }
 
-  /** Those that can be read of a list, or of a single one that stands for a list. */
+  /** The valid references in a list. A single reference counts as a list of one. */
   List<Target> all(Yaml value, Suffix suffix) {
     return context.each(value, one -> read(one, suffix));
   }
 
-  /** The same where only names may stand. */
+  /** As {@link #all}, where no suffix is allowed. */
   List<ResourceId> names(Yaml value) {
     return all(value, Suffix.NONE).stream().map(Target::resource).toList();
   }
@@ -136,7 +136,7 @@ record References(ReadContext context) {
         : Optional.empty();
   }
 
-  /** Whether a colon stands before the word, as Pacemaker has it; if so, after a finding. */
+  /** Reports an error and returns true if the suffix follows a colon, as in Pacemaker. */
   private boolean hasColon(String text, SourcePosition position, Suffix suffix) {
     int colon = text.lastIndexOf(':');
     boolean found = colon > 0 && !isTarget(text) && isTarget(text.substring(0, colon));
@@ -155,7 +155,7 @@ record References(ReadContext context) {
     return found;
   }
 
-  /** Advice for who wrote {@code word} after a resource's name. */
+  /** Suggests a fix for the invalid suffix {@code word}. */
   private String meant(String name, String word, Suffix suffix) {
     if (word.matches("[0-9]{1,9}")) {
       return "write {resource: " + name + ", instance: " + word + "}";
@@ -173,7 +173,7 @@ record References(ReadContext context) {
     return context.names.targets.contains(name);
   }
 
-  /** Whether something of that name is defined; if not, after a finding. */
+  /** Reports an error and returns false if the name is undefined. */
   boolean defined(String name, SourcePosition position) {
     boolean known = isTarget(name);
     if (!known) {
@@ -191,7 +191,7 @@ record References(ReadContext context) {
     return !OTHER_KIND.containsKey(word) || context.names.mayBePromoted(name);
   }
 
-  /** Whether it can ever be in that role or do that action; if not, after a finding. */
+  /** Reports an error and returns false if the role or action cannot apply to the resource. */
   boolean suits(String name, String word, SourcePosition position) {
     boolean good = applies(name, word);
     if (!good) {

@@ -27,11 +27,11 @@ import java.util.function.UnaryOperator;
 /** Reads {@code resources:}. */
 public final class ResourceReader {
 
-  /** What a plain resource may have, and so a template. */
+  /** The keys of a primitive or template. */
   private static final Keys PLAIN =
       DefinitionKeys.of("resource").and(DefinitionKeys.RESOURCE_OPTIONS);
 
-  /** Of a part of something, what only the whole can have is told of with its way out. */
+  /** Includes keys that only the parent may have, so that they get a specific error and fix. */
   private static final Keys PART =
       PLAIN.and(DefinitionKeys.of("placed")).and(DefinitionKeys.of("group"));
 
@@ -44,17 +44,14 @@ public final class ResourceReader {
   private final Map<ResourceId, ResourceDefinition> resources = new LinkedHashMap<>();
   private final List<Constraint> locations;
 
-  /** {@code locations}: gets the constraints that keys such as {@code prefers} stand for. */
+  /** {@code locations} receives the constraints that keys such as {@code prefers} expand to. */
   ResourceReader(ReadContext context, List<Constraint> locations) {
     this.context = context;
     this.locations = locations;
     this.templates = new Templates(context);
   }
 
-  /**
-   * The resources of a file. Its templates are read also for themselves: mistakes count even where
-   * nobody uses one.
-   */
+  /** Reads the resources. Also validates each template, so that unused ones are checked too. */
   Map<ResourceId, ResourceDefinition> read(Fields file) {
     templates
         .read(file.entries("templates"))
@@ -144,7 +141,7 @@ public final class ResourceReader {
         entry, "container resource '" + entry.key() + "'", "bundle", mayBePromoted(entry.key()));
   }
 
-  /** A plain resource inside of a group or bundle. */
+  /** A primitive inside a group or bundle. */
   private Optional<Primitive> part(
       Yaml.Entry entry, String owner, String whole, boolean promotable) {
     Optional<Fields> fields = fields(entry, owner, PART);
@@ -184,7 +181,7 @@ public final class ResourceReader {
     return parts(name, fields, promotable, position);
   }
 
-  /** Everything of a primitive; where the agent is missing or wrong, one that is never used. */
+  /** Reads a primitive. A missing or invalid agent is replaced by a placeholder that never runs. */
   private Primitive parts(String name, Fields fields, boolean promotable, SourcePosition position) {
     AgentReader agents = new AgentReader(context);
     AgentRef agent = fields.take("agent").flatMap(agents::agent).orElse(AgentRef.builtIn("none"));
@@ -221,7 +218,7 @@ public final class ResourceReader {
         fields, name + "-options", DefinitionKeys.RESOURCE_OPTIONS, CloneReader.OPTIONS);
   }
 
-  /** The keys {@code prefers} and {@code avoids}: nodes and how much. */
+  /** Converts placement keys such as {@code prefers} and {@code avoids} to constraints. */
   private void wishes(Fields fields, String resource) {
     wishes(fields, resource, "prefers", score -> score);
     wishes(fields, resource, "avoids", Score::negated);
@@ -248,7 +245,7 @@ public final class ResourceReader {
     }
   }
 
-  /** What the constraint is called that {@code prefers} or {@code avoids} makes. */
+  /** The ID of the constraint that {@code prefers} or {@code avoids} generates. */
   public static String wishId(String resource, String key, NodeName node) {
     return resource + "-" + key + "-" + node;
   }

@@ -94,12 +94,12 @@ public record RuleReader(ReadContext context) {
     return expressions;
   }
 
-  /** What the rule at this place of a rule is called where nothing is written. */
+  /** The default ID of a nested rule. */
   public static String nestedId(String ruleId, int index) {
     return ruleId + "-" + (index + 1);
   }
 
-  /** A rule that joins conditions, or a condition, which has no id and no role. */
+  /** Reads a nested rule, or a single condition, which has no ID or role. */
   private Optional<Expression> nestedOrOne(Yaml.Mapping mapping, String nestedId) {
     Optional<String> kind = kind(mapping);
     return kind.filter(RuleReader::joins).isPresent()
@@ -107,7 +107,7 @@ public record RuleReader(ReadContext context) {
         : kind.flatMap(k -> expression(context.fields(mapping, "a condition", keys(k)), k));
   }
 
-  /** The key that says what kind of condition it is; empty after a finding. */
+  /** The key that selects the type of condition, or empty after a finding. */
   private Optional<String> kind(Yaml.Mapping mapping) {
     List<String> kinds = KINDS.stream().filter(mapping::has).toList();
     if (kinds.size() > 1) {
@@ -162,7 +162,7 @@ public record RuleReader(ReadContext context) {
     var type = fields.word("type", Rule.ValueType.class);
     var source = fields.word("source", Rule.ValueSource.class);
     if (comparisons.isEmpty() && !fields.others().isEmpty()) {
-      return Optional.empty(); // The unknown key, which was told of, was to be the comparison.
+      return Optional.empty(); // The unknown key, already reported, is probably the comparison.
     }
     if (comparisons.size() != 1) {
       fields.error(

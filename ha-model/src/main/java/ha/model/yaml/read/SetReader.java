@@ -20,7 +20,7 @@ import java.util.Optional;
 public record SetReader(ReadContext context) {
   private static final Keys KEYS = DefinitionKeys.of("resource set");
 
-  /** What a set is called where nothing is written; counted from 0. */
+  /** The default ID of a set. {@code index} starts at 0. */
   public static String standardId(String constraint, int index) {
     return constraint + "-set-" + (index + 1);
   }
@@ -43,7 +43,7 @@ public record SetReader(ReadContext context) {
         : grouped(new References(context).all(plain.get(), Suffix.ROLE), constraintId);
   }
 
-  /** One set for each run of neighbours in the same role. */
+  /** One set for each run of consecutive targets with the same role. */
   private static List<ResourceSet> grouped(List<Target> targets, String constraintId) {
     List<ResourceSet> sets = new ArrayList<>();
     List<ResourceId> members = new ArrayList<>();
@@ -59,7 +59,7 @@ public record SetReader(ReadContext context) {
     return sets;
   }
 
-  /** The sets in full that stand under {@code key}. */
+  /** Reads the explicit sets under {@code key}. */
   List<ResourceSet> sets(Fields fields, String key, String constraintId) {
     List<ResourceSet> sets = new ArrayList<>();
     for (Yaml item : fields.items(key)) {

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Joins resources with the templates they name. The resource's own keys win; {@code with}, {@code
- * utilization} and {@code operations} are joined key by key.
+ * Merges resources with their templates. The resource's own keys take precedence. {@code with},
+ * {@code utilization} and {@code operations} are merged key by key.
  */
 final class Templates {
   private static final Set<String> JOINED = Set.of("with", "utilization", "operations");
@@ -29,7 +29,7 @@ final class Templates {
     this.context = context;
   }
 
-  /** Reads all of a file, and returns them by name. */
+  /** Reads all templates of a file and returns them by name. */
   Map<String, Yaml.Mapping> read(List<Yaml.Entry> all) {
     for (Yaml.Entry entry : all) {
       String owner = "template '" + entry.key() + "'";
@@ -66,7 +66,7 @@ final class Templates {
     }
   }
 
-  /** Which template a template names. */
+  /** The reference to a template's parent template. */
   private Optional<Yaml> use(String template) {
     return Optional.ofNullable(bodies.get(template))
         .flatMap(body -> body.get("template"))
@@ -81,12 +81,12 @@ final class Templates {
         .filter(name -> context.isDefined("template", name, "templates", known, value.position()));
   }
 
-  /** Whether what the template hands on can be told: it is defined, and not by itself. */
+  /** Whether the template is defined and not part of a cycle. */
   boolean sound(String name) {
     return bodies.containsKey(name) && !cyclic.contains(name);
   }
 
-  /** {@code own} with everything it takes from its template, and from that one's. */
+  /** {@code own} merged with everything that it inherits from its chain of templates. */
   Yaml.Mapping applied(Yaml.Mapping own) {
     Optional<String> name = own.text("template").filter(this::sound);
     return name.flatMap(template -> Optional.ofNullable(bodies.get(template)))
@@ -149,7 +149,7 @@ final class Templates {
     return new Yaml.Mapping(List.copyOf(entries.values()), own.position());
   }
 
-  /** Sets of both; those of the resource first, so that they win. */
+  /** The resource's sets come first, so that they take precedence over the template's. */
   private static Yaml concatenated(Yaml own, Yaml base) {
     if (own instanceof Yaml.Scalar || base instanceof Yaml.Scalar) {
       return own;

@@ -6,15 +6,15 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.parser.ParserImpl;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 
-/** Ends where a text holds more than any honest file, before anything recursive gets to see it. */
+/** Rejects oversized or deeply nested input before any recursive code processes it. */
 final class BoundedParser extends ParserImpl {
-  /** Deeper than any definition by far, and safe for recursion. */
+  /** Far deeper than any real configuration, and safe for recursion. */
   private static final int DEEPEST = 40;
 
-  /** Values after aliases are resolved; with these a daemon needs 100 MiB to read them. */
+  /** Counted after aliases are resolved. Reading this many values takes 100 MiB. */
   static final long MOST_VALUES = 250_000;
 
-  /** A key or value is one; a list and a mapping have an end, too. */
+  /** A scalar is one event. A list or mapping also has an end event. */
   private static final long MOST_EVENTS = 2 * MOST_VALUES;
 
   private int depth;
@@ -61,7 +61,7 @@ final class BoundedParser extends ParserImpl {
     return event;
   }
 
-  /** The text goes on, and nobody wants to know how. */
+  /** Aborts parsing when a limit is exceeded. */
   static final class OutOfBounds extends YamlEngineException {
     private static final long serialVersionUID = 1L;
 

@@ -5,16 +5,16 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A character that word processors and web pages put in place of one that YAML knows.
+ * A lookalike that word processors and web pages substitute for a YAML syntax character.
  *
- * @param index where it stands in the text that was searched
+ * @param index its position in the searched text
  */
 record ConfusableCharacter(char character, int index) {
   private static final String DASHES = "\u2010\u2011\u2012\u2013\u2014\u2212";
   private static final String SPACES = "\u00A0\u2007\u202F";
   private static final String QUOTES = "\u201C\u201D\u201E\u2018\u2019\u201A\u00AB\u00BB";
 
-  /** What may stand before a value, besides spaces. */
+  /** The characters that can precede a value, other than spaces. */
   private static final String BEFORE_VALUES = ":,[{-";
 
   /** The first one in an unquoted key or value that was probably meant as another character. */
@@ -29,7 +29,7 @@ record ConfusableCharacter(char character, int index) {
     return Optional.empty();
   }
 
-  /** The first one in a line of a file that stands where a key or value begins. */
+  /** The first lookalike in the line that is at the start of a key or value. */
   static Optional<ConfusableCharacter> inLine(String line) {
     char before = ':';
     for (int i = 0; i < line.length() && line.charAt(i) != '#'; i++) {

@@ -1,8 +1,8 @@
 package ha.model.yaml.syntax;
 
-/** What a key that is written twice means. */
+/** The policy for duplicate keys. */
 public enum DuplicateKeys {
   AN_ERROR,
-  /** As the first released daemons read their own file: it is only told. */
+  /** Only a warning, because the first releases accepted duplicates in the daemon's own file. */
   THE_LAST_COUNTS
 }

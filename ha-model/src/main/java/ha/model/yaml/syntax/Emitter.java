@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 public final class Emitter {
   private static final int WIDTH = 100;
 
-  /** What needs no quotes anywhere, also inside braces and as a key. */
+  /** Text that never needs quotes, even inside braces or as a key. */
   private static final Pattern PLAIN =
       Pattern.compile("(-?[A-Za-z0-9_./+][A-Za-z0-9_./@%+:-]*( [A-Za-z0-9_./@%+:-]+)*)");
 
@@ -21,7 +21,7 @@ public final class Emitter {
 
   private Emitter() {}
 
-  /** The document; a blank line stands between the sections. */
+  /** The document, with a blank line between sections. */
   public static String document(Map<String, Object> root) {
     Emitter emitter = new Emitter();
     for (Map.Entry<String, Object> section : root.entrySet()) {
@@ -90,7 +90,7 @@ public final class Emitter {
     };
   }
 
-  /** A single value, plain where that says the same. */
+  /** A scalar, quoted only if necessary. */
   static String scalar(String text) {
     boolean special =
         text.equals("null")

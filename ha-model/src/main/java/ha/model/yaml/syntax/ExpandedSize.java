@@ -17,7 +17,7 @@ public final class ExpandedSize {
   private static final long MAX_CHARACTERS = 2L * Bounds.CONFIGURATION.characters();
   private static final long MAX_VALUES = 1_000_000;
 
-  /** Of values within values, and of templates that use templates. Both are read by recursion. */
+  /** Limits nested values and template chains, because both are read recursively. */
   private static final int MAX_DEPTH = 100;
 
   private static final String TEMPLATE = "template";

@@ -30,7 +30,7 @@ public record Finding(
           .thenComparing(Finding::severity)
           .thenComparing(Finding::message);
 
-  /** Whether the file can be used all the same. */
+  /** A file with only warnings can still be used. */
   public enum Severity {
     ERROR,
     WARNING
@@ -57,7 +57,7 @@ public record Finding(
         NotText.FIX);
   }
 
-  /** By place in the file. */
+  /** Orders by position in the file. */
   @Override
   public int compareTo(Finding other) {
     return ORDER.compare(this, other);

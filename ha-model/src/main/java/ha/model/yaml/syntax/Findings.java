@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Collects findings; the same one at the same place is kept once. */
+/** Collects findings and drops duplicates. */
 public final class Findings {
-  /** More of them help nobody. */
+  /** The maximum number of findings shown. */
   public static final int MOST = 200;
 
   private static final int LONGEST = 400;
@@ -23,12 +23,12 @@ public final class Findings {
   private final Set<Finding> beforeUpgrade = new TreeSet<>();
   private boolean mild;
 
-  /** Says why, if there is an error in this place; if there is none, it is worth a warning. */
+  /** Records a lookalike. It replaces an error at this position, or else becomes a warning. */
   void suspect(SourcePosition position, ConfusableCharacter character) {
     suspects.putIfAbsent(position, character);
   }
 
-  /** From now on what would be an error is only worth a warning. */
+  /** Downgrades all later errors to warnings. */
   public void mildFromHere() {
     mild = true;
   }
@@ -43,7 +43,6 @@ public final class Findings {
     add(code, false, position, message, expected, fix);
   }
 
-  /** An error, or else a warning. */
   public void add(
       FindingCode code,
       boolean error,
@@ -104,7 +103,7 @@ public final class Findings {
     return all.stream().anyMatch(finding -> finding.severity() == Severity.ERROR);
   }
 
-  /** By place; past {@value #MOST} errors only their number. */
+  /** Sorted by position. Findings beyond {@value #MOST} are only counted. */
   public List<Finding> sorted() {
     List<Finding> result = new ArrayList<>(all);
     for (Map.Entry<SourcePosition, ConfusableCharacter> suspect : suspects.entrySet()) {

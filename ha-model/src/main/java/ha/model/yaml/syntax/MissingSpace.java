@@ -5,26 +5,26 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Knows {@code key:value}, which YAML takes for one word because no space follows the colon. */
+/** Detects {@code key:value}, which YAML parses as one scalar because the space is missing. */
 public final class MissingSpace {
-  /** Not addresses of the web, nor agents' names. */
+  /** Excludes URLs and agent names. */
   private static final Pattern UNSPACED =
       Pattern.compile("(?!(?:ocf|systemd|lsb|service):)([A-Za-z_][\\w.-]*):((?!//)[^\\s:].*)");
 
   private MissingSpace() {}
 
-  /** The text with its space, or empty where none is missing. */
+  /** The text with the space inserted, or empty if none is missing. */
   static Optional<String> mended(String text) {
     Matcher found = UNSPACED.matcher(text);
     return found.matches() ? Optional.of(found.group(1) + ": " + found.group(2)) : Optional.empty();
   }
 
-  /** Whether a key is one with its value; if so, after a finding. */
+  /** Reports an error and returns true if the key has the form {@code key:value}. */
   public static boolean told(Yaml.Entry entry, Findings findings) {
     return entry.value().isNull() && told(entry.key(), entry.position(), findings);
   }
 
-  /** Whether a text is a key with its value; if so, after a finding. */
+  /** Reports an error and returns true if the text has the form {@code key:value}. */
   public static boolean told(String text, SourcePosition position, Findings findings) {
     Optional<String> mended = mended(text);
     mended.ifPresent(meant ->

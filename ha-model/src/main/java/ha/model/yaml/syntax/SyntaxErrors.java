@@ -10,9 +10,9 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
-/** Says what the YAML parser stumbled over, in words for those who wrote the file. */
+/** Translates the YAML parser's errors into messages for users. */
 final class SyntaxErrors {
-  /** What the parser says, what that means, and the way out; the first that fits counts. */
+  /** A fragment of a parser message, with its explanation and fix. The first match is used. */
   private record Meaning(String sign, String message, String expected, String fix) {}
 
   private static final List<Meaning> MEANINGS =
@@ -93,7 +93,7 @@ final class SyntaxErrors {
     }
   }
 
-  /** Place of the character with this index. */
+  /** The position of the character at this index. */
   private static SourcePosition position(String file, String text, int index) {
     String before = text.substring(0, Math.clamp(index, 0, text.length()));
     int line = 1 + (int) before.chars().filter(c -> c == '\n').count();
@@ -134,7 +134,7 @@ final class SyntaxErrors {
         meaning.fix());
   }
 
-  /** They are told of up to one line late. */
+  /** Also searches the previous line, because the parser can report the error one line late. */
   private static boolean holdsLookAlike(String file, String text, int line, Findings findings) {
     List<String> lines = text.lines().limit(line).toList();
     for (int i = Math.max(1, line - 1); i <= lines.size(); i++) {
@@ -154,7 +154,7 @@ final class SyntaxErrors {
     return false;
   }
 
-  /** Whether a key on this line or the one above runs into its value; if so, after a finding. */
+  /** Reports an error and returns true if this or the previous line has {@code key:value}. */
   private static boolean lacksSpace(String file, String text, int line, Findings findings) {
     List<String> lines = text.lines().limit(line).toList();
     for (int i = lines.size(); i > Math.max(0, line - 2); i--) {

@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A value of a YAML document and where it stands. Aliases and merge keys are already resolved. Any
- * value can be asked for named ones in it: what is no mapping has none.
+ * A YAML value and its position. Aliases and merge keys are already resolved. Key lookups work on
+ * any value, and find nothing unless it is a mapping.
  */
 public sealed interface Yaml {
   SourcePosition position();
 
-  /** Whether nothing is written, or one of YAML's words for nothing. */
+  /** Whether the value is omitted or a YAML null literal. */
   default boolean isNull() {
     return this instanceof Scalar(String text, boolean plain, var _)
         && plain
         && (text.isEmpty() || text.equals("null") || text.equals("~"));
   }
 
-  /** What it is, for people. */
+  /** Describes the value for messages. */
   default String kind() {
     return switch (this) {
       case Scalar scalar -> isNull() ? "nothing" : "'" + scalar.shortened() + "'";
@@ -42,7 +42,7 @@ public sealed interface Yaml {
   }
 
   default Optional<Entry> find(String key) {
-    for (Entry entry : entries()) { // Asked for each option of each resource.
+    for (Entry entry : entries()) { // Hot path: runs for each option of each resource.
       if (entry.key().equals(key)) {
         return Optional.of(entry);
       }
@@ -68,7 +68,7 @@ public sealed interface Yaml {
     return get(key).map(Yaml::entries).orElse(List.of());
   }
 
-  /** A single value. {@code plain}: not quoted. */
+  /** A single value. {@code plain} means unquoted. */
   record Scalar(String text, boolean plain, SourcePosition position) implements Yaml {
     private String shortened() {
       String line = text.replace('\n', ' ');
@@ -83,7 +83,7 @@ public sealed interface Yaml {
     }
   }
 
-  /** Named values in the order written; no name twice. */
+  /** Entries in file order, with unique keys. */
   record Mapping(List<Entry> entries, SourcePosition position) implements Yaml {
     public Mapping {
       entries = List.copyOf(entries);

@@ -21,8 +21,8 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
 /**
- * Turns text into {@link Yaml}, refusing what no honest file holds: several documents, own tags,
- * nesting without end, aliases that multiply.
+ * Parses text into {@link Yaml}. Rejects multiple documents, custom tags, excessive nesting and
+ * excessive alias expansion.
  */
 public final class YamlParser {
   private static final Set<Tag> STANDARD_TAGS =
@@ -101,7 +101,7 @@ public final class YamlParser {
     return Optional.of(root);
   }
 
-  /** Values that are used several times count as often. */
+  /** An aliased value counts once per use. */
   private static boolean isTooLarge(Yaml root) {
     List<Yaml> all = new ArrayList<>(List.of(root));
     for (int i = 0; i < all.size() && all.size() <= BoundedParser.MOST_VALUES; i++) {
@@ -240,14 +240,14 @@ public final class YamlParser {
     }
   }
 
-  /** Nothing written has no place of its own; it is told of at its key. */
+  /** An omitted value has no position, so errors are reported at its key. */
   private static Yaml atKey(Yaml value, SourcePosition key) {
     return value instanceof Yaml.Scalar scalar && scalar.isNull()
         ? new Yaml.Scalar(scalar.text(), true, key)
         : value;
   }
 
-  /** What one of the values of a merge key brings in. */
+  /** The entries that one source of a merge key contributes. */
   private List<Yaml.Entry> merged(Yaml source) {
     if (!(source instanceof Yaml.Mapping)) {
       findings.error(

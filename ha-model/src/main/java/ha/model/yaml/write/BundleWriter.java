@@ -10,7 +10,7 @@ import ha.model.yaml.read.BundleReader;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Spells bundles. */
+/** Writes bundles. */
 final class BundleWriter {
   private BundleWriter() {}
 
@@ -48,7 +48,7 @@ final class BundleWriter {
         .put("interface", network.hostInterface())
         .put("control-port", network.controlPort())
         .put("ports", network.ports().stream().map(BundleWriter::port).toList());
-    // Without any other key this one says that there is a network at all.
+    // If no other network key is written, this one shows that the bundle has a network.
     if (!network.addHosts() || written.map().size() == before) {
       written.put("add-hosts", network.addHosts());
     }

@@ -29,12 +29,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Spells constraints. */
+/** Writes constraints. */
 final class ConstraintWriter {
-  /** Names that references may mean. */
+  /** The names that a constraint can refer to. */
   private final Set<String> targets;
 
-  /** How many things have each id: what several have may not be left out. */
+  /** The number of uses of each ID. An ID that is used more than once cannot be omitted. */
   private final Map<String, Integer> ids = new HashMap<>();
 
   ConstraintWriter(Definitions definitions) {
@@ -80,7 +80,7 @@ final class ConstraintWriter {
     };
   }
 
-  /** The id to be written, if it is not the one that is made up. */
+  /** The ID to write, or empty if the reader would generate the same one. */
   private Optional<String> id(String id, String standard) {
     return Optional.of(id).filter(i -> !i.equals(standard) || ids.getOrDefault(i, 0) > 1);
   }
@@ -200,7 +200,7 @@ final class ConstraintWriter {
         .map();
   }
 
-  /** The sets as one list of resources with their roles, if that says all. */
+  /** The sets as one list of resources with their roles, if that loses no information. */
   private Optional<List<Object>> plain(List<ResourceSet> sets, String constraint) {
     List<Object> references = new ArrayList<>();
     Optional<Optional<Role>> before = Optional.empty();

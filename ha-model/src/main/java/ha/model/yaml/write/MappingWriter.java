@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A mapping to be written: what holds anyway where a key is missing is left out. */
+/** Builds a mapping and omits default values. */
 final class MappingWriter {
   private final Keys keys;
   private final Map<String, Object> map = new LinkedHashMap<>();
 
-  /** {@code tables}: which keys it may have. */
+  /** {@code tables} names the tables of allowed keys. */
   MappingWriter(String... tables) {
     this.keys = Stream.of(tables).map(DefinitionKeys::of).reduce(Keys::and).orElseThrow();
   }
@@ -26,7 +26,7 @@ final class MappingWriter {
     return map;
   }
 
-  /** Writes a value, unless there is none or it is what usually holds. */
+  /** Writes a value unless it is empty or the default. */
   MappingWriter put(String key, Object value) {
     Object spelled = spelled(value);
     if (!spelled.equals(List.of()) && !keys.get(key).usual().equals(Optional.of(spelled))) {
@@ -35,7 +35,7 @@ final class MappingWriter {
     return this;
   }
 
-  /** Writes a value, unless it is the one that is made up where none is written. */
+  /** Writes a value unless it equals the generated default {@code madeUp}. */
   MappingWriter put(String key, Object value, Object madeUp) {
     return value.equals(madeUp) ? this : put(key, value);
   }

@@ -24,11 +24,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Spells resources. */
+/** Writes resources. */
 public final class ResourceWriter {
   private ResourceWriter() {}
 
-  /** The name that a resource has in the file: a clone has that of what it copies. */
+  /** The resource's name in the file. A clone uses the name of its child. */
   public static ResourceId name(ResourceDefinition resource) {
     return resource instanceof Clone clone ? clone.child().id() : resource.id();
   }
@@ -85,7 +85,7 @@ public final class ResourceWriter {
     SetWriter.options(map, sets, id + "-options", Score.ZERO, ResourceWriter::notOfClones);
   }
 
-  /** Options of clones would be taken for the clone's if they stood beside it. */
+  /** Clone options that are written inline would be read as options of the enclosing clone. */
   private static boolean notOfClones(SortedMap<String, String> values) {
     return values.keySet().stream()
         .noneMatch(n -> DefinitionKeys.CLONE_OPTIONS.find(n).isPresent());
@@ -130,7 +130,7 @@ public final class ResourceWriter {
     return map;
   }
 
-  /** Whether operations of one name stand together, so that a mapping keeps their order. */
+  /** Whether operations with the same name are adjacent, so that a mapping keeps their order. */
   private static boolean neighbours(List<OperationDefinition> operations) {
     Set<String> left = new HashSet<>();
     String current = "";

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Spells rules. */
+/** Writes rules. */
 final class RuleWriter {
   private RuleWriter() {}
 
@@ -25,7 +25,7 @@ final class RuleWriter {
     return joining(rule, standardId);
   }
 
-  /** A rule inside a rule always names its way of joining, so that it is told from a condition. */
+  /** A nested rule always has {@code all} or {@code any}, to distinguish it from a condition. */
   private static Map<String, Object> joining(Rule rule, String standardId) {
     List<Object> list = new ArrayList<>();
     for (Expression expression : rule.expressions()) {

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** Spells sets of values: plainly where that says all, else in full. */
+/** Writes attribute sets, in the short form if that loses no information. */
 final class SetWriter {
   private SetWriter() {}
 
@@ -20,8 +20,8 @@ final class SetWriter {
    * Writes options: those of a first, plain set as keys of {@code target}, all others under {@code
    * options}.
    *
-   * @param id what a plain set is called
-   * @param suitable which options may stand as keys there
+   * @param id the default ID of a plain set
+   * @param suitable which options can be written inline
    */
   static void options(
       Map<String, Object> target,
@@ -42,7 +42,7 @@ final class SetWriter {
     values(target, key, sets, id, UnaryOperator.identity());
   }
 
-  /** As above, each value spelled anew. */
+  /** As above, with each value formatted by {@code spelling}. */
   static void values(
       Map<String, Object> target,
       String key,
@@ -54,14 +54,14 @@ final class SetWriter {
     }
   }
 
-  /** A mapping where reading it adds nothing, else the list of sets. */
+  /** A mapping if it reads back as the same set, or else the list of sets. */
   private static Object alone(List<AttributeSet> sets, String id, UnaryOperator<String> spelling) {
     return sets.size() == 1 && plain(sets, id, Score.ZERO).isPresent()
         ? spelled(sets.getFirst().values(), spelling)
         : listed(sets, id, spelling);
   }
 
-  /** The first set, if it needs no more than its values to be told. */
+  /** The first set, if its values alone describe it. */
   private static Optional<AttributeSet> plain(List<AttributeSet> sets, String id, Score priority) {
     return sets.stream()
         .findFirst()
