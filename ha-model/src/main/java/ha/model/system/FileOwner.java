@@ -5,28 +5,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Whose a file is, by the kernel's numbers: a user may have no name, or several.
+ * Checks file ownership by numeric ID, because a user may have no name or several.
  *
- * <p>Thread-safe; asks the file system each time.
+ * <p>Thread-safe; results are not cached.
  */
 public final class FileOwner {
   private static final Path PROCESS = Path.of("/proc/self/status");
 
   private FileOwner() {}
 
-  /**
-   * Whether {@code file}, or what a link there leads to, belongs to root or to the user as whom
-   * this process opens files.
-   */
+  /** Whether root or this process's effective user owns the file. Follows symbolic links. */
   public static boolean isRootOrUs(Path file) throws IOException {
     Object owner = Files.getAttribute(file, "unix:uid");
     return owner.equals(0) || owner.equals(processUser());
   }
 
   /**
-   * The effective user of this process, from proc_pid_status(5). The owner of its files in /proc
-   * does not tell: that is root for {@code /proc/self} itself, and for all of a process that may
-   * not be dumped.
+   * The effective user ID, from proc_pid_status(5). File ownership in /proc is unreliable: root
+   * owns {@code /proc/self}, and all files of a non-dumpable process.
    */
   public static int processUser() throws IOException {
     for (String line : Files.readAllLines(PROCESS)) {

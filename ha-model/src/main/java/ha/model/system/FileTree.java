@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** A directory with all that is below it. */
+/** Operations on a directory tree. */
 public final class FileTree {
   private FileTree() {}
 
-  /** Deletes it, if it is there; links are not followed. */
+  /** Deletes the tree if it exists. Does not follow symbolic links. */
   public static void delete(Path directory) throws IOException {
     if (Files.exists(directory)) {
       try (Stream<Path> all = Files.walk(directory)) {

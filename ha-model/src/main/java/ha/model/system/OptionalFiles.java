@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Files that need not be there, such as those of a process that may have ended. Whatever cannot be
- * read is empty; so not for who has to tell "gone" from "unknown".
+ * Reads files that may be missing, such as those of a process that has exited. Every error gives an
+ * empty result, so do not use this to distinguish "gone" from "unknown".
  */
 public final class OptionalFiles {
   private OptionalFiles() {}
 
-  /** Its text in UTF-8, without the white space at its ends. */
+  /** The file's UTF-8 text, stripped of surrounding white space. */
   public static Optional<String> text(Path file) {
     try {
       return Optional.of(Files.readString(file).strip());
@@ -31,13 +31,12 @@ public final class OptionalFiles {
     return bytes(file).map(TextFile::readAny);
   }
 
-  /** What NUL characters part, as in {@code cmdline} and {@code environ}; a byte a character. */
+  /** The NUL-separated fields of a file such as {@code cmdline}, decoded as ISO 8859-1. */
   public static Optional<List<String>> words(Path file) {
     return bytes(file)
         .map(all -> List.of(new String(all, StandardCharsets.ISO_8859_1).split("\0", -1)));
   }
 
-  /** All that it holds. */
   public static Optional<byte[]> bytes(Path file) {
     try {
       return Optional.of(Files.readAllBytes(file));
@@ -46,7 +45,7 @@ public final class OptionalFiles {
     }
   }
 
-  /** Where a symbolic link leads. */
+  /** The target of a symbolic link. */
   public static Optional<Path> target(Path link) {
     try {
       return Optional.of(Files.readSymbolicLink(link));
@@ -55,7 +54,7 @@ public final class OptionalFiles {
     }
   }
 
-  /** What is in a directory and has such a name, in no order. */
+  /** The directory entries that match the glob, in no particular order. */
   public static List<Path> entries(Path directory, String glob) {
     List<Path> found = new ArrayList<>();
     try (DirectoryStream<Path> all = Files.newDirectoryStream(directory, glob)) {

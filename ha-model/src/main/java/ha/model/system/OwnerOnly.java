@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Files that are written piece by piece, and have mode 0600 from their first moment. */
+/** Opens files for incremental writing, and creates them with mode 0600. */
 public final class OwnerOnly {
   private OwnerOnly() {}
 
-  /** Opens one; the mode of one that is there already stays. */
+  /** Opens a file. An existing file keeps its mode. */
   public static FileChannel open(Path file, OpenOption... options) throws IOException {
     var mode = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
     return FileChannel.open(file, Set.of(options), mode);

@@ -16,7 +16,7 @@ import java.util.Objects;
 public final class PrivateFiles {
   private PrivateFiles() {}
 
-  /** Makes a directory, with those above it, readable by its owner alone. */
+  /** Creates a directory and its missing parents with mode 0700. */
   public static void makeDirectory(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(
@@ -25,14 +25,12 @@ public final class PrivateFiles {
     }
   }
 
-  /**
-   * Writes {@code text}; at every moment the file holds either all of it or what it held before.
-   */
+  /** Replaces the file's content atomically. */
   public static void replace(Path file, String text) throws IOException {
     replace(file, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** The same with bytes. */
+  /** Replaces the file's content atomically. */
   public static void replace(Path file, byte[] content) throws IOException {
     Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent(), "a file");
     makeDirectory(directory);
@@ -59,13 +57,13 @@ public final class PrivateFiles {
     syncDirectory(file);
   }
 
-  /** Renames a file over another one, for good. */
+  /** Renames a file over another one and syncs the directory. */
   public static void moveForGood(Path from, Path to) throws IOException {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     syncDirectory(to);
   }
 
-  /** Deletes a file, if it is there, for good. */
+  /** Deletes a file if it exists, and syncs the directory. */
   public static void deleteForGood(Path file) throws IOException {
     if (Files.deleteIfExists(file)) {
       syncDirectory(file);

@@ -15,9 +15,9 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Files that hold a secret: only their owner, root or this process's user, may open them. It is the
- * first line with something in it. White space at its end never belongs to it, for nobody sees it
- * in an editor; at its beginning it does.
+ * Reads secret files. A file must belong to root or this process's user, and be accessible only to
+ * its owner. The secret is the first non-blank line. Leading white space is kept, but trailing
+ * white space is removed because editors do not show it.
  */
 public final class SecretFile {
   private static final int LONGEST = 4096;
@@ -32,9 +32,9 @@ public final class SecretFile {
   private SecretFile() {}
 
   /**
-   * The secret; whoever has it wipes it when it is not needed any more.
+   * Returns the secret, which the caller should wipe after use.
    *
-   * @throws Unusable that says why and what to do
+   * @throws Unusable with the cause and a remedy
    */
   public static byte[] read(Path file) throws Unusable {
     byte[] buffer = new byte[LONGEST + 1];
@@ -73,7 +73,7 @@ public final class SecretFile {
   /**
    * Checks owner and mode without reading it.
    *
-   * @throws Unusable that says why and what to do
+   * @throws Unusable with the cause and a remedy
    */
   public static void check(Path file) throws Unusable {
     try {
@@ -128,7 +128,7 @@ public final class SecretFile {
 
   /** A secret file that is missing, empty or open to others. */
   public static final class Unusable extends Exception {
-    /** With a message for people. */
+    /** The message is shown to the user. */
     public Unusable(String message) {
       super(message);
     }

@@ -13,12 +13,10 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * Text files as editors and other systems save them. A byte-order mark is no part of the text, and
- * each line ends with {@code \n}, whatever ends it in the file.
+ * Reads text files, removing any byte-order mark and normalizing line endings to {@code \n}.
  *
- * <p>Text in UTF-16 is read if it has a byte-order mark. What else is not UTF-8 is refused in our
- * own files, for a name read wrongly is another name; in files of other programs it is no matter of
- * ours, and stands in the text as U+FFFD.
+ * <p>UTF-16 is accepted if it has a byte-order mark. Invalid UTF-8 is an error in our own files,
+ * because it could change a name. In other programs' files, it is replaced with U+FFFD.
  */
 public final class TextFile {
   private static final char BYTE_ORDER_MARK = '\uFEFF';
@@ -28,7 +26,7 @@ public final class TextFile {
   /**
    * The text of one of our own files.
    *
-   * @throws NotText that names the place, and what to do
+   * @throws NotText with the position and a remedy
    */
   public static String read(Path file) throws IOException {
     return read(Files.readAllBytes(file));
@@ -63,7 +61,7 @@ public final class TextFile {
     return plain(new String(bytes, charset(bytes)));
   }
 
-  /** As the byte-order mark says, if there is one. */
+  /** The charset that the byte-order mark indicates, or UTF-8. */
   static Charset charset(byte[] bytes) {
     int start = bytes.length < 2 ? 0 : ((bytes[0] & 0xFF) << 8) | (bytes[1] & 0xFF);
     return switch (start) {
@@ -79,23 +77,21 @@ public final class TextFile {
     return text.indexOf('\r') < 0 ? text : text.replace("\r\n", "\n").replace('\r', '\n');
   }
 
-  /** A file is not what it has to be, at a place that it names. */
+  /** A file has an invalid encoding at a given position. */
   public static final class NotText extends CharacterCodingException {
     private static final long serialVersionUID = 1L;
 
-    /** What belongs there. */
     public static final String EXPECTED = "text in UTF-8";
 
-    /** What to do. */
     public static final String FIX = "save the file as UTF-8";
 
-    /** Where it is, from 1. */
+    /** The 1-based line number. */
     public final int line;
 
-    /** Where in the line it is, in characters from 1. */
+    /** The 1-based column, in characters. */
     public final int column;
 
-    /** What is there. */
+    /** A description of the invalid content. */
     public final String found;
 
     private NotText(String before, String found) {
