@@ -8,7 +8,7 @@ public enum FailureBan {
   CRASH_LOOP,
   /** The failure requires fencing the node's current incarnation. Only a cleanup lifts the ban. */
   FENCE_PENDING,
-  /** The same after that incarnation has ended. The resource gets the node fenced no more. */
+  /** That incarnation has ended. The ban remains, but the failure causes no further fencing. */
   FENCED;
 
   /** Failures in quick succession that make a crash loop. */

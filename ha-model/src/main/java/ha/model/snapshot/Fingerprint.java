@@ -17,7 +17,7 @@ import java.util.TreeMap;
 public final class Fingerprint {
   private static final String PACEMAKER = "pacemaker:";
 
-  // Copied for each use: to look one up takes longer than to calculate a fingerprint.
+  // Cloned for each use, because a provider lookup is slower than computing a fingerprint.
   private static final MessageDigest SHA_256 = algorithm("SHA-256");
   private static final MessageDigest MD5 = algorithm("MD5");
 
@@ -40,7 +40,7 @@ public final class Fingerprint {
     return PACEMAKER + md5;
   }
 
-  /** Whether it tells what the parameters were; Pacemaker's may be there and say nothing. */
+  /** Whether the fingerprint has a value. Pacemaker can record an empty one. */
   public static boolean isKnown(String recorded) {
     return !recorded.isEmpty() && !recorded.equals(PACEMAKER);
   }
@@ -57,7 +57,7 @@ public final class Fingerprint {
   private static String md5(Map<String, String> parameters) {
     StringBuilder text = new StringBuilder(" <parameters");
     for (Map.Entry<String, String> parameter : byName(parameters).entrySet()) {
-      if (!parameter.getKey().equals("id")) { // which is what an element is called by
+      if (!parameter.getKey().equals("id")) { // "id" is the XML element's own identifier
         text.append(' ').append(parameter.getKey());
         text.append("=\"").append(escaped(parameter.getValue())).append('"');
       }
@@ -80,7 +80,7 @@ public final class Fingerprint {
     }
   }
 
-  /** As Pacemaker writes the value of an attribute there (measured with 2.1.5). */
+  /** Escapes an attribute value as Pacemaker does (measured with 2.1.5). */
   private static String escaped(String value) {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < value.length(); i++) {

@@ -32,9 +32,9 @@ public record NodeState(
   }
 
   /**
-   * How often an operation failed, and when last (UTC).
+   * The fail count of an operation and the time of its last failure.
    *
-   * @param retryAt when the resource may be tried there again in spite of it; absent: after cleanup
+   * @param retryAt when the resource may be retried on the node; empty if that needs a cleanup
    */
   public record FailureCount(
       ResourceId resource,
@@ -44,13 +44,13 @@ public record NodeState(
       Instant last,
       Optional<Instant> retryAt,
       Optional<FailureBan> ban) {
-    /** One that waits for a person. */
+    /** A failure without an automatic retry. */
     public FailureCount(
         ResourceId resource, String operation, Duration interval, Score count, Instant last) {
       this(resource, operation, interval, count, last, Optional.empty());
     }
 
-    /** One that the resource's options alone decide on. */
+    /** A failure without a {@link FailureBan}. */
     public FailureCount(
         ResourceId resource,
         String operation,
@@ -70,7 +70,7 @@ public record NodeState(
       return ban.isPresent() && !isCrashLoop();
     }
 
-    /** When it is forgotten, if the resource was tried again then and still runs there. */
+    /** When the failure is cleared, if the retry succeeded and the resource still runs there. */
     public Optional<Instant> forgottenAt() {
       return retryAt.map(at ->
           at.plus(

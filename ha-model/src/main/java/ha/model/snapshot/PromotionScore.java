@@ -7,12 +7,12 @@ import java.util.List;
 public final class PromotionScore {
   private static final String OURS = "promotion-";
 
-  /** With which such attributes begin, the oldest first; the name of the resource follows. */
+  /** The prefixes before the resource name, legacy one first. */
   public static final List<String> PREFIXES = List.of("master-", OURS);
 
   private PromotionScore() {}
 
-  /** What it is called where this cluster writes it. */
+  /** The attribute name that this cluster writes. */
   public static String attribute(ResourceId resource) {
     return OURS + resource.base();
   }

@@ -1,19 +1,19 @@
 package ha.model.snapshot;
 
-/** How a node stands to the cluster. What is not known to be off is never treated as off. */
+/** A node's membership state. A node is never treated as off without confirmation. */
 public enum Standing {
-  /** Takes part. */
+  /** Online. */
   MEMBER,
-  /** Heard of, agreement not finished; nothing is placed there yet. */
+  /** Reachable, but not a member yet. No resources are placed there. */
   JOINING,
-  /** Takes part, asked to leave: its resources are to move away or stop. */
+  /** Online and shutting down. Its resources must move or stop. */
   LEAVING,
-  /** Said goodbye after everything on it had stopped. */
+  /** Shut down cleanly. */
   LEFT,
-  /** Gone without goodbye; whatever it held it may still hold. */
+  /** Unreachable without a clean shutdown. Its resources may still run. */
   LOST,
   /** Confirmed off, nothing runs there. */
   FENCED,
-  /** Never seen since the record began. */
+  /** Has never joined the cluster. */
   UNSEEN
 }
