@@ -35,8 +35,9 @@ public final class SecretMasking {
   private static final Pattern SHELL_OPERATOR = Pattern.compile("[;&|)]");
 
   /**
-   * What stands before the value in {@code key: value}, {@code key=value} and {@code --key value}.
-   * The value itself is read by hand: for a long one an expression would need a stack as deep.
+   * Matches the part before the value in {@code key: value}, {@code key=value} and {@code --key
+   * value}. The value itself is scanned manually, because a long one would overflow the regex
+   * stack.
    */
   private static final Pattern KEY =
       Pattern.compile(
@@ -182,7 +183,7 @@ public final class SecretMasking {
     return found;
   }
 
-  /** Of a quoted value its last quote; of another one the last character that can belong to it. */
+  /** The index after a value's closing quote, or after its last character if it is unquoted. */
   private static int valueEnd(String text, int from) {
     char quote = from < text.length() ? text.charAt(from) : ' ';
     if (quote == '"' || quote == '\'') {
