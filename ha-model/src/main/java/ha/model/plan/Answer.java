@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Why something is as it is, for people: the most important first.
+ * An explanation for users, with the most important information first.
  *
- * @param subject the instance, resource or node that it is about
- * @param mood called so in the API
- * @param headline how it is, one sentence
- * @param causes what made it so, the deciding one first
- * @param places of a resource: each node; of a node: the resources that are there or kept away
+ * @param subject the instance, resource or node
+ * @param mood the assessment; the name is part of the API
+ * @param headline the state in one sentence
+ * @param causes the reasons, with the deciding one first
+ * @param places for a resource, each node; for a node, the resources that run or are banned there
  */
 public record Answer(
     String subject, Assessment mood, String headline, List<Cause> causes, List<Place> places) {
@@ -22,32 +22,32 @@ public record Answer(
     places = List.copyOf(places);
   }
 
-  /** Whether anybody has to do anything. */
+  /** Whether an administrator needs to act. */
   public enum Assessment {
-    /** It is as it was wanted. */
+    /** The subject is in its desired state. */
     FINE,
-    /** It is not, and the cluster works on it. */
+    /** The cluster is working toward the desired state. */
     WAITING,
-    /** It is not, and stays so unless something changes. */
+    /** The desired state will not be reached unless something changes. */
     WRONG
   }
 
   /**
-   * One reason, with what would change it.
+   * A reason and its remedies.
    *
-   * @param position where the definition behind it was written, if one is
+   * @param position the location of the responsible definition, if any
    */
   public record Cause(String text, SourcePosition position, List<Remedy> remedies) {
     public Cause {
       remedies = List.copyOf(remedies);
     }
 
-    /** One behind which no definition stands. */
+    /** A cause that is unrelated to any definition. */
     public static Cause of(String text, Remedy... remedies) {
       return at(SourcePosition.NONE, text, remedies);
     }
 
-    /** One of what is defined there. */
+    /** A cause that results from the definition at this position. */
     public static Cause at(SourcePosition position, String text, Remedy... remedies) {
       return new Cause(text, position, List.of(remedies));
     }
@@ -60,15 +60,15 @@ public record Answer(
     }
   }
 
-  /** How a node and a resource stand to each other. */
+  /** The relation between a resource and a node. */
   public enum Verdict {
-    /** It is there. */
+    /** The resource runs on the node. */
     HERE,
-    /** It is on its way there. */
+    /** The resource is about to run on the node. */
     NEXT,
-    /** It might be there, but another place is better. */
+    /** The node is eligible, but another one is better. */
     POSSIBLE,
-    /** It may not be there. */
+    /** The resource may not run on the node. */
     NO
   }
 
@@ -90,11 +90,11 @@ public record Answer(
     public enum Kind {
       /** A command to be pasted. */
       COMMAND,
-      /** A change of the definitions, to be applied. */
+      /** A configuration change. */
       EDIT,
-      /** Something that a person has to do. */
+      /** A manual step. */
       ACT,
-      /** Something that will happen by itself. */
+      /** A step that happens automatically. */
       WAIT
     }
 

@@ -20,7 +20,7 @@ public sealed interface Meaning {
    * @param detail more about it; may be empty
    */
   record Unavailable(NodeName node, Because because, String detail) implements Meaning {
-    /** How the node is. */
+    /** The state of the node. */
     public enum Because {
       MUST_BE_FENCED("node ", " must be fenced"),
       /** It must be fenced because it became unreachable. */
@@ -44,7 +44,7 @@ public sealed interface Meaning {
       }
     }
 
-    /** With nothing more to say about it. */
+    /** Creates a reason without a detail. */
     public Unavailable(NodeName node, Because because) {
       this(node, because, "");
     }
@@ -64,16 +64,17 @@ public sealed interface Meaning {
   }
 
   /**
-   * How another resource bears on whether this one may be on a node.
+   * The effect of another resource on this one's placement.
    *
-   * @param by the colocation or group that ties them
-   * @param bond called so in the API
-   * @param detail of {@link Relation#ELSEWHERE} the node, of {@link Relation#NOT_IN_ROLE} the role
+   * @param by the colocation or group that connects them
+   * @param bond the relation; the name is part of the API
+   * @param detail the node for {@link Relation#ELSEWHERE}, or the role for {@link
+   *     Relation#NOT_IN_ROLE}
    */
   record Together(String by, ResourceId other, Relation bond, String detail) implements Meaning {
-    /** How the other is. */
+    /** The state of the other resource. */
     public enum Relation {
-      /** It depends on this one, and has a wish. */
+      /** The other resource depends on this one and has a node preference. */
       WISHES,
       THERE,
       ELSEWHERE,
@@ -84,7 +85,7 @@ public sealed interface Meaning {
       NO_COPY_TO_PAIR_WITH
     }
 
-    /** With nothing more to say about it. */
+    /** Creates a reason without a detail. */
     public Together(String by, ResourceId other, Relation bond) {
       this(by, other, bond, "");
     }
@@ -94,7 +95,7 @@ public sealed interface Meaning {
       return by + ": " + state();
     }
 
-    /** How the other is, in words. */
+    /** Describes the state of the other resource. */
     public String state() {
       return switch (bond) {
         case WISHES -> other + " is colocated with this resource";
@@ -110,10 +111,10 @@ public sealed interface Meaning {
     }
   }
 
-  /** An order waits for another resource, or takes it along. */
+  /** An ordering with another resource blocks or requires the action. */
   record Awaits(ResourceId other, String text) implements Meaning {}
 
-  /** What an agent has to say, and does not, before an instance can be promoted. */
+  /** The agent has not set the score that a promotion requires. */
   record NoPromotionScore(ResourceId instance, NodeName node) implements Meaning {
     @Override
     public String text() {
@@ -121,7 +122,7 @@ public sealed interface Meaning {
     }
   }
 
-  /** Nobody has looked yet whether the resource is there. */
+  /** The resource has not been probed on the node. */
   record NothingKnown(ResourceId resource, NodeName node) implements Meaning {
     @Override
     public String text() {
@@ -129,9 +130,9 @@ public sealed interface Meaning {
     }
   }
 
-  /** A ticket without which something may not run here. */
+  /** This site lacks a ticket that the resource requires. */
   record TicketMissing(String ticket, Lack lack) implements Meaning {
-    /** How it is missing. */
+    /** The state of the ticket. */
     public enum Lack {
       STANDBY("is on standby"),
       NOT_HELD("is not granted to this site"),
@@ -150,7 +151,7 @@ public sealed interface Meaning {
     }
   }
 
-  /** What follows from having no quorum. */
+  /** The consequences of lost quorum. */
   enum NoQuorum implements Meaning {
     NOTHING_STARTS("no quorum: no resource is started (no-quorum-policy is freeze)"),
     NOTHING_RUNS("no quorum: resources must not run in this partition"),

@@ -4,7 +4,7 @@ import ha.model.NodeName;
 import ha.model.Score;
 import java.util.List;
 
-/** How a node was judged for an instance: the sum, and each contribution in the order added. */
+/** A node's total score for an instance, and its contributions in the order added. */
 public record NodeVerdict(NodeName node, Score score, List<Reason> contributions) {
   public NodeVerdict {
     contributions = List.copyOf(contributions);

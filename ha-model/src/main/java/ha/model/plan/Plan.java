@@ -3,14 +3,14 @@ package ha.model.plan;
 import java.util.List;
 
 /**
- * What is to happen, and why. Computed from the same definitions, snapshot and instant it is the
- * same on every node, byte for byte.
+ * The planned actions and their reasons. The same configuration, snapshot and time give the same
+ * plan on every node, byte for byte.
  *
  * @param placement where every instance is when all actions have succeeded
  * @param decisions what changes for each instance, including "stays", with its reason
  * @param actions numbered from 0 by their place in the list
  * @param orders which action must have finished before which may begin
- * @param problems what cannot be done, and the way out
+ * @param problems the obstacles and their fixes
  */
 public record Plan(
     List<Placement> placement,

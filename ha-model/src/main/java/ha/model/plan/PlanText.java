@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** A plan as text for people who work on what makes plans: tests and the simulator print it. */
+/** Formats a plan for developers, in tests and the simulator. */
 public final class PlanText {
   private PlanText() {}
 
-  /** Decisions, actions with what they wait for, problems. */
+  /** Lists the decisions, the actions with their predecessors, and the problems. */
   public static String of(Plan plan) {
     StringBuilder text = new StringBuilder();
     text.append("decisions:\n");

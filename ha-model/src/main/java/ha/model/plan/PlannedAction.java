@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** One thing to do. */
+/** One action of a plan. */
 public sealed interface PlannedAction {
   Reason reason();
 
@@ -23,14 +23,14 @@ public sealed interface PlannedAction {
    * @param base the same without instance number, where the clone is anonymous
    * @param operation {@code start}, {@code stop}, {@code monitor} …
    * @param interval zero: once
-   * @param timeOpen nothing is defined of how long it may take: it gets what the agent suggests on
-   *     its node, and {@code timeout} at least
-   * @param expectedExitCode what success looks like
+   * @param timeOpen true if no timeout is configured; the agent's suggestion then applies, with
+   *     {@code timeout} as the minimum
+   * @param expectedExitCode the exit code that means success
    * @param parameters for the agent, rules evaluated
-   * @param ownParameters those of them that only this operation is given
+   * @param ownParameters the parameters that are specific to this operation
    * @param environment further variables for the agent, such as notify lists
-   * @param timeoutsAllowed of a recurring monitor: so many timeouts in a row are no failure
-   * @param force of stop: one that failed is tried once more, by force
+   * @param timeoutsAllowed the number of consecutive timeouts tolerated for a recurring monitor
+   * @param force whether a failed stop is retried once with force
    */
   record Operation(
       ResourceId resource,
@@ -85,10 +85,10 @@ public sealed interface PlannedAction {
     }
   }
 
-  /** Lets a node that asked to leave go, once nothing runs there. */
+  /** Allows a node to leave after its resources have stopped. */
   record ReleaseNode(NodeName node, Reason reason) implements PlannedAction {}
 
-  /** Forgets what is known of a resource on a node, so that it is probed afresh. */
+  /** Deletes a resource's history on a node, so that it is probed again. */
   record ForgetHistory(ResourceId resource, NodeName node, Reason reason)
       implements PlannedAction {}
 
@@ -97,10 +97,10 @@ public sealed interface PlannedAction {
       implements PlannedAction {}
 
   /**
-   * Does nothing; a point that others are ordered around.
+   * A no-op that other actions are ordered around.
    *
-   * @param guest at {@link #FENCED} the guest node that has ended with its container
-   * @param mode at {@link #FENCED} whether the container comes back
+   * @param guest for {@link #FENCED}, the guest node that stopped with its container
+   * @param mode for {@link #FENCED}, whether the container restarts
    */
   record Milestone(
       ResourceId resource,

@@ -10,12 +10,12 @@ import java.util.Optional;
 /**
  * Why something was decided, recorded at the moment of the decision.
  *
- * @param rule short stable name of the rule that spoke, such as {@code location}, {@code
+ * @param rule short stable name of the rule that applied, such as {@code location}, {@code
  *     colocation}, {@code stickiness}, {@code failures}, {@code standby}, {@code quorum}
- * @param meaning what it says; in JSON only its {@link #text()}
+ * @param meaning the typed content; JSON contains only its {@link #text()}
  * @param definition id of the definition that decided, if one did
  * @param position where that definition was written
- * @param score what it added, if it scored
+ * @param score its contribution to a score, if any
  */
 public record Reason(
     String rule,
@@ -23,7 +23,7 @@ public record Reason(
     Optional<String> definition,
     SourcePosition position,
     Optional<Score> score) {
-  /** A reason in words, which is also what is left of any that was written as JSON. */
+  /** A text-only reason. Every reason that is read from JSON has this form. */
   @JsonCreator
   public Reason(
       String rule,
@@ -44,12 +44,12 @@ public record Reason(
     return new Reason(rule, meaning, Optional.empty(), SourcePosition.NONE, Optional.empty());
   }
 
-  /** The same, with the definition that decided. */
+  /** Returns a copy with the responsible definition. */
   public Reason by(String id, SourcePosition written) {
     return new Reason(rule, meaning, Optional.of(id), written, score);
   }
 
-  /** The same, with what it added. */
+  /** Returns a copy with a score contribution. */
   public Reason scoring(Score added) {
     return new Reason(rule, meaning, definition, position, Optional.of(added));
   }
