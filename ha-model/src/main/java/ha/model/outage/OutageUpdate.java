@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Changes an {@link OutageLog}, and tells a listener what people should find in the history. */
+/** Updates an {@link OutageLog} and notifies a listener of the changes for the history. */
 public final class OutageUpdate {
   private static final int MAX_DETAIL = 200;
 
@@ -20,7 +20,7 @@ public final class OutageUpdate {
   private final Optional<Instant> droppedUntil;
   private final Listener listener;
 
-  /** Receives the changes that are news. */
+  /** Receives the changes that belong in the history. */
   public interface Listener {
     void began(Outage outage);
 
