@@ -47,7 +47,7 @@ final class EntryOutages {
   }
 
   /**
-   * If the node was back before anybody missed it, perhaps only its daemon has restarted. The
+   * If the node rejoined before its loss was detected, perhaps only its daemon has restarted. The
    * leader's probes then show whether its services still run.
    */
   private static OutageLog lost(ClusterRecord before, LedgerEntry.NodeLost e, OutageUpdate update) {

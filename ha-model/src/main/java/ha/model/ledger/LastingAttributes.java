@@ -5,32 +5,34 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Attributes of a node that stay when the node is lost, leaves or boots again, as what a database
- * knows of the age of a replica has to. They are told from others by their names in the record.
+ * Node attributes that persist when the node is lost, leaves or reboots, such as the age of a
+ * database replica. A name prefix marks them in the cluster state.
  */
 public final class LastingAttributes {
   private static final String PREFIX = "lasting/";
 
   private LastingAttributes() {}
 
-  /** The name in the record of the lasting attribute {@code name}. */
+  /** The stored name of a persistent attribute. */
   public static String named(String name) {
     return PREFIX + name;
   }
 
-  /** Whether this is the name, in the record, of a lasting one. */
+  /** Whether a stored name belongs to a persistent attribute. */
   public static boolean is(String recorded) {
     return recorded.startsWith(PREFIX);
   }
 
-  /** Those that stay, under their names in the record. */
+  /** The persistent attributes, under their stored names. */
   static SortedMap<String, String> of(Map<String, String> recorded) {
     SortedMap<String, String> lasting = new TreeMap<>(recorded);
     lasting.keySet().removeIf(name -> !is(name));
     return lasting;
   }
 
-  /** All of a node under their own names; where both are there, the transient one counts. */
+  /**
+   * All attributes without the prefix. A transient value takes precedence over a persistent one.
+   */
   public static SortedMap<String, String> plain(Map<String, String> recorded) {
     SortedMap<String, String> plain = new TreeMap<>();
     of(recorded).forEach((name, value) -> plain.put(name.substring(PREFIX.length()), value));

@@ -11,13 +11,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What the record says of a node's latest known incarnation.
+ * The recorded state of a node's latest known incarnation.
  *
  * @param standing one of MEMBER, LEFT, LOST, FENCED, UNSEEN
- * @param since when it came to stand so (UTC)
- * @param keeps what goes on running there although it left
- * @param resetWithin how long after the end of its authority this life is reset by its own watchdog
- *     unless nothing runs there; empty if it has none
+ * @param since when it entered that state
+ * @param keeps the resources that keep running there after it has left
+ * @param resetWithin the maximum time from the loss of its lease to the watchdog reset, if it has
+ *     active resources; empty without a watchdog
  */
 public record NodeFact(
     Incarnation incarnation,
@@ -37,7 +37,7 @@ public record NodeFact(
     this(incarnation, standing, since, detail, Collections.emptySortedSet(), Optional.empty());
   }
 
-  /** Whether it was added to a cluster that runs without it, and has never been there. */
+  /** Whether the node was added to a running cluster and has never joined. */
   public boolean isNewcomer() {
     return standing == Standing.LEFT && incarnation.equals(Incarnation.UNKNOWN);
   }

@@ -7,26 +7,25 @@ import java.util.Collections;
 import java.util.Optional;
 
 /**
- * A node that was switched off to be fenced is owed its power, whoever leads by then. The record
- * says so by an attribute that no agent set, and that ends with the node's next life.
+ * Records that a fenced node must be powered on again, so that any later leader can do it. This is
+ * an internal attribute that ends with the node's next incarnation.
  */
 public final class OwedPower {
-  /** Name of the attribute. */
   public static final String ATTRIBUTE = "#power";
 
   private static final String OWED = "owed";
 
   private OwedPower() {}
 
-  /** That the node is to be switched on again; follows the word that it is off. */
+  /** The entry for a pending power-on. It follows the fence confirmation. */
   public static LedgerEntry begins(Instant at, NodeName node) {
     return entry(at, node, Optional.of(OWED));
   }
 
   /**
-   * That this has ended.
+   * The entry for the result of the power-on.
    *
-   * @param staysOff why it was in vain; empty if the node has power
+   * @param staysOff the reason for a failure; empty if the node was powered on
    */
   public static LedgerEntry ended(Instant at, NodeName node, Optional<String> staysOff) {
     return entry(at, node, staysOff);
@@ -41,12 +40,12 @@ public final class OwedPower {
     return entry.attribute().equals(ATTRIBUTE) && !entry.value().equals(Optional.of(OWED));
   }
 
-  /** Whether somebody has to switch the node on. */
+  /** Whether a power-on is pending. */
   public static boolean isOwed(ClusterRecord record, NodeName node) {
     return value(record, node).equals(Optional.of(OWED));
   }
 
-  /** Why it could not be switched on; empty if nobody failed to. */
+  /** Why the node was not powered on. Empty if no failure is recorded. */
   public static Optional<String> staysOff(ClusterRecord record, NodeName node) {
     return value(record, node).filter(value -> !value.equals(OWED));
   }

@@ -2,7 +2,7 @@ package ha.model.ledger;
 
 import ha.model.Term;
 
-/** Place in the record. A greater term is newer whatever the index. */
+/** A position in the replicated log, ordered by term and then by index. */
 public record Position(Term term, long index) implements Comparable<Position> {
   /** Before the first entry. */
   public static final Position START = new Position(Term.NONE, 0);

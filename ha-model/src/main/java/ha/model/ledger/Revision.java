@@ -2,9 +2,9 @@ package ha.model.ledger;
 
 import java.time.Instant;
 
-/** One applied version of the definitions; numbers count from 1. */
+/** An applied version of the configuration, numbered from 1. */
 public record Revision(long number, Instant at, String yaml, String author, String reason) {
-  /** What its text is called where a file has a name; applied under that name it is a rollback. */
+  /** The pseudo file name of a revision. Applying a text under this name is a rollback. */
   public static String label(long number) {
     return "revision " + number;
   }
