@@ -41,19 +41,19 @@ public record Key(
     return standard.equals(REQUIRED);
   }
 
-  /** The key in whose absence something is wrong where this one is missing as well. */
+  /** The alternative key, if this key is required unless that one is set. */
   public Optional<String> requiredUnless() {
     return standard.startsWith(REQUIRED_UNLESS)
         ? Optional.of(standard.substring(REQUIRED_UNLESS.length(), standard.length() - 1))
         : Optional.empty();
   }
 
-  /** The value that holds where none is written, if one can be told. */
+  /** The default value, if it is a constant. */
   public Optional<String> usual() {
     return required() || standard.startsWith("(") ? Optional.empty() : Optional.of(standard);
   }
 
-  /** What it may be, for people: its limits, but of lists and mappings no more than that. */
+  /** Describes the allowed values. For lists and mappings, it gives only the type. */
   public String form() {
     return kind instanceof Kind.Structure
         ? kind.expected()

@@ -17,20 +17,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The keys that may stand in one mapping.
+ * The keys that one mapping allows.
  *
- * @param example the mapping as it may be written
- * @param notes lines of the table that are no keys
- * @param byName in the order of the reference
+ * @param example an example of the mapping
+ * @param notes the table's lines that do not declare keys
+ * @param byName the keys in the order of the reference
  */
 public record Keys(String example, List<String> notes, SequencedMap<String, Key> byName) {
-  /** Begins the names of keys that are the user's own. */
+  /** The prefix of user-defined keys. */
   public static final String OWN_PREFIX = "x-";
 
   /** A table without keys. */
   public static final Keys NONE = new Keys("", List.of(), new LinkedHashMap<>());
 
-  /** Stands in a table for all of them. */
+  /** The table entry that represents all user-defined keys. */
   private static final String OWN = OWN_PREFIX + "…";
 
   public Keys {
@@ -56,7 +56,7 @@ public record Keys(String example, List<String> notes, SequencedMap<String, Key>
           keys.put(key.name(), key);
         }
       }
-      if (!keys.isEmpty()) { // Before the first table stands what it is all about.
+      if (!keys.isEmpty()) { // The text before the first table is an introduction.
         List<String> notes =
             table.lines().skip(1).filter(row -> !row.isEmpty() && !row.contains(" | ")).toList();
         tables.put(rows.getFirst().getFirst(), new Keys(rows.getFirst().getLast(), notes, keys));
@@ -98,14 +98,14 @@ public record Keys(String example, List<String> notes, SequencedMap<String, Key>
     }
   }
 
-  /** These and, after them, those of {@code more}. */
+  /** Appends the keys of {@code more}. */
   public Keys and(Keys more) {
     SequencedMap<String, Key> both = new LinkedHashMap<>(byName);
     more.byName.forEach(both::putIfAbsent);
     return new Keys(example, notes, both);
   }
 
-  /** All but one. */
+  /** Returns a copy without one key. */
   public Keys without(String name) {
     SequencedMap<String, Key> others = new LinkedHashMap<>(byName);
     others.remove(name);
@@ -146,12 +146,12 @@ public record Keys(String example, List<String> notes, SequencedMap<String, Key>
     return renamed;
   }
 
-  /** A key that is known to be there. */
+  /** Looks up a key that must exist. */
   public Key get(String name) {
     return find(name).orElseThrow(() -> new IllegalArgumentException("no key '" + name + "'"));
   }
 
-  /** All names but the user's own. */
+  /** All key names except the entry for user-defined keys. */
   public Collection<String> names() {
     return byName.keySet().stream().filter(name -> !name.equals(OWN)).toList();
   }

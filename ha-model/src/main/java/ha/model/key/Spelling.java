@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 
-/** Which word was meant, and how constants are spelled. */
+/** Suggests corrections for misspelled words, and converts enum constants to and from text. */
 public final class Spelling {
   private static final Properties OTHER = load();
 
@@ -22,7 +22,7 @@ public final class Spelling {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** The constant that {@code word} spells, which is known to be one. */
+  /** The constant for {@code word}, which must be valid. */
   public static <E extends Enum<E>> E constant(Class<E> type, String word) {
     return find(type, word)
         .orElseThrow(() -> new IllegalArgumentException(type + " has no '" + word + "'"));
@@ -33,9 +33,7 @@ public final class Spelling {
     return Arrays.stream(type.getEnumConstants()).filter(one -> of(one).equals(word)).findFirst();
   }
 
-  /**
-   * The word of {@code known} that was meant, by what other cluster managers call it or by edits.
-   */
+  /** The best match in {@code known}, by other cluster managers' terms or by edit distance. */
   public static Optional<String> nearest(String written, Collection<String> known) {
     return Arrays.stream(OTHER.getProperty(written, "").split(" "))
         .filter(known::contains)
