@@ -36,7 +36,7 @@ public final class Json {
 
   private Json() {}
 
-  /** What an older version wrote lacks what is new; a list that is not there has no elements. */
+  /** Reads a missing collection as empty, because older versions do not write newer fields. */
   private static void emptyIfAbsent(MutableConfigOverride override) {
     override.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
   }
@@ -51,7 +51,7 @@ public final class Json {
     return MAPPER.writeValueAsString(value);
   }
 
-  /** {@code value} as JSON over several lines, for people. */
+  /** {@code value} as indented JSON. */
   public static String pretty(Object value) {
     return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(value);
   }

@@ -4,8 +4,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value that travels as a text of JSON. Written, or read, by whoever first needs the other form,
- * on that thread: what is large is not to be written where time counts. Thread-safe.
+ * A value that is transmitted as JSON text. It is converted lazily by the thread that needs the
+ * other form, which keeps large conversions off time-critical threads. Thread-safe.
  */
 public final class JsonText {
   private final @Nullable String text;
@@ -25,12 +25,12 @@ public final class JsonText {
     return new JsonText(null, value);
   }
 
-  /** What somebody has written. */
+  /** Wraps serialized JSON. */
   public static JsonText written(String text) {
     return new JsonText(text, null);
   }
 
-  /** The text; of a value it is written each time, so that it takes no memory. */
+  /** The JSON text. A wrapped value is serialized on each call to save memory. */
   public String text() {
     return text != null ? text : Json.text(Objects.requireNonNull(value));
   }
@@ -50,7 +50,7 @@ public final class JsonText {
     return read;
   }
 
-  /** Whether nothing was written at all. */
+  /** Whether this wraps an empty text. */
   public boolean isEmpty() {
     return text != null && text.isEmpty();
   }

@@ -124,7 +124,7 @@ final class JsonTree {
     }
   }
 
-  /** The text of a value that holds no lists . */
+  /** Serializes a value that contains no lists. */
   static String written(Object value) {
     if (value instanceof Map<?, ?> entries) {
       StringJoiner all = new StringJoiner(",", "{", "}");

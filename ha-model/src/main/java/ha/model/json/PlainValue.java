@@ -11,7 +11,7 @@ import ha.model.message.Code;
 import java.util.List;
 import java.util.function.Function;
 
-/** A type of one value, which is written as that value: a text or a number. */
+/** A wrapper type that is serialized as its single string or number. */
 record PlainValue<T, V>(Class<T> type, Function<T, V> write, Function<V, T> read) {
   static final List<PlainValue<?, String>> TEXTS =
       List.of(
@@ -28,7 +28,7 @@ record PlainValue<T, V>(Class<T> type, Function<T, V> write, Function<V, T> read
           new PlainValue<>(Incarnation.class, Incarnation::number, Incarnation::new),
           new PlainValue<>(MonoTime.class, MonoTime::nanos, MonoTime::new));
 
-  /** What is written for one of {@link #type}. */
+  /** Unwraps an instance of {@link #type}. */
   V written(Object value) {
     return write.apply(type.cast(value));
   }

@@ -12,7 +12,7 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.module.SimpleModule;
 
-/** Tells Jackson of each {@link PlainValue}, also as a key of an object. */
+/** Registers each {@link PlainValue} with Jackson, both as a value and as a map key. */
 final class PlainValues {
   private final SimpleModule module = new SimpleModule("plain-values");
 

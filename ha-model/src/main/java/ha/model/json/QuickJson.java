@@ -27,9 +27,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A short cut beside {@link Json} for a process that reads one answer and ends: Jackson takes 0.15
- * s to begin. It gives the same as {@link Json}, or nothing; that is so for all that is wrong,
- * missing or not plain, and the caller then takes the long way. Thread-safe.
+ * A fast path for short-lived processes, because Jackson takes 0.15 s to start. It returns the same
+ * result as {@link Json}, or empty for invalid, incomplete or unsupported input. The caller then
+ * falls back to {@link Json}. Thread-safe.
  */
 public final class QuickJson {
   private static final String TYPE = "type";
@@ -55,7 +55,7 @@ public final class QuickJson {
     return parts(value).map(parts -> JsonTree.written(parts).getBytes(StandardCharsets.UTF_8));
   }
 
-  /** What JSON holds of the record, by name; what is absent is an empty {@link Optional}. */
+  /** The record's JSON properties by name. An absent value is an empty {@link Optional}. */
   public static Optional<Map<String, Object>> parts(Record value) {
     try {
       return Optional.of(partsOf(value));
@@ -160,7 +160,7 @@ public final class QuickJson {
     }
     for (Annotation[] annotations : chosen.getParameterAnnotations()) {
       for (Annotation annotation : annotations) {
-        // What is left out and what is null are read alike.
+        // Omitted and null properties are read in the same way.
         require(annotation instanceof JsonInclude);
       }
     }

@@ -14,8 +14,8 @@ import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.jsontype.NamedType;
 
 /**
- * Tells the records of a sealed interface apart by their simple names, or by the {@link
- * JsonTypeName} of one that is called otherwise in files and messages.
+ * Identifies the records of a sealed interface by their simple names, or by {@link JsonTypeName} if
+ * the serialized name differs.
  */
 final class SealedTypes extends JacksonAnnotationIntrospector {
   private static final long serialVersionUID = 1L;
