@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * What a node remembers of one instance: the latest result of each operation. Immutable, and small
- * however much there is in a cluster.
+ * The latest result of each operation of one instance on one node. Immutable, and its size is
+ * independent of the cluster's size.
  *
  * @param latest oldest first
  * @param failingAtStop monitors that were failing when the resource was stopped, until it is
@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 public record InstanceHistory(List<OperationRecord> latest, List<OperationRecord> failingAtStop) {
   public static final InstanceHistory NOTHING = new InstanceHistory(List.of(), List.of());
 
-  /** The operation by which an agent takes over changed parameters. */
+  /** The operation by which an agent applies changed parameters. */
   public static final String RELOAD = "reload-agent";
 
   public InstanceHistory {
@@ -42,7 +42,7 @@ public record InstanceHistory(List<OperationRecord> latest, List<OperationRecord
             .isPresent();
   }
 
-  /** Whether some newest result is a failure. */
+  /** Whether the latest result of any operation is a failure. */
   public boolean hasFailed() {
     return latest.stream().anyMatch(op -> OperationOutcome.of(op).isFailure());
   }
@@ -53,7 +53,7 @@ public record InstanceHistory(List<OperationRecord> latest, List<OperationRecord
 
   // ---- what happens --------------------------------------------------------------------------
 
-  /** With one more result. */
+  /** Returns a copy with this result added. */
   public InstanceHistory with(OperationRecord op) {
     List<OperationRecord> all = put(latest, op);
     List<OperationRecord> failing = failingAtStop;
@@ -82,8 +82,8 @@ public record InstanceHistory(List<OperationRecord> latest, List<OperationRecord
   }
 
   /**
-   * What runs has the new parameters, as if it had been started with them. Whatever needs a restart
-   * is what it was; a reload may be given more of that than a start.
+   * Updates a record as if it had run with the reloaded parameters. Its restart digest is kept,
+   * because a reload may receive more non-reloadable parameters than a start.
    */
   private static OperationRecord reloaded(OperationRecord op, OperationRecord reload) {
     OperationRecord now = op.given(reload.given());
@@ -94,8 +94,8 @@ public record InstanceHistory(List<OperationRecord> latest, List<OperationRecord
   }
 
   /**
-   * The monitor has ended, as it does in maintenance. What its last look found wrong, or not
-   * running, stays known: what needs it must not be started on it afterwards (safety rule S7).
+   * Removes a canceled monitor, for example in maintenance. An unexpected last result is kept, so
+   * that dependents do not start on a failed or stopped resource (safety rule S7).
    */
   public InstanceHistory unwatched(OperationKey monitor) {
     List<OperationRecord> all = without(latest, op -> op.key().equals(monitor));
@@ -115,7 +115,7 @@ public record InstanceHistory(List<OperationRecord> latest, List<OperationRecord
     return new InstanceHistory(latest.stream().map(change).toList(), failingAtStop);
   }
 
-  /** In the stead of what has the same key, in the order of the calls. */
+  /** Replaces the record with the same key and sorts by call ID. */
   private static List<OperationRecord> put(List<OperationRecord> before, OperationRecord op) {
     List<OperationRecord> all = new ArrayList<>(without(before, old -> old.key().equals(op.key())));
     all.add(op);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an instance is on a node, from the operations run there, oldest first.
+ * The state of an instance on a node, derived from its operations, oldest first.
  *
  * <pre>
  *                  as expected              failed                    under way
@@ -28,13 +28,13 @@ import java.util.Optional;
  * sent      stopped, once the target has it; until then it may run here
  * </pre>
  *
- * Whatever answers "not running" where that was expected is stopped. A failure holds until a later
- * operation makes up for it: a start, stop or promotion, a monitor only for its own failures.
+ * <p>An expected "not running" result means stopped. A failure remains until a later start, stop or
+ * promotion succeeds. A successful monitor clears only its own failures.
  *
- * @param role empty if nothing is known
- * @param isRoleCertain whether the agent has said whether it is promoted
- * @param isSent whether a live migration has taken it away, as its source says
- * @param failure the last that nothing has made up for
+ * @param role empty if unknown
+ * @param isRoleCertain whether the agent has reported if the instance is promoted
+ * @param isSent whether the source reports a completed outgoing live migration
+ * @param failure the latest failure that has not been cleared
  */
 public record InstanceState(
     Optional<Role> role, boolean isRoleCertain, boolean isSent, Optional<OperationRecord> failure) {
@@ -50,7 +50,7 @@ public record InstanceState(
     return state;
   }
 
-  /** The state once this has happened, too. */
+  /** The state after one more operation. */
   public InstanceState after(OperationRecord op, OperationOutcome outcome) {
     return switch (outcome) {
       case NOTHING -> this;
@@ -87,7 +87,7 @@ public record InstanceState(
     };
   }
 
-  /** Whether its success lets the failure before it be forgotten. */
+  /** Whether this successful operation clears the earlier failure. */
   public boolean isMadeUpForBy(OperationRecord op) {
     return switch (op.operation()) {
       case "start", "stop", "promote", "migrate_from" -> true;
@@ -106,7 +106,7 @@ public record InstanceState(
     return switch (op.operation()) {
       case "promote" -> next.in(Role.PROMOTED);
       case "demote" -> new InstanceState(Optional.of(Role.UNPROMOTED), false, false, next.failure);
-      // What could not be sent goes on where it is, if the agent said so.
+      // If the agent itself reported the failed migration, the resource still runs here.
       case "migrate_to" -> (op.status() == Status.DONE ? this : next).running();
       case "migrate_from" -> next.running();
       case String ignored when OperationOutcome.isImpossible(op) -> next.in(Role.STOPPED);
@@ -115,12 +115,12 @@ public record InstanceState(
     };
   }
 
-  /** The same, in a role that is certain. */
+  /** Returns a copy with a confirmed role. */
   public InstanceState in(Role known) {
     return new InstanceState(Optional.of(known), true, false, failure);
   }
 
-  /** The same, where it runs in whatever role. */
+  /** Returns a copy that is active, keeping any known active role. */
   public InstanceState running() {
     return new InstanceState(Optional.of(runningRole()), isRoleCertain, false, failure);
   }
@@ -129,17 +129,17 @@ public record InstanceState(
     return role.filter(Role::isActive).orElse(Role.STARTED);
   }
 
-  /** The same with another failure, or none. */
+  /** Returns a copy with the given failure, or none. */
   public InstanceState failing(Optional<OperationRecord> with) {
     return new InstanceState(role, isRoleCertain, isSent, with);
   }
 
-  /** Whether something of it may be there. */
+  /** Whether any part of the resource may be active. */
   public boolean mayRun() {
     return isSent || role.filter(Role::isActive).isPresent();
   }
 
-  /** Whether it is promoted, or nobody can tell. */
+  /** Whether the instance is or may be promoted. */
   public boolean mayBePromoted() {
     return role.filter(r -> r == Role.PROMOTED || (r.isActive() && !isRoleCertain)).isPresent();
   }

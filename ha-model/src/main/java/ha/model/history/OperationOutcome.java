@@ -4,17 +4,17 @@ import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.OperationRecord.Status;
 
-/** What an operation's result amounts to. */
+/** The classification of an operation's result. */
 public enum OperationOutcome {
   /** It was cancelled, or is a notification. */
   NOTHING,
   UNDER_WAY,
-  /** For a probe that is whatever it found, if it could look. */
+  /** For a probe, this includes any state that it could determine. */
   AS_EXPECTED,
   FAILED,
-  /** Nor can it succeed on this node; of a probe: nothing of the resource can be there. */
+  /** It cannot succeed on this node. For a probe, the resource cannot be active there. */
   FAILED_HERE,
-  /** Nor can it succeed anywhere. */
+  /** It cannot succeed on any node. */
   FAILED_EVERYWHERE;
 
   public static OperationOutcome of(OperationRecord op) {
@@ -22,8 +22,7 @@ public enum OperationOutcome {
   }
 
   /**
-   * @param managed whether the cluster manages the resource: what nobody manages may stop without
-   *     having failed
+   * @param managed false for an unmanaged resource, which may stop without that being a failure
    */
   public static OperationOutcome of(OperationRecord op, boolean managed) {
     if (op.operation().equals("notify")) {
@@ -67,7 +66,7 @@ public enum OperationOutcome {
     };
   }
 
-  /** Whether the agent answered what the plan said that it would; also of a probe. */
+  /** Whether the agent returned the exit code that the plan expected. Also applies to probes. */
   public static boolean isAsPlanned(OperationRecord op) {
     return op.status() == Status.DONE && isAsOrdered(op);
   }
@@ -80,7 +79,7 @@ public enum OperationOutcome {
         : exit == OcfExitCode.OK || (found && op.operation().equals("monitor"));
   }
 
-  /** The exit code that counts: what is watched may be degraded and still be what it should be. */
+  /** The effective exit code. A degraded monitor result counts as the healthy equivalent. */
   public static int exitCode(OperationRecord op) {
     return !op.operation().equals("monitor")
         ? op.exitCode()
@@ -91,12 +90,11 @@ public enum OperationOutcome {
         };
   }
 
-  /** Whether it runs, but not as well as it should. */
   public static boolean isDegraded(OperationRecord op) {
     return op.status() == Status.DONE && exitCode(op) != op.exitCode();
   }
 
-  /** Whether the agent answered that it is promoted, well or not. */
+  /** Whether the agent reported the promoted role, either healthy or failed. */
   public static boolean isFoundPromoted(OperationRecord op) {
     int exit = exitCode(op);
     boolean answered = op.status() == Status.DONE || op.status() == Status.ERROR;
@@ -105,8 +103,8 @@ public enum OperationOutcome {
   }
 
   /**
-   * Whether a probe found that nothing of it can be on the node: what it needs is not installed
-   * there, or its parameters do not fit the node. That is no failure.
+   * Whether a probe found that the resource cannot be active on the node, because it is not
+   * installed or its parameters are invalid there. This does not increase the fail count.
    */
   public static boolean isImpossible(OperationRecord op) {
     return op.key().probes()
