@@ -13,23 +13,23 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The detection that follows from the definitions and from what the cluster has seen. What is in
- * force depends on no clock, so all who have the same record have the same; time passes only by
- * {@link #after}, which the leader asks.
+ * Computes the failure detection timeout from the configuration and observed heartbeat gaps. The
+ * active value depends on no clock, so nodes with the same cluster state agree on it. Time advances
+ * only through {@link #after}, which the leader calls.
  */
 public final class Detection {
-  /** What is done once a month is forgotten a few days late rather than early. */
+  /** Slightly more than a month, so that gaps caused by monthly jobs are remembered. */
   private static final Duration REMEMBERED = Duration.ofDays(35);
 
-  /** One that comes all the time is written down no more often than this. */
+  /** The minimum interval for recording a recurring gap again. */
   private static final Duration FRESH = Duration.ofDays(1);
 
-  /** A longer one is an outage, which nobody would want the services to wait for. */
+  /** A longer gap is an outage, which a failover should not wait out. */
   private static final Duration OUTAGE = Duration.ofSeconds(30);
 
   /**
-   * Taken where something is wrong, and how badly is not known: while beats get lost, which is the
-   * only sign that may come before the first long silence, and when nodes hang.
+   * The timeout for problems of unknown severity: hung nodes, and heartbeat loss, which may be the
+   * only warning before the first long gap.
    */
   private static final Duration WARY = Duration.ofSeconds(3);
 
@@ -40,7 +40,7 @@ public final class Detection {
   private final Experience experience;
 
   /**
-   * @param settings as the definitions say them
+   * @param settings the configured settings
    */
   public Detection(ClusterSettings settings, Optional<Experience> known) {
     Duration written = settings.detection();
@@ -54,9 +54,9 @@ public final class Detection {
   }
 
   /**
-   * What to write so that a silence is borne which the definitions do not allow for.
+   * A suggested setting that would tolerate a gap beyond the configured bounds.
    *
-   * @param line as it would stand under {@code cluster}
+   * @param line the line to add under {@code cluster}
    */
   public record Proposal(Duration detection, String line, Silence because) {}
 
@@ -64,12 +64,12 @@ public final class Detection {
     return experience;
   }
 
-  /** The silence after which a node is lost. */
+  /** The active failure detection timeout. */
   public Duration inForce() {
     return atLeast(experience.learnt(), telling(experience.silences()));
   }
 
-  /** The silence for whose sake it is as long as it is; empty if none asks for so much. */
+  /** The gap that determines the active timeout, if any. */
   public Optional<Silence> cause() {
     return telling(experience.silences())
         .filter(silence -> bounds.leaveChoice() && isAvoidable(silence))
@@ -77,7 +77,7 @@ public final class Detection {
         .filter(silence -> need(silence).compareTo(inForce()) >= 0);
   }
 
-  /** Why it is what it is, for people; without a moment. */
+  /** Explains the active timeout, without a timestamp. */
   public String reason() {
     if (!bounds.leaveChoice()) {
       return "set in the configuration";
@@ -92,7 +92,7 @@ public final class Detection {
     return cause().map(Silence::text).orElse(otherwise);
   }
 
-  /** Only where a silence came close to the most that is allowed, or was longer. */
+  /** Present only if a gap approached or exceeded the maximum timeout. */
   public Optional<Proposal> proposal() {
     Duration close = DetectionBounds.leaseOf(bounds.most());
     String key = bounds.leaveChoice() ? "detection-max: " : "detection: ";
@@ -102,16 +102,16 @@ public final class Detection {
         .map(silence -> new Proposal(need(silence), key + Durations.text(need(silence)), silence));
   }
 
-  /** Whether a silence can make any difference, to what is in force or what is proposed. */
+  /** Whether a gap can affect the active timeout or the proposal. */
   public boolean matters(Silence silence) {
     boolean outage = silence.length().compareTo(OUTAGE) > 0 && !isAvoidable(silence);
     boolean heeded = bounds.leaveChoice() || silence.kind() != Silence.Kind.LOSSY;
     return heeded && !outage && need(silence).compareTo(bounds.least()) > 0;
   }
 
-  /** The detection that bears a silence: half as long again, and one lost beat more. */
+  /** The timeout that tolerates a gap: 1.5 times its length plus one heartbeat interval. */
   public Duration need(Silence silence) {
-    // Each beat ends a silence, and Duration would multiply with BigDecimal.
+    // Runs for every heartbeat, so avoid Duration's BigDecimal multiplication.
     Duration longer = silence.length().plusMillis(silence.length().toMillis() / 2);
     Duration borne = RoundTimes.up(longer.plus(settings.heartbeat()));
     return switch (silence.kind()) {
@@ -122,11 +122,11 @@ public final class Detection {
   }
 
   /**
-   * What holds a moment later. It rises at once, and falls by a quarter for each {@code
-   * detection-patience} in which nothing that is remembered speaks against that.
+   * Returns the updated state. The timeout rises immediately, and falls by a quarter per {@code
+   * detection-decay} unless a remembered gap prevents that.
    *
-   * @param news silences that have just ended; known ones may be among them
-   * @param watched for how long the nodes were seen together since what is learnt changed last
+   * @param news the gaps that have just ended; may include known ones
+   * @param watched how long the nodes were observed together since the learned value last changed
    */
   public Detection after(List<Silence> news, Duration watched, Instant now) {
     List<Silence> silences = new ArrayList<>(experience.silences());
@@ -163,9 +163,7 @@ public final class Detection {
     }
   }
 
-  /**
-   * Each leader finds the same ones in the record. Of those that ask for the same, two are kept.
-   */
+  /** Ignores repeats, because each leader finds the same hangs. Keeps two per required timeout. */
   private void rememberHang(Silence hang, List<Silence> silences) {
     if (hangs(silences).allMatch(known -> known.at().isBefore(hang.at()))) {
       List<Silence> alike = hangs(silences).filter(known -> isAlike(known, hang)).toList();
@@ -176,7 +174,7 @@ public final class Detection {
     }
   }
 
-  /** Whether two silences ask for the same, for equally long. */
+  /** Whether two gaps require the same timeout for the same period. */
   public boolean isAlike(Silence one, Silence other) {
     return need(one).equals(need(other))
         && (one.kind() == Silence.Kind.LOSSY) == (other.kind() == Silence.Kind.LOSSY)
@@ -188,12 +186,12 @@ public final class Detection {
     return silence.kind() == Silence.Kind.LOSSY ? WARY_FOR : REMEMBERED;
   }
 
-  /** Also what lies that far ahead: a clock that was wrong must not keep anything for ever. */
+  /** Also true for future times, so that a wrong clock cannot keep a gap forever. */
   private static boolean isOlder(Silence silence, Duration age, Instant now) {
     return Duration.between(silence.at(), now).abs().compareTo(age) >= 0;
   }
 
-  /** To rise for one that costs the node anyway would only make every takeover slower. */
+  /** A gap beyond the maximum loses the node anyway, so adapting would only slow down failovers. */
   private boolean isAvoidable(Silence silence) {
     return silence.length().compareTo(bounds.most()) < 0;
   }
@@ -202,13 +200,13 @@ public final class Detection {
     return silences.stream().filter(silence -> silence.kind() == Silence.Kind.HUNG);
   }
 
-  /** One hang says nothing: it may have been a crash, or somebody has tried the cluster out. */
+  /** Ignores a single hang, which may have been a crash or a test. */
   private static Stream<Silence> telling(List<Silence> silences) {
     boolean several = hangs(silences).count() > 1;
     return silences.stream().filter(silence -> several || silence.kind() != Silence.Kind.HUNG);
   }
 
-  /** Those that are more than a sign. */
+  /** Excludes heartbeat loss, which is only a warning sign. */
   private static Stream<Silence> measured(List<Silence> silences) {
     return telling(silences).filter(silence -> silence.kind() != Silence.Kind.LOSSY);
   }

@@ -4,13 +4,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a cluster remembers of its machines.
+ * The stored state of the adaptive failure detection timeout.
  *
- * @param written the {@code detection} of the definitions that it began with; with another one it
- *     begins anew
- * @param learnt what it has come to since
- * @param silences for each detection that any asked for, the newest (of hangs two); so they are a
- *     few dozen at most
+ * @param written the configured {@code detection}; changing it resets the learned value
+ * @param learnt the learned timeout
+ * @param silences the newest gap (two for hangs) per required timeout, so a few dozen at most
  */
 public record Experience(Duration written, Duration learnt, List<Silence> silences) {
   public Experience {

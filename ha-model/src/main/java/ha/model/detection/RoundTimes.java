@@ -2,7 +2,7 @@ package ha.model.detection;
 
 import java.time.Duration;
 
-/** Times that a person would write: the longer, the coarser. */
+/** Rounds durations to readable values, with coarser steps for longer ones. */
 final class RoundTimes {
   private RoundTimes() {}
 

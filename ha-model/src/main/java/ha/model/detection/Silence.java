@@ -6,36 +6,36 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A time in which a node and its leader had no answer of each other, and after which the same life
- * was heard again, or might have been: to fence it for that would have been needless, or was.
+ * A heartbeat gap between a node and its leader, after which the same incarnation recovered or
+ * might have recovered. Such a gap does not justify fencing.
  *
- * @param at when it ended
- * @param length counted as {@code detection} is: from sending the newest beat that was answered
+ * @param at when the gap ended
+ * @param length measured like {@code detection}, from sending the last acknowledged heartbeat
  */
 public record Silence(Instant at, NodeName node, Duration length, Kind kind) {
-  /** What is known of it; a later one says more than an earlier one. */
+  /** The kind of gap, from least to most informative. */
   public enum Kind {
-    /** Single beats get lost on all links, again and again. */
+    /** Individual heartbeats are repeatedly lost on all links. */
     LOSSY,
-    /** Nobody knows whether the node or the network was at fault. */
+    /** The cause may be the node or the network. */
     UNHEARD,
-    /** The node's daemon found itself that it was not run. */
+    /** The node's daemon detected that it was paused. */
     PAUSED,
-    /** It was heard again when it had been given up already. */
+    /** The node responded again after it was declared lost. */
     LOST,
     /**
-     * It stood still until it was switched off, so the length is only the least. Whether it would
-     * have woken is not known: a kernel that has crashed looks the same.
+     * The node was frozen until it was fenced, so the length is a lower bound. It is unknown
+     * whether it would have resumed, because a kernel crash looks the same.
      */
     HUNG
   }
 
-  /** The same by another clock. */
+  /** Returns a copy with the end time from another clock. */
   Silence endedAt(Instant moment) {
     return new Silence(moment, node, length, kind);
   }
 
-  /** What happened, for people; without the moment. */
+  /** Describes the gap, without a timestamp. */
   public String text() {
     String time = Durations.rounded(length);
     return switch (kind) {

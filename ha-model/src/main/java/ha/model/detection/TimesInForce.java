@@ -9,27 +9,27 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** The times that follow a detection which the cluster has chosen. */
+/** Derives the active timing settings from the adaptive failure detection timeout. */
 public final class TimesInForce {
 
-  /** What their {@code margin} holds beside the lease. */
+  /** The part of a device's {@code margin} that the lease cannot use. */
   public static final Duration CLOCKS = FenceDeviceDefinition.CLOCK_ALLOWANCE;
 
   private TimesInForce() {}
 
-  /** The settings of the definitions, with the detection and the lease that are in force. */
+  /** The configured settings with the active failure detection timeout and lease. */
   public static ClusterSettings of(Definitions definitions, Optional<Experience> experience) {
     ClusterSettings written = definitions.cluster();
     Duration detection = new Detection(written, experience).inForce();
     return written.with(detection, lease(definitions, detection));
   }
 
-  /** No node ever has a longer lease under these definitions, whatever it has heard of so far. */
+  /** An upper bound for every node's lease under this configuration, whatever its state. */
   public static Duration longestLease(Definitions definitions) {
     return lease(definitions, definitions.cluster().range().most());
   }
 
-  /** It grows with the detection, but never out of a margin that somebody has written. */
+  /** The lease grows with the timeout, but only as far as configured device margins allow. */
   private static Duration lease(Definitions definitions, Duration detection) {
     ClusterSettings written = definitions.cluster();
     if (!written.range().leaveChoice()) {
