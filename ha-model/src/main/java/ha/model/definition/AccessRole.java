@@ -8,27 +8,27 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 
-/** What somebody may do who is not root. Each may do what those before it may. */
+/** The role of a non-root user. Each role includes the permissions of those before it. */
 public enum AccessRole {
-  /** Looks; sees no definitions, for passwords may stand in them. */
+  /** Read-only access, excluding the configuration because it may contain passwords. */
   VIEWER,
-  /** Gives orders that the cluster itself can see to be safe. */
+  /** May also run commands whose safety the cluster can verify. */
   OPERATOR,
-  /** Everything that root may, on the cluster. */
+  /** Has the same cluster permissions as root. */
   ADMIN;
 
-  /** How definitions write a user. */
+  /** The prefix of a user name in the configuration. */
   public static final String USER = "user:";
 
-  /** How definitions write a group. */
+  /** The prefix of a group name in the configuration. */
   public static final String GROUP = "group:";
 
-  /** Whether whoever has this one may do what {@code needed} may. */
+  /** Whether this role has all permissions of {@code needed}. */
   public boolean includes(AccessRole needed) {
     return compareTo(needed) >= 0;
   }
 
-  /** The highest that {@code access} gives to a user of these groups; empty: none. */
+  /** The highest role that {@code access} grants to the user or its groups, if any. */
   public static Optional<AccessRole> of(
       SortedMap<AccessRole, List<String>> access, String user, Collection<String> groups) {
     Set<String> names = new HashSet<>(Set.of(USER + user));

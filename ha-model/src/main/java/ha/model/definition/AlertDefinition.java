@@ -11,13 +11,13 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * One recipient of alerts.
+ * An alert recipient.
  *
- * @param kinds what it is told, in their order
- * @param attributes those whose changes it is told; empty: all
- * @param after how long a problem must last to be told, and be gone to be over
- * @param timeout of one attempt
- * @param giveUp how old an alert may get that was not delivered
+ * @param kinds the alert kinds that it receives, sorted
+ * @param attributes the attributes whose changes it receives; empty for all
+ * @param after how long a problem must last to be reported, or be absent to be resolved
+ * @param timeout the timeout of one delivery attempt
+ * @param giveUp the age at which an undelivered alert is dropped
  */
 public record AlertDefinition(
     Channel channel,
@@ -32,9 +32,7 @@ public record AlertDefinition(
     attributes = List.copyOf(attributes);
   }
 
-  /**
-   * How alerts get there. Paths of secrets may be relative to the directory of {@code had.yaml}.
-   */
+  /** The delivery method. Paths of secrets may be relative to the directory of {@code had.yaml}. */
   public sealed interface Channel {
     /** The files that it reads: secrets and certificates. */
     default List<String> files() {
@@ -52,7 +50,7 @@ public record AlertDefinition(
       };
     }
 
-    /** What is told where the definitions do not say. */
+    /** The default alert kinds. */
     default List<AlertKind> usualKinds() {
       return this instanceof ByAgent
           ? List.of(AlertKind.NODE, AlertKind.FENCING, AlertKind.RESOURCE)
@@ -68,8 +66,8 @@ public record AlertDefinition(
   /**
    * A program written for Pacemaker's alerts.
    *
-   * @param parameters further variables of its environment
-   * @param timestampFormat as of date(1)
+   * @param parameters additional environment variables
+   * @param timestampFormat a date(1) format
    */
   public record ByAgent(
       String program,
@@ -82,7 +80,7 @@ public record AlertDefinition(
       parameters = FixedMap.copyOf(parameters);
     }
 
-    /** Whether a parameter may be called so. */
+    /** Whether this is a valid parameter name. */
     public static boolean isVariable(String name) {
       return name.matches("(?!CRM_alert_)[A-Za-z_][\\w-]*");
     }
@@ -129,14 +127,14 @@ public record AlertDefinition(
           .orElse("application/json");
     }
 
-    /** Whether it is a URL of HTTP that holds no login. */
+    /** Whether the text is an HTTP or HTTPS URL without credentials. */
     public static boolean isUrl(String text) {
       return text.matches(
           "https?://([\\w.-]+|\\[[\\p{XDigit}:.]+])(:\\d{1,5})?([/?][\\w.~:/?@!$&'()*+,;=%-]*)?");
     }
   }
 
-  /** Mail, handed to a program that is called as sendmail(8) is. */
+  /** Mail that is sent through a sendmail(8)-compatible program. */
   public record ByMail(List<String> to, Optional<String> from, String sendmail, String user)
       implements Channel {
     public ByMail {

@@ -10,9 +10,9 @@ public enum AlertKind {
   NODE,
   /** A node is known to be off, or could not be fenced. */
   FENCING,
-  /** An operation failed, and that was counted. */
+  /** An operation failed and increased the fail count. */
   FAILURE,
-  /** An operation ended, well or not. */
+  /** An operation succeeded or failed. */
   RESOURCE,
   /** An agent changed an attribute of a node. */
   ATTRIBUTE

@@ -11,11 +11,11 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Named values that hold when their rule does. Of several sets that name the same key, the one with
- * the greatest priority wins, then the one written first.
+ * Named values that apply while their rule matches. If several sets have the same key, the highest
+ * priority wins, then the first in the configuration.
  *
- * @param id unique among sets; made up by the reader where the user gave none
- * @param rule absent: holds always
+ * @param id unique among sets; generated if the user gave none
+ * @param rule empty if the set always applies
  */
 public record AttributeSet(
     String id, Score priority, Optional<Rule> rule, SortedMap<String, String> values) {
@@ -23,24 +23,24 @@ public record AttributeSet(
     values = FixedMap.copyOf(values);
   }
 
-  /** A set that always holds. */
+  /** A set without a rule. */
   public static AttributeSet always(String id, SortedMap<String, String> values) {
     return new AttributeSet(id, Score.ZERO, Optional.empty(), values);
   }
 
-  /** A set of one value that always holds. */
+  /** A set with one value and no rule. */
   public static AttributeSet of(String id, Score priority, String name, String value) {
     return new AttributeSet(id, priority, Optional.empty(), new TreeMap<>(Map.of(name, value)));
   }
 
-  /** The same with other values. */
+  /** Returns a copy with modified values. */
   public AttributeSet changed(Consumer<SortedMap<String, String>> change) {
     SortedMap<String, String> changed = new TreeMap<>(values);
     change.accept(changed);
     return new AttributeSet(id, priority, rule, changed);
   }
 
-  /** The values of those sets that hold whatever any rule says. */
+  /** The merged values of the sets that have no rule. */
   public static Map<String, String> withoutRule(List<AttributeSet> sets) {
     Map<String, String> values = new TreeMap<>();
     sets.stream()
@@ -50,22 +50,22 @@ public record AttributeSet(
     return values;
   }
 
-  /** One of {@link #withoutRule(List)}. */
+  /** One value from {@link #withoutRule(List)}. */
   public static Optional<String> withoutRule(List<AttributeSet> sets, String key) {
     return sets.stream()
         .filter(set -> set.rule().isEmpty() && set.values().containsKey(key))
-        .max(Comparator.comparing(AttributeSet::priority)) // of equal ones the first
+        .max(Comparator.comparing(AttributeSet::priority)) // the first wins ties
         .map(set -> set.values().get(key));
   }
 
-  /** What the first of these sets that names a key says, whatever rule it stands under. */
+  /** The key's value in the first set that has it. Rules are not evaluated. */
   public static Optional<String> first(List<AttributeSet> sets, String key) {
     return sets.stream()
         .flatMap(set -> Optional.ofNullable(set.values().get(key)).stream())
         .findFirst();
   }
 
-  /** Whether one of these sets gives a key that value, whatever rule it stands under. */
+  /** Whether any set has this value for the key. Rules are not evaluated. */
   public static boolean says(List<AttributeSet> sets, String key, String value) {
     return sets.stream().anyMatch(set -> value.equals(set.values().get(key)));
   }

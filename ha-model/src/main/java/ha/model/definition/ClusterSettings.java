@@ -42,16 +42,14 @@ public record ClusterSettings(
     boolean lastMan,
     Optional<DetectionBounds> bounds,
     Optional<Duration> leaseInFormat4) {
-  /** Up to so many nodes each tells every other everything at once; more have to be sparing. */
+  /** The largest cluster with immediate all-to-all communication. Larger ones reduce traffic. */
   public static final int FEW_NODES = 5;
 
-  /** Keys that leave the cluster a choice. */
+  /** The keys that configure an adaptive failure detection timeout. */
   public static final List<String> BOUNDS =
       List.of("detection-min", "detection-max", "detection-decay");
 
-  /**
-   * Keys that depend on each other; who writes one of them, and no bound, keeps all as they are.
-   */
+  /** Interdependent keys. Setting one of them without a bound makes all of them fixed. */
   public static final List<String> TIMES = List.of("heartbeat", "detection", "lease");
 
   private static final Duration MAX_LEASE = Duration.ofHours(12);
@@ -108,7 +106,7 @@ public record ClusterSettings(
     return of(name, key -> Optional.empty());
   }
 
-  /** The settings of which {@code written} tells the values, by their keys. */
+  /** Builds the settings from {@code written}, which returns the configured value of a key. */
   public static ClusterSettings of(String name, Function<String, Optional<String>> written) {
     Keys keys = DefinitionKeys.of("cluster");
     UnaryOperator<String> text =
@@ -166,7 +164,7 @@ public record ClusterSettings(
     }
     Optional<Duration> least = time.apply("detection-min");
     Optional<Duration> most = time.apply("detection-max");
-    // A bound that is not written gives way to one that is.
+    // A default bound is adjusted to fit a configured one.
     List<Duration> lower = List.of(timed ? detection : usual.least(), most.orElse(detection));
     List<Duration> upper = List.of(timed ? detection : usual.most(), least.orElse(detection));
     return Optional.of(
@@ -199,13 +197,13 @@ public record ClusterSettings(
     return leaseInFormat4.map(min -> with(detection, Durations.max(min, covered))).orElse(this);
   }
 
-  /** Between which times the detection stays; they are equal where it is fixed. */
+  /** The bounds of the failure detection timeout. They are equal if it is fixed. */
   public DetectionBounds range() {
     return bounds.orElseGet(
         () -> new DetectionBounds(detection, detection, DetectionBounds.USUAL.patience(), false));
   }
 
-  /** The same with the times that the cluster has chosen. */
+  /** Returns a copy with the adapted failure detection timeout and lease. */
   public ClusterSettings with(Duration chosen, Duration itsLease) {
     return new ClusterSettings(
         name,

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A wish or rule about where and when resources run. */
+/** A preference or requirement for the placement or order of resources. */
 public sealed interface Constraint {
-  /** What of a resource can be ordered. */
+  /** The actions that an ordering can refer to. */
   List<String> ACTIONS = List.of("start", "stop", "promote", "demote");
 
   String id();
@@ -22,7 +22,7 @@ public sealed interface Constraint {
     return List.of();
   }
 
-  /** The resources, tags and templates that it speaks of by name. */
+  /** The resources, tags and templates that it refers to by name. */
   default List<ResourceId> named() {
     return switch (this) {
       case Location l -> l.resources() instanceof Selector.Ids ids ? ids.ids() : List.of();
@@ -40,7 +40,7 @@ public sealed interface Constraint {
         : List.of();
   }
 
-  /** What takes an action back; what is none of {@link #ACTIONS} is its own. */
+  /** The opposite action. An action outside {@link #ACTIONS} is returned unchanged. */
   static String inverse(String action) {
     return switch (action) {
       case "start" -> "stop";
@@ -51,7 +51,7 @@ public sealed interface Constraint {
     };
   }
 
-  /** How much {@code resources} want one node, or the nodes for which a rule holds. */
+  /** A score for {@code resources} on one node, or on the nodes that match a rule. */
   record Location(
       String id,
       Selector resources,
@@ -71,7 +71,7 @@ public sealed interface Constraint {
       Optional<Boolean> influence,
       SourcePosition position)
       implements Constraint {
-    /** Whether it is the node itself that both share, and no other attribute of it. */
+    /** Whether both must share the node itself, rather than the value of a node attribute. */
     public boolean ofNodes() {
       return nodeAttribute.equals("#uname");
     }
@@ -132,16 +132,16 @@ public sealed interface Constraint {
     }
   }
 
-  /** Which resources a location speaks of. */
+  /** Selects the resources of a location constraint. */
   sealed interface Selector {
-    /** These. */
+    /** Selects resources by name. */
     record Ids(List<ResourceId> ids) implements Selector {
       public Ids {
         ids = List.copyOf(ids);
       }
     }
 
-    /** All whose name the extended regular expression matches; {@code %0}–{@code %9} are groups. */
+    /** Selects by extended regular expression. {@code %0}–{@code %9} are its capture groups. */
     record Pattern(String expression, boolean negated) implements Selector {}
   }
 
@@ -158,7 +158,7 @@ public sealed interface Constraint {
 
     /** One rule with its score; {@code scoreAttribute} names a node attribute to take it from. */
     record ScoredRule(Rule rule, Score score, Optional<String> scoreAttribute) {
-      /** The node attributes that it asks for. */
+      /** The node attributes that the rule and its score use. */
       public List<String> attributes() {
         return Stream.concat(rule.attributes().stream(), scoreAttribute.stream()).toList();
       }
@@ -192,7 +192,7 @@ public sealed interface Constraint {
       members = List.copyOf(members);
     }
 
-    /** One of which nothing else is said. */
+    /** A set with default options. */
     public static ResourceSet plain(String id, List<ResourceId> members, Optional<Role> role) {
       return new ResourceSet(
           id,

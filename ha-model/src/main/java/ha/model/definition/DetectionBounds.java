@@ -3,22 +3,22 @@ package ha.model.definition;
 import java.time.Duration;
 
 /**
- * Between which times a cluster chooses its detection.
+ * The bounds of the adaptive failure detection timeout.
  *
- * @param patience how long it has to be quiet for each step down
- * @param written whether the definitions say any of this; else they name no time at all
+ * @param patience how long heartbeats must be steady before each decrease
+ * @param written false if these are the defaults, used when no timing is configured
  */
 public record DetectionBounds(Duration least, Duration most, Duration patience, boolean written) {
-  /** Of definitions that name no time. With the most, the lease fits a watchdog's usual margin. */
+  /** The defaults. At the maximum, the lease still fits a watchdog's default margin. */
   public static final DetectionBounds USUAL =
       new DetectionBounds(Duration.ofMillis(600), Duration.ofSeconds(5), Duration.ofDays(1), false);
 
-  /** The lease that goes with a detection which the cluster has chosen. */
+  /** The lease for an adaptive failure detection timeout. */
   public static Duration leaseOf(Duration detection) {
     return Duration.ofMillis(detection.toMillis() * 4 / 5);
   }
 
-  /** Whether there is anything to choose. */
+  /** Whether the timeout can adapt. */
   public boolean leaveChoice() {
     return least.compareTo(most) < 0;
   }

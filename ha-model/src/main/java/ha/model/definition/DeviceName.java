@@ -6,25 +6,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A block device, by the same name however it is written: {@code UUID=…} is {@code
- * /dev/disk/by-uuid/…}, and {@code /dev/mapper/vg-lv} is {@code /dev/vg/lv}.
+ * The canonical name of a block device: {@code UUID=…} is {@code /dev/disk/by-uuid/…}, and {@code
+ * /dev/mapper/vg-lv} is {@code /dev/vg/lv}.
  */
 public record DeviceName(String path) {
-  /** As mount(8) has it; udev makes a link of the same name in small letters for each. */
+  /** The tags of mount(8). For each, udev creates links under the lowercase name. */
   private static final Pattern TAG =
       Pattern.compile("((?:PART)?(?:UUID|LABEL))=\\s*\"?([^\"]*)\"?");
 
   private static final String MAPPER = "/dev/mapper/";
   private static final String MAPPED = "/dev/disk/by-id/dm-name-";
 
-  /** LVM doubles the hyphens of its names, so that a single one parts group and volume. */
+  /** LVM doubles hyphens in names, so a single hyphen separates the group from the volume. */
   private static final Pattern SINGLE_HYPHEN = Pattern.compile("(?<!-)-(?!-)");
 
-  /** Names that are made from what is on the disk, or from what DRBD replicates. */
+  /** Names that are derived from the disk's own identity or from a DRBD resource. */
   private static final Pattern EVERYWHERE =
       Pattern.compile("/dev/(drbd.*|disk/by-(id|uuid|partuuid)/.*)");
 
-  /** The device that is meant; empty if {@code written} is none, such as {@code server:/path}. */
+  /** Empty if {@code written} is not a device, such as {@code server:/path}. */
   public static Optional<DeviceName> of(String written) {
     // ocf:heartbeat:Filesystem knows mount's -U and -L, too.
     String text = written.strip().replaceFirst("^-U", "UUID=").replaceFirst("^-L", "LABEL=");
@@ -38,7 +38,7 @@ public record DeviceName(String path) {
         : Optional.empty();
   }
 
-  /** A path without what does not matter in it. */
+  /** Removes redundant slashes and {@code ./} segments. */
   static String clean(String path) {
     String single = path.replaceAll("/(\\./)*/*", "/");
     return single.length() > 1 && single.endsWith("/")
@@ -58,7 +58,7 @@ public record DeviceName(String path) {
     return name.isEmpty() ? path : MAPPER + name;
   }
 
-  /** Whether the name means the same disk on all nodes, and not one of each node's own. */
+  /** Whether the name refers to the same disk on all nodes, rather than a local disk. */
   public boolean sameEverywhere() {
     return EVERYWHERE.matcher(path).matches();
   }

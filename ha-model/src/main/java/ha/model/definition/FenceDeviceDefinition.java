@@ -11,10 +11,10 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 
 /**
- * A device that can switch nodes off.
+ * The configuration of a fence device.
  *
  * @param agent one of {@link #BUILT_IN}, or {@code fence_…} for a fence agent
- * @param parameters as written; secrets are named by file ({@code password-file}), never held
+ * @param parameters as configured; secrets appear only as file names ({@code password-file})
  */
 public record FenceDeviceDefinition(
     DeviceId id, String agent, SortedMap<String, String> parameters, SourcePosition position) {

@@ -5,13 +5,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What takes the place of an agent that is of no use here: most are plugins of cluster-glue, whose
- * parameters their own descriptions tell (1.0.13), those of the others the metadata of fence-agents
- * (4.17).
+ * The replacement for an unsupported fence agent. Most such agents are cluster-glue plugins.
+ * Parameter names are from the metadata of cluster-glue 1.0.13 and fence-agents 4.17.
  *
- * @param parameters what its parameters are called, by those of the former agent; what is not among
- *     them it does not have
- * @param advice what is to be done besides, or empty
+ * @param parameters maps old parameter names to new ones; unlisted parameters have no equivalent
+ * @param advice additional manual steps, or empty
  */
 public record FenceSuccessor(String agent, Map<String, String> parameters, String advice) {
   private static final String OUTLETS =
@@ -34,7 +32,7 @@ public record FenceSuccessor(String agent, Map<String, String> parameters, Strin
           "",
           "stop sbd on each node, and add 'watchdog: /dev/watchdog' to each node's" + " had.yaml");
 
-  /** Parameters are written {@code FORMER=PRESENT}, or once where the name stays. */
+  /** Each parameter is {@code OLD=NEW}, or just the name if it is unchanged. */
   private static FenceSuccessor of(String agent, String parameters, String advice) {
     Map<String, String> names = new TreeMap<>();
     for (String pair : parameters.split(" ")) {
@@ -43,7 +41,7 @@ public record FenceSuccessor(String agent, Map<String, String> parameters, Strin
     return new FenceSuccessor(agent, names, advice);
   }
 
-  /** That of an agent, if it needs one. */
+  /** The replacement for an agent, if it needs one. */
   public static Optional<FenceSuccessor> of(String agent) {
     return Optional.ofNullable(
         switch (agent) {

@@ -18,9 +18,9 @@ public record FencingLevel(
   }
 
   /**
-   * Whether it is for a node.
+   * Whether this level applies to the node.
    *
-   * @param attributes those that the node's definition gives it
+   * @param attributes the node's configured attributes
    */
   public boolean isFor(NodeName node, List<AttributeSet> attributes) {
     return switch (target) {

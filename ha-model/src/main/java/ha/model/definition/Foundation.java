@@ -4,13 +4,13 @@ import ha.model.ResourceId;
 import java.util.SequencedSet;
 
 /**
- * Something that a resource stands on and that another one provides.
+ * A dependency on something that another resource provides.
  *
- * @param of what stands on it
- * @param through what says so: {@code config /srv/xen/web.cfg}
- * @param providers the resource that provides it; several where the definitions do not tell which
- *     of them it is. Shared by many foundations, and not changed any more
- * @param promoted whether only a promoted copy provides it
+ * @param of the dependent resource
+ * @param through the parameter that implies it, such as {@code config /srv/xen/web.cfg}
+ * @param providers the providing resource, or all candidates if that is ambiguous; shared between
+ *     instances and never modified
+ * @param promoted whether the provider must be promoted
  */
 public record Foundation(
     ResourceDefinition of, String through, SequencedSet<ResourceId> providers, boolean promoted) {}

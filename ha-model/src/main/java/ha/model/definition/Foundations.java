@@ -17,8 +17,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the resources of a cluster stand on, as far as parameters tell: a device of DRBD or LVM, a
- * path below a directory that another one mounts, the lock manager of a cluster file system.
+ * Infers dependencies from resource parameters: a DRBD or LVM device, a path under another
+ * resource's mount point, or the lock manager of a cluster file system.
  */
 public final class Foundations {
 
@@ -31,7 +31,7 @@ public final class Foundations {
       Pattern.compile(
           "(?<=^|[\\s\"'=,;|(\\[]|\\b(?:phy|file|aio|raw|qcow2?|vhd):)/(?!/)[^\\s\"',;|)\\]]+");
 
-  /** Names of DRBD's devices that do not tell whose they are. */
+  /** DRBD device names that do not identify their DRBD resource. */
   private static final Pattern VOLUME = Pattern.compile("/dev/(drbd[0-9_][^/]*|drbd/by-disk/.*)");
 
   private static final SequencedSet<ResourceId> NOBODY =
@@ -42,12 +42,12 @@ public final class Foundations {
   private final Map<String, SequencedSet<ResourceId>> lockManagers = new HashMap<>();
   private final List<Foundation> found = new ArrayList<>();
 
-  /** What stands on what already: one path of several is enough to say so. */
+  /** The dependencies found so far, so that several paths yield only one entry. */
   private final Set<List<ResourceId>> told = new HashSet<>();
 
   private Foundations() {}
 
-  /** Each of them once, in the order of the resources that stand on something. */
+  /** The distinct dependencies, in the order of the dependent resources. */
   public static List<Foundation> of(Definitions definitions) {
     Foundations foundations = new Foundations();
     definitions.primitives().forEach(foundations::provided);
@@ -120,7 +120,7 @@ public final class Foundations {
     }
   }
 
-  /** Who provides the nearest place on the way up. */
+  /** The providers of the path or of its nearest provided ancestor. */
   private SequencedSet<ResourceId> providers(ResourceDefinition of, String path) {
     if (VOLUME.matcher(path).matches()) {
       return volumes;

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A file system that a resource mounts, as its parameters say.
+ * A file system that a resource mounts, according to its parameters.
  *
- * @param device as written: a device, {@code HOST:PATH}, or the directory that a bind mount shows
- * @param directory where it is mounted; empty if that is not said
- * @param type {@code auto} where none is said
+ * @param device as written: a device, {@code HOST:PATH}, or the source directory of a bind mount
+ * @param directory the mount point; empty if not configured
+ * @param type {@code auto} if not configured
  */
 public record MountedFileSystem(
     Primitive resource, String device, String directory, String type, List<String> options) {
@@ -37,12 +37,12 @@ public record MountedFileSystem(
             List.of(given.getOrDefault("options", "").split(",", -1))));
   }
 
-  /** The disk, partition or image that it is on; none of a bind mount or one over the network. */
+  /** The underlying disk, partition or image. Empty for bind mounts and network file systems. */
   public Optional<DeviceName> disk() {
     return showsDirectory() ? Optional.empty() : DeviceName.of(device);
   }
 
-  /** Whether it is a bind mount: files that are mounted already, in a second place. */
+  /** Whether this is a bind mount. */
   public boolean showsDirectory() {
     return options.contains("bind") || options.contains("rbind");
   }

@@ -7,16 +7,16 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * Looks for a person's regular expression in a name. Some expressions, such as {@code (a+)+$}, take
- * years on a name of forty letters, and those who ask here have to beat meanwhile.
+ * Matches a user's regular expression against a name with bounded effort. An expression such as
+ * {@code (a+)+$} can take years on forty characters, which would stop the caller's heartbeats.
  */
 public final class NamePattern {
-  /** An honest expression reads each letter of a name a few times. */
+  /** A normal expression reads each character only a few times. */
   private static final int MOST_READS = 100_000;
 
   private NamePattern() {}
 
-  /** Whether it occurs; no where it is no expression, or takes too long to tell. */
+  /** Whether the expression matches part of the name. False if it is invalid or too slow. */
   static boolean occursIn(String name, String expression) {
     return compile(expression).flatMap(pattern -> search(pattern, name).match()).isPresent();
   }
@@ -61,7 +61,7 @@ public final class NamePattern {
     }
   }
 
-  /** A text that may be read only so often. */
+  /** A text that throws after too many reads. */
   private static final class Counted implements CharSequence {
     private final String text;
     private int reads;

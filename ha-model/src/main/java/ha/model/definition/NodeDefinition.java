@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param links the node's address on each link, in the same order on every node; 1 to 8
  * @param votes weight in the quorum, from 0
- * @param preference of two sides with equal claims the greater fences first
+ * @param preference breaks ties in a fence race; the node with the higher value fences first
  */
 public record NodeDefinition(
     NodeName name,
@@ -25,7 +25,7 @@ public record NodeDefinition(
     utilization = List.copyOf(utilization);
   }
 
-  /** Whether the node speaks with the others over links. */
+  /** Whether the node communicates over cluster links. */
   public boolean hasLinks() {
     return kind != Kind.REMOTE;
   }
@@ -34,7 +34,7 @@ public record NodeDefinition(
   public enum Kind {
     MEMBER,
     REMOTE,
-    /** Votes and keeps the record, but never leads, runs nothing and is never fenced. */
+    /** Votes and stores the replicated log. Never leads, runs resources or is fenced. */
     WITNESS
   }
 }

@@ -41,7 +41,7 @@ public record OperationDefinition(
     parameters = List.copyOf(parameters);
   }
 
-  /** What an operation is called where nothing is written. */
+  /** The default ID of an operation. */
   public static String standardId(String resource, String name, Duration interval) {
     return resource + "-" + name + "-" + Durations.text(interval);
   }

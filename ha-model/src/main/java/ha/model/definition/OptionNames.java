@@ -43,7 +43,7 @@ public final class OptionNames {
     public static final String SHUTDOWN_LOCK = "shutdown-lock";
     public static final String SHUTDOWN_LOCK_LIMIT = "shutdown-lock-limit";
 
-    /** Stickiness of resources that name none; 1, so that healthy services stay. */
+    /** The stickiness of resources that set none. The default of 1 keeps healthy ones in place. */
     public static final String DEFAULT_STICKINESS = "default-stickiness";
 
     /**
@@ -73,7 +73,7 @@ public final class OptionNames {
     /** Name of the guest node that the resource holds, such as a virtual machine. */
     public static final String REMOTE_NODE = "remote-node";
 
-    /** The resource in which this one lives: it stops with it, and its failures restart it. */
+    /** The containing resource. This resource stops with it, and restarts it after a failure. */
     public static final String CONTAINER = "container";
 
     /** Where attributes for a resource in a guest are kept: with the guest, or with its host. */

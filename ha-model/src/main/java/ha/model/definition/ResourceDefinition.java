@@ -15,18 +15,18 @@ import java.util.stream.Stream;
 public sealed interface ResourceDefinition {
   ResourceId id();
 
-  /** Options (Pacemaker's meta attributes) as written on this very definition. */
+  /** The options (Pacemaker's meta attributes) that are set directly on this resource. */
   List<AttributeSet> options();
 
-  /** What agents are given, as written on this very definition. */
+  /** The agent parameters that are set directly on this resource. */
   List<AttributeSet> parameters();
 
   SourcePosition position();
 
-  /** What it is made of, one level down: a group's members, what a clone or bundle copies. */
+  /** The direct children: a group's members, or the child of a clone or bundle. */
   List<ResourceDefinition> parts();
 
-  /** Itself and everything in it, as written. */
+  /** This resource and all descendants, in configuration order. */
   default List<ResourceDefinition> withParts() {
     List<ResourceDefinition> all = new ArrayList<>();
     all.add(this);
@@ -34,12 +34,12 @@ public sealed interface ResourceDefinition {
     return all;
   }
 
-  /** All values that are written at it, not those of its parts. */
+  /** The attribute sets of this resource, excluding those of its children. */
   default List<AttributeSet> sets() {
     return Stream.of(parameters(), options()).flatMap(List::stream).toList();
   }
 
-  /** Every primitive in it, as written; of a primitive itself. */
+  /** All primitives in this resource, in configuration order. A primitive contains itself. */
   default List<Primitive> primitives() {
     List<Primitive> all = new ArrayList<>();
     parts().forEach(part -> all.addAll(part.primitives()));
@@ -47,8 +47,8 @@ public sealed interface ResourceDefinition {
   }
 
   /**
-   * Hands on every primitive in it with all that its agent may be given, in the order in which that
-   * counts: its own sets by their priority, then those of what it is in.
+   * Visits each primitive with its parameter sets in order of precedence: its own by priority, then
+   * those of its ancestors.
    */
   default void withParameters(BiConsumer<Primitive, List<AttributeSet>> each) {
     List<AttributeSet> own =
@@ -154,11 +154,11 @@ public sealed interface ResourceDefinition {
   }
 
   /**
-   * Containers of one image, spread over the nodes; in each of them, if wanted, an instance of a
-   * resource, run through a connection to the container. References to the child mean its
-   * instances.
+   * Containers of one image, distributed over the nodes. Each can run an instance of a child
+   * resource, which is managed through a connection to the container. References to the child mean
+   * its instances.
    *
-   * @param network absent: the containers have none of their own
+   * @param network empty if the containers have no network of their own
    */
   record Bundle(
       ResourceId id,
@@ -231,7 +231,7 @@ public sealed interface ResourceDefinition {
     }
   }
 
-  /** Ports of the host that lead to those of the container: one, or a range {@code 80-90}. */
+  /** Maps a host port, or a range such as {@code 80-90}, to the container. */
   record Port(String host, String container) {}
 
   /**

@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 /**
  * A condition on a node's attributes, the date, a resource's agent or an operation.
  *
- * @param role only for this role of the resource, where the rule places one
+ * @param role in a location rule, the resource role that it applies to
  */
 public record Rule(String id, Combine combine, List<Expression> expressions, Optional<Role> role) {
-  /** A condition that holds at no time. */
+  /** A condition that is never true. */
   public static final Expression NEVER =
       new Expression.DateRange(Optional.empty(), Optional.of(Instant.EPOCH));
 
@@ -24,7 +24,7 @@ public record Rule(String id, Combine combine, List<Expression> expressions, Opt
     expressions = List.copyOf(expressions);
   }
 
-  /** Itself and every rule in it. */
+  /** This rule and all nested rules. */
   public List<Rule> withParts() {
     List<Rule> all = new ArrayList<>(List.of(this));
     for (Expression expression : expressions) {
@@ -40,7 +40,7 @@ public record Rule(String id, Combine combine, List<Expression> expressions, Opt
     return withParts().stream().flatMap(rule -> rule.expressions().stream());
   }
 
-  /** The node attributes that it asks for. */
+  /** The node attributes that the rule uses. */
   public List<String> attributes() {
     return conditions()
         .filter(Expression.Attribute.class::isInstance)
@@ -85,7 +85,7 @@ public record Rule(String id, Combine combine, List<Expression> expressions, Opt
      * Cron-like ranges of calendar fields as Pacemaker's date_spec: {@code hours=9-17}. Fields:
      * seconds, minutes, hours, monthdays, weekdays, yeardays, months, weeks, years, weekyears.
      *
-     * @param zone whose clock and calendar count; absent: UTC
+     * @param zone the time zone; empty for UTC
      */
     record DateSpec(SortedMap<String, String> fields, Optional<String> zone)
         implements Expression {}
@@ -116,7 +116,7 @@ public record Rule(String id, Combine combine, List<Expression> expressions, Opt
     NOT_DEFINED
   }
 
-  /** As what both sides are compared. {@link #AUTO}: as text, or as number for less and greater. */
+  /** The type to compare as. {@link #AUTO} is numeric for less and greater, otherwise text. */
   public enum ValueType {
     AUTO,
     STRING,

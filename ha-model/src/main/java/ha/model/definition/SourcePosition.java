@@ -1,8 +1,8 @@
 package ha.model.definition;
 
 /**
- * Where a definition was read: file as the user named it, line and column from 1. {@link #NONE} for
- * what no file holds.
+ * The location of a definition: the file name as given, and the 1-based line and column. {@link
+ * #NONE} is used if there is no source file.
  */
 public record SourcePosition(String file, int line, int column) {
   public static final SourcePosition NONE = new SourcePosition("", 0, 0);

@@ -3,18 +3,18 @@ package ha.model.definition;
 import java.util.Optional;
 
 /**
- * Why a fence agent's word is no proof that a node is off. Read from the sources of fence-agents
- * (4.12 and 4.17) and Pacemaker 2.1: these switch no power, and what they read back is their own
- * order, silence, or nothing.
+ * Explains why a fence agent's result does not prove that a node is off. These agents do not
+ * control power, and their status only reflects their own command, a missing response, or nothing.
+ * Based on the sources of fence-agents 4.12 and 4.17 and Pacemaker 2.1.
  *
- * @param why with the agent as its subject
- * @param instead what to do
+ * @param why a clause with the agent as its subject
+ * @param instead the recommended alternative
  */
 public record UnreliableFenceAgent(Use use, String why, String instead) {
   /** What the agent may be used for. */
   public enum Use {
     NOTHING,
-    /** To tell others of a node that a further device of the level has switched off. */
+    /** Only to notify other systems, while another device in the level cuts the power. */
     BESIDE_OTHERS,
     TESTS
   }
@@ -27,7 +27,7 @@ public record UnreliableFenceAgent(Use use, String why, String instead) {
     return new UnreliableFenceAgent(Use.NOTHING, why, instead);
   }
 
-  /** What speaks against an agent; empty for all that switch, and read what came of it. */
+  /** Empty for agents that control power and verify the result. */
   public static Optional<UnreliableFenceAgent> of(String agent) {
     return Optional.ofNullable(
         switch (agent) {
@@ -67,12 +67,12 @@ public record UnreliableFenceAgent(Use use, String why, String instead) {
         });
   }
 
-  /** Whether an agent only pretends to switch. */
+  /** Whether the agent only simulates fencing. */
   public static boolean isForTests(String agent) {
     return of(agent).filter(unproven -> unproven.use() == Use.TESTS).isPresent();
   }
 
-  /** What {@link #of} says, only for agents that are of no use to anybody. */
+  /** Like {@link #of}, but only for agents that have no valid use. */
   public static Optional<UnreliableFenceAgent> refused(String agent) {
     return of(agent).filter(unproven -> unproven.use() == Use.NOTHING);
   }
