@@ -9,17 +9,17 @@ import java.util.regex.Pattern;
 
 /**
  * Text form of durations: a whole number and its unit, {@code 500ms}, {@code 10s}, {@code 2min},
- * {@code 1h}, {@code 7d}. What agents, fence devices and Pacemaker are given may be spelled as they
- * do it: {@link #readAny}.
+ * {@code 1h}, {@code 7d}. {@link #readAny} also accepts the formats of agents, fence devices and
+ * Pacemaker.
  */
 public final class Durations {
-  /** A longer text is read as this, so that sums and small multiples fit in 64-bit nanoseconds. */
+  /** Longer durations are clamped, so that sums and small multiples fit in 64-bit nanoseconds. */
   public static final Duration MAX = Duration.ofDays(3650);
 
-  /** Name of units that nobody here writes. */
+  /** The name of units that the native format does not have. */
   private static final String NOT_HERE = "";
 
-  /** A unit, as it is called here and elsewhere. */
+  /** A unit with its native name and its alternative spellings. */
   private record Unit(Duration length, String name, List<String> elsewhere) {}
 
   private static final List<Unit> UNITS =
@@ -32,7 +32,7 @@ public final class Durations {
           new Unit(Duration.ofDays(7), NOT_HERE, List.of("w", "week", "weeks")),
           new Unit(Duration.ofNanos(1000), NOT_HERE, List.of("us", "usec")));
 
-  /** A number and what stands behind it. */
+  /** A text split into its leading digits and the rest. */
   private record Parts(String number, String unit) {
     static Parts of(String text) {
       int digits = 0;
@@ -62,7 +62,7 @@ public final class Durations {
 
   private Durations() {}
 
-  /** What {@code text} says, or empty if it is no whole number with a unit. */
+  /** Parses the native format. Empty unless the text is an integer with a unit. */
   public static Optional<Duration> read(String text) {
     Parts parts = Parts.of(text);
     return parts
@@ -73,8 +73,8 @@ public final class Durations {
   }
 
   /**
-   * What {@code text} says in any spelling that is common in the field: {@code 10} (seconds),
-   * {@code 2m}, {@code 5 sec}, {@code 1m30s}, {@code PT5M}; empty if it is no length of time.
+   * Parses any common format: {@code 10} (seconds), {@code 2m}, {@code 5 sec}, {@code 1m30s},
+   * {@code PT5M}; empty if it is not a duration.
    */
   public static Optional<Duration> readAny(String text) {
     return readUnbounded(text).map(duration -> max(min(duration, MAX), MAX.negated()));
@@ -105,7 +105,7 @@ public final class Durations {
     }
   }
 
-  /** {@code text}, which says a length of time in another spelling, as it is written here. */
+  /** Converts a duration in another format to the native format. */
   public static Optional<String> meant(String text) {
     if (SEVERAL.matcher(text.strip()).matches()) {
       return readAny(text).map(Durations::text);
@@ -145,17 +145,15 @@ public final class Durations {
     return seconds % 3600 == 0 ? seconds / 3600 + "h" : seconds / 60 + "min";
   }
 
-  /** The shorter one. */
   public static Duration min(Duration one, Duration other) {
     return one.compareTo(other) < 0 ? one : other;
   }
 
-  /** The longer one. */
   public static Duration max(Duration one, Duration other) {
     return one.compareTo(other) > 0 ? one : other;
   }
 
-  /** For people, rounded: {@code 250 ms}, {@code 3.2 s}. */
+  /** Rounded for display: {@code 250 ms}, {@code 3.2 s}. */
   public static String rounded(Duration duration) {
     long millis = duration.toMillis();
     return millis < 1000

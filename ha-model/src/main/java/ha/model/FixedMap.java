@@ -14,25 +14,25 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sorted map that never changes, for records; the copy of one is itself, so what is handed from
- * record to record is copied once. Thread-safe if its keys and values are.
+ * An immutable sorted map for records. Copying one returns the same instance, so a map that is
+ * passed between records is copied only once. Thread-safe if its keys and values are.
  */
-@SuppressWarnings("JdkObsolete") // a NavigableMap can do more than anybody asks of these
+@SuppressWarnings("JdkObsolete") // callers do not need NavigableMap
 public final class FixedMap<K, V> extends AbstractMap<K, V> implements SortedMap<K, V> {
   private static final FixedMap<Object, Object> EMPTY = new FixedMap<>(null, new Entry<?, ?>[0]);
 
   private final @Nullable Comparator<? super K> comparator;
   private final Entry<K, V>[] entries; // ascending
-  private int hash; // 0 until it is asked for
+  private int hash; // 0 until computed
 
-  @SuppressWarnings("unchecked") // only what copyOf read from a map of these types is in there
+  @SuppressWarnings("unchecked") // the entries come from a map with these types
   private FixedMap(@Nullable Comparator<? super K> comparator, Entry<?, ?>[] entries) {
     this.comparator = comparator;
     this.entries = (Entry<K, V>[]) entries;
   }
 
   /**
-   * What the map holds now, in its order.
+   * An immutable copy with the same order.
    *
    * @throws NullPointerException if a key or a value is null
    */
@@ -52,7 +52,7 @@ public final class FixedMap<K, V> extends AbstractMap<K, V> implements SortedMap
     return new FixedMap<>(map.comparator(), entries);
   }
 
-  /** Where the key is, or would be as {@code -1 - index}. */
+  /** The index of the key, or {@code -1 - insertionPoint} if it is absent. */
   @SuppressWarnings("unchecked") // as in TreeMap: a key of another type is the caller's mistake
   private int find(Object key) {
     Objects.requireNonNull(key);

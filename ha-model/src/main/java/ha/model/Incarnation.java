@@ -1,14 +1,13 @@
 package ha.model;
 
 /**
- * One life of a node's daemon. Drawn anew at each start, greater than every earlier one of the same
- * node; a fence confirms the end of an incarnation, never of a name.
+ * Identifies one run of a node's daemon. Each start gets a number greater than all earlier ones of
+ * that node. A fence applies to an incarnation, never just to a node name.
  */
 public record Incarnation(long number) implements Comparable<Incarnation> {
-  /** Of a node that was never seen. */
+  /** The incarnation of a node that was never seen. */
   public static final Incarnation UNKNOWN = new Incarnation(0);
 
-  /** Whether this life began after {@code other}. */
   public boolean newerThan(Incarnation other) {
     return number > other.number;
   }

@@ -5,7 +5,7 @@ public interface Name {
   /** The name as written. */
   String value();
 
-  /** Whether a name may hold this character. */
+  /** Whether a name may contain this character. */
   static boolean allows(int c) {
     boolean letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
     return letter || "._-:@".indexOf(c) >= 0;

@@ -12,8 +12,8 @@ public final class Nearest {
   private Nearest() {}
 
   /**
-   * The candidate with the fewest edits (insert, delete, replace, swap neighbours) to {@code name};
-   * none if that would change more than a third of it. Of equals the first in the collection.
+   * The candidate with the smallest edit distance to {@code name} (insert, delete, replace,
+   * transpose). Empty if more than a third of the name would change. The first candidate wins ties.
    */
   public static Optional<String> to(String name, Collection<String> candidates) {
     int limit = Math.max(1, name.length() / 3);

@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.Comparator;
 
 /**
- * Which operation of which resource, on some node.
+ * Identifies an operation of a resource, independent of the node.
  *
- * @param resource instance the node knows it by, {@code disk:0}
+ * @param resource the instance's name on the node, such as {@code disk:0}
  * @param operation {@code start}, {@code stop}, {@code monitor} …
- * @param interval zero: once
+ * @param interval zero for a non-recurring operation
  */
 public record OperationKey(ResourceId resource, String operation, Duration interval)
     implements Comparable<OperationKey> {
@@ -17,12 +17,12 @@ public record OperationKey(ResourceId resource, String operation, Duration inter
           .thenComparing(OperationKey::operation)
           .thenComparing(OperationKey::interval);
 
-  /** Whether it is repeated until somebody ends it. */
+  /** Whether the operation repeats until it is canceled. */
   public boolean recurs() {
     return !interval.isZero();
   }
 
-  /** Whether it is looked for once, to know whether it is there. */
+  /** Whether this is a probe (a one-time monitor). */
   public boolean probes() {
     return operation.equals("monitor") && interval.isZero();
   }

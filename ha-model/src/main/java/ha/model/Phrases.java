@@ -22,7 +22,7 @@ public final class Phrases {
     return joined(things, " or ");
   }
 
-  /** {@code a, b and 7 more}: so that a sentence about thousands of things stays one. */
+  /** Shortens a long list: {@code a, b and 7 more}. */
   public static String few(List<?> things, int most, String separator) {
     return things.size() <= most
         ? joined(things, separator)

@@ -32,7 +32,7 @@ public record ResourceId(String value) implements Name, Comparable<ResourceId> {
     return from < value.length();
   }
 
-  // As a record's own, which takes its time: names are compared and looked up more than all else.
+  // Faster than the generated method. Names are compared very frequently.
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof ResourceId(String name) && value.equals(name);

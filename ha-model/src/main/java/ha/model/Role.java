@@ -1,18 +1,17 @@
 package ha.model;
 
-/** What an instance of a resource is on a node. Ordered by how much it does. */
+/** The role of a resource instance on a node, from least to most active. */
 public enum Role {
   STOPPED,
   STARTED,
   UNPROMOTED,
   PROMOTED;
 
-  /** Whether the resource does anything in this role. */
   public boolean isActive() {
     return this != STOPPED;
   }
 
-  /** Whether only an instance of what can be promoted ever has it. */
+  /** Whether only instances of promotable clones have this role. */
   public boolean ofPromotable() {
     return this == UNPROMOTED || this == PROMOTED;
   }

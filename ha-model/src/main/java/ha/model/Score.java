@@ -59,7 +59,6 @@ public record Score(int value) implements Comparable<Score> {
     return of((long) value + other.value);
   }
 
-  /** The same distance on the other side of zero. */
   public Score negated() {
     return new Score(-value);
   }

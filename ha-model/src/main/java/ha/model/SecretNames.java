@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Which parameters, variables and keys are called like secrets, whoever named them. Rather one too
- * many: what they hold is shown to nobody.
+ * Recognizes the names of secret parameters, variables and keys, whose values are never shown. It
+ * prefers false positives to leaks.
  */
 public final class SecretNames {
   private static final Pattern SECRET =
@@ -13,14 +13,14 @@ public final class SecretNames {
           "(?i).*(passw|passphrase|(?<!com|by)pass([-_.]|$)|[-_.]pwd$|secret|token|community|credential"
               + "|private[-_]?key|api[-_]?key|access[-_]?key|psk).*");
 
-  /** What is only the name of a file that holds one may be seen. */
+  /** The path of a file that contains a secret is not secret itself. */
   private static final Pattern NAMES_A_FILE = Pattern.compile("(?i).*(file|path|script|directory)");
 
   private static final String FILE = "-file";
 
   private SecretNames() {}
 
-  /** Whether what is called so is a secret itself. */
+  /** Whether the value with this name is a secret. */
   public static boolean isSecret(String name) {
     return SECRET.matcher(name).matches() && !NAMES_A_FILE.matcher(name).matches();
   }

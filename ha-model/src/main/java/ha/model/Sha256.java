@@ -14,7 +14,7 @@ public final class Sha256 {
     return HexFormat.of().formatHex(of(text.getBytes(StandardCharsets.UTF_8)));
   }
 
-  /** The 32 bytes that stand for {@code content}. */
+  /** The 32-byte digest of {@code content}. */
   public static byte[] of(byte[] content) {
     try {
       return MessageDigest.getInstance("SHA-256").digest(content);

@@ -25,15 +25,15 @@ public final class Sizes {
           new Unit("MB", 1_000_000L),
           new Unit("kB", 1_000L));
 
-  /** What people write; the letter alone means powers of two, as in {@code xl} and {@code lvm}. */
+  /** Informal spellings. A single letter is a binary unit, as in {@code xl} and {@code lvm}. */
   private static final Pattern MEANT = Pattern.compile("([0-9]+) *([kmgt])(b?|i?b?|igs?|egs?)");
 
-  /** From here on a whole number of mebibytes is written with its unit. */
+  /** The minimum size that is formatted with a unit. */
   private static final long WORTH_A_UNIT = 1L << 24;
 
   private Sizes() {}
 
-  /** The number that {@code text} says (bytes where it has a unit), or empty if it says none. */
+  /** Parses a number, converted to bytes if it has a unit. Empty if the text is invalid. */
   public static Optional<Long> read(String text) {
     for (Unit unit : UNITS) {
       if (text.endsWith(unit.name())) {
@@ -44,7 +44,7 @@ public final class Sizes {
     return number(text);
   }
 
-  /** {@code text}, which says a size in another spelling, as it is written here. */
+  /** Converts an informally spelled size to the native format. */
   public static Optional<String> meant(String text) {
     Matcher size = MEANT.matcher(text.strip().toLowerCase(Locale.ROOT));
     if (!size.matches()) {
@@ -58,7 +58,7 @@ public final class Sizes {
         .map(name -> size.group(1) + name);
   }
 
-  /** The spelling that people read best; {@link #read} gives {@code number} back. */
+  /** The most readable exact form, which {@link #read} parses back to {@code number}. */
   public static String text(long number) {
     if (number >= WORTH_A_UNIT) {
       for (Unit unit : UNITS.subList(0, 3)) {

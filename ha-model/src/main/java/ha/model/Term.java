@@ -10,7 +10,7 @@ public record Term(long number) implements Comparable<Term> {
   /** Before any agreement. */
   public static final Term NONE = new Term(0);
 
-  /** By how much more than usual it grows when a person orders a node to lead alone. */
+  /** The minimum increase when an administrator forces quorum. */
   private static final long ORDERED_LEAP = 1_000_000;
 
   public Term {
@@ -25,14 +25,14 @@ public record Term(long number) implements Comparable<Term> {
   }
 
   /**
-   * A term for a node that a person orders to lead alone: newer than any that others may have led
-   * unheard, and than one that another node was ordered to lead at another time.
+   * The term for a forced quorum. It is newer than any term that unreachable nodes may have led,
+   * and than a term that was forced earlier on another node.
    */
   public Term orderedAt(Instant wall) {
     return new Term(number + ORDERED_LEAP + Math.max(0, wall.getEpochSecond()));
   }
 
-  /** Whether a person has ordered this term, after which {@code former} was the newest known. */
+  /** Whether quorum was forced between {@code former} and this term. */
   public boolean wasOrderedAfter(Term former) {
     return number - former.number >= ORDERED_LEAP;
   }
