@@ -5,8 +5,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Whether this node deserves to live on. What it may do counts, not the daemon's health: a node
- * that lost its authority and still holds something has the time of one countdown to let go of it.
+ * Decides whether to feed the watchdog, and warns before a reset. The decision depends on the
+ * node's lease, not the daemon's health. A node that loses its lease has one watchdog timeout to
+ * stop its resources.
  */
 final class Feeding {
   private static final int[] WARNINGS = {30, 60, 90};
@@ -16,19 +17,19 @@ final class Feeding {
   private int warned;
 
   /**
-   * @param began when the countdown began
+   * @param began when the watchdog was armed
    */
   Feeding(Duration countdown, MonoTime began) {
     this.countdown = countdown;
     this.fed = began;
   }
 
-  /** What is to be done at a moment. */
+  /** Whether to feed the watchdog, and an optional log message. */
   record Verdict(boolean feed, Optional<String> sentence) {}
 
   /**
-   * @param resetReason why it is to be reset; empty if it is not
-   * @param spared why it is not any more
+   * @param resetReason why the node must be reset; empty if it need not be
+   * @param spared the reason to log if a pending reset is canceled
    */
   Verdict at(MonoTime now, Optional<String> resetReason, String spared) {
     if (resetReason.isEmpty()) {

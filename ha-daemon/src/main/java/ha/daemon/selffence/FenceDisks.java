@@ -22,7 +22,7 @@ public final class FenceDisks {
   private final TreeMap<Path, DiskWatch> watches = new TreeMap<>();
 
   /**
-   * @param first the life with which this daemon began
+   * @param first the incarnation that this daemon started with
    */
   public FenceDisks(NodeName self, Incarnation first) {
     this.self = self;
@@ -43,7 +43,7 @@ public final class FenceDisks {
         .removeIf(e -> {
           boolean gone = !wanted.contains(e.getKey());
           if (gone) {
-            // Taking the promise back needs the disk; nobody waits for that here.
+            // Withdrawing the promise writes to the disk, so do it in the background.
             Thread.ofVirtual().start(e.getValue()::close);
           }
           return gone;
@@ -51,25 +51,25 @@ public final class FenceDisks {
     wanted.forEach(path -> watches.computeIfAbsent(path, p -> new DiskWatch(p, self, first)));
   }
 
-  /** Whether a message on any of them would have been seen. */
+  /** Whether all disks are readable, so that no fence message can be missed. */
   public synchronized boolean readable() {
     return watches.values().stream().allMatch(DiskWatch::readable);
   }
 
-  /** Why somebody wrote that this node is to be reset. */
+  /** The reason, if any disk has a reset message for this node. */
   public synchronized Optional<String> message() {
     return watches.values().stream().flatMap(w -> w.order().stream()).findFirst();
   }
 
-  /** This life obeys, within that time. */
+  /** Promises that this incarnation resets within the watchdog timeout after a fence message. */
   public synchronized void promise(Incarnation life, Duration watchdog) {
     watches.values().forEach(w -> w.promise(life, watchdog));
   }
 
   /**
-   * The daemon ends.
+   * Stops watching at shutdown.
    *
-   * @param takeBack nothing that runs on here is counted on any more
+   * @param takeBack withdraw the promise, because no node relies on a reset of this one any longer
    */
   public synchronized void leave(boolean takeBack) {
     for (Map.Entry<Path, DiskWatch> each : watches.entrySet()) {

@@ -13,15 +13,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The watchdog of this machine, from the beginning of a daemon's life to its orderly end. For the
- * loop's thread.
+ * Manages the host's watchdog from daemon startup to clean shutdown. Used by the loop's thread.
  *
- * <p>Where nobody counts on it, because no level of the fencing topology names it, it is fed as
- * long as the loop runs, and resets a node whose daemon hangs or died.
+ * <p>If no fencing level uses the watchdog, it is fed as long as the loop runs. It then resets the
+ * node only if the daemon hangs or crashes.
  *
- * <p>A daemon that begins in the boot of an earlier one waits until it may act before it touches
- * the watchdog: the countdown that its predecessor left must reset the machine if the cluster does
- * not take this life in.
+ * <p>A daemon that restarts without a reboot does not touch the watchdog until it has a lease. The
+ * previous daemon's countdown must reset the host if the cluster does not admit the new
+ * incarnation.
  */
 public final class NodeWatchdog {
   private static final Logger LOG = LoggerFactory.getLogger("had");
@@ -48,7 +47,7 @@ public final class NodeWatchdog {
   private Optional<MonoTime> complained = Optional.empty();
   private Optional<MonoTime> tried = Optional.empty();
 
-  /** A countdown that was begun. */
+  /** An armed watchdog. */
   private static final class Running {
     final Countdown countdown;
     final Feeding feeding;
@@ -77,21 +76,21 @@ public final class NodeWatchdog {
   }
 
   /**
-   * Takes the watchdog into use.
+   * Prepares the watchdog.
    *
-   * @param runDirectory emptied by a reboot
-   * @param blackBox hears what becomes of the countdown
-   * @throws IOException if there is none or it does not work; the message is for people
+   * @param runDirectory a directory that a reboot empties
+   * @param blackBox records the watchdog's state changes
+   * @throws IOException if the watchdog is missing or broken; the message is shown to the user
    */
   public static NodeWatchdog open(Path path, Duration timeout, Path runDirectory, Recorder blackBox)
       throws IOException {
-    // After another daemon in this boot something may still run here, and a countdown be under way.
+    // An earlier daemon in this boot may have left resources running and the watchdog armed.
     Path marker = runDirectory.resolve("watchdog-boot");
     String boot = Files.readString(BOOT).strip();
     boolean suspicious = Files.exists(marker) && Files.readString(marker).strip().equals(boot);
     Files.writeString(marker, boot + "\n");
     if (!suspicious) {
-      // Begun in earnest by the loop: a daemon that cannot start must not reset its machine.
+      // Only probe here. The loop arms it, so that a failed startup does not reset the host.
       Countdown.probe(path, timeout);
     }
     return new NodeWatchdog(
@@ -105,12 +104,12 @@ public final class NodeWatchdog {
     blackBox.note(Note.Kind.WATCHDOG_BEGUN, path + ", " + timeout.toSeconds() + " s");
   }
 
-  /** What the others rely on from now on. */
+  /** Sets the guarantee that the other nodes rely on. */
   public void relyOn(WatchdogPromise now) {
     promise = now;
   }
 
-  /** Whether the countdown was begun. */
+  /** Whether the watchdog is armed. */
   public boolean isRunning() {
     return running.isPresent();
   }
@@ -119,12 +118,12 @@ public final class NodeWatchdog {
     return timeout;
   }
 
-  /** Within what time a life that may not act is reset; empty while that cannot be relied on. */
+  /** The maximum time from the loss of the lease to the reset. Empty if that is not guaranteed. */
   public Optional<Duration> resetWithin() {
     return running.filter(r -> promise == WatchdogPromise.AUTHORITY).map(r -> timeout);
   }
 
-  /** The loop runs: feeds the watchdog if this node deserves it. */
+  /** Feeds the watchdog unless this node must be reset. */
   public void tick(MonoTime now, WatchdogFacts facts) {
     if (running.isEmpty()) {
       // One more tick can follow the departure, and nobody would feed the watchdog after it.
@@ -163,7 +162,7 @@ public final class NodeWatchdog {
     }
   }
 
-  /** Not with each tick: one that the kernel keeps alive is begun by each attempt. */
+  /** Rate-limited, because each attempt arms a watchdog that the kernel would keep alive. */
   private void beginOrComplain(MonoTime now) {
     if (tried.filter(at -> now.since(at).compareTo(TRY_EVERY) < 0).isPresent()) {
       return;
@@ -186,9 +185,9 @@ public final class NodeWatchdog {
   }
 
   /**
-   * The daemon ends in an orderly way.
+   * Disarms the watchdog at shutdown, if that is safe.
    *
-   * @param recorded the others know what goes on running here
+   * @param recorded whether the other nodes know which resources keep running here
    */
   public void leave(boolean recorded) {
     left = true;

@@ -4,12 +4,12 @@ import ha.daemon.controller.state.NodeActivity;
 import java.util.Optional;
 
 /**
- * What speaks for and against this node at a moment.
+ * The inputs of the decision to feed the watchdog.
  *
- * @param mayAct it holds its lease
- * @param disksReadable it would see a message on every fence disk
- * @param fenceOrdered the cluster decided to fence this life of it, and why
- * @param message somebody wrote to a fence disk that it is to be reset, and why
+ * @param mayAct whether this node has a lease
+ * @param disksReadable whether all fence disks are readable
+ * @param fenceOrdered the reason, if the cluster has decided to fence this incarnation
+ * @param message the reason, if a fence disk has a reset message for this node
  */
 public record WatchdogFacts(
     boolean mayAct,
@@ -20,7 +20,7 @@ public record WatchdogFacts(
   /**
    * Why this node must be reset; empty if it need not.
    *
-   * @param mayHold something exclusive may run here
+   * @param mayHold whether an exclusive resource may run here
    */
   Optional<String> resetReason(WatchdogPromise promise, boolean mayHold) {
     if (message.isPresent()) {

@@ -10,16 +10,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What the others rely on when they hold this node for off without having read it. */
+/** The guarantee that lets other nodes treat this one as fenced without reading its power state. */
 public enum WatchdogPromise {
-  /** Nothing: it is switched off and read back. */
+  /** None. Fencing powers the node off and confirms that. */
   NOTHING,
-  /** That it is reset when it may not act and may hold something. */
+  /** The node resets if it has no lease and may have active resources. */
   AUTHORITY,
-  /** That it obeys messages on a shared disk, and is reset when it can neither read nor act. */
+  /** The node resets on a fence disk message, or if it has neither a lease nor disk access. */
   DISK;
 
-  /** By the devices that fence {@code node}. */
+  /** The guarantee that the fence devices of {@code node} require. */
   public static WatchdogPromise of(Definitions definitions, NodeName node) {
     Set<String> agents =
         FenceTopology.levels(definitions, node).stream()
