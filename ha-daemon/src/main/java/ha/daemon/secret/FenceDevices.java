@@ -6,14 +6,14 @@ import ha.model.definition.FenceDeviceDefinition;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The fence devices of the definitions in force. */
+/** The fence devices of the active configuration. */
 public interface FenceDevices {
-  /** The definitions; none while there are none. */
+  /** The active configuration, if any. */
   Optional<Definitions> definitions();
 
-  /** A device of its own, as defined. */
+  /** Builds a separate instance of a device. */
   DeviceBuild build(FenceDeviceDefinition definition);
 
-  /** What relative names of files start from. */
+  /** The base of relative file names. */
   Path directory();
 }

@@ -33,7 +33,7 @@ record KeyChange(NodeRequests nodes) {
     for (NodeName node : present) {
       step(node, new SecretStep.SealWithKey(key));
     }
-    // Who is back has the old key only, and would be lost with it.
+    // A node that has rejoined has only the old key, and deleting that key would cut it off.
     if (!present(wanted).equals(present)) {
       throw new Refusal(
           Kind.CONFLICT,

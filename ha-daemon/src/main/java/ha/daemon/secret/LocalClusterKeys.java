@@ -21,7 +21,7 @@ public final class LocalClusterKeys {
   private final Consumer<KeyRing> links;
   private KeyRing used;
 
-  /** Those that a daemon begins with; {@code links} use another ring as soon as there is one. */
+  /** Loads the keys at startup. {@code links} is called with each later key ring. */
   public static LocalClusterKeys read(NodeConfig config, Consumer<KeyRing> links)
       throws LinksException {
     KeyStore store = new KeyStore(config.keyFile(), config.previousKeyFile());
@@ -40,12 +40,12 @@ public final class LocalClusterKeys {
     KeyRing made() throws LinksException;
   }
 
-  /** What is in use. */
+  /** The key ring in use. */
   public synchronized KeyRing ring() {
     return used;
   }
 
-  /** The names of the keys that are accepted, the one that seals first. */
+  /** The names of the accepted keys, with the encryption key first. */
   synchronized List<String> names() throws Refusal {
     if (store.previous().isPresent()) {
       throw new Refusal(
@@ -69,7 +69,7 @@ public final class LocalClusterKeys {
     return used.names();
   }
 
-  /** The key to change to: another one, unless a change was broken off that began here. */
+  /** A new random key, or the key of an interrupted rotation that started on this node. */
   synchronized byte[] fresh() throws Refusal {
     try {
       return store.unfinished().orElseGet(KeyRing::draw);

@@ -27,7 +27,7 @@ import java.util.function.BiFunction;
 
 /** The passwords of the fence devices, as stored on this node. */
 record LocalPasswords(FenceDevices devices) {
-  /** For one device to answer. */
+  /** The timeout for one device. */
   private static final Duration PATIENCE = Duration.ofSeconds(12);
 
   /** A device with its files. */
@@ -65,11 +65,11 @@ record LocalPasswords(FenceDevices devices) {
     change(device.files()::drop);
   }
 
-  /** Logs in with the next password, wherever it will be used. */
+  /** Tests the pending password on every device that shares the password file. */
   Trial attempt(DeviceId id) throws Refusal {
     Trial trial = new Trial(false, false, "no device");
     for (Known each : sharing(device(id))) {
-      // A check of the device may have found before that the next one works.
+      // A device check may already have adopted the pending password.
       boolean changing = each.files().isChanging();
       FenceDeviceDefinition next =
           changing ? each.files().withNext(each.definition()) : each.definition();
@@ -81,7 +81,7 @@ record LocalPasswords(FenceDevices devices) {
     return trial;
   }
 
-  /** Has the device take the next password. */
+  /** Sets the pending password on the device. */
   Trial changeAtDevice(DeviceId id) throws Refusal {
     Known device = device(id);
     return trial(
@@ -91,8 +91,8 @@ record LocalPasswords(FenceDevices devices) {
   }
 
   /**
-   * Ends a change that was broken off, before another begins: of two passwords the one is kept that
-   * the device takes.
+   * Resolves an interrupted change before a new one starts, by keeping the password that the device
+   * accepts.
    */
   private void settle(Known device) throws Refusal {
     if (!device.files().isChanging()) {

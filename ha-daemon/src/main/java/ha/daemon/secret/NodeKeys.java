@@ -24,24 +24,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's own key, and those that it knows the others by. Once the cluster works in {@link
- * Build#NODE_KEYS}, the first key with which a name is proven stays that node's, until a person
- * accepts another one. Nodes tell each other what they know, beside the ledger: one that has missed
- * a change gets no entry before it hears all members. Thread-safe; only {@link #look} and {@link
- * #accept} wait for the disk.
+ * This node's private key and the public keys of the other nodes. From format {@link
+ * Build#NODE_KEYS} on, a node's first authenticated key is pinned until an administrator accepts
+ * another.
+ *
+ * <p>Nodes exchange keys outside the replicated log, because a node that missed a key change
+ * receives no entries until it can authenticate all members. Thread-safe; only {@link #look} and
+ * {@link #accept} wait for the disk.
  */
 public final class NodeKeys {
   private static final Logger LOG = LoggerFactory.getLogger(NodeKeys.class);
 
-  /** What is needed of the links. */
+  /** The operations that this class needs from the links. */
   public interface Heard {
-    /** The keys with which peers have proved their names. */
+    /** The keys that peers have authenticated with. */
     Map<NodeName, NodeKey> proven();
 
-    /** Whether the node is heard at this moment. */
+    /** Whether the node is currently reachable. */
     boolean isThere(NodeName node);
 
-    /** From now on these peers are heard with these keys only. */
+    /** Accepts only these keys from these peers from now on. */
     void know(Map<NodeName, NodeKey> keys);
   }
 
@@ -56,7 +58,7 @@ public final class NodeKeys {
   private volatile int format;
   private KnownKeys written;
 
-  /** As the state directory has them; the own key is made if it is not there. */
+  /** Loads the keys from the state directory, and creates this node's key if it is missing. */
   public NodeKeys(NodeName self, Path stateDirectory, Heard links) throws LinksException {
     this.self = self;
     this.own = PrivateNodeKey.readOrMake(stateDirectory.resolve(PrivateNodeKey.FILE));
@@ -67,38 +69,37 @@ public final class NodeKeys {
     this.written = known;
   }
 
-  /** This node's. */
   public PrivateNodeKey own() {
     return own;
   }
 
-  /** Those of the others. */
+  /** The pinned keys of the other nodes. */
   public KnownKeys known() {
     return known;
   }
 
-  /** These only vote. */
+  /** Sets the nodes that are witnesses. */
   public void witnesses(Set<NodeName> nodes) {
     witnesses = Set.copyOf(nodes);
   }
 
-  /** The cluster works in this format. */
+  /** Sets the current cluster format. */
   public void format(int number) {
     format = number;
   }
 
-  /** What a peer knows; of a witness it counts for nothing. */
+  /** Receives a peer's known keys. Those from a witness are ignored. */
   public void told(NodeName by, KnownKeys theirs) {
     if (!witnesses.contains(by)) {
       told.put(by, theirs);
     }
   }
 
-  /** Takes up what was told and who has come. */
+  /** Merges the received keys and pins the keys of new peers. */
   public synchronized void look() {
     KnownKeys next = known;
     for (Map.Entry<NodeName, KnownKeys> news : Map.copyOf(told).entrySet()) {
-      // Proven is enough: it is said once, perhaps before the peer's own key is written down.
+      // Authentication is enough: a peer sends this only once, maybe before its key is pinned.
       if (links.proven().containsKey(news.getKey())) {
         next = next.and(news.getValue());
       }
@@ -144,7 +145,7 @@ public final class NodeKeys {
         });
   }
 
-  /** A person says that this is the node's key. */
+  /** Pins a key that an administrator has accepted. */
   synchronized NodeKeyList accept(KeyAcceptance wanted, String author) throws Refusal {
     NodeName node = wanted.node();
     NodeKey key = new NodeKey(wanted.key());
@@ -191,7 +192,7 @@ public final class NodeKeys {
     return new NodeKeyList(self, own.shown().text(), others);
   }
 
-  /** What is sent for {@code message}: a witness gets vouchers with the ledger. */
+  /** Adds authentication tags to log data that is sent to a witness. */
   public PeerMessage outgoing(NodeName to, PeerMessage message) {
     if (!witnesses.contains(to)) {
       return message;
@@ -202,7 +203,7 @@ public final class NodeKeys {
     return vouchers.vouched(message, readers);
   }
 
-  /** What the core is told of it. A node that knows no leader's key has only the witness's word. */
+  /** Verifies log data from a witness. A node that knows no leader's key has to trust it. */
   public PeerMessage incoming(NodeName from, PeerMessage message) {
     return message instanceof PeerMessage.Fetched fetched
             && witnesses.contains(from)

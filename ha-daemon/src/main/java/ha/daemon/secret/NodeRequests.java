@@ -42,13 +42,13 @@ record NodeRequests(Function<ApiCall, CompletableFuture<ApiReply>> api, String a
     return ask(call, "the leader").read(ClusterStatus.class);
   }
 
-  /** Has a node take one step; refused also if it is silent, and then it may have been taken. */
+  /** Runs one step on a node. After a timeout, the step may still have been executed. */
   NodeSecrets ask(NodeName node, SecretStep step) throws Refusal {
     ApiCall call = ApiCall.toNode(node, Endpoints.NODE_SECRETS, new SecretRequest(step), author);
     return ask(call, node.value()).read(NodeSecrets.class);
   }
 
-  /** Has each take a step that only looks; the addresses of their letterboxes. */
+  /** Runs a read-only step on each node and returns their public encryption keys. */
   Map<NodeName, String> letterboxes(List<NodeName> nodes, SecretStep look) throws Refusal {
     Map<NodeName, String> letterboxes = new TreeMap<>();
     for (NodeName node : nodes) {
@@ -79,10 +79,10 @@ record NodeRequests(Function<ApiCall, CompletableFuture<ApiReply>> api, String a
   }
 
   /**
-   * The nodes that take part: all but those that are to be left out. A witness can be left out
-   * while it votes, for that is how one is shut out that was stolen.
+   * All nodes except those in {@code without}. A witness can be excluded while it is online, which
+   * is how a stolen one is locked out.
    *
-   * @param secret what is changed, in a word
+   * @param secret the kind of secret, for messages
    */
   static List<NodeName> takingPart(ClusterStatus status, List<NodeName> without, String secret)
       throws Refusal {

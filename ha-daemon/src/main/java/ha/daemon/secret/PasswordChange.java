@@ -27,9 +27,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Gives all nodes another password of a fence device. All have it on disk, beside the former one,
- * before the device is told; and whoever has seen it work forgets the former one. Wherever this is
- * broken off, each node has the password that the device takes, and finds out which it is. Without
+ * Changes a fence device's password on all nodes. Every node stores the new password next to the
+ * old one before the device is changed, and deletes the old one only after a successful login.
+ * After an interruption, each node therefore has the valid password and can identify it. Without
  * quorum, only this node gets the password.
  */
 record PasswordChange(NodeName self, NodeRequests nodes) {
@@ -37,7 +37,7 @@ record PasswordChange(NodeName self, NodeRequests nodes) {
   FencePasswordChanged run(FencePasswordChange wanted) throws Refusal {
     DeviceId device = wanted.device();
     ClusterStatus status = nodes.status();
-    // A witness asks no device, and must not be able to.
+    // A witness never uses fence devices and must not have their passwords.
     List<NodeName> without =
         Stream.concat(wanted.without().stream(), status.witnesses().stream()).distinct().toList();
     boolean quorum = status.quorum().held();
@@ -95,13 +95,13 @@ record PasswordChange(NodeName self, NodeRequests nodes) {
     }
   }
 
-  /** By the first node that reaches it. */
+  /** Changes the password from the first node that can reach the device. */
   private void changeAtDevice(DeviceId device, List<NodeName> present) throws Refusal {
     StringBuilder why = new StringBuilder();
     for (NodeName node : present) {
       Trial trial = one(node, new SecretStep.ChangeAtDevice(device));
       if (trial.works() || trial.unknown()) {
-        return; // The nodes find out which of the two it has.
+        return; // The nodes test which password is valid.
       }
       why.append(why.isEmpty() ? "" : "; ").append(node).append(": ").append(trial.detail());
     }
@@ -119,7 +119,7 @@ record PasswordChange(NodeName self, NodeRequests nodes) {
     trials.forEach((node, trial) ->
         why.append(why.isEmpty() ? "" : "; ").append(node).append(": ").append(trial.detail()));
     if (wanted.atDevice()) {
-      // Nothing is forgotten: a device may take its time.
+      // Keep both passwords, because the device may apply the change late.
       return new Refusal(
           Kind.TIMED_OUT,
           DaemonError.PASSWORD_NOT_VERIFIED,
@@ -144,7 +144,7 @@ record PasswordChange(NodeName self, NodeRequests nodes) {
     return said.getOrDefault(node, new Trial(false, true, "was not asked"));
   }
 
-  /** Asks all of them at once. */
+  /** Runs a step on the nodes in parallel. */
   private SortedMap<NodeName, Trial> all(List<NodeName> whom, Function<NodeName, SecretStep> step) {
     SortedMap<NodeName, Trial> said = new TreeMap<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {

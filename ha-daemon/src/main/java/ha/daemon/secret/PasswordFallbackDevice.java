@@ -41,7 +41,7 @@ public final class PasswordFallbackDevice implements FenceDevice {
     this.build = build;
   }
 
-  /** The device, or one around it if it has a password. */
+  /** Wraps the device if it has a password file. */
   public static FenceDevice around(
       FenceDevice device,
       FenceDeviceDefinition definition,
@@ -80,7 +80,7 @@ public final class PasswordFallbackDevice implements FenceDevice {
     return second;
   }
 
-  /** Nothing is switched twice because of a password. */
+  /** Retries a power command only if the first attempt certainly had no effect. */
   private FenceResult switched(Function<FenceDevice, FenceResult> operation) {
     return either(first -> !first.cause().mayHaveActed(), operation);
   }

@@ -13,17 +13,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The file with a fence device's password, and beside it the next one until that is known to work.
+ * A fence device's password file, and the file for a pending password that is not verified yet.
  *
- * @param parameter that names the file in the definition
+ * @param parameter the device parameter that names the file
  */
 record PasswordFiles(String parameter, Path file, Path next) {
   private static final List<String> PARAMETERS = List.of("password-file", "passwd-file");
 
   /**
-   * Those of a device, if it has a password.
+   * Empty if the device has no password file.
    *
-   * @param directory that relative names start from
+   * @param directory the base of relative file names
    */
   static Optional<PasswordFiles> of(FenceDeviceDefinition device, Path directory) {
     for (String parameter : PARAMETERS) {
@@ -49,9 +49,9 @@ record PasswordFiles(String parameter, Path file, Path next) {
   }
 
   /**
-   * Keeps the next password.
+   * Stores the pending password.
    *
-   * @throws SecretFile.Unusable if it would be read as another one, or is too long
+   * @throws SecretFile.Unusable if it is too long or would not be read back unchanged
    */
   void propose(byte[] password) throws IOException, SecretFile.Unusable {
     PrivateFiles.replaceForGood(next, password);
@@ -74,7 +74,7 @@ record PasswordFiles(String parameter, Path file, Path next) {
       } catch (NoSuchFileException e) {
         if (isChanging()) {
           throw e;
-        } // Else another node did it, which shares the file.
+        } // Another node that shares the file has already moved it.
       }
     }
   }

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Answers the calls of the API that change secrets. Any thread may call, and has to wait. */
+/** Handles the API calls that change secrets. Thread-safe and blocking. */
 public final class SecretCalls {
 
   private static final List<String> PATHS =
@@ -36,7 +36,7 @@ public final class SecretCalls {
   private final SecretEncryption letterbox = new SecretEncryption();
 
   /**
-   * @param api answers calls, passing them on to the nodes that they are for
+   * @param api answers calls, forwarding them to their target nodes
    */
   public SecretCalls(
       NodeName self,
@@ -51,12 +51,11 @@ public final class SecretCalls {
     this.api = api;
   }
 
-  /** Whether this is one of those calls. */
+  /** Whether this class handles the call. */
   public static boolean takes(ApiCall call) {
     return PATHS.contains(call.path());
   }
 
-  /** Does what is asked, and answers. */
   public ApiReply answer(ApiCall call) {
     try {
 

@@ -21,7 +21,7 @@ import javax.crypto.spec.GCMParameterSpec;
 final class SecretEncryption {
   private static final String CURVE = "X25519";
 
-  /** Each letter has a key of its own, so its nonce may always be the same. */
+  /** A fixed nonce is safe, because each message has its own key. */
   private static final GCMParameterSpec NONCE = new GCMParameterSpec(128, new byte[12]);
 
   private final KeyPair pair;
@@ -34,15 +34,15 @@ final class SecretEncryption {
     }
   }
 
-  /** What others need to seal a letter for this process; no secret. */
+  /** This process's public key, in Base64. */
   String address() {
     return Base64.getEncoder().encodeToString(pair.getPublic().getEncoded());
   }
 
   /**
-   * Seals a secret for the process with that address.
+   * Encrypts a secret for the process with that public key.
    *
-   * @throws IllegalArgumentException if it is no address
+   * @throws IllegalArgumentException if the key is invalid
    */
   static String seal(String address, byte[] secret) {
     try {
@@ -58,9 +58,9 @@ final class SecretEncryption {
   }
 
   /**
-   * The secret in a letter.
+   * Decrypts a secret.
    *
-   * @throws IllegalArgumentException if it was not sealed for this process
+   * @throws IllegalArgumentException if it was not encrypted for this process
    */
   byte[] open(String letter) {
     int dot = letter.indexOf('.');

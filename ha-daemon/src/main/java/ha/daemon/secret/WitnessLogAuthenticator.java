@@ -39,7 +39,7 @@ final class WitnessLogAuthenticator {
   private final PrivateNodeKey own;
   private final Map<NodeKey, Optional<SecretKey>> secrets = new ConcurrentHashMap<>();
 
-  /** An entry stands for all before it, so it is vouched for together with what it follows. */
+  /** An entry implies all earlier ones, so its HMAC also covers its predecessor's position. */
   private record Placed(Position after, LogEntry entry) {}
 
   WitnessLogAuthenticator(NodeName self, PrivateNodeKey own) {
@@ -47,7 +47,7 @@ final class WitnessLogAuthenticator {
     this.own = own;
   }
 
-  /** The same message with vouchers for {@code readers}, if it gives something of the ledger. */
+  /** Adds HMACs for {@code readers} if the message contains entries or a snapshot. */
   PeerMessage vouched(PeerMessage message, Map<NodeName, NodeKey> readers) {
     if (message instanceof PeerMessage.Install install) {
       LedgerSnapshot snapshot = install.snapshot();
@@ -68,9 +68,9 @@ final class WitnessLogAuthenticator {
   }
 
   /**
-   * What a witness has sent, with the places for which no leader's word is there.
+   * Marks the positions in a witness's reply that no leader has authenticated.
    *
-   * @param witnesses whose word counts for nothing
+   * @param witnesses the nodes whose HMACs are not accepted
    */
   PeerMessage.Fetched checked(
       PeerMessage.Fetched fetched, KnownKeys known, Set<NodeName> witnesses) {
@@ -84,7 +84,7 @@ final class WitnessLogAuthenticator {
     Position after = fetched.after();
     for (LogEntry entry : fetched.entries()) {
       places.add(entry.position());
-      // What is before a doubted one is doubted, too: else that could be put behind a true one.
+      // Also doubt all earlier entries, or a forged entry could be appended to a genuine one.
       if (!holds(entry.voucher(), digest(after, entry), all, witnesses)) {
         doubted.addAll(places);
         places.clear();
@@ -102,7 +102,7 @@ final class WitnessLogAuthenticator {
     return new Voucher(self, tags);
   }
 
-  /** A former key will do: a node that has been replaced may have led last. */
+  /** Accepts former keys too, because the last leader may have been replaced since. */
   private boolean holds(
       Optional<Voucher> voucher, byte[] digest, KnownKeys known, Set<NodeName> witnesses) {
     if (voucher.isEmpty() || witnesses.contains(voucher.get().by())) {
