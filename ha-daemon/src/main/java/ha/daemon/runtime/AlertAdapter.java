@@ -30,18 +30,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands what happens to a thread that sees to alerts. That thread, and all that it needs, is there
- * only once definitions name a recipient.
+ * Passes events to the alert thread. That thread and its state are created only when a recipient is
+ * configured.
  */
 final class AlertAdapter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
   private static final Duration LEAST_BETWEEN = Duration.ofMillis(200);
 
-  /** For what a daemon that ends has still to say; the rest waits on its disk. */
+  /** The time allowed for deliveries at shutdown. The remaining alerts stay on disk. */
   private static final Duration LAST_WORDS = Duration.ofSeconds(3);
 
-  /** Happenings that may wait for the thread; each holds on to a record. */
+  /** The queue limit. Each event keeps a cluster state in memory. */
   private static final int FLOOD = 5000;
 
   private final NodeConfig config;
@@ -64,13 +64,13 @@ final class AlertAdapter implements AutoCloseable {
     this.loop = loop;
   }
 
-  /** By the loop's thread. */
+  /** Called by the loop's thread. */
   void use(Definitions next) {
     definitions = next;
     news.release();
   }
 
-  /** By the loop's thread. */
+  /** Called by the loop's thread. */
   void tell(CoreEffect.ToTell told) {
     if (happened.offer(told)) {
       news.release();
@@ -79,12 +79,12 @@ final class AlertAdapter implements AutoCloseable {
     }
   }
 
-  /** By the loop's thread, with each tick. */
+  /** Called by the loop's thread on each tick. */
   void loopIsAlive(NodeCore core) {
     if (thread.isEmpty() && !definitions.alerts().isEmpty()) {
       thread = Optional.of(Thread.ofPlatform().daemon().name("alerts").start(this::run));
     } else if (thread.isEmpty()) {
-      happened.clear(); // Of definitions long ago, read again from the disk.
+      happened.clear(); // These were replayed from the log under an old configuration.
     } else if (wantsView) {
       wantsView = false;
       views.clear();
@@ -96,7 +96,7 @@ final class AlertAdapter implements AutoCloseable {
     return call.path().startsWith(Endpoints.NODE_ALERTS.path());
   }
 
-  /** Any thread may call, and has to wait. */
+  /** Thread-safe and blocking. */
   ApiReply answer(ApiCall call) {
     if (definitions.alerts().isEmpty()) {
       return call.isTo(Endpoints.NODE_ALERTS)

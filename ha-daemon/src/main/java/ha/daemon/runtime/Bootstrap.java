@@ -29,21 +29,21 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What the daemon begins with: the definitions of its ledger, or, while that holds none, those of
- * the cluster file.
+ * The daemon's startup configuration. It comes from the replicated log, or from the cluster file if
+ * the log has none.
  *
- * @param yaml text of the definitions
- * @param fromFile they are not in the ledger yet
+ * @param yaml the configuration text
+ * @param fromFile true if it is not in the log yet
  */
 public record Bootstrap(
     String yaml, Definitions definitions, boolean fromFile, RestoredStorage storage) {
-  /** System property: newest format that this daemon is to use, so that an older one can follow. */
+  /** System property that caps the cluster format, so that a downgrade stays possible. */
   private static final String FORMAT = "ha.format";
 
   /**
-   * Reads the definitions.
+   * Reads the configuration.
    *
-   * @throws CannotStart if there are none or they hold errors
+   * @throws CannotStart if it is missing or invalid
    */
   static Bootstrap read(NodeConfig config, Durable durable) throws CannotStart {
     Optional<String> recorded = durable.definitions();
@@ -101,7 +101,7 @@ public record Bootstrap(
             + findings.stream().map(Finding::toString).collect(Collectors.joining("\n")));
   }
 
-  /** What a node's agreement begins with, as long as the ledger says nothing else. */
+  /** The agreement's initial settings, used until the log provides others. */
   public static AgreementConfig agreement(NodeName node, Definitions definitions) {
     return AgreementConfig.of(
         node,
@@ -112,7 +112,7 @@ public record Bootstrap(
         ConfigLoader::lease);
   }
 
-  /** The core of a node that begins with these definitions, and with what its store holds. */
+  /** Creates the core from this configuration and the stored state. */
   NodeCore core(NodeName node, LedgerStore store, ApiHandler api, MonoTime now, Instant wall) {
     return new NodeCore(
         agreement(node, definitions),
@@ -126,7 +126,7 @@ public record Bootstrap(
         wall);
   }
 
-  /** That the definitions know this node, and call it a witness if it is started as one. */
+  /** Checks that the node is configured, and is a witness if it was started as one. */
   void checkName(NodeName node, boolean witness) throws CannotStart {
     if (!definitions.nodes().containsKey(node)) {
       throw new CannotStart(

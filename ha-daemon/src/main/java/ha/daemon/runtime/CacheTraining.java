@@ -22,11 +22,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A cluster of one, in a directory of its own, that starts what does nothing and ends. The JVM
- * notes which classes a daemon needs, and the next ones start in less than half the time.
+ * Runs a temporary single-node cluster with dummy resources. The JVM records the loaded classes,
+ * which more than halves the startup time of later daemons.
  */
 public final class CacheTraining {
-  /** An address that no cluster of this machine listens on. */
+  /** Uses a loopback address that no other cluster on this host listens on. */
   private static final String DEFINITIONS =
       """
       cluster: {name: rehearsal, fencing: false}
@@ -55,9 +55,9 @@ public final class CacheTraining {
   private CacheTraining() {}
 
   /**
-   * Does it; returns the exit code of the process.
+   * Runs the cluster and returns the process exit code.
    *
-   * @throws IOException if there is no place for temporary files
+   * @throws IOException if temporary files cannot be created
    */
   public static int run()
       throws IOException,
@@ -90,7 +90,7 @@ public final class CacheTraining {
     }
   }
 
-  /** Until something has happened, and nothing more is to be done. */
+  /** Waits until at least one event has occurred and the cluster is settled. */
   private static void waitUntilSettled(ApiClient client) throws InterruptedException {
     long end = System.nanoTime() + LONGEST.toNanos();
     // From the beginning.
@@ -112,7 +112,7 @@ public final class CacheTraining {
     }
   }
 
-  /** Whatever comes of it: what answers has been loaded then. */
+  /** Sends typical requests only to load their classes. The results are ignored. */
   private static void askAsPeopleDo(ApiClient client) {
     ResourceId first = new ResourceId("first");
     OrderRequest move =

@@ -61,7 +61,7 @@ import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One running daemon: the loop, and the edges around it. */
+/** A running daemon: the main loop and its I/O adapters. */
 public final class Daemon implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final int OK = 0;
@@ -95,7 +95,7 @@ public final class Daemon implements AutoCloseable {
   private final ExecutorService definitionsThread =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("definitions").factory());
 
-  /** Of the definitions' thread once the loop runs. */
+  /** Confined to {@link #definitionsThread} once the loop runs. */
   private Addresses addresses;
 
   /** A witness is not trusted to stop this daemon. */
@@ -158,7 +158,7 @@ public final class Daemon implements AutoCloseable {
     doors = new Listeners(config, definitions, loop::call);
     metrics = config.metrics().map(at -> MetricServer.start(at, config.node(), loop::call));
     WarmUp.beforeLinksOpen(selfFence.hasWatchdog());
-    // Last of all: from here on the others hear this node, and count on it.
+    // Open the links last, because the other nodes rely on this one as soon as it is reachable.
     messages = new MessageAdapter(links, nodeKeys, loop::post, this::duplicate, this::failed);
     fences.hearBy(messages.links()::speaks);
   }
@@ -169,7 +169,7 @@ public final class Daemon implements AutoCloseable {
     selfFence.use(definitions);
   }
 
-  /** The others are told, for they know what was done to this node. */
+  /** Shares the black box's summary with the other nodes, which know whether it was fenced. */
   private void tellFormerEnd(FormerEnd end) {
     if (!end.sameBoot()) {
       LOG.info(
@@ -246,7 +246,7 @@ public final class Daemon implements AutoCloseable {
     hostShutdown.interrupted().map(CoreEvent.ShutdownRequested::new).ifPresent(loop::post);
     blackBox.formerEnd().ifPresent(this::tellFormerEnd);
     FenceAdapter.warmUp();
-    // Ready means that orders are taken; agreement may have to wait for a peer that is off.
+    // Ready means that the API accepts requests. Quorum may still need an offline peer.
     systemd.ready("waiting for the cluster");
     Thread stop = Thread.ofPlatform().unstarted(this::asked);
     Runtime.getRuntime().addShutdownHook(stop);
@@ -289,7 +289,7 @@ public final class Daemon implements AutoCloseable {
     loop.stop();
   }
 
-  /** SIGTERM, which the JVM calls a success whatever comes of it. */
+  /** Handles SIGTERM. Without halt, the exit status would not show a failed shutdown. */
   private void asked() {
     shutDown();
     if (exitCode != OK) {
@@ -297,7 +297,7 @@ public final class Daemon implements AutoCloseable {
     }
   }
 
-  /** Asks the cluster to be let go, and waits for it. */
+  /** Requests a clean shutdown and waits for it. */
   void shutDown() {
     LOG.info("stop requested: leaving the cluster");
     systemd.stopping("leaving the cluster");
@@ -321,7 +321,7 @@ public final class Daemon implements AutoCloseable {
     }
   }
 
-  /** A newcomer whose name is taken goes; who is in the cluster already stays. */
+  /** On a name conflict, exits only if this daemon has not joined the cluster yet. */
   private void duplicate(Optional<NodeName> refusedBy) {
     boolean byWitness = refusedBy.filter(witnesses::contains).isPresent();
     if (loop.term().equals(Term.NONE) && !byWitness && exitCode == OK) {
@@ -390,7 +390,7 @@ public final class Daemon implements AutoCloseable {
     }
   }
 
-  /** One after the other, so that the newest definitions are the last that are used. */
+  /** Applies configurations sequentially, so that the newest one takes effect last. */
   private void use(Definitions definitions) {
     loop.tickEvery(definitions.cluster().heartbeat().dividedBy(2));
     relyOn(definitions);
@@ -412,7 +412,7 @@ public final class Daemon implements AutoCloseable {
     });
   }
 
-  /** What runs here may run elsewhere: all of it is being stopped, then this daemon ends. */
+  /** Local resources may also run elsewhere. The core stops them all, and then the daemon exits. */
   private void endEverything(String reason) {
     LOG.error("the cluster considers this node fenced: {}; stopping all local resources", reason);
     blackBox.note(Note.Kind.DISOWNED, reason);

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries the core's writes to the disk, one after the other, on a thread that may wait. */
+/** Performs the core's disk writes in order, on a thread that may block. */
 final class DiskAdapter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DiskAdapter.class);
   private static final Duration SLOW = Duration.ofMillis(500);
@@ -27,11 +27,11 @@ final class DiskAdapter implements AutoCloseable {
   private final HostMonitor host;
   private final WorkThread thread;
 
-  /** Why the last write failed, empty if it did not; of the disk's thread. */
+  /** Why the last write failed, or empty. Confined to the disk thread. */
   private String trouble = "";
 
   /**
-   * @param fatal told of what must not happen, such as a bug in the store
+   * @param fatal called on an unexpected exception, such as a bug in the store
    */
   DiskAdapter(
       LedgerStore store,

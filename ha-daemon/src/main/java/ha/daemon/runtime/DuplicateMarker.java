@@ -43,7 +43,7 @@ final class DuplicateMarker {
         .formatted(node, file);
   }
 
-  /** What is wrong, and the likely cause: a file that was copied from that machine. */
+  /** Describes the conflict and its likely cause, a had.yaml copied from the other host. */
   static String takenName(NodeName node) {
     String taken =
         "had.yaml sets the node name to "

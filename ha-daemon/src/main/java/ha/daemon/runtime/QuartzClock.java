@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Quartz behind the moments of people's calendar at which time alone may change a decision. It goes
- * by the wall clock, so nothing that is to happen after some time may wait here. A job starts a
- * task, nothing else; one that comes late runs once, at once. One thread.
+ * Schedules wall-clock wake-ups for time-based decisions with Quartz. Do not use it for timeouts,
+ * because the wall clock can jump. A job only starts a task. A late job runs once, immediately. Not
+ * thread-safe.
  */
 final class QuartzClock implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(QuartzClock.class);
@@ -47,8 +47,8 @@ final class QuartzClock implements AutoCloseable {
   }
 
   /**
-   * Runs {@code task} on a thread of its own at this moment, or at once if it is past; instead of
-   * one that still waits. For a moment more than a year away it runs early, after a year.
+   * Runs {@code task} on a new thread at the given time, or immediately if that has passed.
+   * Replaces any pending task. A time more than a year away is reduced to one year.
    */
   void set(Instant moment, Runnable task) {
     // Date cannot represent every Instant.

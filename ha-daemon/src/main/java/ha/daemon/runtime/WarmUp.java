@@ -54,11 +54,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Two nodes in memory, in a time of their own, go through what a cluster goes through: they find
- * each other, start something, answer questions; one falls silent, is fenced, and the other takes
- * over. Nothing outside of this object is touched. What a daemon does for the first time is slow,
- * and a node that is slow while others count on it is lost to them; so it has done it all once
- * before anybody hears of it.
+ * Warms up the JVM before the links open. Code is slow on first use, and a slow member would be
+ * declared lost.
+ *
+ * <p>Two in-memory nodes with a simulated clock form a cluster, start resources and answer
+ * requests. Then one fails and is fenced, and the other takes over. This has no external effects.
  */
 final class WarmUp {
   private static final NodeName GOES = new NodeName("first");
@@ -94,7 +94,7 @@ final class WarmUp {
   private long calls;
   private int answers;
 
-  /** One of them. */
+  /** A simulated node. */
   private record Actor(NodeCore core, LedgerStore store) {}
 
   private WarmUp(long endNanos) throws IOException {
@@ -110,9 +110,9 @@ final class WarmUp {
   }
 
   /**
-   * All that the loop will have to do has been done once before anybody waits for it.
+   * Runs the warm-up with a time limit.
    *
-   * @param watched whether a watchdog may be counting meanwhile, left by a daemon that crashed
+   * @param watched whether a crashed daemon may have left a watchdog running
    */
   static void beforeLinksOpen(boolean watched) {
     Duration longest = Duration.ofSeconds(watched ? 8 : 30);
@@ -127,19 +127,18 @@ final class WarmUp {
     }
   }
 
-  /** How it went. */
   enum End {
     WHOLE,
-    /** A slow processor: what comes first, and matters most, has been done. */
+    /** The CPU was too slow to finish. The most important steps run first. */
     OUT_OF_TIME,
     /** A bug. */
     STUCK
   }
 
   /**
-   * Does it.
+   * Runs the simulation.
    *
-   * @param longest real time, after which it is broken off
+   * @param longest the limit in real time
    */
   static End run(Duration longest) {
     try {
@@ -174,7 +173,7 @@ final class WarmUp {
     return System.nanoTime() - endNanos > 0;
   }
 
-  /** Somebody leads, something runs, and nothing is left to do. */
+  /** Whether there is a leader, resources are active, and no actions remain. */
   private boolean isSettled() {
     return actors.values().stream()
         .map(Actor::core)
@@ -227,7 +226,7 @@ final class WarmUp {
       case CoreEffect.OfAgreement(AgreementEffect.Beat e) -> {
         for (NodeName to : actors.keySet()) {
           if (!to.equals(name) && e.isFor(to)) {
-            // The first ones go to a daemon of which nothing is known.
+            // The first heartbeats use JSON, because the peer's version is unknown.
             if (e.message().echoes().isEmpty()) {
               send(name, to, new DaemonMessage.Peer(e.life(), e.message()));
             } else {
@@ -269,7 +268,7 @@ final class WarmUp {
     }
   }
 
-  /** Through the form in which it travels. */
+  /** Serializes and parses the message, to warm up the codec too. */
   private void send(NodeName from, NodeName to, DaemonMessage frame) {
     send(from, to, Json.bytes(frame));
   }
@@ -278,7 +277,7 @@ final class WarmUp {
     later(to, MessageAdapter.event(from, MessageAdapter.read(payload)));
   }
 
-  /** Where there are more nodes, they read what the one that stays writes, and it their reports. */
+  /** Exercises the parsing of entries and reports that a failover with three nodes needs. */
   private static void asIfToAThird(Actor actor, List<LogEntry> entries) {
     PeerMessage append = new PeerMessage.Append(Term.NONE, Position.START, entries, 0);
     MessageAdapter.read(Json.bytes(new DaemonMessage.Peer(actor.core().life(), append)));

@@ -27,15 +27,15 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * The device of the {@link WarmUp}, which switches nothing, under the real rules of a fence: most
- * fences are the first of their daemon, and a service waits for each.
+ * A no-op fence device that lets {@link WarmUp} run the real fencing logic. Most fences are the
+ * first one of their daemon, and each delays a failover.
  */
 final class WarmUpFence implements FenceDevice {
   private static final Duration TIME = Duration.ofSeconds(10);
 
   private WarmUpFence() {}
 
-  /** All that the core hears of that order. */
+  /** The progress events that the request produces. */
   static List<FenceProgress> of(CoreEffect.Fence order, MonoTime now) {
     WarmUpFence device = new WarmUpFence();
     FenceRequest request =

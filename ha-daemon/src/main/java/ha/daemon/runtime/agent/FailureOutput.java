@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the program of an operation wrote before the operation failed, for history: its last lines,
- * without the values of parameters that are called like secrets.
+ * The last output lines of a failed operation, for the history. They do not contain the values of
+ * secret parameters.
  */
 final class FailureOutput {
   private static final int LINES = 10;
@@ -15,7 +15,7 @@ final class FailureOutput {
 
   private FailureOutput() {}
 
-  /** Empty if it did not fail, or if its reason says it all. */
+  /** Empty if the operation did not fail, or if the output only repeats the reason. */
   static Optional<String> of(AgentResult result, String output) {
     return switch (result) {
       case AgentResult.Failed _, AgentResult.TimedOut _, AgentResult.Unknown _ ->

@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Which parameters a resource can take over while it runs. That is noted with each result, so that
- * whoever leads when the definitions change knows whether a reload is enough.
+ * Records with each result which parameters an agent can reload. Any later leader can then decide
+ * whether a configuration change needs a restart.
  */
 final class ReloadableParameters {
   private final Agents agents;
@@ -29,7 +29,7 @@ final class ReloadableParameters {
     this.agents = agents;
   }
 
-  /** Asks what an agent can take over; a script may take its time, so no result waits for it. */
+  /** Queries the agent's metadata. Scripts can be slow, so results do not wait for this. */
   void ask(AgentRef agent) {
     agents
         .find(agent)
@@ -39,7 +39,7 @@ final class ReloadableParameters {
         .ifPresent(metadata -> known.put(agent, metadata));
   }
 
-  /** The result, with the parameters whose change needs a restart, if there are others. */
+  /** Adds the parameters that need a restart, if the agent can reload any others. */
   OperationRecord noted(PlannedAction.Operation action, OperationRecord result) {
     AgentMetadata metadata = known.get(action.agent());
     if (metadata == null || !action.interval().isZero() || !reloads(metadata)) {

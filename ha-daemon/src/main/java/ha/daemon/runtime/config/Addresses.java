@@ -13,15 +13,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Where this daemon listens and where it looks for the others. Both ends of a link keep what they
- * began with: a node whose address is changed in the definitions goes on listening at the old one,
- * so the others go on sending there until all were restarted. Nodes that come and go are followed
- * at once.
+ * The link addresses in use. Changed addresses take effect only after all daemons restart: a node
+ * keeps listening on its old address, so its peers keep sending there. Added and removed nodes take
+ * effect immediately.
  *
- * @param overrides take the place of configured addresses
- * @param own addresses of this node
- * @param peers addresses of the others
- * @param needRestart what of the definitions is not in force, one sentence each
+ * @param overrides replace configured addresses
+ * @param own the addresses of this node
+ * @param peers the addresses of the other nodes
+ * @param needRestart one message for each change that is not active yet
  */
 public record Addresses(
     NodeName self,
@@ -37,10 +36,9 @@ public record Addresses(
   }
 
   /**
-   * What a daemon that begins with {@code definitions} uses.
+   * The addresses at startup.
    *
-   * @throws IllegalArgumentException if the name service does not know a name that stands for an
-   *     address
+   * @throws IllegalArgumentException if a host name cannot be resolved
    */
   public static Addresses at(Definitions definitions, NodeName self, LinkOverrides overrides) {
     int port = definitions.cluster().port();
@@ -51,7 +49,7 @@ public record Addresses(
   }
 
   /**
-   * What it uses after {@code definitions} came into force.
+   * The addresses after a configuration change.
    *
    * @throws IllegalArgumentException as {@link #at}
    */
@@ -101,7 +99,7 @@ public record Addresses(
     try {
       InetAddress address = InetAddress.getByName(link);
       if (address.isLoopbackAddress() && !link.equals(address.getHostAddress())) {
-        // Debian writes each machine's own name so into /etc/hosts: nobody else would reach it.
+        // Debian's /etc/hosts maps the host's own name to loopback, which peers cannot reach.
         throw new IllegalArgumentException(
             "'"
                 + link

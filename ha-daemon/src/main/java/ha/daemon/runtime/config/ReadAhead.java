@@ -21,12 +21,11 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /**
- * Lets the core hear of definitions, and of all that runs on a node, when they have been read,
- * which takes the longer the more they hold. What the same node says meanwhile waits, so that its
- * order stays. Thread-safe.
+ * Parses configurations and large node reports before the core receives them, because that is slow.
+ * Later messages from the same node wait, which preserves their order. Thread-safe.
  */
 public final class ReadAhead implements AutoCloseable {
-  /** Characters of what a node has to say of itself; with few resources it is read in no time. */
+  /** The report length, in characters, below which parsing is fast enough for the core. */
   private static final int LONG_REPORT = 1 << 16;
 
   private final Consumer<CoreEvent> loop;
@@ -41,7 +40,7 @@ public final class ReadAhead implements AutoCloseable {
 
   public void take(NodeName from, CoreEvent event) {
     if (event instanceof CoreEvent.CallForwarded || event instanceof CoreEvent.CallAnswered) {
-      loop.accept(event); // Somebody waits for it, and it has no place in any order.
+      loop.accept(event); // A caller is waiting, and API calls need no ordering.
       return;
     }
     Optional<Runnable> reading = reading(event);
@@ -52,7 +51,7 @@ public final class ReadAhead implements AutoCloseable {
         return;
       }
       if (before != null) {
-        // Entries that are not acknowledged are sent again and again, and once more after this.
+        // Drop messages that need parsing. They are resent until they are acknowledged.
         if (reading.isEmpty()) {
           before.add(event);
         }
@@ -75,7 +74,7 @@ public final class ReadAhead implements AutoCloseable {
     }
   }
 
-  /** What has to be read of it before the core may hear it. */
+  /** The parsing that must happen before the core receives the event. */
   private static Optional<Runnable> reading(CoreEvent event) {
     PeerMessage message =
         event instanceof CoreEvent.ForAgreement(AgreementEvent.PeerSaid said)

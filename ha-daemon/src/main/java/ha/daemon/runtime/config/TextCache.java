@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What long texts say, so that each is read once; those asked for last are kept. Thread-safe. */
+/** An LRU cache of parsed texts. Thread-safe. */
 final class TextCache<V> {
-  /** The definitions in force and the next ones, however long they are. */
+  /** Always keeps the active and the next configuration, regardless of their size. */
   private static final int AT_LEAST = 2;
 
   private final Function<String, V> reader;
@@ -18,14 +18,14 @@ final class TextCache<V> {
 
   /**
    * @param reader a pure function
-   * @param mostCharacters of all texts together
+   * @param mostCharacters the maximum total length of the cached texts
    */
   TextCache(Function<String, V> reader, long mostCharacters) {
     this.reader = reader;
     this.mostCharacters = mostCharacters;
   }
 
-  /** Reads it if it has not been read; nobody waits for what another one is reading. */
+  /** Parses the text on a cache miss, without blocking other threads. */
   V of(String text) {
     Optional<V> there = known(text);
     if (there.isPresent()) {

@@ -67,7 +67,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Fences for the core with the devices that the definitions in force describe, and checks them. */
+/** Runs the core's fence requests on the configured devices, and checks those devices. */
 public final class FenceAdapter implements FenceDevices, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FenceAdapter.class);
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
@@ -93,7 +93,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
   private volatile Map<DeviceId, BmcDevice> bmcs = Map.of();
   private volatile Supplier<MemberRole> cluster = () -> MemberRole.UNKNOWN;
 
-  /** Built devices, why others could not be, and the definitions that all are from. */
+  /** The usable devices, the errors of the others, and their configuration. */
   private record Devices(
       Map<DeviceId, FenceDevice> built,
       Map<DeviceId, String> broken,
@@ -151,8 +151,8 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
   }
 
   /**
-   * @param directory that relative file names in device definitions start from
-   * @param first the life with which this daemon began
+   * @param directory the base of relative file names in device parameters
+   * @param first the incarnation that this daemon started with
    */
   public FenceAdapter(Path directory, NodeName self, Incarnation first, Consumer<CoreEvent> loop) {
     this(directory, self, first, systemUuid(), loop);
@@ -221,8 +221,8 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
   }
 
   /**
-   * Goes through one fencing of a simulated BMC in this process: the first handshake of a cold JVM
-   * takes seconds on a busy machine, and it is wanted when the machine is busy.
+   * Fences an in-process simulated BMC once. The first handshake in a cold JVM takes seconds on a
+   * busy host, and fencing is often needed when the host is busy.
    */
   public static void warmUp() {
     Thread.ofVirtual()
@@ -230,7 +230,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
         .start(() -> LOG.debug("warmed up: {}", IpmiWarmUp.warmUp(Duration.ofSeconds(30))));
   }
 
-  /** Which watchdogs of other nodes can be counted on from now on. */
+  /** Updates the set of nodes whose watchdogs can be relied on. */
   public void know(CoreEffect.WatchdogsKnown known) {
     watched = known.nodes();
     rounds.soon();
@@ -283,7 +283,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
         new DiskDeviceFactory(self, first, TimesInForce.longestLease(definitions)));
   }
 
-  /** Builds the devices anew. */
+  /** Rebuilds the devices for a configuration. */
   public void use(Definitions definitions) {
     DeviceFactories factories = factories(definitions);
     Map<DeviceId, FenceDevice> built = new TreeMap<>();
@@ -360,7 +360,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
     }
   }
 
-  /** This node is a member, as that life: lets itself in where devices wait for that. */
+  /** Unfences this node, if its devices require that, after it has joined as this incarnation. */
   public void joined(Incarnation life) {
     if (!life.equals(unfencing)) {
       unfencing = life;
@@ -401,7 +401,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
     return true;
   }
 
-  /** Asks all devices of a node whether they would fence it; empty if it has none. Blocks. */
+  /** Checks all fence devices of a node. Empty if it has none. Blocks. */
   private Optional<NodeCheck> check(NodeName node) {
     Devices present = devices;
     List<List<FenceDevice>> levels = present.levels(node);
@@ -474,7 +474,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
     identities.close();
   }
 
-  /** Passes the fencer's news on. */
+  /** Forwards the fencer's progress to the core. */
   private final class Progress implements FenceProgress {
     private final long request;
     private volatile boolean over;

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the devices of all other nodes, round after round, whether they would fence. Members begin
- * one after the other, for some devices let only one user in at a time. Thread-safe.
+ * Periodically checks the fence devices of all other nodes. Members start at staggered times,
+ * because some devices allow only one session. Thread-safe.
  */
 public final class FenceCheckRounds implements DeviceIdentities.Checks {
   private static final Logger LOG = LoggerFactory.getLogger(FenceCheckRounds.class);
@@ -36,7 +36,7 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
   private static final Duration APART = Duration.ofSeconds(2);
   private static final Duration AGAIN = Duration.ofHours(1);
 
-  /** So many members begin at once. What each finds is written on all, so the rest take an hour. */
+  /** This many members check promptly. Results are replicated, so the rest spread over an hour. */
   private static final int PROMPT = 5;
 
   private final NodeName self;
@@ -50,21 +50,21 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
   private boolean failed;
   private volatile Instant toldAt = Instant.EPOCH;
 
-  /** Whether a round has begun since something changed. */
+  /** Whether a round has started since the last change. */
   private boolean current;
 
-  /** How often something has changed that calls for a new round. */
+  /** Counts the changes that require a new round. */
   private long changes;
 
   /** The failures that were reported last, by device and node. */
   private final Map<String, Cause> failing = new HashMap<>();
 
-  /** Good news of this round, unless something newer was told. */
+  /** This round's successful results that are neither reported nor superseded yet. */
   private final Map<NodeName, NodeCheck> heldBack = new ConcurrentHashMap<>();
 
   /**
-   * @param alarm runs a task after a delay, instead of the one that it was given before
-   * @param check asks all devices of a node; empty if it has none that can be used
+   * @param alarm runs a task after a delay, replacing the previous task
+   * @param check checks all devices of a node; empty if it has no usable device
    */
   FenceCheckRounds(
       NodeName self,
@@ -96,7 +96,7 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
             device -> failing.get(device.device() + "/" + checked.node()) != Cause.BAD_PASSWORD);
   }
 
-  /** Devices or nodes may have changed: begins a round soon. */
+  /** Schedules a round, because devices or nodes may have changed. */
   synchronized void use(Definitions definitions) {
     List<NodeName> nodes = new ArrayList<>(definitions.nodes().keySet());
     turn = Math.max(0, nodes.indexOf(self));
@@ -106,7 +106,7 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
     soon();
   }
 
-  /** What devices know has changed: begins a round soon. */
+  /** Schedules a round, because the check results may have changed. */
   @Override
   public synchronized void soon() {
     changes++;
@@ -118,7 +118,7 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
             : AGAIN.multipliedBy(turn).dividedBy(others.size() + 1));
   }
 
-  /** It is the leader that fences, so that does not wait for its turn. */
+  /** A new leader checks promptly, because it is the node that fences. */
   public synchronized void leads(boolean now) {
     boolean begins = now && !leads;
     leads = now;
@@ -146,7 +146,7 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
     return found.devices().stream().anyMatch(device -> device.result().cause().lasting());
   }
 
-  /** Asks the devices of one node at once. Does not wait. */
+  /** Checks the devices of one node immediately. Does not block. */
   public void now(NodeName node) {
     boolean mine;
     synchronized (this) {
@@ -159,7 +159,7 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
     }
   }
 
-  /** Who asked knows the answer by its time, which has whole seconds. */
+  /** Waits for the next second, because the requester detects a new result by its timestamp. */
   private void tellAsNew(NodeCheck checked) {
     Instant next = toldAt.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
     try {
@@ -171,8 +171,8 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
   }
 
   /**
-   * What a fencing under way finds out of a device is as good as a check: told when that fails, in
-   * another way than before, and when it works again.
+   * Treats a fence attempt as a check. Reports it if the device fails with a new cause, or works
+   * again.
    */
   void attempted(NodeName node, FenceAttempt attempt) {
     String which = attempt.device() + "/" + node;
@@ -209,7 +209,7 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
       known = changes;
       current = true;
     }
-    // Among many nodes good news waits for the end, so that the ledger takes it in one go.
+    // In a large cluster, report successes at the end so that they form one log batch.
     boolean many = nodes.size() >= ClusterSettings.FEW_NODES;
     boolean good = true;
     for (NodeName node : nodes) {
@@ -221,7 +221,7 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
     nodes.forEach(node -> Optional.ofNullable(heldBack.remove(node)).ifPresent(this::tell));
     synchronized (this) {
       failed = !good;
-      // For what changed meanwhile another round is on its way already.
+      // A change during this round has already scheduled the next one.
       if (changes == known) {
         schedule(good ? AGAIN : FenceCheckResult.AGAIN_AFTER_FAILURE);
       }

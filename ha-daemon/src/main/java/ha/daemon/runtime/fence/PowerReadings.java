@@ -39,9 +39,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What fence devices read of the nodes' power, and whether that can be believed. A level that
- * belongs to another machine, which is off, would confirm every fence at once while the node runs
- * on. Thread-safe.
+ * Reads power states from fence devices and decides whether to trust them. A level that controls
+ * another, powered-off server would confirm every fence while the node keeps running. Thread-safe.
  */
 final class PowerReadings {
   private static final Logger LOG = LoggerFactory.getLogger(PowerReadings.class);
@@ -57,16 +56,16 @@ final class PowerReadings {
   private final Optional<Definitions> defined;
   private final Map<DeviceId, BmcDevice> bmcs;
 
-  /** Levels that have read their node as on, with the least time that this took. */
+  /** The levels that have reported their node as on, with their fastest response time. */
   private final Map<Level, Duration> proven;
 
-  /** By what its devices are told, so that it is the same when anything else is defined anew. */
+  /** Identified by device parameters, so that unrelated configuration changes do not affect it. */
   private record Level(NodeName node, List<Device> devices) {}
 
   private record Device(String agent, Map<String, String> parameters) {}
 
   /**
-   * @param speaks waits until something more comes from a node, or that cannot be expected
+   * @param speaks waits briefly and returns whether a new packet from the node arrived
    */
   PowerReadings(Fencer fencer, Predicate<NodeName> speaks, DeviceIdentities identities) {
     this(fencer, speaks, identities, Optional.empty(), Map.of(), new ConcurrentHashMap<>());
@@ -88,7 +87,7 @@ final class PowerReadings {
   }
 
   /**
-   * For the devices that are built from these definitions; it knows all that this one does.
+   * Returns an instance for a new configuration that shares this one's state.
    *
    * @param withGuid the devices that can report a system GUID
    */
@@ -108,12 +107,12 @@ final class PowerReadings {
     return new Level(node, devices.stream().map(this::device).toList());
   }
 
-  /** An agent for tests reads a file, and says off until somebody writes that. */
+  /** A test agent reads a file, and reports off until that file is written. */
   private boolean switchesPower(FenceDevice built) {
     return !built.unfences() && !UnreliableFenceAgent.isForTests(device(built).agent);
   }
 
-  /** Asks all devices of a node whether they would fence it. Blocks. */
+  /** Checks all fence devices of a node. Blocks. */
   List<DeviceCheck> check(NodeName node, List<List<FenceDevice>> levels) {
     List<DeviceCheck> found = ask(node, levels);
     List<DeviceCheck> judged = new ArrayList<>();
@@ -159,7 +158,7 @@ final class PowerReadings {
     NodeName node = level.node();
     List<DeviceCheck> checks = first;
     if (all(only(level, first), PowerState.OFF) && speaks.test(node)) {
-      // Once more, for the node may have been switched on in between.
+      // Read again, because the node may have been powered on in between.
       int number = first.getFirst().level();
       checks =
           ask(node, List.of(devices)).stream()

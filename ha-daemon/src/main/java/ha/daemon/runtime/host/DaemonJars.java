@@ -1,15 +1,15 @@
 package ha.daemon.runtime.host;
 
 /**
- * The jars of this program. The JVM opens each when it first looks for something in it, and takes
- * classes that it has not needed yet from whatever lies there by then.
+ * The daemon's JAR files. The JVM opens them lazily, so it could load classes from a newer version
+ * after an upgrade.
  */
 public final class DaemonJars {
   private DaemonJars() {}
 
   /**
-   * Opens all of them, so that this daemon goes on with its own classes once another version is
-   * installed. What exists nowhere is looked for everywhere.
+   * Opens all JARs, so that this daemon keeps its own classes after an upgrade. Looking up a
+   * nonexistent resource searches every JAR.
    */
   public static void open() {
     boolean found = DaemonJars.class.getResource("/in-no-jar-at-all") != null;

@@ -13,8 +13,8 @@ public final class DaemonUnit {
   private DaemonUnit() {}
 
   /**
-   * Has systemd restart it. The order only joins systemd's queue, so that it is given before this
-   * daemon is asked to stop, and with {@code KillMode=process} nothing but the daemon ends.
+   * Queues a restart in systemd without waiting, so that the request completes before this daemon
+   * is stopped. With {@code KillMode=process}, only the daemon exits.
    *
    * @throws IOException if this daemon is not run by systemd, or systemd refuses
    */

@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Which version lies where this daemon was started from: another one than runs, once a new one was
- * installed. Members tell it to each other as {@link ApiView#INSTALLED}.
+ * Detects that the installed version differs from the running one. Members share it in the
+ * attribute {@link ApiView#INSTALLED}.
  */
 public final class InstalledVersion {
-  /** System property: the file that names the version, where it is not beside the jars. */
+  /** System property with the path of the version file, if it is not next to the JARs. */
   private static final String FILE = "ha.installed";
 
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
@@ -24,10 +24,9 @@ public final class InstalledVersion {
   private InstalledVersion() {}
 
   /**
-   * Looks now and then, on a thread of its own, because a disk may hang; until that is interrupted.
+   * Polls on its own thread until interrupted, because the disk may hang.
    *
-   * @param another told of the version that is installed whenever that changes; empty if it is the
-   *     one that runs
+   * @param another called when the installed version changes; empty if it equals the running one
    */
   public static Thread watch(Consumer<Optional<String>> another) {
     return Thread.ofPlatform().daemon().name("installed").start(() -> look(another));
@@ -49,13 +48,13 @@ public final class InstalledVersion {
     }
   }
 
-  /** The version that is installed; the one that runs, where that cannot be seen. */
+  /** The installed version, or the running one if that cannot be read. */
   public static String read() {
     try {
       String version = TextFile.read(file()).strip();
       return version.isEmpty() ? Product.version() : version;
     } catch (IOException e) {
-      return Product.version(); // Not from a distribution, or it is being replaced at this moment.
+      return Product.version(); // Not a packaged build, or an upgrade is in progress.
     }
   }
 

@@ -16,9 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Tells systemd that the service is ready, how it is, that it lives and that it stops, over the
- * datagram socket named in {@code NOTIFY_SOCKET} (sd_notify(3)). Never blocks. The JDK has no Unix
- * datagram sockets, so the kernel is called directly. Does nothing where no socket is named.
+ * Sends readiness, status, keepalive and stop notifications to systemd through {@code
+ * NOTIFY_SOCKET} (sd_notify(3)). Never blocks, and does nothing if the variable is unset. It uses
+ * system calls directly, because the JDK has no Unix datagram sockets.
  */
 public final class ServiceNotifier {
   private static final int AF_UNIX = 1;
@@ -27,7 +27,7 @@ public final class ServiceNotifier {
   private static final int LONGEST_PATH = 107;
   private static final int LONGEST_NUMBER = 15;
 
-  /** Signs of life in the time that systemd waits for one. */
+  /** The number of keepalives per watchdog timeout. */
   private static final int SIGNS = 4;
 
   private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
@@ -41,14 +41,14 @@ public final class ServiceNotifier {
   private final Optional<Duration> patience;
   private final Consumer<String> trouble;
 
-  /** Of the loop's thread. */
+  /** Confined to the loop's thread. */
   private Optional<MonoTime> nextSign = Optional.empty();
 
   private volatile Duration minimumTimeout = Duration.ZERO;
 
   /**
-   * @param environment of this process
-   * @param trouble told when nobody listens
+   * @param environment the environment of this process
+   * @param trouble called if a notification cannot be sent
    */
   public ServiceNotifier(Map<String, String> environment, Consumer<String> trouble) {
     this.socket =
@@ -58,7 +58,7 @@ public final class ServiceNotifier {
     this.trouble = trouble;
   }
 
-  /** As sd_watchdog_enabled(3) reads it: only if meant for this process. */
+  /** The watchdog timeout, if it applies to this process; see sd_watchdog_enabled(3). */
   private static Optional<Duration> patience(Map<String, String> environment) {
     String own = Long.toString(ProcessHandle.current().pid());
     return environment.getOrDefault("WATCHDOG_PID", own).equals(own)
@@ -76,7 +76,7 @@ public final class ServiceNotifier {
     minimumTimeout = cluster.range().most().multipliedBy(2);
   }
 
-  /** Passes the loop's sign of life on, where systemd kills a daemon that gives none. */
+  /** Sends a keepalive if the systemd watchdog is enabled and one is due. */
   public void loopIsAlive(MonoTime now) {
     if (patience.isPresent() && nextSign.filter(now::before).isEmpty()) {
       nextSign = Optional.of(now.plus(patience.get().dividedBy(SIGNS)));
@@ -88,7 +88,7 @@ public final class ServiceNotifier {
     }
   }
 
-  /** The service answers. */
+  /** Reports that the service accepts requests. */
   public void ready(String status) {
     send("READY=1\nSTATUS=" + status, "");
   }
@@ -98,7 +98,7 @@ public final class ServiceNotifier {
     send("STATUS=" + status, "");
   }
 
-  /** The service is on its way down. */
+  /** Reports that the service is shutting down. */
   public void stopping(String status) {
     send("STOPPING=1\nSTATUS=" + status, "");
   }

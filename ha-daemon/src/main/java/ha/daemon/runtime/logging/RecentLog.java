@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
 /**
- * The newest lines of the log, those of former daemons too: a report is mostly wanted after one
- * ended. Who logs waits for no disk. Thread-safe.
+ * Keeps the most recent log lines across restarts, because a report is usually needed after a
+ * daemon has exited. Logging never waits for the disk. Thread-safe.
  */
 public final class RecentLog extends AppenderBase<ILoggingEvent> {
   private static final int KEPT = 3000;
@@ -39,7 +39,7 @@ public final class RecentLog extends AppenderBase<ILoggingEvent> {
   private final ArrayDeque<String> lines = new ArrayDeque<>();
   private final LogLayout layout = new LogLayout();
 
-  /** What no file holds yet; the empty one is the last. */
+  /** The lines that are not on disk yet. An empty value stops the writer. */
   private final BlockingQueue<Optional<String>> unwritten = new LinkedBlockingQueue<>(KEPT);
 
   private final Thread writer = Thread.ofPlatform().daemon().name("log").unstarted(this::write);
@@ -54,12 +54,12 @@ public final class RecentLog extends AppenderBase<ILoggingEvent> {
     layout.start();
   }
 
-  /** Begins to listen to the whole process's log, and to keep it in {@code directory}. */
+  /** Starts capturing the whole log and storing it in {@code directory}. */
   public static RecentLog begin(Path directory) {
     return begin(directory, Logger.ROOT_LOGGER_NAME);
   }
 
-  /** The same for one logger and those below it. */
+  /** Starts capturing one logger and its descendants. */
   public static RecentLog begin(Path directory, String logger) {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
     RecentLog recent = new RecentLog(context, directory, logger);
@@ -71,7 +71,7 @@ public final class RecentLog extends AppenderBase<ILoggingEvent> {
     return recent;
   }
 
-  /** Listens no more. */
+  /** Stops capturing. */
   public void end() {
     source.detachAppender(this);
     stop();
@@ -143,7 +143,7 @@ public final class RecentLog extends AppenderBase<ILoggingEvent> {
     }
   }
 
-  /** Lines that a full disk does not take are lost to later daemons only. */
+  /** If the disk is full, the lines remain available until this daemon exits. */
   private void keep(List<String> batch) {
     try {
       if (Files.exists(file) && Files.size(file) > LARGEST_FILE) {

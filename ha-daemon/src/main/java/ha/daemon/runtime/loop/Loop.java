@@ -43,16 +43,18 @@ import org.slf4j.LoggerFactory;
 public final class Loop {
   private static final Logger LOG = LoggerFactory.getLogger("had");
 
-  /** Events of other nodes that may wait; what comes beyond is dropped, and said again by them. */
+  /** The queue length at which peer messages are dropped. Peers resend them. */
   private static final int FLOOD = 20_000;
 
-  /** Events that are taken before a tick: many more than gather in a pause that others outlast. */
+  /**
+   * The maximum number of events processed before a tick; far more than a tolerated pause queues.
+   */
   private static final int GATHERED = 1_000;
 
-  /** Watchdogs are fed with the ticks, and may be set to two seconds. */
+  /** Ticks feed the watchdog, whose timeout can be as short as two seconds. */
   private static final Duration LONGEST_CALM = Duration.ofMillis(500);
 
-  /** Beats that may be put aside; a flood goes the ordinary way, and meets its limit there. */
+  /** The maximum number of deferred heartbeats. Further ones use the normal, bounded queue. */
   private static final int MOST_UNHURRIED = 1_000;
 
   private final Consumer<CoreEffect> edges;
@@ -60,13 +62,13 @@ public final class Loop {
   private final InstantSource wall;
   private final BiConsumer<NodeCore, MonoTime> alive;
 
-  /** Empty: only somebody's question has come, or a beat as the calm ended. */
+  /** An empty value only wakes the loop, for an API event or a deferred heartbeat. */
   private final BlockingQueue<Optional<CoreEvent>> queue = new LinkedBlockingQueue<>();
 
-  /** What concerns calls of the API. It has every other turn, however much else there is. */
+  /** API events. They alternate with other events, so load cannot starve them. */
   private final Queue<CoreEvent> questions = new ConcurrentLinkedQueue<>();
 
-  /** Beats that came while it was calm. */
+  /** The heartbeats that arrived while the loop was idle. */
   private final Queue<Arrival> unhurried = new ConcurrentLinkedQueue<>();
 
   private record Arrival(CoreEvent beat, MonoTime at) {}
@@ -85,9 +87,9 @@ public final class Loop {
   private MonoTime steppedAt;
 
   /**
-   * @param tick how often the core hears that time passes
-   * @param nanos monotonic clock
-   * @param alive told with each tick, by the loop's thread, that it runs; must not block
+   * @param tick the tick interval
+   * @param nanos the monotonic clock
+   * @param alive called by the loop's thread on each tick; must not block
    */
   public Loop(
       Duration tick,
@@ -104,7 +106,7 @@ public final class Loop {
     this.leaseUntilNanos = steppedAt.nanos();
   }
 
-  /** From any thread. Words of other nodes may be lost, and are when they come in floods. */
+  /** Queues an event from any thread. Peer messages are dropped under overload. */
   public void post(CoreEvent event) {
     boolean repeated =
         event instanceof CoreEvent.ForAgreement(AgreementEvent.PeerSaid _)
@@ -129,7 +131,7 @@ public final class Loop {
         || event instanceof CoreEvent.CallAnswered;
   }
 
-  /** From any thread: how often the core hears that time passes, from now on. */
+  /** From any thread: changes the tick interval. */
   public void tickEvery(Duration interval) {
     tick = interval;
   }
@@ -176,7 +178,7 @@ public final class Loop {
     try {
       takeTurns(core);
     } finally {
-      // Nobody will answer them any more, and the API waits for them before it closes.
+      // Fail the open calls, because the API server waits for them before it closes.
       ApiReply ended =
           ApiReply.failed(
               ApiError.Kind.NO_QUORUM,
@@ -211,7 +213,7 @@ public final class Loop {
     }
   }
 
-  /** They seem later by as much as this thread is {@code late}, so that its pause stays one. */
+  /** Shifts arrival times by {@code late}, so that a stall of this thread is still seen as one. */
   private void takeUnhurried(NodeCore core, Duration late) {
     waitingBeats.set(0);
     for (Arrival next = unhurried.poll(); next != null; next = unhurried.poll()) {
@@ -220,9 +222,9 @@ public final class Loop {
   }
 
   /**
-   * Takes what has gathered before time is judged: after a pause of this daemon its words lie in
-   * the queue, and whoever spoke meanwhile was not silent. What is said while that takes long, too;
-   * but time has its turn in a flood.
+   * Processes queued events before the tick checks timeouts. After a local pause, the queue
+   * contains heartbeats of peers that must not time out. Events that arrive meanwhile are included,
+   * up to a limit that keeps a flood from starving the tick.
    */
   private void drain(NodeCore core) {
     for (int i = 0; i < GATHERED && !stopped; i++) {

@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Notices when the loop does not come round in time: a node that is late is not heard, and what the
- * others make of that is worth an explanation in its own log. One thread.
+ * Detects stalls of the main loop. A stalled node sends no heartbeats, so its log should explain
+ * why the others may declare it lost. Not thread-safe.
  */
 final class LoopLateness {
-  /** So that a machine without a processor to spare does not write about it all the time. */
+  /** Limits the rate of warnings on an overloaded host. */
   private static final Duration BETWEEN_REMARKS = Duration.ofSeconds(10);
 
   private long longestNanos;
@@ -18,7 +18,7 @@ final class LoopLateness {
   private String duringLatest = "";
   private long silentUntilNanos;
 
-  /** A step has been taken, and its effects handed over. */
+  /** Records the duration of a step, including the dispatch of its effects. */
   void stepped(CoreEvent event, long beganNanos, long endedNanos) {
     long took = endedNanos - beganNanos;
     if (took > longestNanos) {
@@ -28,11 +28,11 @@ final class LoopLateness {
   }
 
   /**
-   * Time for a tick.
+   * Records a tick.
    *
-   * @param dueNanos when it should have been
-   * @param tick how often it should be
-   * @return a remark, if it was late by more than a heartbeat
+   * @param dueNanos the time at which it was due
+   * @param tick the tick interval
+   * @return a warning if it was late by more than a heartbeat interval
    */
   Optional<String> ticked(long dueNanos, long nowNanos, Duration tick) {
     long late = nowNanos - dueNanos;

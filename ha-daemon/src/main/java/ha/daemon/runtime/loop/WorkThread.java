@@ -8,15 +8,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A thread that works for the core, one thing after the other. The core counts on each of them, so
- * an exception there is a bug that ends the daemon, as one in the core does.
+ * A thread that runs tasks for the core in order. The core depends on every task, so an exception
+ * terminates the daemon, as it does in the core.
  */
 public final class WorkThread {
   private final ExecutorService thread;
   private final Consumer<Throwable> fatal;
 
   /**
-   * @param fatal told of what must not happen
+   * @param fatal called on an unexpected exception
    */
   public WorkThread(ThreadFactory factory, Consumer<Throwable> fatal) {
     this.thread = Executors.newSingleThreadExecutor(factory);
@@ -33,7 +33,7 @@ public final class WorkThread {
     });
   }
 
-  /** Takes nothing new; whether all that waited was done within {@code time}. */
+  /** Rejects new tasks, and returns whether the queued ones finished within {@code time}. */
   public boolean finish(Duration time) {
     thread.shutdown();
     try {
@@ -44,7 +44,7 @@ public final class WorkThread {
     }
   }
 
-  /** Drops what waits. */
+  /** Discards the queued tasks. */
   public void stop() {
     thread.shutdownNow();
   }

@@ -11,13 +11,13 @@ import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 
-/** Works out for the core what would keep it from beating; a thread for each lane. */
+/** Runs work that would delay the core's heartbeats, with one thread per lane. */
 public final class WorkerThreads implements AutoCloseable {
   private final Consumer<CoreEvent> loop;
   private final Map<Lane, WorkThread> threads = new EnumMap<>(Lane.class);
 
   /**
-   * @param fatal told of what must not happen
+   * @param fatal called on an unexpected exception
    */
   public WorkerThreads(Consumer<CoreEvent> loop, Consumer<Throwable> fatal) {
     this.loop = loop;

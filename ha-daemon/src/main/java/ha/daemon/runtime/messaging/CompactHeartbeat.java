@@ -18,15 +18,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A beat in far fewer bytes than its JSON, for daemons that know {@link Build#COMPACT_BEATS}. A hub
- * writes, seals and reads hundreds of beats a second.
+ * A compact binary heartbeat for daemons that support {@link Build#COMPACT_BEATS}. A hub encodes,
+ * encrypts and decodes hundreds of heartbeats per second.
  *
- * <p>After the mark come the sender's life and the components of {@link PeerMessage.Beat} in their
- * order. A number has seven bits to a byte, the lowest first, and the eighth says that more follow.
- * A text, list or optional value begins with its length. A later version may append more.
+ * <p>The marker byte is followed by the sender's incarnation and the components of {@link
+ * PeerMessage.Beat} in order. Numbers are varints: seven bits per byte, lowest first, with the top
+ * bit set if more follow. Strings, lists and optional values start with their length. Later
+ * versions may append fields.
  */
 public final class CompactHeartbeat {
-  /** The first byte; JSON and gzip begin otherwise. */
+  /** The first byte, which distinguishes this format from JSON and gzip. */
   private static final byte MARK = 1;
 
   private static final int BITS = 7;
@@ -63,7 +64,7 @@ public final class CompactHeartbeat {
   /**
    * Reads what {@link #write} wrote.
    *
-   * @throws IllegalArgumentException if it is something else
+   * @throws IllegalArgumentException if the payload is malformed
    */
   static DaemonMessage.Peer read(byte[] payload) {
     Reader in = new Reader(ByteBuffer.wrap(payload, 1, payload.length - 1));

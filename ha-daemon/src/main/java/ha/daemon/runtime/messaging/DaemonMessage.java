@@ -8,21 +8,21 @@ import ha.membership.links.KnownKeys;
 import ha.model.Incarnation;
 import java.util.List;
 
-/** What travels between daemons as one message. */
+/** A message between daemons. */
 public sealed interface DaemonMessage {
-  /** {@code life}: the incarnation in which it was said, which a process may outlive. */
+  /** {@code life} is the sender's incarnation, which can change while its process runs. */
   record Peer(Incarnation life, PeerMessage message) implements DaemonMessage {}
 
   record Controller(ControllerMessage message) implements DaemonMessage {}
 
   /**
-   * A call that was passed on.
+   * A forwarded API call.
    *
-   * @param accepts how its answer may be packed; older daemons do not say, and read plain text only
+   * @param accepts the supported reply encodings; older daemons omit this and read only plain JSON
    */
   record Call(long number, ApiCall call, List<String> accepts) implements DaemonMessage {}
 
-  /** What the sender knows of the nodes' own keys; not for the core. */
+  /** The node keys that the sender knows. Not delivered to the core. */
   record Keys(KnownKeys known) implements DaemonMessage {}
 
   record Reply(long number, ApiReply reply) implements DaemonMessage {}

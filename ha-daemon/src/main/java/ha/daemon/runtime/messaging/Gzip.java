@@ -9,20 +9,20 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Long answers in few bytes. The status of 5000 resources has 1.3 MB, which took the links up to
- * 2.7 s while much else was said; packed it is a small part of that.
+ * Compresses large messages. The uncompressed status of 5000 resources has 1.3 MB, and took up to
+ * 2.7 s on busy links.
  */
 final class Gzip {
-  /** What a node says that reads packed answers. */
+  /** The encoding name that a node sends if it accepts compressed replies. */
   static final String GZIP = "gzip";
 
   /** A message of 16 MiB could otherwise expand to many times the size of the heap. */
   static final int MAX_UNPACKED_BYTES = 32 << 20;
 
-  /** Bytes; less is on its way at once. */
+  /** The minimum size in bytes. Smaller messages are sent without delay anyway. */
   private static final int WORTH_IT = 8 << 10;
 
-  /** Of every gzip file (RFC 1952), and of no JSON. */
+  /** The first byte of gzip data (RFC 1952). JSON never starts with it. */
   private static final byte FIRST = 0x1f;
 
   private Gzip() {}
@@ -41,7 +41,7 @@ final class Gzip {
   }
 
   /**
-   * What was packed, or the same if it was not.
+   * Decompresses the payload, or returns it unchanged if it is not compressed.
    *
    * @throws IllegalArgumentException if it is damaged or expands beyond the limit
    */

@@ -24,13 +24,13 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Joins the nodes' own keys to the links, which are opened after the keys were read. */
+/** Connects the node keys to the links, which are opened after the keys are loaded. */
 public final class KeysAdapter implements NodeKeys.Heard {
   private final NodeName self;
   private final NodeKeys keys;
   private final CompletableFuture<Links> links = new CompletableFuture<>();
 
-  /** What each peer has been told since it was last heard anew. */
+  /** The keys last sent to each peer since it reconnected. */
   private final Map<NodeName, KnownKeys> told = new ConcurrentHashMap<>();
 
   private final Map<NodeName, Incarnation> processes = new ConcurrentHashMap<>();
@@ -48,19 +48,19 @@ public final class KeysAdapter implements NodeKeys.Heard {
     links.complete(open);
   }
 
-  /** It may have missed something. */
+  /** Schedules a resend, because the peer may have missed an update. */
   void heardAnew(NodeName peer) {
     told.remove(peer);
   }
 
-  /** A daemon may restart sooner than its link counts as down. */
+  /** Detects a restart that was too quick for the link to go down. */
   void heard(NodeName peer, Incarnation process) {
     if (!process.equals(processes.put(peer, process))) {
       heardAnew(peer);
     }
   }
 
-  /** Once a second, on a thread that may wait for the disk. */
+  /** Call this once per second, on a thread that may block on the disk. */
   public void look() {
     keys.look();
     KnownKeys known = keys.known();
@@ -84,8 +84,8 @@ public final class KeysAdapter implements NodeKeys.Heard {
   }
 
   /**
-   * The first, second, fourth, eighth … after {@code self} by name, round the corner. They tell
-   * theirs, so news reaches 32 nodes in five steps with a sixth of the messages.
+   * The 1st, 2nd, 4th, 8th … node after {@code self} by name, wrapping around. Each forwards in the
+   * same way, so an update reaches 32 nodes in five steps with a sixth of the messages.
    */
   static List<NodeName> passingOn(NodeName self, NavigableSet<NodeName> others) {
     List<NodeName> round = new ArrayList<>(others.tailSet(self, false));

@@ -42,16 +42,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries the core's words to the other daemons, and theirs to the core. The links speak before
- * they have been returned from {@code open}; what needs them waits until then.
+ * Transfers messages between the core and other daemons. The links can invoke callbacks before
+ * {@code open} returns, so work that needs the links waits until then.
  */
 public final class MessageAdapter implements LinksListener, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MessageAdapter.class);
 
-  /** Percent. Everything goes over all links, and is repeated: less than this is not felt. */
+  /** In percent. Lower loss is harmless, because messages use all links and are retransmitted. */
   private static final int HARMFUL_LOSS = 10;
 
-  /** Bytes to one node; a message is under way until the last of it is. */
+  /** The backlog limit per node in bytes. A message counts in full until it is completely sent. */
   private static final long MUCH_UNDER_WAY = 256L << 10;
 
   private static final Duration PROMISE_AGAIN = Duration.ofMillis(500);
@@ -64,21 +64,19 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
   private final CountDownLatch open = new CountDownLatch(1);
   private final ReadAhead definitions;
 
-  /** What is said may be long, and is written down here, in its order. */
+  /** Serializes and sends messages in order, off the main loop because they may be large. */
   private final WorkThread sender;
 
   private final WorkThread announcer;
   private final AddressDefense defense;
 
-  /** Nodes that read packed answers, by the newest call of each. */
+  /** The nodes that accept compressed replies, according to their latest call. */
   private final Set<NodeName> unpacking = ConcurrentHashMap.newKeySet();
 
-  /**
-   * Nodes that read a {@link CompactHeartbeat}, and whatever is packed, by the newest beat of each.
-   */
+  /** The nodes whose latest heartbeat shows support for compact heartbeats and compression. */
   private final Set<NodeName> readingCompact = ConcurrentHashMap.newKeySet();
 
-  /** The newest promise that was sent, and when; of the sender's thread. */
+  /** The term and time of the last promise sent. Confined to the sender thread. */
   private Term promised = Term.NONE;
 
   private long promisedNanos;
@@ -89,7 +87,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
   /**
    * @param duplicate called when another process uses this node's name, with the peer that refuses
    *     this process for that reason, if there is one
-   * @param fatal told of what must not happen
+   * @param fatal called on an unexpected exception
    */
   public MessageAdapter(
       LinksConfig config,
@@ -144,8 +142,8 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
   }
 
   /**
-   * A promise is asked for again and again until it is read, which takes as long as much runs here;
-   * each copy would make that longer.
+   * Limits duplicate promises. A candidate repeats its proposal until it has parsed the promise,
+   * which is slow with many resources, and each duplicate would add to that time.
    */
   private boolean isDue(PeerMessage.Promise promise, NodeName to) {
     long now = System.nanoTime();
@@ -199,7 +197,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
     return links;
   }
 
-  /** Tells the core how the links do. */
+  /** Reports the state of the links to the core. */
   public void look() {
     if (open.getCount() > 0) {
       return;
@@ -246,7 +244,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
         duplicate);
   }
 
-  /** What the status says of links that are not simply down belongs into the log, once. */
+  /** Logs each degraded link once, and again when it is no longer degraded. */
   private void tellTroubles(LinkDiagnosis diagnosis) {
     SortedMap<String, String> now = diagnosis.troubles();
     now.forEach((link, trouble) -> {
@@ -303,14 +301,14 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
     }
   }
 
-  /** In whichever form it has travelled. */
+  /** Decodes a payload in any supported encoding. */
   public static DaemonMessage read(byte[] payload) {
     return CompactHeartbeat.is(payload)
         ? CompactHeartbeat.read(payload)
         : MessageCodec.decode(payload);
   }
 
-  /** What the core hears when another node has sent this. */
+  /** Converts a received message to a core event. */
   public static CoreEvent event(NodeName from, DaemonMessage frame) {
     return switch (frame) {
       case DaemonMessage.Peer f ->
@@ -348,7 +346,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
         look();
       }
       case PeerHint.RefusedAsDuplicate h -> duplicate.accept(Optional.of(h.peer()));
-      // The links have said these two in their own log, with what to do.
+      // The links have already logged these two with a remedy.
       case PeerHint.WrongKey h -> LOG.debug("wrong key at {}", h.address());
       case PeerHint.WrongCluster h -> LOG.debug("cluster {} at {}", h.cluster(), h.address());
     }
@@ -358,7 +356,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
   public void close() {
     definitions.close();
     announcer.stop();
-    // A goodbye is worth a moment.
+    // Wait briefly, so that the clean shutdown message is sent.
     if (!sender.finish(Duration.ofSeconds(1))) {
       LOG.warn("some messages to other nodes were not delivered");
     }

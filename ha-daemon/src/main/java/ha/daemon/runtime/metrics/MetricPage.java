@@ -16,8 +16,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * The metrics of this node as they are at a moment. Whoever asks within a second gets the same
- * text, so that many cost the cluster no more than one does. Thread-safe.
+ * Renders this node's metrics. The text is cached for one second, so that many scrapers cause no
+ * more load than one. Thread-safe.
  */
 final class MetricPage {
   private static final Duration FRESH = Duration.ofSeconds(1);
@@ -31,7 +31,7 @@ final class MetricPage {
   private final LongSupplier nanos;
   private Optional<Page> newest = Optional.empty();
 
-  /** A text that may still be in the making, and when it was asked for. */
+  /** A pending or finished text, with the time of its request. */
   private record Page(long askedNanos, CompletableFuture<String> text) {}
 
   /**
@@ -71,7 +71,7 @@ final class MetricPage {
             threads);
   }
 
-  /** Empty if there is no answer in time. The loop's thread only hands its answer over. */
+  /** Empty after a timeout. The reply is parsed off the loop's thread. */
   private <A> CompletableFuture<Optional<A>> ask(Endpoint<?, A> endpoint) {
     CompletableFuture<ApiReply> answer = loop.apply(ApiCall.to(endpoint, "", author));
     return answer

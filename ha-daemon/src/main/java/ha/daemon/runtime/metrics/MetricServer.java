@@ -28,15 +28,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves metrics to whoever reaches its port. No thread waits for a reader, and threads and
- * connections are its own and few: the API does not feel how many there are.
+ * Serves metrics without authentication. It uses non-blocking I/O and its own small limits on
+ * threads and connections, so its load does not affect the API.
  */
 public final class MetricServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MetricServer.class);
   private static final int THREADS = 4;
   private static final int MOST_CONNECTIONS = 32;
 
-  /** Who neither asks nor reads for so long is hung up on. */
+  /** The idle timeout of a connection. */
   private static final Duration SILENCE = Duration.ofSeconds(20);
 
   private static final Duration BETWEEN_TRIALS = Duration.ofSeconds(5);
@@ -50,7 +50,7 @@ public final class MetricServer implements AutoCloseable {
   }
 
   /**
-   * Begins to listen as soon as the address is there: no daemon is kept from starting by it.
+   * Starts listening in the background, so that a missing address does not block the daemon.
    *
    * @param loop answers a call of the API
    */
@@ -108,7 +108,6 @@ public final class MetricServer implements AutoCloseable {
     }
   }
 
-  /** Answers requests. */
   private static final class Door extends Handler.Abstract.NonBlocking {
     private final MetricPage page;
 
