@@ -16,7 +16,7 @@ import java.util.Optional;
  * A power-off command during which its sender lost power. The device is probably the sender's own,
  * unless the cluster state shows another cause.
  *
- * @param life of the sender
+ * @param life the sender's incarnation
  * @param at when the command was sent, by the sender's clock
  * @param alone the sender had lost contact with the cluster
  */
