@@ -37,14 +37,14 @@ import org.eclipse.jetty.util.thread.Scheduler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes calls of requests, and answers these. No thread waits, for a client or for an answer. */
+/** Converts HTTP requests to API calls. No thread blocks on a client or a reply. */
 public final class ApiHttpHandler {
   private static final Logger LOG = LoggerFactory.getLogger(ApiHttpHandler.class);
 
-  /** Of answers that users who are not root have not taken yet; a daemon has little memory. */
+  /** Limits the responses that non-root users have not read yet, because the heap is small. */
   private static final long MOST_UNREAD_BYTES = 32 << 20;
 
-  /** With the loop. */
+  /** The timeout for a reply from the main loop. */
   public static final Duration PATIENCE = Duration.ofSeconds(60);
 
   /** How long a client may keep sending after its request was refused. */
@@ -77,7 +77,7 @@ public final class ApiHttpHandler {
     static final Timeouts CONSOLE = new Timeouts(PATIENCE, PATIENCE, PATIENCE);
   }
 
-  /** Before {@code loop}, which answers a call and is the only one that checks roles. */
+  /** Creates a handler that leaves all role checks to {@code loop}. */
   public ApiHttpHandler(
       Function<ApiCall, CompletableFuture<ApiReply>> loop, Duration patience, Executor threads) {
     this(
@@ -128,7 +128,7 @@ public final class ApiHttpHandler {
     } else {
       RequestMemory others = role.get() == AccessRole.ADMIN ? adminsRoom : othersRoom;
       RequestMemory room = who.groups().isEmpty() ? rootsRoom : others;
-      // Until there is room, what it sends stays with the kernel.
+      // Until memory is available, the body stays in the kernel's socket buffer.
       room.enter(length, () -> serve(request, (int) length, who, room, response, callback));
     }
   }
@@ -224,7 +224,7 @@ public final class ApiHttpHandler {
     }
   }
 
-  /** The most that it brings; HTTP/2 need not say that it brings anything. */
+  /** An upper bound for the body length. HTTP/2 can send a body without announcing it. */
   private static long length(Request request, int most) {
     boolean mayBring =
         request.getHeaders().contains(HttpHeader.TRANSFER_ENCODING)
@@ -283,7 +283,7 @@ public final class ApiHttpHandler {
         });
   }
 
-  /** What is answered where there is no answer. */
+  /** Converts an exception to an error reply. */
   public static ApiReply failed(Throwable failure) {
     Throwable cause = failure instanceof CompletionException e ? e.getCause() : failure;
     return switch (cause) {

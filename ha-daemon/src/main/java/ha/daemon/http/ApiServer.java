@@ -49,12 +49,12 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /**
-   * Begins to listen.
+   * Starts listening.
    *
-   * @param socket created, or taken over from a daemon that is gone; mode 0600
+   * @param socket created with mode 0600, replacing a stale socket
    * @param node name appended to callers' user names
    * @param loop answers a call
-   * @throws IOException if the socket cannot be made; the message says why
+   * @throws IOException if the socket cannot be created; the message says why
    */
   public static ApiServer start(
       Path socket, String node, Function<ApiCall, CompletableFuture<ApiReply>> loop)
@@ -107,7 +107,7 @@ public final class ApiServer implements AutoCloseable {
             return true;
           }
         };
-    // Who waits when the daemon ends is told so.
+    // Lets waiting clients receive an error when the daemon exits.
     server.setHandler(new GracefulHandler(handler));
     server.setStopTimeout(STOPPING.toMillis());
     try {
@@ -122,7 +122,7 @@ public final class ApiServer implements AutoCloseable {
     return started;
   }
 
-  /** Whether users may connect who are not root; each call is held against their role. */
+  /** Sets whether non-root users may connect. Each of their calls is checked against their role. */
   void admit(boolean others) throws IOException {
     Files.setPosixFilePermissions(
         socket, PosixFilePermissions.fromString(others ? "rw-rw-rw-" : "rw-------"));

@@ -33,12 +33,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes down who changed something through this node's doors, and who was refused. It is the
- * node's own, so that it needs no quorum, and no refusal costs the ledger anything.
+ * The audit log of changes and refused requests on this node's listeners. It is local, so it needs
+ * no quorum and refusals do not grow the replicated log.
  *
- * <p>Changes of the cluster are all written, into a file of their own. What anybody can cause at
- * will goes into another one, and only so much of it a minute. Thread-safe; nobody waits for the
- * disk.
+ * <p>Every cluster change is written to one file. Events that any user can trigger go to a second
+ * file and are rate-limited. Thread-safe; callers never wait for the disk.
  */
 public final class Audit implements AutoCloseable {
   /** The logger that repeats each entry in the log of the daemon. */
@@ -46,7 +45,7 @@ public final class Audit implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(LOGGER);
 
-  /** Of one user and result in a {@link #WINDOW}; what comes beyond is counted. */
+  /** The limit per user, result and {@link #WINDOW}. Further entries are only counted. */
   static final int MOST_ATTEMPTS = 20;
 
   private static final Duration WINDOW = Duration.ofMinutes(1);
@@ -68,13 +67,13 @@ public final class Audit implements AutoCloseable {
 
   private record Source(String user, Result result) {}
 
-  /** How many came in the present window. */
+  /** The number of entries in the current window, and the last one. */
   private record Flood(int count, AuditEntry last) {}
 
   /**
-   * Keeps it in {@code directory}, which is made when there is something to keep.
+   * Stores the log in {@code directory}, which is created on the first write.
    *
-   * @param roles tells the caller's
+   * @param roles returns a caller's role
    */
   public Audit(
       Path directory,
@@ -106,7 +105,7 @@ public final class Audit implements AutoCloseable {
           }
         };
     CompletableFuture<ApiReply> answer = loop.apply(call);
-    // The loop's thread only hands its answer over.
+    // Keep this work off the loop's thread.
     CompletableFuture<ApiReply> noted =
         answer.thenCompose(reply ->
             deed.effect() != AuditAction.Effect.NONE || result(reply) == Result.REFUSED
@@ -132,7 +131,7 @@ public final class Audit implements AutoCloseable {
     return reply.succeeded() ? "" : Json.read(reply.body(), ApiError.class).message();
   }
 
-  /** What a door has done, or has refused for that reason, without asking the loop. */
+  /** Records a request that a listener handled or refused without the loop. */
   public void atTheDoor(ApiCall call, String what, Optional<String> refusal) {
     Result result = refusal.isPresent() ? Result.REFUSED : Result.ALLOWED;
     attempted(entry(call, what, result, refusal.orElse("")));
@@ -173,7 +172,7 @@ public final class Audit implements AutoCloseable {
         plain(detail));
   }
 
-  /** Callers choose these texts: they fill no disk, and forge no line of the log. */
+  /** Sanitizes text from callers, so that it cannot fill the disk or forge a log line. */
   private static String plain(String text) {
     String cut = text.length() > LONGEST_TEXT ? text.substring(0, LONGEST_TEXT) + "..." : text;
     return cut.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " ");
@@ -198,7 +197,7 @@ public final class Audit implements AutoCloseable {
     floods.clear();
   }
 
-  /** One entry for each flood of the present window. */
+  /** One summary entry for each source that exceeded the limit in the current window. */
   private synchronized List<AuditEntry> counted() {
     return floods.values().stream()
         .filter(flood -> flood.count() > MOST_ATTEMPTS)

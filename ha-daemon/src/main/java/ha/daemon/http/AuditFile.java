@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Entries on disk, one a line as JSON: a file, and the one that was full before it. One thread. */
+/** Audit entries as JSON lines, in a current file and one rotated file. Not thread-safe. */
 record AuditFile(Path file, long largestBytes) {
   private Path older() {
     return file.resolveSibling(file.getFileName() + ".1");
@@ -31,7 +31,7 @@ record AuditFile(Path file, long largestBytes) {
     }
     try (FileChannel channel =
         OwnerOnly.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-      // The line's end comes first, so that what a crash has torn spoils no other entry.
+      // The newline comes first, so that a torn write cannot corrupt the next entry.
       ByteBuffer line = StandardCharsets.UTF_8.encode("\n" + Json.text(entry));
       while (line.hasRemaining()) {
         channel.write(line);

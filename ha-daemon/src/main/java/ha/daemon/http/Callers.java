@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Looks up the groups of callers, and caches them for a short time. Thread-safe. */
 public final class Callers {
-  /** A directory of users may be far away, and not answer. */
+  /** A remote user directory may not respond. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   private static final Duration REMEMBERED = Duration.ofSeconds(30);
@@ -31,9 +31,9 @@ public final class Callers {
   private final Map<String, Known> known = new ConcurrentHashMap<>();
 
   /**
-   * What a call of that user carries.
+   * The groups to attach to the user's calls. Empty for full privileges.
    *
-   * @param root or this daemon's own user, who may do everything
+   * @param root true for root and for this daemon's own user
    */
   public CompletableFuture<Optional<List<String>>> groups(String user, boolean root) {
     return root
@@ -55,7 +55,7 @@ public final class Callers {
         .groups();
   }
 
-  /** By id(1): groups come from wherever the machine looks for users. */
+  /** Runs id(1), which uses all of the host's name services. */
   private static CompletableFuture<List<String>> asked(String user) {
     try {
       Process id = new ProcessBuilder("id", "-Gnz", "--", user).start();

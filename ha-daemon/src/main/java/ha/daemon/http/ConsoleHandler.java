@@ -33,11 +33,11 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Takes a browser's requests in. It finds out who calls, and that no foreign page does; what the
- * caller may do is not decided here.
+ * Handles browser requests. It authenticates the caller and rejects cross-site requests, but leaves
+ * authorization to the API.
  */
 final class ConsoleHandler extends Handler.Abstract {
-  /** No page of another origin can send it, for no answer ever allows that. */
+  /** Cross-origin pages cannot send this header, because no response grants CORS permission. */
   static final String HEADER = "X-Ha-Console";
 
   private static final String SESSION = "/v1/session";
@@ -45,13 +45,13 @@ final class ConsoleHandler extends Handler.Abstract {
   private static final String SERIAL = "/v1/vms/serial";
   private static final int LONGEST_LOGIN_BYTES = 1024;
 
-  /** Requests under way, of all together: whoever reaches the port cannot fill the memory. */
+  /** The total limit on concurrent requests, so that clients cannot exhaust the memory. */
   private static final int MOST_UNDER_WAY = 800;
 
   private static final Fix NEW_LINK =
       Fix.hactl("console").after("to get a new link, run this command on this node");
 
-  /** Without Strict-Transport-Security: that would hold for every other port of the machine. */
+  /** Omits Strict-Transport-Security, which would apply to all other ports of the host too. */
   private static final HttpFields GUARDS =
       HttpFields.build()
           .put(
@@ -75,7 +75,9 @@ final class ConsoleHandler extends Handler.Abstract {
   private final Pages pages = new Pages();
   private final Semaphore places = new Semaphore(MOST_UNDER_WAY);
 
-  /** Cookies know no ports, and one machine may have several daemons. */
+  /**
+   * The name includes the node, because cookies ignore ports and a host may run several daemons.
+   */
   private final String cookie;
 
   ConsoleHandler(
@@ -98,7 +100,7 @@ final class ConsoleHandler extends Handler.Abstract {
   public boolean handle(Request request, Response response, Callback callback) {
     response.getHeaders().add(GUARDS);
     if (!places.tryAcquire()) {
-      // No body, which a reader could leave untaken.
+      // Send no body, because a client could leave it unread.
       response.setStatus(HttpStatus.TOO_MANY_REQUESTS_429);
       callback.succeeded();
       return true;
@@ -184,7 +186,7 @@ final class ConsoleHandler extends Handler.Abstract {
         });
   }
 
-  /** The least that anybody does here: as a call, whose rights can be asked for. */
+  /** A status call by this user, used to check for the minimum permission. */
   private CompletableFuture<ApiCall> looking(String browser, Pass session) {
     return caller(browser, session).thenApply(caller -> caller.call(Endpoints.STATUS));
   }
@@ -204,7 +206,7 @@ final class ConsoleHandler extends Handler.Abstract {
         .call(Endpoints.STATUS);
   }
 
-  /** To a cookie, pages on other ports of this machine are the same site. */
+  /** SameSite cookies are not enough, because other ports of this host are the same site. */
   private static boolean isForeign(Request request, String path) {
     String site = Objects.requireNonNullElse(request.getHeaders().get("Sec-Fetch-Site"), "none");
     boolean marked =

@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * By what a browser knows the console: its certificate, and the host in its links.
+ * The web console's certificate and the host names for its links.
  *
- * @param own where the certificate is kept that the daemon makes, if the operator names none
+ * @param own the file for the generated certificate, used if none is configured
  */
 record ConsoleIdentity(NodeName node, NodeConfig.Console config, Path own) {
   /** Apple's systems refuse a certificate that lasts longer than 825 days. */
@@ -33,13 +33,13 @@ record ConsoleIdentity(NodeName node, NodeConfig.Console config, Path own) {
 
   private static final Duration RENEWED_BEFORE = Duration.ofDays(7);
 
-  /** Of a subject's alternative name (RFC 5280, 4.2.1.6). */
+  /** The type of a subject alternative name (RFC 5280, 4.2.1.6). */
   private static final Integer DNS_NAME = 2;
 
   /**
    * The certificate as it is on disk now.
    *
-   * @throws IOException that says where, and what to do
+   * @throws IOException with the file name and a remedy
    */
   ServerCertificate certificate() throws IOException {
     if (config.certificate().isPresent()) {
@@ -75,7 +75,7 @@ record ConsoleIdentity(NodeName node, NodeConfig.Console config, Path own) {
     }
   }
 
-  /** As browsers and openssl show it. */
+  /** Uses the same format as browsers and openssl. */
   static String fingerprint(ServerCertificate shown) {
     return HexFormat.ofDelimiter(":")
         .withUpperCase()
@@ -83,10 +83,10 @@ record ConsoleIdentity(NodeName node, NodeConfig.Console config, Path own) {
   }
 
   /**
-   * How a browser may get here, the best guess first.
+   * The hosts under which a browser may reach the console, most likely first.
    *
-   * @param links this node's addresses, offered where nothing but the machine's name is known
-   * @throws IllegalArgumentException if {@code reachedAt} is no address
+   * @param links this node's addresses, offered if only the host name is known otherwise
+   * @throws IllegalArgumentException if {@code reachedAt} is not an IP address
    */
   List<String> hosts(ServerCertificate shown, Optional<String> reachedAt, List<String> links) {
     InetAddress bound = config.address().getAddress();

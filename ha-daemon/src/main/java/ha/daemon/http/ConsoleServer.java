@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The console's port while it is open: TLS, and HTTP/2 for whoever speaks it, for with HTTP/1.1 a
- * browser's seventh stream waits for ever. Threads and connections are its own and bounded: the
- * socket does not feel how many there are.
+ * The web console's TLS listener. It offers HTTP/2 because browsers allow only six concurrent
+ * HTTP/1.1 streams. Its threads and connections are separate and bounded, so its load does not
+ * affect the API socket.
  */
 final class ConsoleServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ConsoleServer.class);
@@ -31,7 +31,7 @@ final class ConsoleServer implements AutoCloseable {
   private static final int MOST_CONNECTIONS = 400;
   private static final int WINDOW_BYTES = 64 << 10;
 
-  /** Who neither asks nor reads for so long is hung up on; longer than any answer takes. */
+  /** The idle timeout, which is longer than any response takes. */
   private static final Duration SILENCE = ApiHttpHandler.PATIENCE.plusSeconds(5);
 
   private final Server server;
@@ -48,7 +48,7 @@ final class ConsoleServer implements AutoCloseable {
     server = new Server(threads);
     HttpConfiguration http = new HttpConfiguration();
     http.setSendServerVersion(false);
-    // It is reached by any name, also through a tunnel.
+    // Disable the SNI host check: any name may be used, for example through a tunnel.
     http.addCustomizer(new SecureRequestCustomizer(false));
     ALPNServerConnectionFactory choice = new ALPNServerConnectionFactory("h2", "http/1.1");
     choice.setDefaultProtocol("http/1.1");
@@ -70,7 +70,7 @@ final class ConsoleServer implements AutoCloseable {
     server.setHandler(new ConsoleHandler(backend, sessions, streams, serial, threads));
   }
 
-  /** Jetty would let each connection send a mebibyte that nobody has asked for. */
+  /** By default, Jetty would buffer 1 MiB of unrequested data per connection. */
   private static HTTP2ServerConnectionFactory http2(HttpConfiguration http) {
     HTTP2ServerConnectionFactory factory = new HTTP2ServerConnectionFactory(http);
     factory.setInitialSessionRecvWindow(2 * WINDOW_BYTES);
@@ -79,10 +79,10 @@ final class ConsoleServer implements AutoCloseable {
   }
 
   /**
-   * Begins to listen.
+   * Starts listening.
    *
-   * @param beat between two signs of life in a stream
-   * @throws IOException that says why not
+   * @param beat the keepalive interval of event streams
+   * @throws IOException if the port cannot be opened
    */
   static ConsoleServer open(
       InetSocketAddress address,
@@ -113,7 +113,7 @@ final class ConsoleServer implements AutoCloseable {
     return connector.getLocalPort();
   }
 
-  /** For connections that come from now on. */
+  /** Replaces the certificate for new connections. */
   void show(ServerCertificate certificate) throws IOException {
     SSLContext context = certificate.context();
     try {

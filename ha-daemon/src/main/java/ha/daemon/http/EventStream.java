@@ -10,8 +10,8 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * The answer to one reader of server-sent events. While a write is under way nothing piles up
- * behind it but the newest status. One thread.
+ * The server-sent event stream of one client. During a write, only the newest status is queued. Not
+ * thread-safe.
  */
 final class EventStream {
   private final Response response;
@@ -29,7 +29,7 @@ final class EventStream {
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, "text/event-stream");
   }
 
-  /** An event as it is written; {@code json} has no line break. */
+  /** Encodes an event. {@code json} must not contain a line break. */
   static ByteBuffer event(String name, String json) {
     String text = "event: " + name + "\ndata: " + json + "\n\n";
     return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
@@ -43,7 +43,7 @@ final class EventStream {
     }
   }
 
-  /** Left out while something else is written; how many were so in a row. */
+  /** Sends a keepalive unless a write is in progress. Returns the number skipped in a row. */
   int beat(ByteBuffer event) {
     if (writing) {
       return ++beatsMissed;
@@ -71,7 +71,7 @@ final class EventStream {
     next.ifPresent(this::write);
   }
 
-  /** In order, if the reader has taken all that was written. */
+  /** Closes the stream cleanly, or aborts it if a write is still pending. */
   void end() {
     if (writing) {
       breakOff(new EofException("ended"));

@@ -20,14 +20,14 @@ import java.util.function.Supplier;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** All who read {@code /v1/events}. They hold no thread; one sees to them all. */
+/** Serves all clients of {@code /v1/events} from one thread. */
 final class EventStreams implements AutoCloseable {
   static final Duration BEAT = Duration.ofSeconds(2);
 
-  /** Of one user, so that none takes all. */
+  /** The maximum number of streams per user. */
   static final int MOST = 100;
 
-  /** A reader that takes nothing for so many beats is dropped; a browser comes again by itself. */
+  /** A client that misses this many keepalives is dropped. Browsers reconnect automatically. */
   private static final int MOST_MISSED = 5;
 
   private final ScheduledExecutorService thread =
@@ -40,11 +40,11 @@ final class EventStreams implements AutoCloseable {
   private Optional<ByteBuffer> newest = Optional.empty();
   private Optional<Instant> confirmed = Optional.empty();
 
-  /** A stream, and whether it may go on. */
+  /** A stream with its authorization check. */
   private record Reader(
       String user, EventStream stream, Supplier<CompletableFuture<Boolean>> allowed) {}
 
-  /** When the status was last found to be as it was sent (UTC, by this node's clock). */
+  /** The time at which the sent status was last verified (UTC, by this node's clock). */
   private record Beat(Optional<Instant> at) {}
 
   EventStreams(ListenerBackend backend, Duration beat) {
@@ -55,9 +55,9 @@ final class EventStreams implements AutoCloseable {
   }
 
   /**
-   * From any thread: answers with a stream.
+   * Responds with an event stream. Thread-safe.
    *
-   * @param allowed is asked with each beat
+   * @param allowed checked at each keepalive
    */
   void add(
       String user,
@@ -94,7 +94,7 @@ final class EventStreams implements AutoCloseable {
     return !readers.isEmpty();
   }
 
-  /** The status is so now, as JSON. */
+  /** Publishes the current status, given as JSON. */
   void found(String status, boolean changed) {
     ByteBuffer event = EventStream.event("status", status);
     if (changed || newest.isEmpty()) {

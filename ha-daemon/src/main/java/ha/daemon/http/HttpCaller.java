@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who stands at a door; {@link ApiCall} explains the components.
+ * An authenticated HTTP client. {@link ApiCall} describes the components.
  *
  * @param author {@code user@node}
  */
 public record HttpCaller(String author, Optional<List<String>> groups, Optional<String> browser) {
-  /** A call of theirs. */
+  /** Creates a call by this caller. */
   public ApiCall call(String method, String path, String query, String body) {
     return new ApiCall(method, path, query, body, author, groups, browser);
   }
 
-  /** A call of theirs that brings nothing. */
+  /** Creates a call without a query or body. */
   public ApiCall call(Endpoint<?, ?> endpoint) {
     return call(endpoint.method().name(), endpoint.path(), "", "");
   }

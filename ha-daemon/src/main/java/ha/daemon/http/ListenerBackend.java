@@ -13,10 +13,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * What stands behind every door. Thread-safe.
+ * The services that all listeners share. Thread-safe.
  *
  * @param loop answers a call
- * @param definitions those in force
+ * @param definitions the active configuration
  */
 public record ListenerBackend(
     NodeName node,
@@ -24,7 +24,7 @@ public record ListenerBackend(
     Supplier<Definitions> definitions,
     Callers callers,
     Audit audit) {
-  /** Has somebody's call answered, under the eyes of the audit. */
+  /** Submits a call and audits it. */
   public CompletableFuture<ApiReply> ask(ApiCall call) {
     return audit.watched(call, this::askIfWithinBounds);
   }
@@ -37,7 +37,7 @@ public record ListenerBackend(
         .orElseGet(() -> loop.apply(call));
   }
 
-  /** What the caller is at this moment. */
+  /** The caller's current role. */
   public Optional<AccessRole> role(ApiCall call) {
     return AccessControl.role(call, Optional.of(definitions.get()));
   }

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The ways by which people reach a daemon, and the audit of what they do there. Thread-safe. */
+/** The daemon's API socket, web console and audit log. Thread-safe. */
 public final class Listeners implements AutoCloseable {
   private static final List<Endpoint<?, ?>> OWN =
       List.of(Endpoints.AUDIT, Endpoints.CONSOLE, Endpoints.CLOSE_CONSOLE);
@@ -27,11 +27,11 @@ public final class Listeners implements AutoCloseable {
   private final ApiServer socket;
   private volatile Definitions definitions;
 
-  /** Made when it is first wanted: a daemon whose console nobody opens loads nothing of it. */
+  /** Created lazily, so that an unused console loads no classes. */
   private @Nullable WebConsole console;
 
   /**
-   * Begins to listen.
+   * Starts listening.
    *
    * @param loop answers a call
    */
@@ -61,22 +61,22 @@ public final class Listeners implements AutoCloseable {
     }
   }
 
-  /** These are in force from now on; waits for nothing. */
+  /** Sets the active configuration. Does not block. */
   public void know(Definitions next) {
     definitions = next;
   }
 
-  /** Lets users who are not root to the socket if any of them may have a role. */
+  /** Opens the socket to non-root users if any roles are configured. */
   public void admit() throws IOException {
     socket.admit(!definitions.access().isEmpty());
   }
 
-  /** Whether a call is about the doors themselves. */
+  /** Whether the call is for the audit log or the console. */
   public static boolean takes(ApiCall call) {
     return call.endpoint().filter(OWN::contains).isPresent();
   }
 
-  /** Answers such a call, which the core has allowed; waits for nothing. */
+  /** Answers such a call after the core has authorized it. Does not block. */
   public void answer(ApiCall call, Consumer<ApiReply> core) {
     CompletableFuture<ApiReply> answer =
         call.isTo(Endpoints.AUDIT)

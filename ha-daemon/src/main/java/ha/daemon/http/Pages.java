@@ -21,11 +21,11 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
-/** The console's own files, from the class path. They hold nothing of a cluster. Thread-safe. */
+/** Serves the console's static files, which contain no cluster data. Thread-safe. */
 final class Pages {
   private static final String ROOT = "/ha/console";
 
-  /** No part begins with a dot, so none leads out. */
+  /** No segment may start with a dot, which prevents path traversal. */
   private static final Pattern PATH =
       Pattern.compile("(/[\\w-][\\w.-]*){1,8}\\.(?<type>[a-z0-9]+)");
 
@@ -63,7 +63,7 @@ final class Pages {
           callback);
       return;
     }
-    // Asked for each time: after an upgrade the pages are those of the new daemon.
+    // Always revalidate, so that an upgrade takes effect immediately.
     response
         .getHeaders()
         .put(HttpHeader.CACHE_CONTROL, "no-cache")

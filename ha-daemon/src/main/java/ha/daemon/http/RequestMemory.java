@@ -5,11 +5,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Memory for what clients send. Whoever finds none has to wait outside, in order; who brings next
- * to nothing never does. Thread-safe.
+ * Limits the memory for request bodies. Large requests wait in FIFO order, and small ones never
+ * wait. Thread-safe.
  */
 final class RequestMemory {
-  /** What every call may bring. */
+  /** Bodies up to this size are not counted. */
   static final int NOTHING_BYTES = RequestLimits.SMALL_BYTES;
 
   private final Deque<Waiter> outside = new ArrayDeque<>();
@@ -21,7 +21,7 @@ final class RequestMemory {
     freeBytes = bytes;
   }
 
-  /** Runs {@code then} once there is room, here or on the thread of whoever leaves. */
+  /** Runs {@code then} when memory is available, on this thread or the one that frees it. */
   void enter(long bytes, Runnable then) {
     if (bytes > NOTHING_BYTES) {
       synchronized (this) {
@@ -35,7 +35,7 @@ final class RequestMemory {
     then.run();
   }
 
-  /** As many bytes as it came with. */
+  /** Frees the bytes that were passed to {@link #enter}. */
   void leave(long bytes) {
     if (bytes <= NOTHING_BYTES) {
       return;

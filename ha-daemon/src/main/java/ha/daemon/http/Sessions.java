@@ -22,19 +22,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who may come in: links that were given out, and the sessions that they were exchanged for. Of a
- * secret only its hash is kept. Sessions are on disk, so that a page goes on after a restart of the
- * daemon or the machine. Thread-safe.
+ * The console's login links and sessions. Only hashes of their secrets are stored. Sessions are
+ * saved to disk, so they survive a daemon restart or a reboot. Thread-safe.
  */
 final class Sessions {
   private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
 
   static final Duration LINK_LIFE = Duration.ofMinutes(5);
 
-  /** A shift. */
+  /** The length of a work shift. */
   static final Duration SESSION_LIFE = Duration.ofHours(12);
 
-  /** Of links, and of sessions, that one user has; one more ends the oldest. */
+  /** The maximum number of links, and of sessions, per user. A new one evicts the oldest. */
   static final int MOST = 64;
 
   private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
@@ -47,18 +46,18 @@ final class Sessions {
   private final Map<String, Pass> sessions = new ConcurrentHashMap<>();
 
   /**
-   * What a secret stands for.
+   * The access that a secret grants.
    *
-   * @param user as in an author
-   * @param root may do everything; else the definitions say what
-   * @param until UTC
+   * @param user the user part of an author
+   * @param root true for full privileges; otherwise the configured role applies
+   * @param until the expiry time
    */
   record Pass(String hash, String user, boolean root, Instant until) {}
 
   /** A pass, with the secret that is handed out for it. */
   record Granted(String secret, Pass pass) {}
 
-  /** With the sessions that {@code file} holds; it is there only while there are any. */
+  /** Loads the sessions from {@code file}, which exists only while there are sessions. */
   Sessions(Path file, InstantSource clock) {
     this.file = file;
     this.clock = clock;
@@ -79,7 +78,7 @@ final class Sessions {
     return grant(links, user, root, LINK_LIFE);
   }
 
-  /** A session for the token of a link, which is no good any more. */
+  /** Exchanges a link's single-use token for a session. */
   synchronized Optional<Granted> logIn(String token) {
     Optional<Granted> session =
         Optional.ofNullable(links.remove(hash(token)))
@@ -103,7 +102,7 @@ final class Sessions {
     return new Granted(secret, pass);
   }
 
-  /** The session that a cookie stands for. */
+  /** The session for a cookie value. */
   Optional<Pass> of(String secret) {
     return Optional.ofNullable(sessions.get(hash(secret))).filter(this::isGood);
   }
@@ -117,7 +116,7 @@ final class Sessions {
     keep();
   }
 
-  /** Forgets what is over; whether anything is left. */
+  /** Removes expired links and sessions, and returns whether any remain. */
   synchronized boolean anyLeft() {
     links.values().removeIf(pass -> !isGood(pass));
     if (sessions.values().removeIf(pass -> !isGood(pass))) {
@@ -126,7 +125,7 @@ final class Sessions {
     return !links.isEmpty() || !sessions.isEmpty();
   }
 
-  /** Ends all links and sessions; how many of these there were. */
+  /** Ends all links and sessions, and returns the number of sessions. */
   synchronized int endAll() {
     int ended = (int) sessions.values().stream().filter(this::isGood).count();
     links.clear();
@@ -142,7 +141,9 @@ final class Sessions {
     return left.isPositive() && left.compareTo(life.plus(CLOCK_TOLERANCE)) <= 0;
   }
 
-  /** On a full disk people get in all the same; but no session that has ended comes back. */
+  /**
+   * Deletes the file first, so that ended sessions stay ended. A full disk does not block login.
+   */
   private void keep() {
     try {
       PrivateFiles.deleteForGood(file);

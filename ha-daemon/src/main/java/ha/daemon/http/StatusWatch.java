@@ -17,21 +17,21 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Follows the cluster's status for all who look on, so that many cost no more than one, and nobody
- * costs nothing. It is asked for whenever there is progress, and each second for what is no
- * progress, such as a link. One thread.
+ * Polls the cluster status once for all connected clients, and not at all without clients. It polls
+ * after each progress event, and every second for other changes such as link state. Not
+ * thread-safe.
  */
 final class StatusWatch {
   private static final Duration AT_THE_LATEST = Duration.ofSeconds(1);
   private static final Duration LEAST_PAUSE = Duration.ofMillis(200);
 
-  /** The pause after a status is so many times what that took: a large cluster has other work. */
+  /** The pause as a multiple of the time that the status took, to limit load in large clusters. */
   private static final int REST = 3;
 
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** What differs from one status to the next although nothing has changed. */
+  /** Matches the timestamp, which differs even if the status is unchanged. */
   private static final Pattern MOMENT = Pattern.compile("^\\{\"at\":\"[^\"]*\",");
 
   private final Function<ApiCall, CompletableFuture<ApiReply>> loop;
@@ -49,7 +49,7 @@ final class StatusWatch {
     this.streams = streams;
   }
 
-  /** Watches until nobody looks on any more. */
+  /** Polls until no client is left. */
   void begin() {
     if (!watching) {
       watching = true;
@@ -92,7 +92,7 @@ final class StatusWatch {
         });
   }
 
-  /** Empty if there is no answer, as when the leader is lost over it. */
+  /** The callback gets an empty value on failure, for example if the leader is lost. */
   private void ask(ApiCall call, Consumer<Optional<String>> then) {
     var _ =
         loop.apply(call)

@@ -26,13 +26,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens and closes a node's console. Its port is open while a link or a session is good, or always
+ * Opens and closes a node's console. Its port is open while a link or a session is valid, or always
  * if the node's configuration says so. It needs no other node, and no quorum. Thread-safe.
  */
 public final class WebConsole implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("console");
 
-  /** In the state directory; there only while there are sessions. */
+  /** A file in the state directory that exists only while there are sessions. */
   public static final String SESSIONS = "console-sessions";
 
   private static final String CERTIFICATE = "console-certificate.pem";
@@ -49,14 +49,14 @@ public final class WebConsole implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("console-port").factory());
 
-  /** These two are of {@link #thread}. */
+  /** This field and the next are confined to {@link #thread}. */
   private Optional<Open> open = Optional.empty();
 
   private String lastTrouble = "";
 
   private record Open(ConsoleServer server, ServerCertificate certificate) {}
 
-  /** Opens the port soon if it is to be open. */
+  /** Opens the port asynchronously if it should be open. */
   public WebConsole(
       NodeConfig.Console config,
       Path stateDirectory,
@@ -91,7 +91,7 @@ public final class WebConsole implements AutoCloseable {
             this::look, 0, BETWEEN_LOOKS.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Answers {@link Endpoints#CONSOLE} or {@link Endpoints#CLOSE_CONSOLE}, which was allowed. */
+  /** Answers an authorized {@link Endpoints#CONSOLE} or {@link Endpoints#CLOSE_CONSOLE} call. */
   public CompletableFuture<ApiReply> answer(ApiCall call) {
     return CompletableFuture.supplyAsync(
         () -> call.isTo(Endpoints.CONSOLE) ? link(call) : endAll(), thread);
@@ -139,7 +139,7 @@ public final class WebConsole implements AutoCloseable {
     return ApiReply.ok(new ConsoleClosed(backend.node(), ended, open.isPresent()));
   }
 
-  /** Also tries again: an address may come up after this daemon, and a certificate be renewed. */
+  /** Runs periodically, because the address may appear later and the certificate may be renewed. */
   private void look() {
     if (config.opening() == NodeConfig.Opening.NEVER) {
       sessions.endAll();
@@ -165,7 +165,7 @@ public final class WebConsole implements AutoCloseable {
     return own == null ? List.of() : own.links();
   }
 
-  /** The port, with the certificate that is on disk now. */
+  /** Opens the port if necessary, and loads the current certificate. */
   private Open opened() throws IOException {
     ServerCertificate certificate = identity.certificate();
     if (open.isEmpty()) {
@@ -189,7 +189,7 @@ public final class WebConsole implements AutoCloseable {
     open = Optional.empty();
   }
 
-  /** Sessions go on with the next daemon. */
+  /** Sessions stay valid for the next daemon. */
   @Override
   public void close() {
     thread.execute(this::shut);
