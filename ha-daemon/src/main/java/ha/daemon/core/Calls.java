@@ -21,12 +21,12 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Calls of the API: where each came from, so that its answer goes there; and those that were passed
- * on to another node. Each is answered exactly once.
+ * Tracks the origin of each open API call, and the calls forwarded to other nodes. Every call is
+ * answered exactly once.
  */
 final class Calls {
 
-  /** Longer than any call waits for news; shorter than the API's door waits for the loop. */
+  /** Longer than a progress poll, and shorter than the HTTP listener's timeout. */
   private static final Duration PATIENCE = Duration.ofSeconds(45);
 
   /** A change may itself end the term, and the former leader's answer is then still on its way. */
@@ -51,7 +51,7 @@ final class Calls {
       return from.isEmpty();
     }
 
-    /** Why the call is refused before anybody looks at its content; empty if it is not. */
+    /** Checks size, origin and permissions before the call is parsed. Empty if it may proceed. */
     Optional<ApiError> refusal(
         ApiCall call, NodeName cameIn, boolean witness, Optional<Definitions> definitions) {
       return call.sizeError()
@@ -60,7 +60,7 @@ final class Calls {
           .or(() -> AccessControl.refusal(call, definitions));
     }
 
-    /** A call is passed on once, so its author is somebody on the node that it comes from. */
+    /** A call is forwarded at most once, so its author must be on the forwarding node. */
     private Optional<ApiError> falsehood(ApiCall call) {
       return from.filter(node -> !call.author().endsWith("@" + node))
           .map(node ->
@@ -72,20 +72,18 @@ final class Calls {
     }
   }
 
-  /** Asked of the leader as leader, or of a node about itself. */
+  /** A call forwarded to the leader, or to the node that it concerns. */
   private record Forwarded(
       NodeName on, boolean asLeader, boolean changes, boolean leaderLost, MonoTime until) {}
 
-  /** A call to be answered here; its number at the handler. */
+  /** Registers a call that this node answers, and returns its number for the handler. */
   long take(Origin origin) {
     long number = ++numbers;
     open.put(number, origin);
     return number;
   }
 
-  /**
-   * Passes a call of this node on: to the leader, or to the node that it is about, whoever leads.
-   */
+  /** Forwards a local call to the leader or to the node that it concerns. */
   void forward(
       NodeName to,
       boolean asLeader,
@@ -109,7 +107,7 @@ final class Calls {
     }
   }
 
-  /** Another node has answered a call that was passed on. */
+  /** Handles the reply to a forwarded call. */
   void answered(CoreEvent.CallAnswered e, List<CoreEffect> out) {
     Forwarded call = forwarded.get(e.number());
     if (call != null && call.on().equals(e.from())) {
@@ -127,7 +125,7 @@ final class Calls {
     end(call -> call.leaderLost() && !call.changes(), out);
   }
 
-  /** Messages between nodes may be lost. */
+  /** Times out forwarded calls, because messages between nodes can be lost. */
   void tick(MonoTime now, List<CoreEffect> out) {
     lastTick = now;
     end(call -> !now.before(call.until()), out);

@@ -19,8 +19,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Between the agreement, which measures silences and goes by a detection, and the record, which
- * remembers: the leader writes down what has changed, and every node follows what is committed.
+ * Adapts the failure detection timeout. The agreement measures heartbeat gaps, the leader records
+ * the resulting changes, and every node applies the committed value.
  */
 final class DetectionReview {
   private static final long TOKEN = Long.MIN_VALUE + 1;
@@ -33,14 +33,14 @@ final class DetectionReview {
   private boolean writing;
   private @Nullable MonoTime reviewedAt;
 
-  /** By this daemon's own clock: time in which it was off or alone proves nothing. */
+  /** The observation time by the local clock. Time spent offline or alone is no evidence. */
   private Duration watched = Duration.ZERO;
 
   void redefined() {
     redefined = true;
   }
 
-  /** What the agreement is to go by, if the record says anything new of that. */
+  /** New timeouts for the agreement, if the cluster state has changed them. */
   Optional<AgreementEvent> retimed(Controller controller) {
     Optional<Experience> experience = controller.record().experience();
     if (!redefined && experience.equals(followed)) {
@@ -60,16 +60,16 @@ final class DetectionReview {
     silences.stream().filter(silence -> !news.contains(silence)).forEach(news::add);
   }
 
-  /** Whether the append that ended was one from here. */
+  /** Handles a finished append, and returns whether this class requested it. */
   boolean appended(long token) {
     writing &= token != TOKEN;
     return token == TOKEN;
   }
 
   /**
-   * What the leader has to write, if anything.
+   * The entry that the leader must append, if any.
    *
-   * @param format in which the cluster works
+   * @param format the cluster format
    */
   Optional<AgreementEvent> tick(Controller controller, int format, MonoTime now, Instant wall) {
     boolean known = format >= Build.SILENCES;

@@ -23,7 +23,7 @@ final class FenceHandover {
   /** Keeps the leadership from circling quickly when no member can fence. */
   private static final Duration PAUSE = Duration.ofMinutes(1);
 
-  /** What the checks of one member say about the devices of a node; the best comes first. */
+  /** Whether a member's checks show that it can fence a node. Ordered from best to worst. */
   private enum Access {
     WORKS,
     UNKNOWN,

@@ -26,9 +26,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Fencings under way, told apart by their requests: those of the agreement, which one of two nodes
- * needs to go on alone, have numbers below zero; those of the leader's controller have others. Each
- * is known until its end was told, whoever still wants it: a device may have its order.
+ * Tracks open fence requests. Negative numbers belong to the agreement, which fences the peer in a
+ * two-node cluster. The others belong to the leader's controller. A request is tracked until it
+ * ends, even if it is no longer needed, because a device may have received the command.
  */
 final class Fencings {
   private final TreeMap<Long, Fenced> open = new TreeMap<>();
@@ -87,7 +87,7 @@ final class Fencings {
     return nodes;
   }
 
-  /** The nodes that may be switched off at any moment, if they are others than when last asked. */
+  /** Returns an event if the set of nodes that may lose power has changed since the last call. */
   Optional<AgreementEvent> changed() {
     TreeSet<NodeName> nodes = new TreeSet<>();
     for (Fenced fenced : open.values()) {
@@ -105,7 +105,7 @@ final class Fencings {
 
   /** A node is back, so its fence is cancelled. */
   void cancel(AgreementEffect.CancelFence e, ClusterRecord record, List<CoreEffect> out) {
-    // A node that is reported as back is powered on again if the power-off has left.
+    // A node that is reported as back is powered on again if the power-off was already sent.
     Incarnation back = StaysOff.byAdministrator(record, e.node()) ? Incarnation.UNKNOWN : e.back();
     open.forEach((request, fenced) -> {
       if (fenced.node().equals(e.node()) && !fenced.off()) {
@@ -136,7 +136,7 @@ final class Fencings {
     out.add(e);
   }
 
-  /** Sends a fence out. At the limit, the node is not powered on again. */
+  /** Starts a fence. A node that has reached the limit of repeated fences stays off. */
   private void start(CoreEffect.Fence e, PeerFencing rules, List<CoreEffect> out) {
     FenceMode mode = poweringOff && e.mode() == FenceMode.REBOOT ? FenceMode.OFF : e.mode();
     if (mode == FenceMode.REBOOT && StaysOff.byLimit(rules.record(), e.node(), rules.at())) {
@@ -156,7 +156,9 @@ final class Fencings {
 
   // ---- the agreement's -----------------------------------------------------------------------
 
-  /** Fences, or answers why the definitions or an order forbid it. */
+  /**
+   * Starts fencing the peer, or returns a failure if the configuration or an override forbids it.
+   */
   Optional<AgreementEvent> begin(
       AgreementEffect.FencePeer e, PeerFencing rules, List<CoreEffect> out) {
     Optional<String> refusal = rules.refusal();
@@ -181,7 +183,7 @@ final class Fencings {
     return Optional.empty();
   }
 
-  /** Switches on whom a former life of this daemon may have left off. */
+  /** Powers on a peer that an earlier incarnation of this daemon may have left off. */
   Optional<AgreementEvent> restore(
       AgreementEffect.RestorePeer e, PeerFencing rules, List<CoreEffect> out) {
     boolean later = rules.unlessEnded(e.pending()).refusal().isPresent();
@@ -206,7 +208,7 @@ final class Fencings {
     });
   }
 
-  /** News of any request; what the agreement is to hear of it, if it is one of its own. */
+  /** Handles the progress of any request, and returns the event for the agreement, if any. */
   Optional<AgreementEvent> progressed(CoreEvent.FenceProgressed e, List<CoreEffect> out) {
     boolean isOff = e.progress() instanceof FenceProgress.OffConfirmed;
     Fenced fenced =
@@ -252,12 +254,12 @@ final class Fencings {
         fenced.node(), off.life(), off.device(), "cluster", off.how());
   }
 
-  /** Whether another fencing of the node may switch it off still. */
+  /** Whether another open request may still power the node off. */
   private boolean isOpen(NodeName node) {
     return open.values().stream().anyMatch(fenced -> fenced.node().equals(node));
   }
 
-  /** What the record is to say of the end of one of the agreement's fencings. */
+  /** The event that records the power-on result of one of the agreement's requests. */
   Optional<ControllerEvent> powerEnded(CoreEvent.FenceProgressed e) {
     Fenced fenced = open.get(e.request());
     return fenced != null && !isOfLeader(e.request()) && e.progress() instanceof OnEnded on
@@ -308,7 +310,7 @@ final class Fencings {
     return nodes;
   }
 
-  /** Whether a node that is to be switched on is so already, for whomever. */
+  /** Returns a reason if this is a power-on that another request is already performing. */
   Optional<String> isFulfilling(CoreEffect.Fence e) {
     return e.mode() == FenceMode.ON
             && open.values().stream().anyMatch(f -> f.off() && f.node().equals(e.node()))
@@ -322,7 +324,7 @@ final class Fencings {
     }
   }
 
-  /** A leadership that has ended fences nobody; the next one decides that for itself. */
+  /** Cancels the leader's fences when its term ends. The next leader makes its own decision. */
   void callOff(List<CoreEffect> out) {
     open.forEach((request, fenced) -> {
       if (isOfLeader(request) && !fenced.off()) {

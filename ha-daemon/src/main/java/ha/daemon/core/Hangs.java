@@ -35,13 +35,13 @@ final class Hangs {
           NodeEvents.LinkFailed.class,
           NodeEvents.LinkRestored.class);
 
-  /** What each node has said of its former daemon; each is judged once. */
+  /** The last evaluated {@link FormerEnd} of each node, so that each is evaluated once. */
   private final Map<NodeName, String> judged = new TreeMap<>();
 
   /**
-   * Those that the record tells of since the last call.
+   * The hangs that have appeared in the cluster state since the last call.
    *
-   * @param detection for so long at least they stood still
+   * @param detection the failure detection timeout, which is the minimum length of a hang
    */
   List<Silence> news(ClusterRecord record, Duration detection) {
     List<Silence> found = new ArrayList<>();
@@ -76,7 +76,7 @@ final class Hangs {
         .findFirst();
   }
 
-  /** Whether it was lost before the first order, and did not fall silent because of that. */
+  /** Whether missed heartbeats preceded the first fence request, and so were not caused by it. */
   private static boolean wasForSilence(FenceFact fence, Instant first, ClusterRecord record) {
     return record.typedHistory().reversed().stream()
         .filter(event -> !event.at().isAfter(first))

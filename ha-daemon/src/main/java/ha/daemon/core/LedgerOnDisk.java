@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What the disk held when the daemon began, known to be committed or not. Nothing is started on its
- * basis, but it is shown: the controller learns of the entries only with the first tick, and of the
- * newest only from a leader, and until then the cluster would look as if it had never been defined.
+ * The state on disk at startup, including uncommitted entries. It is used only for display. The
+ * controller receives entries on the first tick, and the newest ones only from a leader. Until
+ * then, the cluster would appear unconfigured.
  */
 record LedgerOnDisk(ClusterRecord record, Definitions definitions) {
   static ClusterRecord snapshot(Durable durable) {
@@ -22,7 +22,7 @@ record LedgerOnDisk(ClusterRecord record, Definitions definitions) {
         : EntryLimits.FIELDS.clamp(Json.read(state, ClusterRecord.class));
   }
 
-  /** The record with all entries after {@code snapshot}. */
+  /** The cluster state after applying all entries that follow {@code snapshot}. */
   static ClusterRecord all(ClusterRecord snapshot, Durable durable) {
     ClusterRecord record = snapshot;
     for (LogEntry entry : durable.entries()) {
@@ -31,7 +31,7 @@ record LedgerOnDisk(ClusterRecord record, Definitions definitions) {
     return record;
   }
 
-  /** Empty unless the first definitions stand in the entries after {@code snapshot}. */
+  /** Empty unless the first configuration is in the entries after {@code snapshot}. */
   static Optional<LedgerOnDisk> beyond(
       ClusterRecord snapshot, ClusterRecord all, Function<String, Optional<Definitions>> reader) {
     if (snapshot.revision().isPresent()) {

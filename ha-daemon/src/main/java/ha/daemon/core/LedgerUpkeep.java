@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** What the ledger needs whoever leads: definitions to begin with, and a snapshot now and then. */
+/** Seeds the replicated log with the initial configuration, and compacts it periodically. */
 final class LedgerUpkeep {
-  /** Entries after which the ledger is compacted. */
+  /** The number of entries that triggers compaction. */
   private static final long COMPACT_AFTER = 500;
 
   /**
-   * Characters of definitions after which it is compacted as well: a daemon that starts reads them
-   * all, and one that joins gets them in one message.
+   * The total configuration length, in characters, that also triggers compaction. A starting daemon
+   * parses all revisions, and a joining one receives them in one message.
    */
   private static final long COMPACT_AFTER_LENGTH = 1L << 20;
 
@@ -35,7 +35,7 @@ final class LedgerUpkeep {
   private long seenRevision;
 
   /**
-   * @param snapshot the one that the disk held
+   * @param snapshot the snapshot loaded from disk
    */
   LedgerUpkeep(NodeCore.Seed seed, ClusterRecord snapshot) {
     this.seed = seed;
@@ -58,7 +58,7 @@ final class LedgerUpkeep {
     return record.revision().map(Revision::number).orElse(0L);
   }
 
-  /** The first leader of an empty ledger writes the definitions that it was started with. */
+  /** The first leader of an empty log writes the configuration that it was started with. */
   Optional<AgreementEvent> seed(boolean leading, ClusterRecord record, Instant wall) {
     if (!leading) {
       seeded = false;
@@ -76,7 +76,7 @@ final class LedgerUpkeep {
     return Optional.of(new AgreementEvent.Append(SEED_TOKEN, entries));
   }
 
-  /** Whether the append that ended was the one of the first definitions. */
+  /** Handles a finished append, and returns whether it was the initial configuration. */
   boolean ended(long token, boolean done) {
     if (token == SEED_TOKEN) {
       seeded = done;
@@ -84,7 +84,7 @@ final class LedgerUpkeep {
     return token == SEED_TOKEN;
   }
 
-  /** Whether enough was written since the last snapshot for one of {@code record}. */
+  /** Whether enough was written since the last snapshot to take a new one. */
   boolean isDue(ClusterRecord record, LongSupplier entriesSince) {
     Position at = record.position();
     boolean few =
@@ -97,7 +97,7 @@ final class LedgerUpkeep {
     return true;
   }
 
-  /** Whether the definitions since the last snapshot are long; asked anew for each revision. */
+  /** Whether the revisions since the last snapshot exceed the limit. Checked once per revision. */
   private boolean isLong(ClusterRecord record) {
     long newest = revision(record);
     if (newest == seenRevision) {

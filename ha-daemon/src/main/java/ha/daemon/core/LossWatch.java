@@ -109,7 +109,7 @@ final class LossWatch {
         .toList();
   }
 
-  /** An entry that begins a term, with what this node has observed before. */
+  /** Adds this node's earlier observations to one of the entries that open a term. */
   LedgerEntry annotate(LedgerEntry entry) {
     if (entry instanceof LedgerEntry.NodeLost e) {
       LedgerEntry.NodeLost first = losses.get(e.node());

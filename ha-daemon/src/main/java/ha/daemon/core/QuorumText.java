@@ -43,7 +43,7 @@ final class QuorumText {
   private QuorumText() {}
 
   /**
-   * @param age of this daemon
+   * @param age the uptime of this daemon
    */
   static QuorumStatus of(AgreementView view, Instant since, Duration age, LinkDiagnosis diagnosis) {
     TreeSet<NodeName> together = new TreeSet<>(view.members().keySet());
@@ -180,7 +180,7 @@ final class QuorumText {
     return (view.electorate().isWitness(node) ? "the witness " : "") + node;
   }
 
-  /** The daemons of this node and of those that are heard. */
+  /** The daemon versions of this node and the reachable nodes. */
   static SortedMap<NodeName, Program> programs(AgreementView view) {
     TreeMap<NodeName, Program> programs = new TreeMap<>();
     programs.put(view.self(), new Program(view.build().version(), Optional.empty()));
@@ -191,7 +191,7 @@ final class QuorumText {
     return programs;
   }
 
-  /** The node's newest life that is heard, or else the one on record. */
+  /** The newer of the node's last seen and recorded incarnations. */
   static Incarnation newestLife(NodeName node, AgreementView view, ClusterRecord record) {
     Incarnation recorded = record.node(node).incarnation();
     return view.peers().stream()

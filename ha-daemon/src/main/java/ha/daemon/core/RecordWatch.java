@@ -14,21 +14,21 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Tells the edges what they need to know of the record, when that changes. */
+/** Notifies the I/O adapters of relevant changes in the cluster state. */
 final class RecordWatch {
   private final NodeName self;
   private final FenceTestRequest fenceTests = new FenceTestRequest();
   private Optional<Position> toldUpTo = Optional.empty();
   private SortedMap<NodeName, Watched> watched = new TreeMap<>();
 
-  /** The newest decision to fence this very node. */
+  /** The latest decision to fence this node. */
   private Optional<FenceFact> ownFence = Optional.empty();
 
   RecordWatch(NodeName self) {
     this.self = self;
   }
 
-  /** Looks only when there is something new in the record. */
+  /** Does nothing unless the log position has changed. */
   void tell(ClusterRecord record, Incarnation life, List<CoreEffect> out) {
     Optional<Position> position = Optional.of(record.position());
     if (toldUpTo.equals(position)) {
@@ -40,12 +40,12 @@ final class RecordWatch {
     fenceTests.in(record).forEach(node -> out.add(new CoreEffect.CheckFencing(node)));
   }
 
-  /** Why that life is to be fenced, if the cluster decided so; it will not be undone. */
+  /** The reason, if the cluster has decided to fence this incarnation. The decision is final. */
   Optional<String> fenceOrdered(Incarnation life) {
     return ownFence.filter(f -> f.incarnation().equals(life)).map(FenceFact::reason);
   }
 
-  /** A daemon that has left with something running feeds nothing, and resets nothing. */
+  /** Excludes nodes whose daemon left with active resources, as no watchdog resets those. */
   private void tellWatchdogs(ClusterRecord record, List<CoreEffect> out) {
     TreeMap<NodeName, Watched> nodes = new TreeMap<>();
     record
@@ -62,7 +62,7 @@ final class RecordWatch {
     }
   }
 
-  /** For the black box, when it is decided. */
+  /** Records a new decision to fence this node in the black box. */
   private void noteOwnFence(ClusterRecord record, Incarnation life, List<CoreEffect> out) {
     Optional<FenceFact> order =
         record.fences().reversed().stream()

@@ -27,16 +27,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * All that a witness may: vote, keep the ledger, say how its own daemon does, and ask what a viewer
- * may. Whatever comes from one passes here before the core hears of it, for it may be stolen.
+ * Filters all input from a witness before the core sees it, because a witness may be stolen. It may
+ * only vote, store the log, report its own daemon's state, and make viewer requests.
  */
 final class WitnessRights {
-  /** What it may say of itself; people read it, and no plan does. */
+  /** The attributes that a witness may set. They are only displayed and affect no plan. */
   private static final Set<String> ATTRIBUTES = Set.of(FormerEnd.ATTRIBUTE, ApiView.INSTALLED);
 
   private WitnessRights() {}
 
-  /** What counts of an event; empty if nothing does. */
+  /** The permitted part of an event. Empty if it is dropped. */
   static Optional<CoreEvent> admitted(CoreEvent event, Agreement agreement) {
     if (event instanceof CoreEvent.ForAgreement(AgreementEvent.PeerSaid said)
         && agreement.isWitness(said.from())) {
@@ -63,13 +63,13 @@ final class WitnessRights {
           Optional.of(
               new PeerMessage.Promise(
                   p.term(), p.beat(), p.last(), p.commit(), p.leases(), p.rank(), own(p.report())));
-      // Who is told that it is off stops everything. On a witness's word it only begins a new
-      // life, and only if it is in no term; a leader then tells it what may run there.
+      // A node that is declared fenced stops all resources. A witness may only make it start a new
+      // incarnation, and only outside a term. A leader then decides what may run there.
       case PeerMessage.Outcast o ->
           inTerm
               ? Optional.empty()
               : Optional.of(new PeerMessage.Outcast(o.incarnation(), Standing.LOST, o.newest()));
-      // What it hands over of the ledger counts as far as a leader has vouched for it: CatchUp.
+      // CatchUp trusts fetched entries only if a leader has authenticated them.
       case PeerMessage.Fetched _,
           PeerMessage.Refuse _,
           PeerMessage.Appended _,
@@ -115,7 +115,7 @@ final class WitnessRights {
     };
   }
 
-  /** Changes are counted without gaps, so one that changes nothing takes the place. */
+  /** Replaces a forbidden change with a no-op, because versions must have no gaps. */
   private static Change own(Change change) {
     return switch (change) {
       case Change.LeaveAsked _ -> change;
@@ -128,15 +128,15 @@ final class WitnessRights {
     };
   }
 
-  /** Whether a witness answers this of its own operator itself: it keeps the definitions. */
+  /** A witness answers local configuration requests from its own copy. */
   static boolean answersItself(ApiCall call) {
     return call.isTo(Endpoints.CONFIG);
   }
 
   /**
-   * Why a call is not taken that came in at a witness; empty if it is.
+   * The error for a forbidden call that a witness received. Empty if it is allowed.
    *
-   * @param here whether this is that witness, and not a node that it has passed the call on to
+   * @param here true on the witness itself, false on a node that it forwarded the call to
    */
   static Optional<ApiError> refusal(ApiCall call, NodeName witness, boolean here) {
     Optional<Endpoint<?, ?>> endpoint = call.endpoint();
