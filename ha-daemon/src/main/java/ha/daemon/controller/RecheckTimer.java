@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Asks to be woken when time alone can change a decision: an override expires, a failure may have
- * been forgiven, a rule speaks of dates.
+ * Schedules a wake-up for the next time-based change: an override expires, a failure may expire, or
+ * a date rule changes its result.
  */
 final class RecheckTimer {
   private static final Duration RECHECK = Duration.ofSeconds(15);
@@ -22,10 +22,10 @@ final class RecheckTimer {
   private Optional<Instant> set = Optional.empty();
   private Optional<TimedRules> rules = Optional.empty();
 
-  /** Up to where the record was looked through; empty if it has to be again. */
+  /** The log position of the last scan. Empty if a new scan is needed. */
   private Optional<Position> seen = Optional.empty();
 
-  /** These definitions are in force from now on. */
+  /** Call this when the active configuration changes. */
   void defined(Optional<Definitions> definitions) {
     rules = definitions.map(TimedRules::of);
     seen = Optional.empty();
@@ -50,7 +50,7 @@ final class RecheckTimer {
     }
   }
 
-  /** Soonest of the expiries known exactly, and a regular recheck while failures are remembered. */
+  /** The earliest known expiry, or a periodic recheck while failures are recorded. */
   private Optional<Instant> next(ClusterRecord record, Instant now) {
     List<Instant> moments = new ArrayList<>();
     record.overrides().forEach(o -> o.override().expires().ifPresent(moments::add));

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The moments at which rules about dates may change their mind. Ends of date ranges are known
- * exactly; where there are calendar fields or windows, each full minute is such a moment.
+ * The times at which date rules may change their result. Date range boundaries are exact. Calendar
+ * fields and windows are rechecked at every full minute.
  */
 final class TimedRules {
   private final TreeSet<Instant> edges = new TreeSet<>();
@@ -18,14 +18,13 @@ final class TimedRules {
 
   private TimedRules() {}
 
-  /** Those of all rules in {@code definitions}. */
   static TimedRules of(Definitions definitions) {
     TimedRules found = new TimedRules();
     definitions.rules().flatMap(Rule::conditions).forEach(found::expression);
     return found;
   }
 
-  /** The next moment after {@code now}; empty if time changes nothing. */
+  /** The next such time after {@code now}, if any. */
   Optional<Instant> next(Instant now) {
     Optional<Instant> edge = Optional.ofNullable(edges.higher(now));
     if (!byMinute) {

@@ -7,21 +7,21 @@ import ha.daemon.controller.plan.PreparedPlan;
 import ha.membership.agreement.AgreementEvent;
 import java.util.function.Supplier;
 
-/** What a controller wants done: by the node, or by other parts of the core. */
+/** An output of the controller, executed by the runtime or another part of the core. */
 public sealed interface ControllerEffect
     permits CoreEffect.OfController, ControllerEffect.ForOtherParts {
-  /** What never leaves the core. */
+  /** An effect that is handled inside the core. */
   sealed interface ForOtherParts extends ControllerEffect {}
 
   /**
-   * For this node's agreement. To an {@code Append} {@link ControllerEvent.AppendEnded} follows
-   * under its token.
+   * An event for this node's agreement. An {@code Append} is answered by {@link
+   * ControllerEvent.AppendEnded} with the same token.
    */
   record ForAgreement(AgreementEvent event) implements ForOtherParts {}
 
   /**
-   * Make a plan, on another thread, where its inputs are put together, too; {@link
-   * CoreEvent.Decided} follows under the number.
+   * Builds the inputs and computes a plan on another thread. Answered by {@link CoreEvent.Decided}
+   * with the same number.
    */
   record Decide(long number, Supplier<PlanInputs> inputs) implements ForOtherParts {
     public PreparedPlan answer(Decider decider) {
@@ -29,9 +29,9 @@ public sealed interface ControllerEffect
     }
   }
 
-  /** Something happened that people who wait would like to see. */
+  /** A progress event for waiting clients. */
   record Progress(ProgressEvent event) implements ForOtherParts {}
 
-  /** Everything here has stopped: say goodbye and exit. */
+  /** All local resources have stopped. Announces a clean shutdown and exits. */
   record Leave() implements ForOtherParts {}
 }

@@ -5,28 +5,28 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 import java.util.Optional;
 
-/** What can happen to a controller: some of what happens to its node, and what other parts say. */
+/** An input of the controller, from the runtime or another part of the core. */
 public sealed interface ControllerEvent
     permits CoreEvent.ForController, ControllerEvent.OfOtherParts {
-  /** What the rest of the core has to say. */
+  /** An event from another part of the core. */
   sealed interface OfOtherParts extends ControllerEvent {}
 
-  /** Who leads, what is committed, which life this is. */
+  /** A change of leader, a committed entry or a new incarnation. */
   record Agreed(AgreementEffect.News news) implements OfOtherParts {}
 
-  /** What was to be appended to the ledger is committed, or will not be. */
+  /** A log append was committed or has failed. */
   record AppendEnded(long token) implements OfOtherParts {}
 
-  /** The survivor of two has switched the other on again, or could not, for that reason. */
+  /** The survivor in a two-node cluster has powered its peer on, or failed with this reason. */
   record PowerEnded(NodeName node, Optional<String> staysOff) implements OfOtherParts {}
 
-  /** How a fencing goes. */
+  /** The progress of a fence request. */
   sealed interface FenceProgress {
     /**
-     * The node is off, read back; recovery may begin.
+     * The node is confirmed off, so recovery may start.
      *
-     * @param life the life that was to end, or a later one that was heard before the reading
-     * @param returns whether it is to be switched on again
+     * @param life the targeted incarnation, or a later one seen before the confirmation
+     * @param returns whether the node will be powered on again
      * @param poweredOff whether the fence cut the power; false if the node was off already
      */
     record OffConfirmed(
@@ -37,13 +37,13 @@ public sealed interface ControllerEvent
       }
     }
 
-    /** Called off before anything was switched. */
+    /** Canceled before any power command was sent. */
     record Withdrawn(String why) implements FenceProgress {}
 
-    /** It is over without the node being off. */
+    /** The request ended without confirming that the node is off. */
     record Failed(String device, String cause) implements FenceProgress {}
 
-    /** Switching on again ended, well or not. */
+    /** The power-on has succeeded or failed. */
     record OnEnded(boolean on, String detail) implements FenceProgress {
       /** Why the node stays off; empty if it is on. */
       public Optional<String> staysOff() {

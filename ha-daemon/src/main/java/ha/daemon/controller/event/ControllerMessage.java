@@ -15,23 +15,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What controllers say to each other. All may be lost or repeated: commands are resent until
- * accepted, reports until acknowledged, and both are told apart by their identity.
+ * A message between controllers. Messages may be lost or duplicated. Commands are resent until
+ * accepted and reports until acknowledged. Receivers detect duplicates by ID or version.
  */
 public sealed interface ControllerMessage {
   /** Messages of another term than the receiver's are dropped. */
   Term term();
 
-  /** Leader to member: do this, once. */
+  /** Leader to member: a command to execute at most once. */
   sealed interface MemberCommand extends ControllerMessage {
-    /** Unique in all terms. */
+    /** Unique across all terms. */
     String commandId();
 
-    /** What it is about. */
     ResourceId resource();
   }
 
-  /** Run this. */
+  /** Runs a resource operation. */
   record RunOperation(
       Term term, @JsonProperty("orderId") String commandId, PlannedAction.Operation action)
       implements MemberCommand {
@@ -42,8 +41,7 @@ public sealed interface ControllerMessage {
   }
 
   /**
-   * Do not begin that any more, should it arrive from now on. If it has not, it ends as cancelled;
-   * if it has, it ends as it would have.
+   * Cancels a command that has not arrived yet. A command that has already arrived runs normally.
    */
   record Withdraw(
       Term term,
@@ -56,7 +54,7 @@ public sealed interface ControllerMessage {
     }
   }
 
-  /** Stop repeating this. */
+  /** Cancels a recurring operation. */
   record CancelRecurring(
       Term term,
       @JsonProperty("orderId") String commandId,
@@ -65,11 +63,11 @@ public sealed interface ControllerMessage {
       Duration interval)
       implements MemberCommand {}
 
-  /** Forget what you know of a resource. */
+  /** Deletes the member's history of a resource. */
   record Forget(Term term, @JsonProperty("orderId") String commandId, ResourceId resource)
       implements MemberCommand {}
 
-  /** A live migration to you begins once you have forgotten what you know of the resource. */
+  /** Announces a live migration, which starts after the target has deleted its history. */
   record ExpectArrival(
       Term term, @JsonProperty("orderId") String commandId, IncomingMigration arrival)
       implements MemberCommand {
@@ -84,7 +82,7 @@ public sealed interface ControllerMessage {
   record CommandAccepted(Term term, @JsonProperty("orderId") String commandId)
       implements ControllerMessage {}
 
-  /** Member to leader: what changed, oldest first. */
+  /** Member to leader: the member's changes, oldest first. */
   record Report(Term term, Incarnation incarnation, List<Change> changes)
       implements ControllerMessage {
     public Report {
@@ -95,25 +93,25 @@ public sealed interface ControllerMessage {
   /** Leader to member: changes up to {@code version} have arrived. */
   record ReportReceived(Term term, long version) implements ControllerMessage {}
 
-  /** Leader to member: nothing of you runs any more, you may go. */
+  /** Leader to member: the member has nothing left to stop and may leave. */
   record Released(Term term) implements ControllerMessage {}
 
   /** One change at a member. */
   sealed interface Change {
-    /** Counts a member's changes from 1, without gaps. */
+    /** The member's sequence number, starting at 1 and without gaps. */
     long version();
 
     /** An operation ended, or a recurring one's result changed. */
     record OperationEnded(long version, Optional<String> operationId, OperationRecord result)
         implements Change {}
 
-    /** Something to be remembered of an operation, beside its result. */
+    /** A note about an operation, in addition to its result. */
     record Remarked(long version, OperationNote remark) implements Change {}
 
-    /** An agent set an attribute of its node; absent: removed it. */
+    /** An agent set an attribute of its own node. An empty value removes it. */
     record AttributeSet(long version, String attribute, Optional<String> value) implements Change {}
 
-    /** An agent here wants an attribute of any node changed; absent: removed. */
+    /** An agent requests an attribute change on any node. An empty value removes it. */
     record AttributeOrdered(long version, NodeName node, String attribute, Optional<String> value)
         implements Change {}
 

@@ -28,35 +28,35 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/** What a node wants done to the world, in this order, as the part says it that wants it. */
+/** An output of the core. The runtime executes effects in order. */
 public sealed interface CoreEffect {
-  /** Of the agreement, which knows nothing of a daemon: to nodes, the disk, devices and the log. */
+  /** Wraps an effect of the daemon-independent agreement: network, disk, fencing or logging. */
   record OfAgreement(AgreementEffect.Outward effect) implements CoreEffect {}
 
   // ---- of the controller ---------------------------------------------------------------------
 
-  /** What the controller wants done as well. */
+  /** An effect that the controller can also emit. */
   sealed interface OfController extends CoreEffect, ControllerEffect {}
 
-  /** To another node's controller. */
+  /** Sends a message to another node's controller. */
   record SendController(NodeName to, ControllerMessage message) implements OfController {}
 
   /**
-   * Run an agent here; {@link CoreEvent.OperationEnded} follows. The executor asks again, at the
-   * last moment, whether the term is still this node's and the lease holds.
+   * Runs a local agent; {@link CoreEvent.OperationEnded} follows. The executor rechecks the term
+   * and the lease immediately before it starts the operation.
    */
   record RunAgent(OperationRequest request) implements OfController {}
 
-  /** End a recurring operation here. */
+  /** Cancels a local recurring operation. */
   record CancelRecurring(OperationKey operation) implements OfController {}
 
-  /** Drop operations that wait here and have not begun. */
+  /** Cancels local operations that are queued but not started. */
   record CancelQueued() implements OfController {}
 
   /**
-   * Switch a node off, off and on, or on; {@link CoreEvent.FenceProgressed} follows. During {@code
-   * delay} only its power is read: off already means confirmed. A device that answers late is told
-   * to switch off in one of the {@code turns}.
+   * Powers a node off, on, or off and on; {@link CoreEvent.FenceProgressed} follows. During {@code
+   * delay}, the power state is only read, and a node that is already off is confirmed. A device
+   * that responds late receives the power-off only during one of the {@code turns}.
    */
   record Fence(
       long request,
@@ -67,38 +67,36 @@ public sealed interface CoreEffect {
       Turns turns,
       String reason)
       implements OfController {
-    /** At once: nobody else fences that node. */
+    /** A fence without delay, for use when there is no fence race. */
     public static Fence now(
         long request, NodeName node, Incarnation incarnation, FenceMode mode, String reason) {
       return new Fence(request, node, incarnation, mode, Duration.ZERO, Turns.ANY_TIME, reason);
     }
   }
 
-  /** A person knows that the node is off: end the fencing, whatever a device is doing. */
+  /** Aborts a fence in any state, because an administrator has confirmed that the node is off. */
   record BreakOffFence(long request, String why) implements OfController {}
 
-  /** It is on record that a node is off: agents that wait for it need not. */
+  /** A node is recorded as off, so agents can stop waiting for it. */
   record NodeOff(NodeName node) implements OfController {}
 
   /** Runs the recurring monitor of the resource's local instances now. */
   record MonitorNow(ResourceId resource) implements OfController {}
 
-  /** New definitions are in force: links, devices and timings may have changed. */
+  /** A new configuration is active. Links, devices and timeouts may have changed. */
   record DefinitionsChanged(Definitions definitions) implements OfController {}
 
-  /** Send {@link CoreEvent.WokenUp} at this moment; replaces an earlier one that is later. */
+  /** Schedules {@link CoreEvent.WokenUp}. Replaces a pending wake-up with a later time. */
   record WakeAt(Instant moment) implements OfController {}
 
-  /** These could not be stopped here, and may go on when this daemon ends: no success. */
+  /** These resources could not be stopped and may outlive the daemon, so the exit is a failure. */
   record StopsFailed(SortedSet<ResourceId> resources) implements OfController {
     public StopsFailed {
       resources = Collections.unmodifiableSortedSet(new TreeSet<>(resources));
     }
   }
 
-  /**
-   * Exit without goodbye, as a daemon does that dies: the others have to make sure of this node.
-   */
+  /** Exits without a clean shutdown, as in a crash. The other nodes must fence this node. */
   record GiveUp() implements OfController {}
 
   /**
@@ -114,13 +112,13 @@ public sealed interface CoreEffect {
     }
   }
 
-  /** Something that recipients may want to know; only where the definitions name any. */
+  /** An input for alerts. Emitted only if alerts are configured. */
   sealed interface ToTell extends OfController {
-    /** Those in force when it happened. */
+    /** The configuration that was active at the time. */
     Definitions definitions();
   }
 
-  /** An entry counts. A daemon that begins, or comes back, hears of old ones, too. */
+  /** An entry was committed. A daemon that starts or rejoins also emits this for old entries. */
   record TellEntry(
       LedgerEntry entry, ClusterRecord before, ClusterRecord after, Definitions definitions)
       implements ToTell {}
@@ -133,59 +131,59 @@ public sealed interface CoreEffect {
 
   // ---- of the rest of the core ---------------------------------------------------------------
 
-  /** A call of the API that only the leader can answer. */
+  /** Forwards an API call that only the leader can answer. */
   record ForwardCall(NodeName to, long number, ApiCall call) implements CoreEffect {}
 
-  /** The answer to a call that {@code to} passed on. */
+  /** The reply to a call that {@code to} forwarded. */
   record ForwardAnswer(NodeName to, long number, ApiReply reply) implements CoreEffect {}
 
-  /** The answer to a call that came in here. */
+  /** The reply to a local API call. */
   record Answer(long number, ApiReply reply) implements CoreEffect {}
 
-  /** Find out what only nodes themselves know; {@link CoreEvent.FactsGathered} follows. */
+  /** Collects node-local information; {@link CoreEvent.FactsGathered} follows. */
   sealed interface OfFacts extends CoreEffect {
-    /** The call that it is for. */
+    /** The number of the API call. */
     long number();
   }
 
-  /** Tell what only this node knows of itself. */
+  /** Collects information about this node. */
   record GatherFacts(long number, ApiCall call) implements OfFacts {}
 
-  /** Ask nodes what they lack. */
+  /** Queries nodes for missing prerequisites. */
   record AskNodes(long number, Considered.Asking what) implements OfFacts {}
 
   /**
-   * Work that may take long and changes nothing, done on the thread of its lane, one after the
-   * other; the event that it returns follows.
+   * Slow work without side effects. It runs sequentially on its lane's thread, and the returned
+   * event is delivered to the core.
    */
   record Elsewhere(Lane lane, Supplier<CoreEvent> work) implements CoreEffect {}
 
   /** Operations of older terms are refused from now on. */
   record TermBegan(Term term, boolean leads) implements CoreEffect {}
 
-  /** Which nodes are reset by their own watchdogs, by the record; replaces what was known. */
+  /** The nodes recorded as protected by a watchdog. Replaces the previous set. */
   record WatchdogsKnown(SortedMap<NodeName, Watched> nodes) implements CoreEffect {}
 
-  /** A life of a node and within what time it is reset once it may not act. */
+  /** An incarnation, and the maximum time from the loss of its lease to its watchdog reset. */
   record Watched(Incarnation incarnation, Duration resetWithin) {}
 
-  /** Ask a node's fence devices at once whether they would fence it. */
+  /** Checks a node's fence devices immediately. */
   record CheckFencing(NodeName node) implements CoreEffect {}
 
   /**
-   * Do not fence after all, if nothing was sent yet; the request's end is told in any case.
+   * Cancels a fence if no command was sent yet. The end of the request is always reported.
    *
-   * @param back the newest life of the node that is known: it ends with the node's power, too
+   * @param back the node's newest known incarnation, which a power-off would also end
    */
   record CancelFence(long request, Incarnation back, String reason) implements OfController {}
 
   /**
-   * The cluster may run elsewhere what runs here. Stops of all of it are among the effects; the
-   * exit that follows is no success.
+   * The cluster may be running this node's resources elsewhere. Other effects stop them all, and
+   * the daemon then exits with a failure status.
    */
   record EndEverything(String reason) implements CoreEffect {}
 
-  /** The daemon may exit; {@code recorded}: the others know that nothing runs here. */
+  /** The daemon may exit. If {@code recorded}, the other nodes know that nothing runs here. */
   record Exit(boolean recorded, String detail) implements CoreEffect {}
 
   /** One line for the black box of this node. */

@@ -23,19 +23,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** What can happen to a node. Each part of the core takes its own events as they are. */
+/** An input of the core. Each part of the core receives its events without conversion. */
 public sealed interface CoreEvent {
-  /** What people read who look for a slow step. */
+  /** The name shown in diagnostics of slow steps. */
   default String name() {
     return getClass().getSimpleName();
   }
 
-  /** Time went by: half a heartbeat, or a calm. */
+  /** A timer tick, after half a heartbeat interval or an idle period. */
   record Tick() implements ForController {}
 
   /**
-   * For the agreement: another node's word, the end of a write. Its events are its own, because it
-   * knows nothing of a daemon.
+   * Wraps an event for the agreement, such as a peer message or a completed write. The agreement
+   * has its own event types because it does not depend on the daemon.
    */
   record ForAgreement(AgreementEvent event) implements CoreEvent {
     @Override
@@ -46,18 +46,18 @@ public sealed interface CoreEvent {
 
   // ---- for the controller --------------------------------------------------------------------
 
-  /** What the controller hears as well. */
+  /** An event that the controller also receives. */
   sealed interface ForController extends CoreEvent, ControllerEvent {}
 
-  /** Another node's controller says something, or this one's. */
+  /** A message from a local or remote controller. */
   record ControllerSaid(NodeName from, ControllerMessage message) implements ForController {}
 
   /**
-   * An operation asked for with {@link CoreEffect.RunAgent} ended, or a recurring one's result
+   * An operation requested with {@link CoreEffect.RunAgent} ended, or a recurring one's result
    * changed.
    *
-   * @param operationId absent: the agent reported a death by itself
-   * @param result without call id
+   * @param operationId empty if the agent reported a failure asynchronously
+   * @param result has no call ID yet
    */
   record OperationEnded(Optional<String> operationId, OperationRecord result)
       implements ForController {}
@@ -77,23 +77,23 @@ public sealed interface CoreEvent {
   /** The plan that {@link ControllerEffect.Decide} asked for has been made. */
   record Decided(long number, PreparedPlan plan) implements ForController {}
 
-  /** There is something to say of an operation here, beside its result. */
+  /** A note about a local operation, in addition to its result. */
   record OperationRemarked(OperationNote remark) implements ForController {}
 
-  /** A stop here has not succeeded, and is tried by force now. */
+  /** A local stop has failed and is being retried with force. */
   record StopForced(ResourceId resource, String why) implements ForController {}
 
   /** An agent here set an attribute of this node. */
   record AttributeSet(String attribute, Optional<String> value) implements ForController {}
 
-  /** An agent here wants an attribute of any node changed, this one's too. */
+  /** A local agent requests an attribute change on any node, including this one. */
   record AttributeOrdered(NodeName node, String attribute, Optional<String> value)
       implements ForController {}
 
-  /** News of a fencing begun by {@link CoreEffect.Fence}. */
+  /** Progress of a {@link CoreEffect.Fence} request. */
   record FenceProgressed(long request, FenceProgress progress) implements ForController {}
 
-  /** The moment asked for with {@link CoreEffect.WakeAt}. */
+  /** The time requested with {@link CoreEffect.WakeAt} has come. */
   record WokenUp() implements ForController {}
 
   /** Log entries that the evacuation check has derived from the cluster state {@code basis}. */
@@ -119,29 +119,29 @@ public sealed interface CoreEvent {
 
   // ---- for the API ---------------------------------------------------------------------------
 
-  /** Somebody calls the API of this node; {@link CoreEffect.Answer} follows under the number. */
+  /** A local API call. Answered by {@link CoreEffect.Answer} with the same number. */
   record Called(long number, ApiCall call) implements CoreEvent {}
 
-  /** What came of a call that was considered elsewhere. */
+  /** The result of evaluating a call on another thread. */
   record CallConsidered(long number, Considered what) implements CoreEvent {}
 
-  /** Another node passes a call on, because this one leads or is asked about itself. */
+  /** A call forwarded to this node because it is the leader or the subject of the call. */
   record CallForwarded(NodeName from, long number, ApiCall call) implements CoreEvent {}
 
-  /** The answer to a call that was passed on. */
+  /** The reply to a forwarded call. */
   record CallAnswered(NodeName from, long number, ApiReply reply) implements CoreEvent {}
 
-  /** What {@link CoreEffect.OfFacts} asked for. */
+  /** The result of {@link CoreEffect.OfFacts}. */
   record FactsGathered(long number, ApiReply reply) implements CoreEvent {}
 
-  /** How the links do, for status. */
+  /** The state of the links, for the status. */
   record LinksSeen(SortedMap<NodeName, List<LinkStatus>> links) implements CoreEvent {
     public LinksSeen {
       links = FixedMap.copyOf(links);
     }
   }
 
-  /** Whether it is another node's beat, which may wait while the agreement is calm. */
+  /** Whether this is a peer's heartbeat, which may be delayed while the agreement is idle. */
   default boolean isBeat() {
     return this instanceof ForAgreement(AgreementEvent.PeerSaid said)
         && said.message() instanceof PeerMessage.Beat;

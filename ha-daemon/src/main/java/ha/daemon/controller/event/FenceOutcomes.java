@@ -14,11 +14,10 @@ import ha.model.Phrases;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.util.stream.Stream;
 
-/** What a fencer's words mean to the controller. */
+/** Converts the fencer's outcomes into controller events. */
 public final class FenceOutcomes {
   private FenceOutcomes() {}
 
-  /** The node is off. */
   public static FenceProgress offConfirmed(FenceOutcome soFar) {
     return new OffConfirmed(
         names(soFar.confirmedBy().stream()),
@@ -28,7 +27,7 @@ public final class FenceOutcomes {
         soFar.poweredOff());
   }
 
-  /** The fence is over; a failure names the devices that were asked, if any was. */
+  /** The final result. A failure names the devices that were tried, if any. */
   public static FenceProgress finished(FenceOutcome outcome) {
     if (outcome.confirmed() || outcome.mode() == FenceMode.ON) {
       return new OnEnded(outcome.on() == OnPhase.DONE, outcome.summary());

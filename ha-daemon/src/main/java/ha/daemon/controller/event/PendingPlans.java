@@ -9,15 +9,15 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Plans that are being made. That takes as long as there is much to decide on, and whoever beats
- * must not wait for it; so it is done elsewhere ({@link ControllerEffect.Decide}), and whoever
- * asked goes on once the plan is there.
+ * Tracks the plans being computed. Planning time grows with the cluster and must not delay
+ * heartbeats, so it runs on another thread ({@link ControllerEffect.Decide}) and ends in a
+ * callback.
  */
 public final class PendingPlans {
   private final List<Asked> open = new ArrayList<>();
   private long count;
 
-  /** What to do with a plan. */
+  /** The callback for a finished plan. */
   @FunctionalInterface
   public interface Then {
     void decided(PreparedPlan plan, ControllerView view, Step step);
@@ -35,7 +35,7 @@ public final class PendingPlans {
     return !open.isEmpty() && open.stream().anyMatch(asked -> asked.by().equals(by));
   }
 
-  /** Who leads has changed, and nobody who asked has a use for the answer any more. */
+  /** Discards all requests, which are obsolete after a leader change. */
   public void drop() {
     open.clear();
   }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 
-/** One step of the controller: its moment, and its effects in the order wanted. */
+/** The time of one controller step, and its effects in order. */
 public final class Step {
   private final List<ControllerEffect> effects = new ArrayList<>();
   private final Queue<ControllerMessage> toSelf = new ArrayDeque<>();
@@ -56,8 +56,8 @@ public final class Step {
   }
 
   /**
-   * Entries for the ledger. Those of one step go as one batch, in the place and with the token of
-   * the first: each batch costs every member a message and a write to its disk.
+   * Appends log entries. All entries of a step form one batch, with the position and token of the
+   * first call, because each batch costs every member a message and a disk write.
    *
    * @return the token of the batch
    */
@@ -74,7 +74,7 @@ public final class Step {
     effects.add(effect);
   }
 
-  /** Messages to this node itself do not travel. */
+  /** Messages to this node are queued locally. */
   public void send(NodeName to, ControllerMessage message) {
     if (to.equals(self)) {
       toSelf.add(message);
@@ -83,7 +83,7 @@ public final class Step {
     }
   }
 
-  /** What this node has said to itself and not heard yet, oldest first. */
+  /** The undelivered messages from this node to itself, oldest first. */
   public Queue<ControllerMessage> toSelf() {
     return toSelf;
   }

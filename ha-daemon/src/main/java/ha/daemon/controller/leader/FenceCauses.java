@@ -22,7 +22,7 @@ final class FenceCauses {
 
   private FenceCauses() {}
 
-  /** One entry for each such resource that the record does not name for this node yet. */
+  /** One entry for each such resource that is not yet recorded for this node. */
   static List<LedgerEntry> unrecorded(
       NodeName node, MemberState member, ControllerView view, Instant at) {
     IndexedDefinitions indexed = view.indexed().orElseThrow();

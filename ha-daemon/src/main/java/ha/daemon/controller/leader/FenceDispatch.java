@@ -50,8 +50,8 @@ record FenceDispatch(
     LedgerEntry order = new LedgerEntry.FenceOrdered(step.wall(), node, incarnation, reason);
     boolean isMember = members.containsKey(node);
     if (isMember && !view.record().isFenceOrdered(node, incarnation)) {
-      // A member learns of it by the ledger, and only then lets its watchdog run out. A device that
-      // counts on that must not begin to count before.
+      // A member stops feeding its watchdog only after it sees this log entry. A device that relies
+      // on the watchdog must not start its timer earlier.
       if (entries.isEmpty()) {
         entries.append(order, step);
       }

@@ -4,12 +4,12 @@ import ha.daemon.controller.plan.PreparedPlan;
 import ha.model.NodeName;
 import java.util.SortedMap;
 
-/** Which members can be given one more operation; found once for all that may begin in one step. */
+/** Tracks which members can accept another operation. Computed once per step. */
 final class InFlightLimit {
   private final PreparedPlan plan;
   private final SortedMap<NodeName, MemberState> members;
 
-  /** By {@link PreparedPlan#place}. */
+  /** Indexed by {@link PreparedPlan#place}. */
   private final boolean[] full;
 
   InFlightLimit(PreparedPlan plan, SortedMap<NodeName, MemberState> members) {
@@ -26,13 +26,13 @@ final class InFlightLimit {
     full[place] = member != null && !member.hasRoomFor(place % 2 == 1);
   }
 
-  /** Whether the action can be given to its node now; what is no operation always can. */
+  /** Whether the action can be dispatched now. Only operations are limited. */
   boolean allows(int action) {
     int place = plan.place(action);
     return place < 0 || !full[place];
   }
 
-  /** One more is under way. */
+  /** Call this after dispatching the action. */
   void given(int action) {
     if (plan.place(action) >= 0) {
       look(plan.place(action));

@@ -29,20 +29,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The leader's fencings: at most one for a node, retried with growing pauses until the node is off
- * or the leadership ends. What did not end is not off.
+ * The leader's fence operations, at most one per node. Each is retried with backoff until the node
+ * is off or the term ends. An unfinished fence never counts as a confirmation.
  *
  * <pre>
- * from       to         when
- * (none)     under way  the plan wants this life of the node fenced, or the node has to be on again
- * under way  off        its power was read as off; the device may still switch it on again
- * under way  pausing    it failed, or was called off before anything was switched
- * pausing    under way  after 2 s, then after twice as long each time, 1 min at most; after 1 s if
- *                       it was called off
- * pausing    (none)     nobody wants it any more; the fence of a member is also cancelled then
- * under way, pausing
- *            (none)     a person says that the node is off
- * any        (none)     switching on has ended
+ * from     to       when
+ * (none)   running  the plan fences this incarnation, or the node must be powered on again
+ * running  off      the node is confirmed off; the device may still power it on again
+ * running  waiting  the attempt failed, or was canceled before any power command
+ * waiting  running  after 2 s, doubling up to 1 min; after 1 s if it was canceled
+ * waiting  (none)   the plan no longer needs it; a member's running fence is also canceled
+ * running, waiting
+ *          (none)   an administrator confirms that the node is off
+ * any      (none)   the power-on has ended
  * </pre>
  */
 public final class LeaderFencings {
@@ -51,10 +50,10 @@ public final class LeaderFencings {
 
   private final TreeMap<NodeName, Fencing> open = new TreeMap<>();
 
-  /** Lives that were read off in this term. */
+  /** The incarnations confirmed off in this term. */
   private final TreeMap<NodeName, Incarnation> off = new TreeMap<>();
 
-  /** Nodes that are not owed their power any more, though the record may not say so yet. */
+  /** Nodes whose power-on has ended, although that may not be committed yet. */
   private final Set<NodeName> restored = new TreeSet<>();
 
   private final PendingEntries entries;
@@ -65,7 +64,6 @@ public final class LeaderFencings {
     this.entries = entries;
   }
 
-  /** One node's fencing. */
   private static final class Fencing {
     private final NodeName node;
     private final Incarnation incarnation;
@@ -86,12 +84,12 @@ public final class LeaderFencings {
     }
   }
 
-  /** Whether this leader knows that life to be off, though the record may not say so yet. */
+  /** Whether this incarnation is confirmed off, although that may not be committed yet. */
   boolean isOff(NodeName node, Incarnation incarnation) {
     return incarnation.equals(off.get(node));
   }
 
-  /** Begins, or goes on with, fencing of this life of a node; whether it begins. */
+  /** Starts fencing this incarnation. Returns false if that is already in progress. */
   boolean want(NodeName node, Incarnation incarnation, FenceMode mode, String reason, Step step) {
     Fencing present = open.get(node);
     if (present != null && present.incarnation.equals(incarnation) && !present.confirmed) {
@@ -105,8 +103,8 @@ public final class LeaderFencings {
   }
 
   /**
-   * Has those nodes switched on that whoever fenced them has left off: it may have died in the
-   * midst. Not while somebody may have his hands in one, nor while this leader is at it.
+   * Powers on fenced nodes that were left off, for example because the fencing node crashed. Skips
+   * nodes that an administrator may be working on, and nodes with a fence in progress.
    */
   void restorePower(ControllerView view, Set<NodeName> members, Step step) {
     ClusterRecord record = view.record();
@@ -134,7 +132,7 @@ public final class LeaderFencings {
             .equals(Optional.of("true"));
   }
 
-  /** A person's word that a node is off ends what the devices are still trying. */
+  /** Aborts the fence after an administrator has confirmed that the node is off. */
   public void vouchedOff(LedgerEntry.FenceConfirmed word, Step step) {
     NodeName node = word.node();
     Fencing fencing = open.get(node);
@@ -184,12 +182,12 @@ public final class LeaderFencings {
     return fencing != null && fencing.running && !fencing.confirmed && fencing.mode != FenceMode.ON;
   }
 
-  /** Whether nobody is being switched, off or on again. */
+  /** Whether no power-off or power-on is running. */
   boolean isIdle() {
     return open.values().stream().noneMatch(f -> f.running);
   }
 
-  /** News of a request; it counts if the fencing is still wanted. */
+  /** Handles the progress of a request. Ignores requests that are no longer open. */
   public void progressed(long request, FenceProgress progress, Step step) {
     boolean isOff = progress instanceof FenceProgress.OffConfirmed;
     open.values().stream()
@@ -237,12 +235,12 @@ public final class LeaderFencings {
     }
   }
 
-  /** For people who wait for it. */
+  /** Reports progress to waiting clients. */
   private static void tell(NodeName node, Kind kind, String detail, Step step) {
     step.progress(kind, Optional.empty(), Optional.of(node), "fence " + node, detail);
   }
 
-  /** The entries by which a node is off, and owed its power if it is to come back. */
+  /** The entries that record the node as off and, for a reboot, its pending power-on. */
   private static List<LedgerEntry> confirmation(
       Fencing fencing, FenceProgress.OffConfirmed off, Instant at) {
     LedgerEntry confirmed =
@@ -259,10 +257,10 @@ public final class LeaderFencings {
         : List.of(confirmed);
   }
 
-  /** The plan that takes over what the node ran does not wait for this. */
+  /** Records the result of a power-on. Recovery does not wait for this entry. */
   public void powerEnded(NodeName node, Optional<String> staysOff, Step step) {
     restored.add(node);
-    // The fence may be of a former term, and this leader waiting to switch the node on itself.
+    // The result may be from an earlier term, while this leader waits to retry its own power-on.
     open.values().removeIf(f -> f.node.equals(node) && f.mode == FenceMode.ON && !f.running);
     entries.note(List.of(OwedPower.ended(step.wall(), node, staysOff)), step);
   }

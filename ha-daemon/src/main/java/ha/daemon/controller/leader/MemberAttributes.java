@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** A leader records what members say of themselves, where the record says otherwise. */
+/** Records the attributes that members report, if they differ from the cluster state. */
 final class MemberAttributes {
   private final SortedMap<NodeName, MemberState> members;
   private final PendingEntries entries;

@@ -32,11 +32,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Lifts overrides that have done their work or have expired; a move leaves nothing behind. */
+/** Removes overrides that are fulfilled or expired, so that a move leaves no constraint behind. */
 public final class OverrideExpiry {
   private Optional<Seen> judged = Optional.empty();
 
-  /** What a judgement on moves rests on; while it is the same, so is the judgement. */
+  /** The inputs of the check for finished moves. It is repeated only when they change. */
   private record Seen(Term term, long decisions, Position position) {}
 
   public void keep(
@@ -84,7 +84,7 @@ public final class OverrideExpiry {
     return new LedgerEntry.OverrideLifted(now.wall(), fact.override().key(), "cluster", why, epoch);
   }
 
-  /** Who is away draws nothing, and may do so again when it is back. */
+  /** An offline node attracts no resources now, but may do so when it returns. */
   private static boolean mayBePulledBack(
       OperatorOverride.Move move, Leadership leadership, ControllerView view) {
     return view.definitions().nodes().values().stream()
@@ -94,7 +94,7 @@ public final class OverrideExpiry {
             !leadership.members().containsKey(node) && !move.to().equals(Optional.of(node)));
   }
 
-  /** A move has done its work once everything stays where it is without it. */
+  /** A move is finished once a plan without the override changes nothing. */
   private static PendingPlans.Then judge(
       OverrideFact fact, OperatorOverride.Move move, Seen seen, Leadership leadership) {
     return (without, view, step) -> {
@@ -169,7 +169,7 @@ public final class OverrideExpiry {
   private static String arrived(OperatorOverride.Move move, Plan plan) {
     if (plan.placement().stream().noneMatch(p -> isOf(move.resource(), p))) {
       return move.resource()
-          + " stays where it is, even without the override"; // A group has no place of its own.
+          + " stays where it is, even without the override"; // A group has no placement of its own.
     }
     return plan.placement().stream()
         .filter(p -> isOf(move.resource(), p) && p.role().isActive())
@@ -180,8 +180,8 @@ public final class OverrideExpiry {
   }
 
   /**
-   * Of what has parts, such as a group, some will do: the rest is not to stay down for a member
-   * that nobody may touch.
+   * For a collective resource, some stopped members are enough. They must not stay down because of
+   * a member that may not be stopped.
    */
   private static boolean isStopped(ResourceId resource, PreparedPlan plan, ControllerView view) {
     if (EffectiveConfig.inMaintenance(view.definitions(), view.record())) {

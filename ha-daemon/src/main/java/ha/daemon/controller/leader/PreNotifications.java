@@ -10,12 +10,11 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * The notifications before a step that were given while the step itself still waits. A plan that
- * takes the place of another wants them again, and whoever was told need not be told twice: while a
- * machine is migrated, which takes long, each new decision would tell all replicas once more.
+ * Remembers delivered pre-notifications whose operation is still waiting, so that a new plan does
+ * not repeat them. Otherwise, each plan during a long VM migration would notify all replicas again.
  */
 final class PreNotifications {
-  /** Whom one told what. */
+  /** The recipient and content of a notification. */
   private record Given(ResourceId resource, NodeName node, SortedMap<String, String> environment) {
     static Given of(PlannedAction.Operation notify) {
       return new Given(notify.resource(), notify.node(), notify.environment());
@@ -24,7 +23,7 @@ final class PreNotifications {
 
   private final Set<Given> given = new HashSet<>();
 
-  /** Keeps what a transition that ends here has announced and not begun. */
+  /** Keeps the pre-notifications of the ending transition whose operations have not finished. */
   void keep(Transition ending) {
     given.clear();
     for (int i = 0; i < ending.plan().actions().size(); i++) {
@@ -37,7 +36,7 @@ final class PreNotifications {
     }
   }
 
-  /** Whether this is a notification that was given already; it counts once. */
+  /** Returns true, once, if this notification was already delivered. */
   boolean use(PlannedAction.Operation action) {
     return announces(action) && given.remove(Given.of(action));
   }

@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Failures that say nothing any more, because what failed is defined in another way by now. */
+/** Clears failures that are obsolete because the resource's configuration has changed. */
 public final class RedefinedFailures {
   private RedefinedFailures() {}
 
-  /** What an agent is asked for, and how; where that is written does not matter. */
+  /** The agent, parameters and operations of a resource, without source positions. */
   private record Asked(
       AgentRef agent, List<AttributeSet> parameters, Map<String, List<AttributeSet>> operations) {
     static Asked by(Primitive primitive) {
@@ -32,13 +32,13 @@ public final class RedefinedFailures {
     }
   }
 
-  /** What is recorded by itself once {@code next} takes the place of {@code now}. */
+  /** The entries that are written automatically when {@code next} replaces {@code now}. */
   public static List<LedgerEntry> forgets(
       Definitions now, Definitions next, ClusterRecord record, Instant at) {
     return forgets(new IndexedDefinitions(now), new IndexedDefinitions(next), record, at);
   }
 
-  /** A stop that failed is a matter of what may still run. */
+  /** Keeps failures after a failed stop, because the resource may still run. */
   public static List<LedgerEntry> forgets(
       IndexedDefinitions before, IndexedDefinitions now, ClusterRecord record, Instant at) {
     return record.failures().stream()
@@ -62,7 +62,7 @@ public final class RedefinedFailures {
             || !defaults(before).equals(defaults(now)));
   }
 
-  /** Those with rules are for certain agents, and also grow with the agents in use. */
+  /** Ignores sets with rules, which are agent-specific and grow with the agents in use. */
   private static List<AttributeSet> defaults(IndexedDefinitions indexed) {
     return indexed.definitions().operationDefaults().stream()
         .filter(set -> set.rule().isEmpty())

@@ -118,7 +118,7 @@ final class RemovedResources {
         .toList();
   }
 
-  /** Its name now stands for another service. */
+  /** Whether the name was reused for another service. */
   private boolean isDefined(Orphan orphan) {
     return view.indexed().flatMap(indexed -> indexed.primitive(orphan.resource())).isPresent();
   }

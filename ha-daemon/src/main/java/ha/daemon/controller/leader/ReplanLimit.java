@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Sees to it that plans are carried out, however much changes all the time. Whatever is recorded
- * while a plan is made may contradict it, so the next one is made at once; but after a while one is
- * used all the same, unless what people want, or who takes part, has changed.
+ * Guarantees progress under constant change. A plan is normally recomputed if the cluster state
+ * changed while it was computed. After a time limit it is used anyway, unless the configuration,
+ * overrides or membership have changed.
  */
 final class ReplanLimit {
   private static final Duration LONGEST = Duration.ofSeconds(2);
@@ -17,27 +17,27 @@ final class ReplanLimit {
   private Optional<MonoTime> wantedSince = Optional.empty();
   private ClusterRecord ground = ClusterRecord.EMPTY;
 
-  /** Another plan is needed. */
+  /** Call this when a new plan is needed. */
   void wanted(MonoTime now) {
     wantedSince = wantedSince.or(() -> Optional.of(now));
   }
 
-  /** It is being made from this record. */
+  /** Call this when a plan is requested from this cluster state. */
   void asked(ClusterRecord record) {
     ground = record;
   }
 
-  /** A plan is being carried out. */
+  /** Call this when a plan is executed. */
   void over() {
     wantedSince = Optional.empty();
   }
 
-  /** Whether what happens now has to wait until a plan is carried out. */
+  /** Whether new reports must wait until a plan is executed. */
   boolean isTooLong(MonoTime now) {
     return wantedSince.filter(since -> now.since(since).compareTo(LONGEST) >= 0).isPresent();
   }
 
-  /** Whether the plan that has been made is good enough, though it knows nothing of the newest. */
+  /** Whether the computed plan may be used although it lacks the latest changes. */
   boolean makesDo(ClusterRecord record, MonoTime now) {
     return isTooLong(now)
         && record.overrides().equals(ground.overrides())

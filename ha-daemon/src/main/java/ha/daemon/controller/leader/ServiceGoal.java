@@ -16,11 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the configuration and the overrides want of a service, for the outage records.
+ * The desired state of a service according to the configuration and overrides, for the outage
+ * records.
  *
  * @param promoted only a promoted instance provides the service
  * @param stopped an administrator has stopped it, or an earlier member of its group
- * @param restarting an administrator has requested a restart, which is an interruption and no stop
+ * @param restarting an administrator has requested a restart, which is an interruption rather than
+ *     a stop
  */
 record ServiceGoal(boolean promoted, boolean stopped, boolean managed, boolean restarting) {
   private static final String RESTART = "#restart";

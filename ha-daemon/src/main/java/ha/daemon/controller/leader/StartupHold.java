@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * After a boot, gives nodes that were not seen yet time to appear before they count as lost. A node
- * that took part in this daemon's life and vanished gets no grace.
+ * After a boot, gives unseen nodes time to join before they are treated as lost. A node that this
+ * daemon has already seen as a member gets no grace period.
  *
- * <p>Who leads alone waits even for nodes that were confirmed off or left: they may have been
- * switched on since, and run everything, where this one does not hear them yet.
+ * <p>A lone leader also waits for nodes that were fenced or have left. They may have booted since,
+ * and may be running resources while they are still unreachable.
  */
 public final class StartupHold {
   private final MonoTime booted;
@@ -30,7 +30,7 @@ public final class StartupHold {
     seen.addAll(members);
   }
 
-  /** Nodes that are waited for; empty when deciding may begin. */
+  /** The nodes to wait for. Empty when planning may start. */
   public Set<NodeName> waitingFor(ControllerView view, Collection<NodeName> members, MonoTime now) {
     Duration patience = view.definitions().cluster().startupWait();
     Set<NodeName> missing = new TreeSet<>();

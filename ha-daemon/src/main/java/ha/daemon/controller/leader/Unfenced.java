@@ -8,21 +8,20 @@ import ha.model.ledger.ClusterRecord;
 import java.util.Collections;
 
 /**
- * Some devices cut a node off from its disks, and the node has to be let back in when it joins. It
- * sees to that itself and then says so, as an attribute; nothing is started there before.
+ * Some fence devices revoke disk access, which must be restored when the node joins. The node
+ * unfences itself and then sets this attribute. No resource starts there before that.
  */
 public final class Unfenced {
-  /** Name of the attribute. */
   public static final String ATTRIBUTE = "#unfenced";
 
   private Unfenced() {}
 
-  /** Value of the attribute: that life was let in. */
+  /** The attribute value that marks this incarnation as unfenced. */
   public static String write(Incarnation life) {
     return life.toString();
   }
 
-  /** Whether that life of a node has nothing to wait for. */
+  /** Whether this incarnation is unfenced or needs no unfencing. */
   static boolean is(
       NodeName node, Incarnation life, Definitions definitions, ClusterRecord record) {
     return FenceTopology.unfencing(definitions, node).isEmpty()

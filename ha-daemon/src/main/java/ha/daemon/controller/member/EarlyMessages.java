@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What was said in a term that has begun elsewhere and not here yet. A leader orders as soon as its
- * term is open, and a member may hear the order a moment before it hears that it follows; to drop
- * it would cost the second until it is said again, in the midst of a failover.
+ * Buffers messages for a term that has not started on this node yet. A leader's first command can
+ * arrive just before the member learns of the term. Dropping it would delay a failover by the
+ * one-second resend interval.
  *
- * <p>Only the newest term counts, and only so many messages: whatever is lost is said again.
+ * <p>The buffer is bounded and keeps only the newest term. Dropped messages are resent.
  */
 public final class EarlyMessages {
   private static final int KEPT = 500;
@@ -30,7 +30,7 @@ public final class EarlyMessages {
     }
   }
 
-  /** A term began here: what was said in it, in its order; older ones are forgotten. */
+  /** Returns the buffered messages of the new term in order, and discards older ones. */
   public List<CoreEvent.ControllerSaid> begun(Term begun) {
     if (term.newerThan(begun)) {
       return List.of();

@@ -6,13 +6,13 @@ import ha.membership.agreement.AgreementEvent;
 import ha.model.ResourceId;
 import java.util.Optional;
 
-/** What runs here decides a fence race: one for each resource, and its priority. */
+/** This node's weight in a fence race: the sum of 1 + priority over its active resources. */
 public final class FencingPriority {
   private long changes;
   private Optional<IndexedDefinitions> indexed = Optional.empty();
   private long said = -1;
 
-  /** What is to be said if it is another one; asked now and then, not after each operation. */
+  /** Returns an effect if the weight has changed. Called on ticks, not after each operation. */
   public Optional<ControllerEffect> changed(LocalNode local, Optional<IndexedDefinitions> indexed) {
     if (said >= 0 && indexed.equals(this.indexed) && local.changes() == changes) {
       return Optional.empty();

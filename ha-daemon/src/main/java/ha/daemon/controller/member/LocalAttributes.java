@@ -7,36 +7,34 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The attributes that this node reports of itself: what its own agents said last, unless an agent
- * of another node has changed that since. Whoever leads next takes the report over into the record,
- * so it must not bring back what no longer holds.
+ * The attributes in this node's report: the latest values from local agents, unless another node's
+ * agent has changed them since. A new leader records the report, so it must not contain stale
+ * values.
  */
 final class LocalAttributes {
   private final TreeMap<String, String> said = new TreeMap<>();
   private final Map<String, Optional<String>> changedByOthers = new TreeMap<>();
 
-  /** Versions of the changes that may not be in the record yet. */
+  /** The versions of the changes that may not be committed yet. */
   private final Map<String, Long> onTheWay = new TreeMap<>();
 
   private Optional<String> said(String name) {
     return Optional.ofNullable(said.get(name));
   }
 
-  /** Whether it is anything new. */
+  /** Whether the value differs from the current one. */
   boolean isNews(String name, Optional<String> value) {
     return !changedByOthers.getOrDefault(name, said(name)).equals(value);
   }
 
-  /** An agent here has said it. */
+  /** Stores a value that a local agent has set. */
   void say(String name, Optional<String> value, long version) {
     value.ifPresentOrElse(v -> said.put(name, v), () -> said.remove(name));
     changedByOthers.remove(name);
     onTheWay.put(name, version);
   }
 
-  /**
-   * Whoever leads has all changes up to a version; {@code record} is what it holds of this node.
-   */
+  /** The leader has all changes up to a version. {@code record} has the committed values. */
   void acknowledged(long upTo, SortedMap<String, String> record) {
     onTheWay
         .entrySet()
@@ -45,7 +43,7 @@ final class LocalAttributes {
                 && said(change.getKey()).equals(Optional.ofNullable(record.get(change.getKey()))));
   }
 
-  /** The record holds it of this node from now on; what is still on the way comes after it. */
+  /** Handles a committed value. A pending local change takes precedence over it. */
   void recorded(String name, Optional<String> value) {
     if (value.equals(said(name))) {
       onTheWay.remove(name);
@@ -56,8 +54,8 @@ final class LocalAttributes {
   }
 
   /**
-   * What was said and may not be in the record yet. Whoever leads next takes over what it finds in
-   * the report, but what is not said any more cannot be found there.
+   * The changes that may not be committed yet. They are resent to a new leader, because the report
+   * cannot show that an attribute was removed.
    */
   SortedMap<String, Optional<String>> unsettled() {
     SortedMap<String, Optional<String>> unsettled = new TreeMap<>();
@@ -65,7 +63,7 @@ final class LocalAttributes {
     return unsettled;
   }
 
-  /** A new life: what others said was about the former one. */
+  /** Starts a new incarnation. Values set by other nodes applied only to the previous one. */
   void reborn() {
     changedByOthers.clear();
     onTheWay.clear();

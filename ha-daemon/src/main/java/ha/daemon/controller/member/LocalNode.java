@@ -44,16 +44,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The side of a controller that every member has: runs what the leader of its own term commands,
- * keeps the history of this incarnation, and reports each change until the leader has it.
+ * The member side of the controller. It executes the current leader's commands, keeps this
+ * incarnation's history, and resends each change until the leader acknowledges it.
  */
 public final class LocalNode {
   private static final Duration RESEND = Duration.ofMillis(500);
   private static final int REMEMBERED_COMMANDS = 2000;
 
   /**
-   * Changes that are said again with each new one, so that one that was lost costs no time. Few: a
-   * leader that is behind reads each of them so often, and falls further behind.
+   * Up to this many unacknowledged changes are sent together, so that a lost packet causes no
+   * delay. The limit is low because duplicates slow down a leader that is already behind.
    */
   private static final int SAID_AGAIN = 3;
 
@@ -62,7 +62,7 @@ public final class LocalNode {
   private final NodeName self;
   private final NodeHistory history = new NodeHistory(List.of());
 
-  /** What former lives of this daemon knew and nobody has looked at since. */
+  /** Results from this daemon's earlier incarnations, for resources not probed since. */
   private final NodeHistory former = new NodeHistory(List.of());
 
   private final OrphanTracker leftovers = new OrphanTracker(List.of());
@@ -80,7 +80,7 @@ public final class LocalNode {
   private Term term = Term.NONE;
   private Optional<NodeName> leader = Optional.empty();
 
-  /** When the oldest change was said, or the leader got on with them. */
+  /** When the oldest change was last sent, or the leader last acknowledged one. */
   private MonoTime waitingSince = new MonoTime(0);
 
   private long version;
@@ -93,12 +93,12 @@ public final class LocalNode {
     this.incarnation = incarnation;
   }
 
-  /** Whether this is the life that the node leads now. */
+  /** Whether this is the node's current incarnation. */
   public boolean isLife(@Nullable Incarnation life) {
     return incarnation.equals(life);
   }
 
-  /** A term began; what was commanded in earlier ones and has not begun is dropped. */
+  /** Enters a new term and cancels the queued commands of earlier terms. */
   public void follow(Term newTerm, NodeName newLeader, Step step) {
     term = newTerm;
     leader = Optional.of(newLeader);
@@ -118,8 +118,8 @@ public final class LocalNode {
   }
 
   /**
-   * Goes on as a new life. What was known is forgotten, so that everything here is probed before
-   * anything is decided (safety rule S3). A probe cannot show that a stop is still owed or that a
+   * Starts a new incarnation. The history is cleared, so that all resources are probed before any
+   * decision (safety rule S3). A probe cannot show that a stop is still required or that a
    * migration may still arrive, so these facts are kept.
    */
   public void reborn(Incarnation next) {
@@ -171,7 +171,7 @@ public final class LocalNode {
     return leaving;
   }
 
-  /** Number of the newest change here. */
+  /** The sequence number of the latest local change. */
   long version() {
     return version;
   }
@@ -180,7 +180,7 @@ public final class LocalNode {
     return inFlight.isEmpty();
   }
 
-  /** What may run here, by all that was ever known. */
+  /** The resources that may be active, according to this and earlier incarnations. */
   SortedSet<ResourceId> active() {
     if (former.isEmpty()) {
       return history.active();
@@ -191,8 +191,8 @@ public final class LocalNode {
   }
 
   /**
-   * What may run here, now or soon: only its source knows whether a live migration still brings it,
-   * and this node can say goodbye but once (safety rule S2).
+   * Also includes incoming live migrations. Only the source knows whether one will still arrive,
+   * and a clean shutdown cannot be retracted (safety rule S2).
    */
   public SortedSet<ResourceId> activeOrExpected() {
     SortedSet<ResourceId> all = new TreeSet<>(active());
@@ -200,17 +200,17 @@ public final class LocalNode {
     return all;
   }
 
-  /** What may run here although it was told to stop. */
+  /** The resources that may be active after a failed stop. */
   public SortedSet<ResourceId> stopFailed() {
     return history.stopFailed();
   }
 
-  /** How often it has changed what is known here, or active. */
+  /** A counter that increases when the set of known or active resources changes. */
   long changes() {
     return history.changes() + former.changes();
   }
 
-  /** What may run here, by what this life knows. */
+  /** Whether any resource may be active on this node. */
   public NodeActivity holding(Optional<IndexedDefinitions> indexed) {
     boolean changing = inFlight.values().stream().anyMatch(f -> !f.operation().equals("monitor"));
     if (changing || !active().isEmpty()) {
@@ -222,14 +222,14 @@ public final class LocalNode {
     return probed.isAll(history, indexed) ? NodeActivity.NOTHING : NodeActivity.UNKNOWN;
   }
 
-  /** What this daemon knows to its own ends; others are told only what this life knows. */
+  /** All results, for local use only. Reports contain only the current incarnation's results. */
   List<OperationRecord> evidence() {
     List<OperationRecord> all = new ArrayList<>(former.records());
     all.addAll(history.records());
     return all;
   }
 
-  /** Carries a command out, once; says each time that it arrived. */
+  /** Executes a command at most once, but acknowledges every copy. */
   public void take(ControllerMessage.MemberCommand command, Step step) {
     if (isNews(command)) {
       switch (command) {
@@ -258,13 +258,13 @@ public final class LocalNode {
     return news;
   }
 
-  /** It never begins; the leader hears that as it does of what the executor refused. */
+  /** Reports the operation as canceled, like one that the executor refused. */
   private void refuse(ControllerMessage.RunOperation command, Step step) {
     OperationRecord never = OperationRecord.cancelled(command.action(), "").numbered(++calls);
     changed(new Change.OperationEnded(++version, Optional.of(command.commandId()), never), step);
   }
 
-  /** Runs what no leader commanded, because there is none: looks, or stops. */
+  /** Runs a probe, demotion or stop while there is no leader. */
   void runWithoutLeader(PlannedAction.Operation action, Step step) {
     retreats++;
     begin("retreat." + incarnation + "." + retreats, action, true, step);
@@ -278,7 +278,7 @@ public final class LocalNode {
   }
 
   public void ended(CoreEvent.OperationEnded event, Step step) {
-    // What a recurring operation says after its first answer is news, and answers no command.
+    // Only the first result of a recurring operation answers its command.
     Optional<String> answered = event.operationId().filter(id -> inFlight.remove(id) != null);
     if (answered.isEmpty() && history.hasOutlivedPromotion(event.result())) {
       return;
@@ -296,7 +296,7 @@ public final class LocalNode {
     changed(new Change.Remarked(++version, remark), step);
   }
 
-  /** Says what is at stake while there is time to do something about it. */
+  /** Warns about possible fencing while an administrator still has time to react. */
   public void forced(ResourceId resource, String why, Step step) {
     List<String> others =
         active().stream().filter(other -> !other.equals(resource)).map(ResourceId::value).toList();
@@ -320,8 +320,8 @@ public final class LocalNode {
   }
 
   /**
-   * The record holds another value for an attribute of that life of this node. What was said of an
-   * earlier one, which a daemon hears again when it starts, is over.
+   * Handles a committed attribute of this node. Ignores values for earlier incarnations, which are
+   * replayed at startup.
    */
   public void recorded(Incarnation life, String attribute, Optional<String> value) {
     if (life.equals(incarnation)) {
@@ -329,7 +329,7 @@ public final class LocalNode {
     }
   }
 
-  /** Not kept here: whoever leads knows it, or it was not taken, which the agent sees. */
+  /** Forwards the request to the leader. The agent can see whether it was applied. */
   public void order(CoreEvent.AttributeOrdered order, Step step) {
     version++;
     if (order.node().equals(self) && !LastingAttributes.is(order.attribute())) {
@@ -380,9 +380,7 @@ public final class LocalNode {
     }
   }
 
-  /**
-   * Whoever leads has all changes up to a version; {@code record} is what it holds of this node.
-   */
+  /** The leader has all changes up to a version. {@code record} has the committed attributes. */
   public void acknowledged(long upTo, SortedMap<String, String> record, Now now) {
     attributes.acknowledged(upTo, record);
     while (!unacknowledged.isEmpty() && unacknowledged.peek().version() <= upTo) {

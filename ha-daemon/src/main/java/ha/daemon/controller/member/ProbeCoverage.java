@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Whether all that is defined was looked for on a node. Asked all the time, so the answer is kept
- * until something changes.
+ * Determines whether all configured resources were probed on a node. The result is cached because
+ * it is queried constantly.
  */
 final class ProbeCoverage {
   private Optional<IndexedDefinitions> indexed = Optional.empty();

@@ -9,27 +9,25 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * A node that is to leave, and on which a stop failed for good, may wait for ever: nobody is left
- * that could fence it, or nobody can. So may one in maintenance that nobody leads. Then its daemon
- * ends without goodbye. That gives nothing away: the others have to make sure of this life before
- * they take over what it may still run (S2, S6).
+ * Exits without a clean shutdown if a leaving node would otherwise wait forever. This happens after
+ * a failed stop when no node can fence it, or in maintenance without a leader. The exit is safe,
+ * because the others must fence this incarnation before they take over (S2, S6).
  */
 public final class UncleanExit {
-  /** Where nobody else decides: what can be stopped here is stopped by then. */
+  /** The timeout without other members. Everything that can stop has stopped by then. */
   private static final Duration ALONE = Duration.ofMinutes(2);
 
-  /** Where somebody leads who may be waiting for another node, or fencing this one. */
+  /** The timeout with a leader, which may be waiting for another node or fencing this one. */
   private static final Duration LED = Duration.ofMinutes(10);
 
   private Optional<MonoTime> since = Optional.empty();
   private boolean over;
 
   /**
-   * Asked while the node is leaving.
+   * Call this while the node is leaving.
    *
-   * @param stuck what runs here, or may yet, and is not stopped any more, unless something is under
-   *     way
-   * @param ledByOthers the leader is another node, or there are others to lead
+   * @param stuck active or incoming resources that will not stop unless an operation is in flight
+   * @param ledByOthers whether there is a leader and at least one other member
    */
   public void consider(
       LocalNode local, SortedSet<ResourceId> stuck, boolean ledByOthers, Step step) {

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.SortedMap;
 
-/** The policy engine, as the controller sees it: pure, same input, same plan. */
+/** The controller's interface to the policy engine. It must be a pure function. */
 @FunctionalInterface
 public interface Decider {
   Plan decide(Definitions definitions, Snapshot snapshot, Instant at);
@@ -18,7 +18,7 @@ public interface Decider {
     return Collections.emptySortedMap();
   }
 
-  /** The same, but it knows nothing of nodes that only vote: they run nothing and hold nothing. */
+  /** Returns a decider that ignores witnesses, which run no resources. */
   default Decider withoutWitnesses() {
     return new ForecastingDecider(
         (definitions, snapshot, at) ->

@@ -14,8 +14,8 @@ public final class NoQuorumPolicy {
 
   /**
    * Whether a node without quorum stops or demotes resources. This includes the policy {@code
-   * fence}, so that less is running while the others power this node off. One of two nodes keeps
-   * everything, because its peer takes nothing over before it is off.
+   * fence}, so that less is running while the others power this node off. In a two-node cluster, a
+   * node keeps its resources, because its peer takes nothing over before it is off.
    */
   public static boolean releasesResources(Definitions definitions) {
     return definitions.nodes().size() > 2

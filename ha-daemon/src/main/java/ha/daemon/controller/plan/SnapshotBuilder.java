@@ -29,7 +29,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Puts the record and the members' reports together to what the policy engine decides on. */
+/** Builds the policy engine's snapshot from the cluster state and the members' reports. */
 public final class SnapshotBuilder {
   private final Definitions definitions;
   private final ClusterRecord record;
@@ -43,7 +43,7 @@ public final class SnapshotBuilder {
     this.indexed = new IndexedDefinitions(definitions);
   }
 
-  /** For a leader, who has quorum. */
+  /** The snapshot is quorate, because a leader always has quorum. */
   Snapshot build(SortedMap<NodeName, MemberFacts> members) {
     TreeSet<NodeName> names = new TreeSet<>(definitions.nodes().keySet());
     names.addAll(members.keySet());
@@ -68,7 +68,7 @@ public final class SnapshotBuilder {
     return tickets;
   }
 
-  /** A node that was taken out of the definitions while lost still has to be fenced. */
+  /** A lost node must still be fenced after it is removed from the configuration. */
   private static void addIfUnclean(Set<NodeName> names, NodeName name, Standing standing) {
     if (standing == Standing.LOST) {
       names.add(name);
@@ -89,19 +89,19 @@ public final class SnapshotBuilder {
         record.override("fence/" + name).filter(o -> !isFulfilled(name, o)).isPresent());
   }
 
-  /** All nodes leave from the same plan on. Otherwise resources would move to the slowest one. */
+  /** All nodes start leaving in the same plan, or resources would move to the slowest node. */
   private boolean isShuttingDown(NodeName name) {
     return OperatorOverride.ClusterShutdown.in(record).isPresent()
         && !definitions.witnesses().contains(name);
   }
 
-  /** An order to fence is about the life that the node had then. */
+  /** A fence request applies only to the incarnation at the time of the request. */
   private boolean isFulfilled(NodeName name, ClusterRecord.OverrideFact order) {
     return FenceRequests.isFulfilled(record, name, order)
         || FenceRequests.isInterruptedTest(record, order, at);
   }
 
-  /** A node that the record calls a member and that is none in this term is lost. */
+  /** A node that is recorded as a member but is not in this term is lost. */
   private Standing absent(NodeName name) {
     Standing recorded = record.node(name).standing();
     boolean lost = recorded == Standing.MEMBER || DaemonAbsence.isOverdue(record, name, at);
@@ -151,9 +151,9 @@ public final class SnapshotBuilder {
   }
 
   /**
-   * Recurring monitors say nothing while they have not answered for the first time. A promotion
-   * under way is left out, because the engine takes one for done: what must wait for it would begin
-   * too early (safety rule S7). The plan asks for it again, and finds it in flight.
+   * Omits recurring monitors, which give no information before their first result. Also omits
+   * promotions: the scheduler treats a pending one as done and would start its dependents too early
+   * (safety rule S7). The plan repeats the promotion and adopts the one in flight.
    */
   private static List<OperationRecord> pending(Collection<InFlight> inFlight) {
     return inFlight.stream()

@@ -11,9 +11,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
 
-/** A plan on its way: which actions wait, run, are done or will never run. */
+/** The execution state of each action in a plan. */
 public final class Transition {
-  /** How far an action is. */
   public enum Progress {
     WAITING,
     RUNNING,
@@ -56,8 +55,8 @@ public final class Transition {
   }
 
   /**
-   * Actions that wait for nothing any more, in the plan's order, as it is now. Good until the next
-   * call: each event asks, and a new set would be as long as the plan.
+   * A snapshot of the actions whose predecessors are done. It is valid until the next call, because
+   * the set is reused to avoid a large allocation per event.
    */
   public BitSet ready() {
     readyWhenAsked.clear();
@@ -65,9 +64,7 @@ public final class Transition {
     return readyWhenAsked;
   }
 
-  /**
-   * The operation that runs by this plan and is that one; {@code same} tells notifications apart.
-   */
+  /** Finds a running operation of this plan. {@code same} distinguishes notifications. */
   public OptionalInt running(
       NodeName node, OperationKey key, Predicate<PlannedAction.Operation> same) {
     for (int i : prepared.operationsOn(key.resource())) {
@@ -86,7 +83,7 @@ public final class Transition {
     return running(node, key, _ -> true).isPresent();
   }
 
-  /** Whether a node is still to be asked what runs there. */
+  /** Whether a probe on the node is waiting or running. */
   public boolean awaitsProbeOn(NodeName node) {
     for (int i = 0; i < progress.length; i++) {
       boolean probe =
@@ -110,7 +107,7 @@ public final class Transition {
     return !prepared.fenced().isEmpty();
   }
 
-  /** Whether something is still to be done on a node, or to it. */
+  /** Whether an unfinished action runs on the node or targets it. */
   public boolean awaits(NodeName node) {
     for (int i = 0; i < progress.length; i++) {
       if (progress[i] != Progress.DONE && concerns(action(i), node)) {
@@ -120,7 +117,7 @@ public final class Transition {
     return false;
   }
 
-  /** Whether something is still to be done to what the plan leaves stopped, or to be fenced. */
+  /** Whether a fence, or an operation on a resource that the plan leaves stopped, is unfinished. */
   public boolean awaitsStops() {
     for (int i : prepared.operationsOnStopped()) {
       if (progress[i] != Progress.DONE) {
@@ -143,7 +140,7 @@ public final class Transition {
     };
   }
 
-  /** Whether its resource is to be stopped, demoted or started before, on the same node. */
+  /** Whether the action directly follows a stop, demotion or start of its resource on its node. */
   public boolean followsChange(int index) {
     return action(index) instanceof PlannedAction.Operation later && changesBefore(index, later);
   }
@@ -165,7 +162,7 @@ public final class Transition {
     return false;
   }
 
-  /** Whether an operation that comes after this action has ended, well or not. */
+  /** Whether an operation that comes after this action has succeeded or failed. */
   public boolean hasEndedAfter(int index) {
     BitSet seen = new BitSet();
     ArrayDeque<Integer> open = new ArrayDeque<>();
@@ -198,7 +195,7 @@ public final class Transition {
     }
   }
 
-  /** What depends on it never runs in this transition. */
+  /** Marks the action as failed. Its successors never run in this transition. */
   public void failed(int index) {
     is(index, Progress.FAILED);
   }
@@ -210,7 +207,7 @@ public final class Transition {
     ready.clear(index);
   }
 
-  /** Nothing runs and nothing can begin. */
+  /** Whether no action is running or ready. */
   public boolean isOver() {
     return running == 0 && ready.isEmpty();
   }

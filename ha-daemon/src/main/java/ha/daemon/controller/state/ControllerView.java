@@ -4,7 +4,7 @@ import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
 import java.util.Optional;
 
-/** The record, and the definitions in force as it holds them. */
+/** The cluster state and its parsed active configuration. */
 public record ControllerView(
     ClusterRecord record, Optional<IndexedDefinitions> indexed, FormerConfigurations former) {
   public boolean isDefined() {

@@ -8,14 +8,14 @@ import ha.model.snapshot.Standing;
 import java.time.Instant;
 
 /**
- * A node whose daemon has left while what runs there goes on, as when the daemon is restarted in a
- * maintenance. Nobody touches any of it until the node is back or off. If that maintenance was to
- * end by itself and has, the node counts as lost from then on, and is fenced like any other.
+ * A node whose daemon has exited while its resources keep running, as in a restart during
+ * maintenance. These resources are unmanaged until the node returns or is off. If the maintenance
+ * override expires first, the node is treated as lost and fenced.
  */
 public final class DaemonAbsence {
   private DaemonAbsence() {}
 
-  /** Whether the daemon has left, and something goes on there. */
+  /** Whether the daemon has left and resources still run on the node. */
   public static boolean is(NodeFact node) {
     return node.standing() == Standing.LEFT && !node.keeps().isEmpty();
   }
@@ -29,7 +29,7 @@ public final class DaemonAbsence {
             .isPresent();
   }
 
-  /** Whether the order says how long an absence may last, so that it is needed after its end. */
+  /** Whether the override limits a current absence, and so must be kept after it expires. */
   public static boolean isBoundedBy(OperatorOverride order, ClusterRecord record) {
     return order instanceof OperatorOverride.NodeMaintenance maintenance
         && is(record.node(maintenance.node()));

@@ -7,11 +7,10 @@ import ha.model.plan.PlannedAction;
  * An action that the plan allows but a safety check holds back, while no running operation will
  * change that.
  *
- * @param why a clause for people
+ * @param why a human-readable clause
  */
 public record DeferredAction(PlannedAction.Operation action, String why, Fix fix) {
 
-  /** One line for people. */
   @Override
   public String toString() {
     return action.operation() + " " + action.base() + " on " + action.node() + " waits: " + why;

@@ -20,7 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Takes the constraints between resources apart into pairs, each with its sentence. */
+/** Expands the constraints between resources into pairs, each with a description. */
 public final class DependencyPairs {
   private static final int MOST = 5000;
 
@@ -47,7 +47,7 @@ public final class DependencyPairs {
     return new Dependencies(pairs.found.stream().limit(MOST).toList(), pairs.isFull());
   }
 
-  /** Resources on one side of a constraint, and what is said of each: "starts", "is promoted". */
+  /** The resources on one side of a constraint, with a verb such as "starts" or "is promoted". */
   private record Side(List<ResourceId> resources, String verb) {
     Side part(int from, int to) {
       return new Side(resources.subList(from, to), verb);
@@ -111,7 +111,7 @@ public final class DependencyPairs {
     }
   }
 
-  /** Of two sets the former follows the latter. */
+  /** Each set depends on the next set. */
   private void colocationSets(Constraint.ColocationSets c) {
     Side followers = new Side(List.of(), "");
     for (ResourceSet set : c.sets()) {

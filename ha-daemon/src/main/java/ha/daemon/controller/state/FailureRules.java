@@ -25,28 +25,26 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Which results count as failures of an operation, and when the resource is tried again where they
- * bar it from the node. After a failure most causes pass by themselves: a switch without power, an
- * address that is taken, a device or a server that is not there yet. Where a script of the Open
- * Cluster Framework failed, it waits for cleanup or {@code failure-timeout}, as with Pacemaker.
+ * Decides which results are failures, and when a banned resource is retried. Most causes are
+ * temporary, such as a switch without power, an address in use, or a device or server that is not
+ * up yet. As in Pacemaker, a failed OCF agent waits for a cleanup or {@code failure-timeout}.
  */
 public final class FailureRules {
   static final Duration FIRST_RETRY = Duration.ofSeconds(10);
   static final Duration LONGEST_RETRY = Duration.ofMinutes(5);
 
-  /** Reactions that hold until a person has looked. */
+  /** The on-fail reactions that last until an administrator intervenes. */
   private static final Set<String> LASTING = Set.of("stop", "standby", "block");
 
-  /** Reactions for which the stop that follows from a failure does not make up. */
+  /** The on-fail reactions that still apply after the resource has stopped. */
   private static final Set<String> OUTLASTING_STOP = Set.of("stop", "standby");
 
   private FailureRules() {}
 
   /**
-   * The entry that counts this result, if it is a failure.
+   * The entry that records this result, if it is a failure.
    *
-   * @param asked whether somebody ordered the operation; an agent that notices the end of what it
-   *     watches says so unasked, as if a probe had found it
+   * @param asked false for an agent's asynchronous failure report, which has the form of a probe
    * @param streak see {@link CrashLoops#streak}
    */
   public static Optional<LedgerEntry> failure(
@@ -98,8 +96,8 @@ public final class FailureRules {
   }
 
   /**
-   * Failures that hold although their resource was stopped since, until {@code hactl cleanup} has
-   * taken them from the record; as if they were older than all that the node's history tells.
+   * The failures that still apply after a stop, until {@code hactl cleanup} clears them. They are
+   * numbered to sort before the rest of the node's history.
    */
   public static List<OperationRecord> lasting(
       NodeName node,
@@ -130,7 +128,7 @@ public final class FailureRules {
             .isEmpty();
   }
 
-  /** What {@code on-fail} says, with rules as of a time; empty if it is written nowhere. */
+  /** The {@code on-fail} value, with rules evaluated at the given time. Empty if it is not set. */
   public static Optional<String> reaction(
       OperationRecord result, IndexedDefinitions indexed, Instant at) {
     return indexed
@@ -138,7 +136,7 @@ public final class FailureRules {
         .flatMap(primitive -> reaction(primitive, result.key(), indexed.definitions(), at));
   }
 
-  /** The same for an operation that has not ended yet. */
+  /** The {@code on-fail} value for an operation that has no result yet. */
   public static Optional<String> reaction(
       Primitive primitive, OperationKey key, Definitions definitions, Instant at) {
     List<AttributeSet> own =
@@ -156,9 +154,7 @@ public final class FailureRules {
     return Optional.ofNullable(values.get(OptionNames.Operation.ON_FAIL));
   }
 
-  /**
-   * Later after each failure in a row: what runs again for a while has the former ones forgotten.
-   */
+  /** The delay doubles with each consecutive failure. A period of stable operation resets it. */
   private static Optional<Instant> retryAt(
       OperationRecord result, NodeName node, ClusterRecord record, Instant at) {
     if (result.agent().standard().equals("ocf") || result.operation().equals("stop")) {

@@ -15,17 +15,17 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What one member found when it asked a device whether it could fence a node. Every member asks the
- * devices of all others from time to time, ahead of the day on which they have to work; the result
- * is an attribute of the member that asked.
+ * The result of one member's check of a fence device. Every member periodically checks the devices
+ * of all other nodes to find faults before fencing is needed, and stores the results in its own
+ * attributes.
  *
- * @param by the member that asked
- * @param at when (UTC, whole seconds)
- * @param detail what came of it; holds no secret
+ * @param by the member that ran the check
+ * @param at the time of the check (UTC, whole seconds)
+ * @param detail a description of the result, without secrets
  */
 public record FenceCheckResult(
     NodeName by, DeviceId device, NodeName target, boolean good, Instant at, String detail) {
-  /** So long after a failure the device is asked again. */
+  /** The delay before a failed check is repeated. */
   public static final Duration AGAIN_AFTER_FAILURE = Duration.ofMinutes(1);
 
   private static final String PREFIX = "#fence-check/";
@@ -39,12 +39,12 @@ public record FenceCheckResult(
     detail = line.length() <= LONGEST_DETAIL ? line : line.substring(0, LONGEST_DETAIL) + "…";
   }
 
-  /** The detail without the name of its cause, which {@code hactl fence test} tells. */
+  /** The detail without the cause code, which {@code hactl fence test} shows. */
   public String sentence() {
     return LegacyCheckDetail.sentence(detail);
   }
 
-  /** Name of the attribute that holds it. */
+  /** The name of the attribute that stores this result. */
   public String attribute() {
     return PREFIX + device + "/" + target;
   }
@@ -64,7 +64,7 @@ public record FenceCheckResult(
     return (good ? GOOD : BAD) + " " + at + " " + detail;
   }
 
-  /** All that is known of a device and a node, by whoever asked, in the order of the members. */
+  /** The results of all members for a device and target, in member order. */
   public static List<FenceCheckResult> of(
       DeviceId device, NodeName target, SortedMap<NodeName, SortedMap<String, String>> attributes) {
     List<FenceCheckResult> found = new ArrayList<>();

@@ -6,15 +6,15 @@ import java.util.Optional;
 
 /**
  * A problem of a node's operating system or hardware. The node reports it to the leader as an
- * attribute that is never written to the ledger: that write would fail on a bad state disk, and the
- * report itself would get the node fenced.
+ * attribute that is never written to the replicated log: that write would fail on a bad state disk,
+ * and the report itself would get the node fenced.
  *
  * @param text what is wrong; without numbers that keep changing
  * @param next what the cluster will do
  * @param remedy what the administrator can do
  */
 public record HostProblem(String text, String next, String remedy) {
-  /** The first cluster format whose leaders keep these attributes out of the ledger. */
+  /** The first cluster format whose leaders keep these attributes out of the replicated log. */
   public static final int FORMAT = 5;
 
   private static final String PREFIX = "#host/";

@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * An operation that was commanded and whose result is not known yet. What is annotated here daemons
- * of former versions read beside the action.
+ * A dispatched operation that has no result yet. The annotated accessors are serialized in addition
+ * to the action, because older daemons read them.
  */
 public record InFlight(
     String operationId, Term term, Instant since, PlannedAction.Operation action) {
@@ -40,7 +40,7 @@ public record InFlight(
     return action.key();
   }
 
-  /** Whether it does what is wanted; notifications differ by what they tell. */
+  /** Whether this is the given operation. Notifications must also have the same environment. */
   public boolean is(PlannedAction.Operation wanted) {
     return key().equals(wanted.key())
         && (!operation().equals("notify") || action.environment().equals(wanted.environment()));

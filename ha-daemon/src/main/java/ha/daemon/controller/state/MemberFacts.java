@@ -2,7 +2,7 @@ package ha.daemon.controller.state;
 
 import java.util.List;
 
-/** What a plan is made from of one member, as it was at one moment. */
+/** A snapshot of one member's state for planning. */
 public record MemberFacts(boolean leaving, NodeHistory history, List<InFlight> inFlight) {
   public MemberFacts {
     history = history.copy();

@@ -1,6 +1,6 @@
 package ha.daemon.controller.state;
 
-/** The resources that a node may hold, as far as its daemon knows. */
+/** Whether resources may be active on a node, as far as its daemon knows. */
 public enum NodeActivity {
   /** Every resource was probed, and none runs here. */
   NOTHING,

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Latest result of each operation on one node. What is asked again and again is kept by resource,
- * so that one more result costs the same however many resources there are.
+ * The latest result of each operation on one node. Frequently queried state is updated per
+ * resource, so that adding a result does not scan all resources.
  */
 public final class NodeHistory {
   private final TreeMap<ResourceId, InstanceHistory> resources;
@@ -33,7 +33,7 @@ public final class NodeHistory {
   private final TreeSet<ResourceId> stopFailed;
   private long changes;
 
-  /** Kept until something changes: it is asked for with each call of the API. */
+  /** Cached until the next change, because every API call needs it. */
   private @Nullable List<OperationRecord> reported;
 
   public NodeHistory(Collection<OperationRecord> records) {
@@ -49,7 +49,7 @@ public final class NodeHistory {
     stopFailed = new TreeSet<>(other.stopFailed);
   }
 
-  /** As it is now, for others; shares what is known of each resource. */
+  /** A snapshot that shares the immutable per-resource histories. */
   NodeHistory copy() {
     return new NodeHistory(this);
   }
@@ -136,14 +136,15 @@ public final class NodeHistory {
   }
 
   /**
-   * What was found of it before a live migration brings it here does not say that it has left
-   * since, however far this node's clock is ahead of the source's (safety rule S2).
+   * Removes the timestamps from results that precede an incoming migration. If this node's clock is
+   * ahead of the source's, they would falsely show that the resource has left again (safety rule
+   * S2).
    */
   public void undate(ResourceId resource) {
     change(resource, known -> known.changed(OperationRecord::undated));
   }
 
-  /** Monitors that were failing when their resource was stopped, and no start came since. */
+  /** The monitors that were failing when their resource stopped, unless it has started since. */
   List<OperationRecord> failingAtStop() {
     return inOrder(List.of(InstanceHistory::failingAtStop));
   }
@@ -153,7 +154,7 @@ public final class NodeHistory {
     return inOrder(List.of(InstanceHistory::latest));
   }
 
-  /** All from which another history comes to know the same; oldest first. */
+  /** All records needed to reconstruct this history, oldest first. */
   public List<OperationRecord> reported() {
     List<OperationRecord> known = reported;
     if (known == null) {
@@ -171,7 +172,7 @@ public final class NodeHistory {
         .toList();
   }
 
-  /** How often it has changed which resources are known, or active. */
+  /** A counter that increases when the set of known or active resources changes. */
   public long changes() {
     return changes;
   }
@@ -188,7 +189,7 @@ public final class NodeHistory {
     return Collections.unmodifiableSortedSet(stopFailed);
   }
 
-  /** Instances of which some newest result is a failure. */
+  /** The instances for which the latest result of any operation is a failure. */
   public SortedSet<ResourceId> failed() {
     return resources.entrySet().stream()
         .filter(e -> e.getValue().hasFailed())
@@ -201,14 +202,14 @@ public final class NodeHistory {
     return of(resource).latest();
   }
 
-  /** Whether it is promoted, or nobody can tell. */
+  /** Whether the resource is or may be promoted. */
   public boolean isPromoted(ResourceId resource) {
     return of(resource).state().mayBePromoted();
   }
 
   /**
-   * Whether a monitor was to watch what is promoted, and has found it after its demotion, as it
-   * should be. It goes on until the plan ends it, or promotes the resource again.
+   * Whether a monitor for the promoted role has correctly found the resource demoted. Such a
+   * monitor keeps running until the plan cancels it or promotes the resource again.
    */
   public boolean hasOutlivedPromotion(OperationRecord result) {
     return result.expectedExitCode() == OcfExitCode.RUNNING_PROMOTED

@@ -11,13 +11,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What a member says of itself when a term begins.
+ * The state that a member reports when a term begins.
  *
  * @param version number of the newest change that the report contains
- * @param history latest results in this incarnation, also of monitors that failed until a stop
- * @param attributes that agents set on the node in this incarnation
- * @param leaving asked to leave
- * @param arrivals what live migrations under way may bring here
+ * @param history latest results in this incarnation, including monitors that failed until a stop
+ * @param attributes the attributes that agents set on the node in this incarnation
+ * @param leaving whether the node has asked to leave
+ * @param arrivals the incoming live migrations
  * @param leftovers resources that may run and have no history, until they are probed
  */
 public record NodeReport(
@@ -50,12 +50,12 @@ public record NodeReport(
     this(version, history, inFlight, attributes, leaving, arrivals, List.of());
   }
 
-  /** From the form in which it travels; an empty text is a node that has nothing to report. */
+  /** Parses the wire format. An empty text is an empty report. */
   public static NodeReport of(JsonText text) {
     return text.isEmpty() ? EMPTY : text.as(NodeReport.class);
   }
 
-  /** What could not run here when it was looked for, by name; no failure is counted for that. */
+  /** The names of resources whose probe failed. Such failures are not in the fail count. */
   public SortedSet<String> unusable() {
     TreeSet<String> names = new TreeSet<>();
     for (OperationRecord record : history) {

@@ -4,13 +4,13 @@ import ha.model.MonoTime;
 import java.time.Instant;
 
 /**
- * The moment of a step.
+ * The time and lease state of a step.
  *
  * @param mono for delays and resends
- * @param wall for people, and for rules about dates
- * @param mayAct whether this node holds its lease at this moment: as leader towards the quorum, as
- *     follower towards the leader
- * @param pledged whether there is a term, or may be one at any moment, whose leader counts on what
- *     this node reported when it promised to take part
+ * @param wall for display and date rules
+ * @param mayAct whether this node has a valid lease, from the quorum (leader) or from the leader
+ *     (follower)
+ * @param pledged whether the leader of a current or imminent term relies on the state that this
+ *     node reported in its promise
  */
 public record Now(MonoTime mono, Instant wall, boolean mayAct, boolean pledged) {}

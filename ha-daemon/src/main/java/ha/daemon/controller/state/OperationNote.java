@@ -9,7 +9,7 @@ import ha.model.ledger.NodeLoss;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What people should hear of an operation beside its result. */
+/** Information about an operation for administrators, in addition to its result. */
 public sealed interface OperationNote {
   /** The log entry for this note of that node. */
   default LedgerEntry entry(NodeName node, Instant at) {
@@ -33,12 +33,12 @@ public sealed interface OperationNote {
     };
   }
 
-  /** The monitor timed out, which is no failure yet, and was asked again. */
+  /** A monitor timed out and was retried. This is not a failure yet. */
   record TimedOut(ResourceId resource, String reason) implements OperationNote {}
 
   /** This node could not fence its peer while there was no leader to record the attempt. */
   record FenceFailed(NodeName target, NodeLoss.FailedFence attempt) implements OperationNote {}
 
-  /** It took more than usual, force or a second look, or its program wrote why it failed. */
+  /** The operation needed force or a second check, or its program printed a failure reason. */
   record Unusual(ResourceId resource, String operation, String text) implements OperationNote {}
 }

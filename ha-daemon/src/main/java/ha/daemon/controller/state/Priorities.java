@@ -7,7 +7,7 @@ import ha.model.definition.ResourceDefinition;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Priorities of resources, as written without rules. */
+/** The configured resource priorities. Rules are not evaluated. */
 public final class Priorities {
   private final Map<String, Long> greatest = new HashMap<>();
 
@@ -20,12 +20,12 @@ public final class Priorities {
     }
   }
 
-  /** Those of all resources, looked up once. */
+  /** Indexes the priorities of all resources. */
   public static Priorities in(Definitions definitions) {
     return new Priorities(definitions);
   }
 
-  /** The greatest of {@code instance}'s resource and of what holds it; 0 where none is given. */
+  /** The higher priority of the resource and its top-level ancestor; 0 if neither sets one. */
   public long of(ResourceId instance) {
     return greatest.getOrDefault(instance.base(), 0L);
   }

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Results and plans in words, for the log. */
+/** Formats results and plans for the log. */
 public final class ResultText {
   private static final int FEW = 20;
 

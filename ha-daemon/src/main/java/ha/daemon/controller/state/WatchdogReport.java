@@ -4,14 +4,13 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How a member tells of its own watchdog: as an attribute that is none, but a fact of its life. */
+/** A member reports its watchdog as a pseudo attribute, which is recorded for its incarnation. */
 public final class WatchdogReport {
-  /** Name of the attribute. */
   public static final String ATTRIBUTE = "#watchdog";
 
   private WatchdogReport() {}
 
-  /** Value of the attribute: within what time a life that may not act is reset. */
+  /** The attribute value: the maximum time from the loss of the lease to the reset. */
   public static String write(Duration within) {
     return within.toString();
   }
