@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One request of the API, as it came in at some node.
+ * An API request as a node received it.
  *
  * @param query raw query string, empty for none
  * @param body JSON, empty for none
  * @param author {@code user@node}: from the socket's peer credentials, never from the request
- * @param groups of a user who may do only what the definitions say; absent: root's, or a daemon's
- * @param browser its address, if the call came through the console
+ * @param groups the groups of a user who is subject to access control; empty for root or a daemon
+ * @param browser the browser's address, if the call came through the console
  */
 public record ApiCall(
     String method,
@@ -31,17 +31,17 @@ public record ApiCall(
     Optional<List<String>> groups,
     Optional<String> browser) {
 
-  /** Of somebody who may do everything. */
+  /** A call with full privileges. */
   public ApiCall(String method, String path, String query, String body, String author) {
     this(method, path, query, body, author, Optional.empty(), Optional.empty());
   }
 
-  /** Of a daemon, without a query. */
+  /** A daemon's call without a query string. */
   public static ApiCall to(Endpoint<?, ?> endpoint, String body, String author) {
     return new ApiCall(endpoint.method().name(), endpoint.path(), "", body, author);
   }
 
-  /** Of a daemon, or of somebody who may do everything, for what only that node can answer. */
+  /** A call with full privileges to a node-specific endpoint. */
   public static <Q extends Record> ApiCall toNode(
       NodeName node, Endpoint<Q, ?> endpoint, Q request, String author) {
     String query = QueryString.of(new Queries.OfNode(node));
@@ -49,17 +49,17 @@ public record ApiCall(
         endpoint.method().name(), endpoint.path(), query, Json.text(request), author);
   }
 
-  /** Who asked, without the node. */
+  /** The author without the node name. */
   public String user() {
     return author.substring(0, author.lastIndexOf('@'));
   }
 
-  /** The node that was asked first, whoever answers: its own daemon has written it down. */
+  /** The node that first received the call, as recorded by its daemon. */
   public NodeName askedAt() {
     return new NodeName(author.substring(author.lastIndexOf('@') + 1));
   }
 
-  /** What is called; empty if there is no such endpoint. */
+  /** Empty if the method and path match no endpoint. */
   public Optional<Endpoint<?, ?>> endpoint() {
     return Endpoints.find(method, path);
   }
@@ -70,7 +70,7 @@ public record ApiCall(
   }
 
   /**
-   * What the body says.
+   * Parses the body.
    *
    * @throws IllegalArgumentException if it is not of that type, or a field is out of bounds
    */

@@ -6,33 +6,33 @@ import ha.model.ledger.ShutdownRequest;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** What the handler wants done. */
+/** An output of the API handler. */
 public sealed interface ApiEffect {
   /** Answer the call that came in under {@code number}. */
   record Answer(long number, ApiReply reply) implements ApiEffect {}
 
-  /** Work this out elsewhere; {@link ApiHandler#considered} is told what came of it. */
+  /** Runs the work on a worker thread and passes the result to {@link ApiHandler#considered}. */
   record Consider(long number, Lane lane, Supplier<Considered> work) implements ApiEffect {}
 
   /** Ask the nodes, then answer the call. */
   record AskNodes(long number, Considered.Asking what) implements ApiEffect {}
 
-  /** Have the controller record these; {@link ApiHandler#recorded} is told what came of it. */
+  /** Appends log entries and passes the result to {@link ApiHandler#recorded}. */
   record Commit(long token, List<LedgerEntry> entries) implements ApiEffect {
     public Commit {
       entries = List.copyOf(entries);
     }
   }
 
-  /** Tell the log of a bug that a call ran into; nothing came of the call. */
+  /** Logs an internal error in a call that had no effect. */
   record Bug(String text) implements ApiEffect {}
 
-  /** A person vouches, while nobody leads, that a node is off. */
+  /** An administrator confirms that a node is off while there is no leader. */
   record VouchOff(NodeName node, String author, String reason) implements ApiEffect {}
 
   /** Shut down this node, which has no leader. */
   record ShutDownAlone(ShutdownRequest request) implements ApiEffect {}
 
-  /** A person orders this node to lead without quorum. */
+  /** An administrator forces quorum on this node. */
   record LeadAlone(String author, String reason) implements ApiEffect {}
 }

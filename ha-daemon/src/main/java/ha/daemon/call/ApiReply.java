@@ -12,18 +12,18 @@ import java.nio.charset.StandardCharsets;
 /**
  * Answer to an {@link ApiCall}.
  *
- * @param status of HTTP
+ * @param status the HTTP status code
  * @param body JSON
  */
 public record ApiReply(int status, String body) {
   private static final int OK = 200;
 
-  /** The answer to what was asked. */
+  /** A successful reply. */
   public static ApiReply ok(Object answer) {
     return new ApiReply(OK, Json.text(answer));
   }
 
-  /** The answer that says why not. */
+  /** An error reply. */
   public static ApiReply failed(ApiError error) {
     return new ApiReply(error.kind().httpStatus(), Json.text(error));
   }
@@ -41,7 +41,6 @@ public record ApiReply(int status, String body) {
         Fix.advice("see docs/API.md"));
   }
 
-  /** Whether it is the answer to what was asked. */
   public boolean succeeded() {
     return status == OK;
   }
@@ -55,7 +54,7 @@ public record ApiReply(int status, String body) {
   }
 
   /**
-   * What it says.
+   * Parses the body.
    *
    * @throws IllegalArgumentException if it is not of that type
    */

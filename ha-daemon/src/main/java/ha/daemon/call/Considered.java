@@ -16,21 +16,20 @@ import java.util.SortedMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** What came of considering a call. */
+/** The result of evaluating an API call. */
 public sealed interface Considered {
   /**
-   * It is answered, and nothing else follows.
+   * A reply without further effects.
    *
-   * @param bug for the log, if the call ran into one
+   * @param bug the log message for an internal error, if one occurred
    */
   record Answered(ApiReply reply, Optional<String> bug) implements Considered {
-    /** Without a bug. */
     public Answered(ApiReply reply) {
       this(reply, Optional.empty());
     }
   }
 
-  /** It is answered with this, written as JSON here. */
+  /** A successful reply, serialized on the calling thread. */
   static Considered answered(Record answer) {
     return new Answered(ApiReply.ok(answer));
   }
@@ -48,14 +47,15 @@ public sealed interface Considered {
         Optional.of("Bug in " + where + ": " + stack));
   }
 
-  /** It is not done. */
   record Refused(ApiError error) implements Considered {}
 
   /**
-   * It is recorded, if the cluster is still as it was when this was considered, then answered.
+   * Entries to commit before replying, provided that the cluster state has not changed since the
+   * evaluation.
    *
-   * @param definitions whether these are new definitions, which are recorded one at a time
-   * @param answer from where the feed is and the record that has the entries
+   * @param definitions whether they change the configuration; such changes are committed one at a
+   *     time
+   * @param answer builds the reply from the progress cursor and the state after the commit
    */
   record ToRecord(
       List<LedgerEntry> entries,
@@ -73,27 +73,27 @@ public sealed interface Considered {
               e -> e instanceof LedgerEntry.JobChanged || e instanceof LedgerEntry.VolumeChanged);
     }
 
-    /** No definitions, and an answer that is known already. */
+    /** For entries that do not change the configuration and have a fixed reply. */
     public ToRecord(List<LedgerEntry> entries, Record answer) {
       this(entries, false, (_, _) -> answer);
     }
   }
 
   /**
-   * It is answered when nodes were asked what they lack.
+   * The reply needs the nodes' missing prerequisites first.
    *
-   * @param answer from what they said; who did not answer soon is not among them
+   * @param answer builds the reply from the responses that arrived in time
    */
   record Asking(SortedMap<NodeName, NodeNeeds> needs, Function<List<NodeLacks>, Record> answer)
       implements Considered {
-    /** Answered at once if there is nothing to ask. */
+    /** Replies immediately if no node has to be queried. */
     public static Considered of(
         SortedMap<NodeName, NodeNeeds> needs, Function<List<NodeLacks>, Record> answer) {
       return needs.isEmpty() ? answered(answer.apply(List.of())) : new Asking(needs, answer);
     }
   }
 
-  /** A person's word or order where nobody leads, if still nobody does; {@code text} says it. */
+  /** The effects of a request without a leader. They apply only if there is still none. */
   record Leaderless(List<ApiEffect> effects, String text) implements Considered {
     public Leaderless {
       effects = List.copyOf(effects);

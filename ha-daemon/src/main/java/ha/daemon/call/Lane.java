@@ -5,25 +5,25 @@ import ha.api.Endpoints;
 import java.util.List;
 
 /**
- * What is worked out beside the core has a thread for each of these, so that nothing urgent ever
- * waits for what takes long.
+ * The worker threads outside the core. Each lane has its own, so slow work never delays urgent
+ * work.
  */
 public enum Lane {
-  /** What the cluster does next: resources that have failed wait for it. */
+  /** Scheduler runs, which the recovery of failed resources waits for. */
   PLAN,
-  /** Programs that hold writes back until they are answered. */
+  /** Calls from programs that block disk writes until they get a reply. */
   URGENT,
-  /** What people look at and order. */
+  /** Ordinary queries and requests. */
   SHORT,
-  /** Whole files of definitions; however many ask what might be, they get their turn. */
+  /** Configuration changes, kept separate so that simulations cannot starve them. */
   DEFINITIONS,
-  /** Plans for what might be. */
+  /** Simulations and previews. */
   LONG;
 
   private static final List<Endpoint<?, ?>> LONG_ONES =
       List.of(Endpoints.PREVIEW, Endpoints.SITUATION, Endpoints.EXPLAIN, Endpoints.WHAT_IF);
 
-  /** Where a call of that kind is considered. */
+  /** The lane that evaluates calls to the endpoint. */
   public static Lane of(Endpoint<?, ?> endpoint) {
     if (endpoint.equals(Endpoints.FENCE_PEER)) {
       return URGENT;
