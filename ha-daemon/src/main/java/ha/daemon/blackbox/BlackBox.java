@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The black box of a node. Lines are written by a thread of its own, so that nobody waits for a
- * disk that hangs; what cannot be written is lost and changes nothing else.
+ * A node's local event log. It has its own writer thread, so a hung disk blocks no caller. Entries
+ * that cannot be written are dropped.
  */
 public final class BlackBox implements Recorder, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BlackBox.class);
@@ -75,8 +75,8 @@ public final class BlackBox implements Recorder, AutoCloseable {
   }
 
   /**
-   * Opens the box of a node, or makes one. Nothing is written before the loop runs: a daemon that
-   * cannot start is not worth remembering.
+   * Opens or creates the file. Nothing is written before the main loop runs, so that failed starts
+   * are not recorded.
    *
    * @param directory the state directory
    */
@@ -107,19 +107,19 @@ public final class BlackBox implements Recorder, AutoCloseable {
     }
   }
 
-  /** How the daemon before this one ended; empty if none wrote into this box. */
+  /** How the previous daemon ended. Empty if the file has no entries. */
   public Optional<FormerEnd> formerEnd() {
     return formerEnd;
   }
 
-  /** Every line that can be read now. From any thread. */
+  /** All readable entries. Thread-safe. */
   public List<String> lines() throws IOException {
     return file.read().stream()
         .map(n -> n.at() + " life " + n.life() + " " + n.kind() + " " + n.text())
         .toList();
   }
 
-  /** The loop runs, as that life. */
+  /** Records that the main loop is running in this incarnation. */
   public synchronized void beat(Incarnation present) {
     life = present;
     if (lastBeat.equals(Instant.EPOCH)) {
@@ -197,7 +197,7 @@ public final class BlackBox implements Recorder, AutoCloseable {
     }
   }
 
-  /** Writes what waits, as far as the disk takes it. */
+  /** Writes the queued entries, waiting at most for the close timeout. */
   @Override
   public void close() {
     writer.shutdown();

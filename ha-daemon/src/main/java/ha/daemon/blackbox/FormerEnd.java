@@ -9,13 +9,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the black box says of the daemon before this one. Members tell it to each other as an
- * attribute of their node.
+ * The black box's record of the previous daemon. Members share it as a node attribute.
  *
- * @param life the last life that the former daemon had
- * @param lastSign when it wrote for the last time (its node's clock)
- * @param sameBoot the machine was not booted between then and now
- * @param notes its last lines without beats, oldest first
+ * @param life the previous daemon's last incarnation
+ * @param lastSign the time of its last entry, by that node's clock
+ * @param sameBoot true if the host has not rebooted since
+ * @param notes its last entries without heartbeats, oldest first
  * @param fatalOrder a power-off to an unproven device, during which this node lost power
  */
 public record FormerEnd(
@@ -25,7 +24,6 @@ public record FormerEnd(
     Instant nextBegan,
     List<Note> notes,
     Optional<Note> fatalOrder) {
-  /** Name of the attribute. */
   public static final String ATTRIBUTE = "#former-end";
 
   private static final int NOTES = 8;
@@ -43,7 +41,7 @@ public record FormerEnd(
     this(life, lastSign, sameBoot, nextBegan, notes, Optional.empty());
   }
 
-  /** Of everything in the box, what concerns the newest daemon in it. */
+  /** Summarizes the entries of the most recent daemon run. */
   static Optional<FormerEnd> of(List<Note> all, String boot, String init, Instant now) {
     if (all.isEmpty()) {
       return Optional.empty();
@@ -76,7 +74,7 @@ public record FormerEnd(
             fatal));
   }
 
-  /** The newest power-off to an unproven device that did not end, unless the end has a cause. */
+  /** The newest unfinished power-off to an unproven device, unless the exit has another cause. */
   private static Optional<Note> openOrder(List<Note> lines) {
     List<Note> open = new ArrayList<>();
     boolean starved = false;
@@ -103,7 +101,7 @@ public record FormerEnd(
     return Json.text(this);
   }
 
-  /** Reads the value of the attribute; empty if it is none. */
+  /** Parses the attribute value. Empty if it is malformed. */
   public static Optional<FormerEnd> read(String value) {
     try {
       return Optional.of(Json.read(value, FormerEnd.class));

@@ -6,13 +6,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * One line of the black box.
+ * One entry of the black box.
  *
- * @param number grows from line to line
- * @param at wall clock of this node
- * @param boot the kernel's name for the boot in which it was written
- * @param text for people; holds no secret
- * @param order of a power-off that goes to a device that may be this node's own
+ * @param number an increasing sequence number
+ * @param at this node's wall-clock time
+ * @param boot the kernel's boot ID
+ * @param text a description without secrets
+ * @param order present for a power-off sent to a device that may be this node's own
  */
 public record Note(
     long number,
@@ -36,29 +36,28 @@ public record Note(
    */
   public record Order(NodeName target, String level, String init) {}
 
-  /** What it tells of. */
   public enum Kind {
-    /** A daemon began. */
+    /** The daemon started. */
     BEGAN,
     /** The loop ran at this moment. */
     BEAT,
     /** This node is in a term. */
     MEMBER,
-    /** This node lost the others. */
+    /** This node lost contact with the cluster. */
     ALONE,
-    /** The watchdog counts down from now on. */
+    /** The watchdog was armed. */
     WATCHDOG_BEGUN,
     /** The watchdog is not fed any more. */
     WATCHDOG_STARVED,
     /** The watchdog is fed again. */
     WATCHDOG_SPARED,
-    /** The watchdog was ended. */
+    /** The watchdog was disarmed. */
     WATCHDOG_ENDED,
     /** The cluster decided to fence this node. */
     FENCE_ORDERED,
-    /** The cluster holds this life for off. */
+    /** The cluster has recorded this incarnation as powered off. */
     DISOWNED,
-    /** The daemon ends in an orderly way. */
+    /** The daemon exits cleanly. */
     ENDED,
     /** The daemon ends because of a bug. */
     BROKE,

@@ -1,6 +1,6 @@
 package ha.daemon.blackbox;
 
-/** Where a part of the daemon leaves a line for the black box. Thread-safe, never waits. */
+/** Adds entries to the black box. Thread-safe and non-blocking. */
 @FunctionalInterface
 public interface Recorder {
   void note(Note.Kind kind, String text);

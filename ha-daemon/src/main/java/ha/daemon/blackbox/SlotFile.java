@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * A file of {@value #SLOTS} slots of one sector each: CRC-32C of the rest, length, JSON. It never
- * grows, so a full disk does not stop it, and a torn sector costs one line. Beats take turns in two
- * slots, so that they push nothing else out. For one thread.
+ * A file with {@value #SLOTS} one-sector slots, each containing a CRC-32C, a length and JSON. It
+ * never grows, so it works on a full disk, and a torn sector loses only one entry. Heartbeats use
+ * two separate slots so that they overwrite no other entries. Not thread-safe.
  */
 final class SlotFile implements AutoCloseable {
   private static final int SECTOR = 512;
@@ -55,7 +55,7 @@ final class SlotFile implements AutoCloseable {
   List<Note> read() throws IOException {
     ByteBuffer all = ByteBuffer.allocate(SLOTS * SECTOR);
     while (all.hasRemaining() && channel.read(all, all.position()) > 0) {
-      // A file that was cut short gives fewer lines.
+      // A truncated file yields fewer entries.
     }
     List<Note> notes = new ArrayList<>();
     for (int slot = 0; slot < SLOTS; slot++) {
@@ -65,7 +65,7 @@ final class SlotFile implements AutoCloseable {
     return notes;
   }
 
-  /** Writes a line over the oldest of its sort and waits until the disk has it. */
+  /** Writes an entry to the slot for its kind and number, and syncs it to disk. */
   void write(Note note) throws IOException {
     int slot =
         note.kind() == Note.Kind.BEAT
@@ -79,7 +79,7 @@ final class SlotFile implements AutoCloseable {
     byte[] json = Json.bytes(note);
     Note fits = note;
     while (json.length > SECTOR - HEAD) {
-      // One character may be up to six bytes, so this may take more than one turn.
+      // One character may be up to six bytes, so this may take more than one iteration.
       int tooMuch = json.length - (SECTOR - HEAD);
       String text = fits.text();
       String shorter = text.substring(0, Math.max(0, text.length() - 2 - tooMuch / 6));
