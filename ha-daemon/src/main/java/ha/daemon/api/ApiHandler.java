@@ -42,16 +42,16 @@ import java.util.function.Supplier;
 public final class ApiHandler {
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
-  /** As long as a node waits that has passed a call on. */
+  /** Equal to the timeout of a forwarded call. */
   private static final Duration PATIENCE = Duration.ofSeconds(45);
 
-  /** Who may wait for news at the same time; one more, and the first of them is told of none. */
+  /** The maximum number of progress polls. Beyond it, the oldest one is answered early. */
   private static final int MOST_WAITING = 500;
 
-  /** How often a call is considered because the cluster changes under it. */
+  /** The maximum number of evaluations of a call while the cluster state keeps changing. */
   private static final int MOST_TRIES = 5;
 
-  /** What only the node itself can answer or do whose name stands in the URL. */
+  /** Endpoints that are handled by the node named in the URL. */
   static final List<Endpoint<?, ?>> ONE_NODES_OWN =
       List.of(
           Endpoints.NODE_FACTS,
@@ -66,7 +66,7 @@ public final class ApiHandler {
           Endpoints.SHARE_ALERTS,
           Endpoints.RELAY_ALERTS);
 
-  /** What takes long, and is seen to by whichever node was asked, beside its core. */
+  /** Slow endpoints that the receiving node handles outside its core. */
   private static final List<Endpoint<?, ?>> AT_THE_NODE_ASKED =
       List.of(
           Endpoints.START_JOB,
@@ -101,25 +101,25 @@ public final class ApiHandler {
     this.answers = new RequestDispatcher(decider, applyHandler, failover);
   }
 
-  /** A call for progress that waits. */
+  /** A long poll for progress events. */
   private record Waiting(Optional<String> since, MonoTime until) {}
 
-  /** A call whose entries go into the ledger. */
+  /** A call that waits for its log entries to be committed. */
   private record Recording(long number, Lane lane, Considered.ToRecord what) {}
 
-  /** What happened lately; the runtime adds to it. */
+  /** The recent progress events, which the runtime adds. */
   public ProgressFeed feed() {
     return feed;
   }
 
-  /** Whether only the leader can answer well, so that others pass the call on. */
+  /** Whether followers forward the call to the leader. */
   public static boolean needsLeader(ApiCall call) {
     return call.endpoint()
         .filter(e -> !e.equals(Endpoints.HERE) && !e.equals(Endpoints.METRIC_FACTS))
         .isPresent();
   }
 
-  /** The node that alone can answer, if it is one node's own affair. */
+  /** The node that must answer, if the call is specific to one node. */
   public static Optional<NodeName> nodeThatKnows(ApiCall call) {
     try {
       Optional<Endpoint<?, ?>> endpoint = call.endpoint();
@@ -128,11 +128,11 @@ public final class ApiHandler {
       }
       return endpoint.filter(ONE_NODES_OWN::contains).map(e -> nodeNamed(e, call.query()));
     } catch (IllegalArgumentException e) {
-      return Optional.empty(); // The handler says what is wrong with it.
+      return Optional.empty(); // The handler reports the error.
     }
   }
 
-  /** Of one of {@link #ONE_NODES_OWN}. */
+  /** The target node of a call to one of {@link #ONE_NODES_OWN}. */
   static NodeName nodeNamed(Endpoint<?, ?> endpoint, String query) {
     return endpoint.equals(Endpoints.AUDIT)
         ? QueryString.read(query, Queries.OfAudit.class).node()
@@ -140,8 +140,8 @@ public final class ApiHandler {
   }
 
   /**
-   * Why a node must not do what is asked of it itself. Without a maintenance a daemon that ends
-   * moves or stops what runs there first.
+   * Refuses a daemon restart outside maintenance mode, because the exiting daemon would move or
+   * stop its resources.
    */
   public static Optional<ApiReply> refusal(ApiCall call, Supplier<ApiView> situation) {
     if (!call.isTo(Endpoints.RESTART_DAEMON)) {
@@ -165,7 +165,7 @@ public final class ApiHandler {
                 Fix.hactl("maintenance", "on", s.self()).after("first run")));
   }
 
-  /** Takes a call in. Every call is answered exactly once, now or by a later step. */
+  /** Accepts a call. Every call is answered exactly once, now or by a later step. */
   public List<ApiEffect> call(
       long number, ApiCall call, Supplier<ApiView> situation, MonoTime now) {
     List<ApiEffect> out = new ArrayList<>();
@@ -197,7 +197,7 @@ public final class ApiHandler {
     out.add(new ApiEffect.Answer(number, reply));
   }
 
-  /** An answer may be long, so it is written elsewhere, too. */
+  /** Serializes the answer on a worker thread, because it may be large. */
   private static void write(long number, Lane lane, Record answer, List<ApiEffect> out) {
     out.add(
         new ApiEffect.Consider(
@@ -237,7 +237,7 @@ public final class ApiHandler {
             () -> answers.to(queued.endpoint(), queued.call(), s, lately)));
   }
 
-  /** What came of {@link ApiEffect.Consider}. */
+  /** Handles the result of {@link ApiEffect.Consider}. */
   public List<ApiEffect> considered(
       long number,
       Considered what,
@@ -246,7 +246,7 @@ public final class ApiHandler {
       MonoTime now) {
     List<ApiEffect> out = new ArrayList<>();
     Running running = queue.ended(number).orElse(null);
-    if (running == null) { // An answer that was only to be written.
+    if (running == null) { // The worker only serialized an answer.
       conclude(number, Lane.SHORT, what, ground.record(), out);
       return out;
     }
@@ -304,7 +304,7 @@ public final class ApiHandler {
           write(number, lane, r.answer().apply(feed.cursor(), record), out);
         } else {
           tokens++;
-          // Negative, so that no token of the controller's own is ever the same.
+          // Negative, to avoid collisions with the controller's tokens.
           recording.put(-tokens, new Recording(number, lane, r));
           out.add(new ApiEffect.Commit(-tokens, r.entries()));
         }
@@ -312,7 +312,7 @@ public final class ApiHandler {
     }
   }
 
-  /** What became of {@link ApiEffect.Commit}. */
+  /** Handles the result of {@link ApiEffect.Commit}. */
   public List<ApiEffect> recorded(long token, boolean committed, String why, ClusterRecord record) {
     List<ApiEffect> out = new ArrayList<>();
     Recording what = recording.remove(token);
@@ -362,7 +362,7 @@ public final class ApiHandler {
     }
   }
 
-  /** After each step: answers those who wait for news. */
+  /** Answers the progress polls that have new events or have timed out. Call after each step. */
   public List<ApiEffect> afterStep(MonoTime now) {
     List<ApiEffect> out = new ArrayList<>();
     Iterator<Map.Entry<Long, Waiting>> all = waiting.entrySet().iterator();
@@ -377,12 +377,12 @@ public final class ApiHandler {
     return out;
   }
 
-  /** Whether anybody waits, so that {@link #afterStep} is worth calling. */
+  /** Whether any progress poll is waiting for {@link #afterStep}. */
   public boolean isAwaited() {
     return !waiting.isEmpty();
   }
 
-  /** This node leads no more: whoever waits is told to ask again. */
+  /** Answers all waiting calls when this node loses the leadership, so that callers can retry. */
   public List<ApiEffect> leadershipEnded() {
     feed.settled(false);
     List<ApiEffect> out = new ArrayList<>();

@@ -13,28 +13,27 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * Calls that are to be considered: one at a time of each lane, the others wait here, where they
- * hold nothing but their own text. Callers take turns, so that whoever asks much waits for
- * themselves only.
+ * The calls that wait for evaluation. Each lane runs one call at a time, and a waiting call keeps
+ * only its text in memory. Callers are served round robin, so a busy caller delays only itself.
  */
 final class CallQueue {
-  /** Calls of a lane that may wait; what people and programs ask at the same time is far less. */
+  /** The maximum number of waiting calls per lane, far above normal use. */
   static final int MOST = 500;
 
-  /** Characters of all that wait: a daemon has little memory. */
+  /** The maximum total length of waiting calls in characters, because the heap is small. */
   static final long LONGEST = 8L << 20;
 
-  /** By caller, the one first whose turn it is. */
+  /** The queue of each caller, in round-robin order. */
   private final Map<Lane, SequencedMap<Asker, Deque<Queued>>> waiting = new EnumMap<>(Lane.class);
 
   private final Map<Lane, Running> running = new EnumMap<>(Lane.class);
   private long length;
 
   /**
-   * One call.
+   * A queued call.
    *
-   * @param until when nobody waits for its answer any more
-   * @param tries how often it was considered, with the present time
+   * @param until the time at which the caller times out
+   * @param tries the number of evaluations, including this one
    */
   record Queued(long number, ApiCall call, Endpoint<?, ?> endpoint, MonoTime until, int tries) {
     Lane lane() {
@@ -46,17 +45,17 @@ final class CallQueue {
     }
   }
 
-  /** A call that is being considered on that ground. */
+  /** A call being evaluated, with the state that it is evaluated against. */
   record Running(Queued queued, Precondition ground) {}
 
-  /** Somebody's browser is another than their shell. */
+  /** A user's browser and shell are separate callers. */
   private record Asker(String author, boolean inBrowser) {}
 
   private SequencedMap<Asker, Deque<Queued>> of(Lane lane) {
     return waiting.computeIfAbsent(lane, _ -> new LinkedHashMap<>());
   }
 
-  /** Whether there was room for it. */
+  /** Returns false if the queue is full. */
   boolean add(Queued queued) {
     SequencedMap<Asker, Deque<Queued>> lane = of(queued.lane());
     Asker asker = new Asker(queued.call().author(), queued.call().browser().isPresent());
@@ -64,7 +63,7 @@ final class CallQueue {
     boolean tooLong = length + queued.call().body().length() > LONGEST;
     boolean first = !lane.containsKey(asker);
     boolean firstOfRoot = first && queued.call().groups().isEmpty();
-    // Many calls of other users keep nobody out, and their long calls do not keep root out.
+    // Other users cannot lock out anyone with many calls, or root with large calls.
     if ((many && !first) || (tooLong && !lane.isEmpty() && !firstOfRoot)) {
       return false;
     }
@@ -73,7 +72,7 @@ final class CallQueue {
     return true;
   }
 
-  /** The next to be considered; empty while another one is, or if there is none. */
+  /** The next call to evaluate. Empty if the lane is busy or has no calls. */
   Optional<Queued> next(Lane lane) {
     if (running.containsKey(lane) || of(lane).isEmpty()) {
       return Optional.empty();
@@ -87,12 +86,12 @@ final class CallQueue {
     return Optional.of(queued);
   }
 
-  /** It is being considered, and nothing else of its lane is until it has ended. */
+  /** Marks the call's lane as busy until {@link #ended}. */
   void begun(Queued queued, Precondition ground) {
     running.put(queued.lane(), new Running(queued, ground));
   }
 
-  /** The call that was considered; empty if that was none of these. */
+  /** Frees the lane of a running call and returns that call. Empty for an unknown number. */
   Optional<Running> ended(long number) {
     Optional<Running> ended =
         running.values().stream().filter(p -> p.queued().number() == number).findFirst();

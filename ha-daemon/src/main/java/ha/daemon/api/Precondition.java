@@ -7,13 +7,13 @@ import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.Revision;
 import java.util.Optional;
 
-/** What an order is checked against. Whatever changes it meanwhile makes the order a new one. */
+/** The state that a request was validated against. If it changes, validation is repeated. */
 public record Precondition(Term term, Optional<NodeName> leader, ClusterRecord record) {
   static Precondition of(ApiView s) {
     return new Precondition(s.term(), s.leader(), s.record());
   }
 
-  /** Whether an order that was good on {@code former} is good on this one. */
+  /** Whether a request that was validated against {@code former} is still valid. */
   boolean isAs(Precondition former) {
     return term.equals(former.term)
         && leader.equals(former.leader)

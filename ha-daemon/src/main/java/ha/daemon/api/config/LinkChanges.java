@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What of new definitions the daemons that run do not take over: both ends of a link keep what they
- * began with. A node that restarts later uses the new values, and does not find the others.
+ * Finds link changes that running daemons do not apply. Both ends of a link keep their startup
+ * values, so a node that restarts with the new values cannot reach the others.
  */
 public final class LinkChanges {
   /**
-   * How people bring them into force. In maintenance, for else all that runs would be stopped. Of
-   * three or more nodes the last are left without quorum, and reset by their watchdogs if something
-   * still runs there.
+   * The procedure to apply such changes. It needs maintenance mode, or all resources would stop.
+   * With three or more nodes, the last ones lose quorum, and their watchdogs reset them if they
+   * still run resources.
    */
   public static final String RESTART =
       "run 'hactl maintenance on'; stop the daemon on all nodes (with three or more nodes, stop it"
@@ -24,7 +24,7 @@ public final class LinkChanges {
 
   private LinkChanges() {}
 
-  /** What needs a restart of all daemons, for whoever applies it. */
+  /** Warnings for the changes that require a restart of all daemons. */
   static List<Finding> needingRestart(Definitions now, Definitions next) {
     List<Finding> findings = new ArrayList<>();
     if (now.cluster().port() != next.cluster().port()) {

@@ -20,14 +20,13 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** What follows when new definitions name other nodes than those in force. */
+/** The consequences of a configuration that adds or removes nodes. */
 public record NodeChanges(ApiView situation, Definitions now, Definitions next) {
 
   /**
-   * What is recorded of the nodes that are added to a cluster that runs without them. Who is not
-   * defined is in no term, so nothing of this cluster can run there, and nobody has to switch them
-   * off. Where the very first definitions come into force it is not known what runs, and nobody is
-   * a newcomer.
+   * Records added nodes as cleanly shut down. They were never in a term, so they run no cluster
+   * resources and need no fencing. This does not apply to the first configuration, where the state
+   * of all nodes is unknown.
    */
   public static List<LedgerEntry> newcomers(ApiView s, Definitions next) {
     return s.definitions().stream()
@@ -41,8 +40,8 @@ public record NodeChanges(ApiView situation, Definitions now, Definitions next) 
   }
 
   /**
-   * Refuses to take out a node on which something may run. Its fence devices go with it: nobody
-   * could make sure of that, and the others would wait for it without end.
+   * Refuses to remove a node that may run resources. Its fence devices would be removed too, so the
+   * cluster would wait forever to fence it.
    */
   void requireRemovedNodesOff() throws Refusal {
     SortedSet<NodeName> off = new TreeSet<>(now.nodes().keySet());
@@ -78,7 +77,7 @@ public record NodeChanges(ApiView situation, Definitions now, Definitions next) 
             .after("make sure that " + node + " is powered off, then run");
   }
 
-  /** If one more were stopped before, those that stay could lose their quorum. */
+  /** Stopping another node first could cost the remaining nodes their quorum. */
   private static Fix offFirst(SortedSet<NodeName> off) {
     return Fix.advice(
         "first remove only "
@@ -87,9 +86,9 @@ public record NodeChanges(ApiView situation, Definitions now, Definitions next) 
   }
 
   /**
-   * Refuses what nobody could lead. New definitions count for the quorum as soon as they are
-   * written, and a node that is new takes part only once they are in force: if it is needed for
-   * that, nobody ever leads again.
+   * Refuses a change that would lose quorum. A new configuration affects quorum as soon as it is
+   * written, but a new node can join only after the commit. If the commit needs that node's vote,
+   * no leader can ever be elected.
    */
   public void requireQuorum() throws Refusal {
     SortedSet<NodeName> here =
@@ -100,7 +99,7 @@ public record NodeChanges(ApiView situation, Definitions now, Definitions next) 
             .orElseGet(TreeSet::new);
     Electorate before = Electorate.of(now);
     Electorate after = Electorate.of(next);
-    // Who leads alone now is the last man, and stays so while the other one is the same.
+    // A lone leader keeps its last-man status as long as its peer is unchanged.
     boolean suffices =
         after.hasQuorum(here, node -> before.otherOfTwo(node).equals(after.otherOfTwo(node)));
     if (here.isEmpty() || suffices) {

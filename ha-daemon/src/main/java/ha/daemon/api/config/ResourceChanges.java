@@ -30,10 +30,9 @@ import java.util.stream.Stream;
 
 /** The consequences of a configuration that adds, removes or redefines resources. */
 final class ResourceChanges {
-  /** A primitive, and whether it runs as copies. */
   private record Defined(Primitive primitive, boolean cloned) {}
 
-  /** What a resource runs, whatever its name is. */
+  /** Identifies the service that a resource runs, independent of its name. */
   private record Service(AgentRef agent, List<SortedMap<String, String>> parameters) {
     /** Without the ids of the sets, which depend on the place in the file. */
     static Service of(Defined defined) {

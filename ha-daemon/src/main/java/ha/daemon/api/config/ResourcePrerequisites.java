@@ -18,13 +18,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** What resources need on the members, which only these can tell whether they have it. */
+/** Lists the prerequisites that each member must check for its resources. */
 public final class ResourcePrerequisites {
   private static final Set<String> STARTS = Set.of("start", "migrate_from");
 
   private ResourcePrerequisites() {}
 
-  /** Of all that is defined, wherever it may run: as a cluster looks for it that has just begun. */
+  /** The needs of all resources on all eligible nodes, taken from a new cluster's probes. */
   public static SortedMap<NodeName, NodeNeeds> of(
       Definitions definitions, ApiView s, Decider decider) {
     Plan first = decider.decide(definitions, WhatIf.allUp(definitions), s.at());
@@ -38,7 +38,7 @@ public final class ResourcePrerequisites {
                 && !forbidden.contain(o.base(), o.node()));
   }
 
-  /** Of what a plan starts. */
+  /** The needs of the resources that a plan starts. */
   public static SortedMap<NodeName, NodeNeeds> of(Plan plan, ApiView s) {
     return needs(plan, s, o -> STARTS.contains(o.operation()));
   }

@@ -13,19 +13,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What a file takes back that somebody else changed meanwhile, because it was made from an older
- * revision: the one that it has most lines in common with.
+ * Detects that a file reverts later changes because it is based on an older revision. The base is
+ * assumed to be the revision with the fewest differing lines.
  */
 final class RevertedRevisions {
   private static final DateTimeFormatter MOMENT =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT);
 
-  /** Of long definitions no more are kept either. */
+  /** Equal to the number of revisions kept for large configurations. */
   private static final int LOOKED_AT = 10;
 
   private RevertedRevisions() {}
 
-  /** One warning for each revision that would be taken back, the oldest first. */
+  /** One warning for each revision that would be reverted, oldest first. */
   static List<Finding> by(String yaml, List<Revision> revisions) {
     List<Revision> all =
         revisions.subList(Math.max(0, revisions.size() - LOOKED_AT), revisions.size());
@@ -40,7 +40,7 @@ final class RevertedRevisions {
       }
     }
     if (least > file.size() / 2) {
-      return List.of(); // Made from none of them.
+      return List.of(); // The file is based on none of them.
     }
     List<Finding> undone = new ArrayList<>();
     for (int i = made + 1; i < all.size(); i++) {
@@ -54,7 +54,7 @@ final class RevertedRevisions {
     return undone;
   }
 
-  /** Whether a line that only {@code one} of two revisions has is there, and not {@code here}. */
+  /** Whether a line unique to {@code one} is in {@code there} but not in {@code here}. */
   private static boolean isLost(
       Set<String> one, Set<String> other, Set<String> there, Set<String> here) {
     return one.stream()

@@ -60,8 +60,8 @@ record CancelHandler(ApiView situation, Definitions definitions, String author) 
   }
 
   /**
-   * A fence that is on record must run to its end: a device may have the command, and the node may
-   * have let its watchdog expire. A planned fence can get on record before the cancellation does.
+   * A recorded fence must complete, because a device may have received the command and the node may
+   * have let its watchdog expire. A planned fence can be recorded before the cancellation.
    */
   private void requireNotStarted(NodeName node) throws Refusal {
     NodeFact fact = situation.record().node(node);

@@ -12,21 +12,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Somebody wants to know now whether a node can be fenced. The wish is an attribute of that node,
- * so that every member learns of it, and each asks the devices once.
+ * A request to check a node's fence devices immediately. It is stored as an attribute of that node,
+ * so that every member sees it and runs the check once.
  */
 public final class FenceTestRequest {
   private static final String ATTRIBUTE = "#fence-test";
 
   private SortedMap<NodeName, String> known = new TreeMap<>();
 
-  /** The entry that makes the wish known. */
+  /** The log entry for the request. */
   public static LedgerEntry entry(NodeName node, Instant at, String author) {
     return new LedgerEntry.AttributeChanged(
         at, node, ATTRIBUTE, Optional.of(at.toString()), author);
   }
 
-  /** The nodes whose devices are to be asked, since the record was looked at last. */
+  /** The nodes with a new request since the previous call. */
   public SortedSet<NodeName> in(ClusterRecord record) {
     TreeSet<NodeName> wanted = new TreeSet<>();
     TreeMap<NodeName, String> present = new TreeMap<>();

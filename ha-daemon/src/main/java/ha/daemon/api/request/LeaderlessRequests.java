@@ -53,7 +53,7 @@ public record LeaderlessRequests(ApiView situation, String author) {
   }
 
   private Considered leadAlone(Order.LeadAloneOrder order) throws Refusal {
-    // Only of two that vote can one go on alone.
+    // Quorum can be forced only with exactly two voters.
     Optional<Electorate> electorate = situation.definitions().map(Electorate::of);
     if (electorate.isPresent() && electorate.get().otherOfTwo(situation.self()).isEmpty()) {
       throw new Refusal(
@@ -70,7 +70,7 @@ public record LeaderlessRequests(ApiView situation, String author) {
     for (NodeName node : order.off()) {
       effects.add(vouch(node, order.reason()));
     }
-    // A person who leads alone vouches for every node that is missing, by name.
+    // The administrator must explicitly confirm every missing node as off.
     List<NodeName> left = new ArrayList<>(waitedFor().orElse(List.of()));
     left.removeAll(order.off());
     if (!left.isEmpty()) {
@@ -89,7 +89,7 @@ public record LeaderlessRequests(ApiView situation, String author) {
     return new Considered.Leaderless(effects, author + " forced quorum on " + situation.self());
   }
 
-  /** A person's word that a node is off, unless it cannot be right. */
+  /** Accepts an administrator's confirmation that a node is off, unless it is clearly wrong. */
   private ApiEffect vouch(NodeName node, String reason) throws Refusal {
     TreeSet<NodeName> known = new TreeSet<>(situation.record().nodes().keySet());
     situation.definitions().ifPresent(d -> known.addAll(d.nodes().keySet()));
@@ -115,7 +115,7 @@ public record LeaderlessRequests(ApiView situation, String author) {
     return new ApiEffect.VouchOff(node, author, reason);
   }
 
-  /** Refuses a word that the node is off if its daemon runs, though the two cannot talk. */
+  /** Refuses the confirmation if the node's daemon is known to run but is unreachable. */
   static void requireSilent(NodeName node, ApiView s) throws Refusal {
     Optional<String> why = s.diagnosis().oneWay(node);
     if (why.isPresent()) {

@@ -54,7 +54,7 @@ public final class AlertFailures {
     return ATTRIBUTE + recipient;
   }
 
-  /** Its value. */
+  /** The value of the attribute. */
   public static String write(Instant since, String why) {
     return since.getEpochSecond() + " " + why;
   }
@@ -65,7 +65,7 @@ public final class AlertFailures {
         && problem.subject().equals(Optional.of(recipient));
   }
 
-  /** Of each recipient the nodes that fail to reach it. */
+  /** For each recipient, the nodes that cannot reach it. */
   static SortedMap<String, List<NodeName>> nodes(ApiView situation) {
     SortedMap<String, List<NodeName>> all = new TreeMap<>();
     recipients(situation)
@@ -84,7 +84,7 @@ public final class AlertFailures {
   }
 
   private static SortedMap<NodeName, String> said(ApiView situation, String recipient) {
-    // What is said here is on record only while somebody leads.
+    // Local attributes reach the cluster state only while there is a leader.
     var known = new TreeMap<>(situation.record().attributes());
     known.put(situation.self(), situation.own().attributes());
     SortedMap<NodeName, String> said = new TreeMap<>();

@@ -50,7 +50,7 @@ public interface DeviceProblems {
     }
   }
 
-  /** Of two nodes, the second may start to fence before the first has cut its power. */
+  /** In a two-node cluster, the second node may start fencing before its own power is cut. */
   record FenceDelayTooShort(String devices, Duration delay, Duration latency, Duration needed)
       implements ProblemKind {
     @Override

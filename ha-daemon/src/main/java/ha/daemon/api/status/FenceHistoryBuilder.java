@@ -96,7 +96,7 @@ public final class FenceHistoryBuilder {
     return node.standing() == Standing.LOST && node.incarnation().equals(lost.incarnation());
   }
 
-  /** Whether nobody works on the fence any more. */
+  /** Whether the fence is no longer in progress. */
   private boolean isOver(FenceFact fence) {
     NodeFact node = record.node(fence.node());
     return node.incarnation().newerThan(fence.incarnation())

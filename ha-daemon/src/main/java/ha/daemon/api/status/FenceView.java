@@ -29,7 +29,7 @@ import java.util.TreeMap;
 /** Reports the fence devices of each node and the results of their checks. */
 public record FenceView(ApiView situation, Definitions definitions) {
 
-  /** True if the history may show an open fence of this member that nobody wants any more. */
+  /** True if the history may show an open fence of this member that is no longer needed. */
   static boolean isCanceled(ApiView situation, NodeName node) {
     return situation.isSettled()
         && situation.record().node(node).standing() == Standing.MEMBER
@@ -56,7 +56,7 @@ public record FenceView(ApiView situation, Definitions definitions) {
   }
 
   private List<FenceCheckResult> proofs(DeviceId id, NodeName node) {
-    // Where nobody leads, what this node found is not in the record.
+    // Without a leader, local results are not in the cluster state.
     var known = new TreeMap<>(situation.record().attributes());
     TreeMap<String, String> own =
         new TreeMap<>(known.getOrDefault(situation.self(), Collections.emptySortedMap()));
@@ -65,7 +65,7 @@ public record FenceView(ApiView situation, Definitions definitions) {
     return FenceCheckResult.of(id, node, known);
   }
 
-  /** Failed if it fails for any member; checked as long ago as the oldest of the newest checks. */
+  /** Failed if any member's check failed. The time is the oldest of the members' last checks. */
   private FenceDeviceStatus device(DeviceId id, NodeName node) {
 
     List<FenceCheckResult> proofs = proofs(id, node);
@@ -84,7 +84,7 @@ public record FenceView(ApiView situation, Definitions definitions) {
     return Optional.of(new IdentityView(situation, definitions).of(id, node));
   }
 
-  /** Every device, as every other member found it. */
+  /** The check result of each other member for each device. */
   public FenceChecks checks(NodeName node) {
     List<FenceChecks.Check> checks = new ArrayList<>();
     List<List<DeviceId>> levels = FenceTopology.levels(definitions, node);

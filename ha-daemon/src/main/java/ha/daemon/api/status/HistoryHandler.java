@@ -87,7 +87,7 @@ public final class HistoryHandler {
     return events;
   }
 
-  /** A resource stands for its parts too: the instances of a clone, the members of a group. */
+  /** Also matches the instances of a clone and the members of a group. */
   private Predicate<ResourceId> matcher(Optional<ResourceId> wanted) {
     if (wanted.isEmpty()) {
       return _ -> true;

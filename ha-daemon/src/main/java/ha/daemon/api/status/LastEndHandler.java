@@ -29,7 +29,7 @@ import java.util.function.Predicate;
  * black box, which it shares when it is back.
  */
 public final class LastEndHandler {
-  /** What led to an end is not older than this; clocks of nodes differ by less. */
+  /** How far back to search for the cause. This also exceeds the clock skew between nodes. */
   private static final Duration BEFORE = Duration.ofMinutes(2);
 
   private static final int FACTS = 15;
@@ -50,14 +50,14 @@ public final class LastEndHandler {
     this.fence = isHere() ? fenceOfFormerLife() : fenceOfLatestLife();
   }
 
-  /** What the node says of itself. */
+  /** The node's attributes. */
   private SortedMap<String, String> said() {
     return node.equals(situation.self())
         ? situation.own().attributes()
         : situation.record().attributes().getOrDefault(node, Collections.emptySortedMap());
   }
 
-  /** Whether the node runs and can have been asked. */
+  /** Whether the node is online and has sent its report. */
   private boolean isHere() {
     return situation.reports().containsKey(node);
   }
@@ -172,7 +172,7 @@ public final class LastEndHandler {
             .formatted(node, f.by());
   }
 
-  /** The watchdog was left hungry, and not fed again before the end. */
+  /** The entry for the watchdog no longer being fed, unless feeding resumed afterward. */
   private static Optional<Note> stillStarved(FormerEnd end) {
     Optional<Note> spared = end.newest(Note.Kind.WATCHDOG_SPARED);
     return end.newest(Note.Kind.WATCHDOG_STARVED)

@@ -26,9 +26,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What this node itself knows for metrics. */
+/** Collects this node's data for the metrics. */
 public final class MetricFactsBuilder {
-  /** Begins attributes by which daemons tell each other something; no agent may set such a one. */
+  /** The prefix of the daemons' internal attributes, which agents may not set. */
   private static final String INTERNAL = "#";
 
   private final ApiView situation;
@@ -90,7 +90,7 @@ public final class MetricFactsBuilder {
             .forEach((name, node) ->
                 all.put(name, new TreeMap<>(AttributeSet.withoutRule(node.attributes())))));
     situation.record().attributes().forEach((node, said) -> add(said, node, all));
-    // What is said here is on record only while somebody leads.
+    // Local attributes reach the cluster state only while there is a leader.
     add(situation.own().attributes(), situation.self(), all);
     all.forEach(new ReplicaReports(situation)::correct);
     return all;

@@ -43,7 +43,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Resources as a tree, each with where it is and what is wrong with it. */
+/** Builds the resource tree of the status, with locations and failures. */
 final class ResourceTree {
   private final ApiView situation;
   private final Definitions definitions;
@@ -53,7 +53,7 @@ final class ResourceTree {
   private final Map<String, List<TimeoutFact>> timeouts;
   private final Map<String, List<Problem>> errors;
 
-  /** A node that does not report is not known to be off; where nobody leads that is any other. */
+  /** True if a node without a report may run resources. Without a leader, any other node may. */
   private final boolean mayRunUnseen;
 
   private final OutageLog outages;
@@ -80,7 +80,7 @@ final class ResourceTree {
             p -> p.resource().map(ResourceId::base).orElse(""));
   }
 
-  /** With thousands of resources nothing can be looked for in all there is, for each of them. */
+  /** Builds an index, because linear searches are too slow with thousands of resources. */
   private static <T> Map<String, List<T>> byName(Collection<T> all, Function<T, String> name) {
     Map<String, List<T>> named = new TreeMap<>();
     all.forEach(one -> named.computeIfAbsent(name.apply(one), n -> new ArrayList<>()).add(one));
@@ -91,7 +91,7 @@ final class ResourceTree {
     return definitions.resources().values().stream().map(d -> status(d, Inherited.NONE)).toList();
   }
 
-  /** What a definition inherits from what holds it. */
+  /** The options that a resource inherits from its parent. */
   private record Inherited(Role targetRole, boolean managed, boolean promotable) {
     private static final Inherited NONE = new Inherited(Role.STARTED, true, false);
   }
@@ -122,7 +122,7 @@ final class ResourceTree {
         : holder(clone, kind, mine);
   }
 
-  /** A resource that runs nothing itself and only holds others. */
+  /** The status of a collective resource, which has only children. */
   private ResourceStatus holder(ResourceDefinition definition, Kind kind, Inherited mine) {
     return new ResourceStatus(
         definition.id(),
@@ -172,7 +172,7 @@ final class ResourceTree {
         .map(ResourceStatus.VmStatus::new);
   }
 
-  /** What goes on running where the daemon has left; nobody looks at it meanwhile. */
+  /** The unmonitored instances on nodes whose daemon has exited. */
   private List<Instance> kept(Primitive primitive) {
     return situation.record().nodes().entrySet().stream()
         .filter(
@@ -182,7 +182,7 @@ final class ResourceTree {
         .toList();
   }
 
-  /** Instances that are, or are about to be, something on {@code node}, by the resources' names. */
+  /** The active or changing instances on the node, by resource name. */
   private Map<String, List<Instance>> instances(NodeName node, NodeReport report) {
     Map<ResourceId, List<OperationRecord>> history = new TreeMap<>();
     for (OperationRecord record : report.history()) {
@@ -269,7 +269,7 @@ final class ResourceTree {
         fact.exitReason());
   }
 
-  /** What runs again where it had failed has its failures forgotten after a while. */
+  /** When the failure is cleared, if the resource is running again on the same node. */
   private Optional<Instant> forgottenAt(FailureFact fact) {
     List<OperationRecord> history =
         histories
@@ -295,7 +295,7 @@ final class ResourceTree {
         .orElse("");
   }
 
-  /** From this many failures on a resource leaves a node. */
+  /** The fail count at which the resource is banned from a node. */
   static Score threshold(Primitive primitive, Definitions definitions) {
     return optionOrDefault(primitive, OptionNames.Resource.MIGRATION_THRESHOLD, definitions)
         .map(ResourceTree::score)

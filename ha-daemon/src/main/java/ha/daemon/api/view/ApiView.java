@@ -39,11 +39,11 @@ import java.util.TreeMap;
  * The state from which API responses are built.
  *
  * @param leading present on the leader only
- * @param own what this node reports of itself
+ * @param own this node's own report
  * @param links by node, as this node sees them
- * @param programs the daemons of this node and of those that are heard
- * @param format in which the cluster works ({@code ha.membership.agreement.Build})
- * @param counts since this daemon began
+ * @param programs the daemons of this node and of the reachable nodes
+ * @param format the cluster format ({@code ha.membership.agreement.Build})
+ * @param counts the counters since this daemon started
  * @param unrecorded what this node has observed without a leader and could not write to the log
  */
 public record ApiView(
@@ -62,7 +62,7 @@ public record ApiView(
     MetricFacts.Counts counts,
     List<LedgerEntry> unrecorded,
     Set<NodeName> poweringOn) {
-  /** By this attribute a node says which version is installed there, if it runs another one. */
+  /** The attribute with a node's installed version, set if it differs from the running one. */
   public static final String INSTALLED = "#installed";
 
   private static final Duration FENCE_DEADLINE = Duration.ofMinutes(15);
@@ -103,12 +103,12 @@ public record ApiView(
   /**
    * A node's daemon.
    *
-   * @param version empty from one that is too old to say it
+   * @param version empty if the daemon is too old to report it
    * @param incompatibility why it cannot work with this one; empty if it can
    */
   public record Program(String version, Optional<String> incompatibility) {}
 
-  /** Reports of all members on the leader, of this node alone elsewhere. */
+  /** On the leader, the reports of all members. On other nodes, only the local report. */
   public SortedMap<NodeName, NodeReport> reports() {
     return leading.map(LeaderView::members).orElseGet(() -> new TreeMap<>(Map.of(self, own)));
   }
@@ -117,7 +117,7 @@ public record ApiView(
     return new LinkDiagnosis(links);
   }
 
-  /** How a node stands, as far as this node knows. */
+  /** A node's membership state, as far as this node knows. */
   public Standing standing(NodeName name) {
     NodeFact fact = record.node(name);
     if (leading.isPresent() && leading.get().members().containsKey(name)) {
@@ -146,12 +146,12 @@ public record ApiView(
             .isPresent();
   }
 
-  /** Number of the definitions in force; 0 while there are none. */
+  /** The revision of the active configuration; 0 if there is none. */
   public long revision() {
     return record.revision().map(Revision::number).orElse(0L);
   }
 
-  /** The definitions in force, for what only a leader can answer. */
+  /** The active configuration. Refuses the request unless this node is the leader. */
   public Definitions whileLeading() throws Refusal {
     return definitions.filter(_ -> leading.isPresent()).orElseThrow(this::noLeader);
   }
@@ -172,17 +172,17 @@ public record ApiView(
         fixes.toArray(Fix[]::new));
   }
 
-  /** What the leader would decide on now. */
+  /** The leader's current plan inputs. */
   public PlanInputs planInputs(Definitions defined) {
     return PlanInputs.of(defined, record, leading.orElseThrow(), at);
   }
 
-  /** Whether nothing is to be done in the whole cluster, by an order or by the definitions. */
+  /** Whether an override or the configuration puts the whole cluster in maintenance mode. */
   public boolean inMaintenance(Definitions defined) {
     return EffectiveConfig.inMaintenance(defined, record);
   }
 
-  /** Whether an operator wants nothing to be done to a node, so that it is not fenced either. */
+  /** Whether the node or the cluster is in maintenance mode, which also prevents fencing. */
   public boolean isHandsOff(NodeName node, Definitions defined) {
     return inMaintenance(defined) || record.override("maintenance/" + node).isPresent();
   }
@@ -191,7 +191,7 @@ public record ApiView(
     return record.override("fence/" + node).isPresent();
   }
 
-  /** The order to fence a node in its latest life; it lapses if that is not done in time. */
+  /** A request to fence the node's current incarnation. It expires if not fulfilled in time. */
   public OperatorOverride fence(NodeName node, FenceMode mode) {
     return new OperatorOverride.FenceWanted(
         node,
@@ -204,7 +204,7 @@ public record ApiView(
     return leading.map(LeaderView::plan).orElse(Plan.EMPTY);
   }
 
-  /** Whether this node leads, and nothing is under way or to be done. */
+  /** Whether this node is the leader and no action is planned or in progress. */
   public boolean isSettled() {
     return leading.map(LeaderView::settled).orElse(false);
   }

@@ -19,17 +19,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Where resources can never run, by what is defined of them and of what they have to be with. */
+/** The nodes on which each resource can never run, given its constraints and colocations. */
 public final class ForbiddenNodes {
   private final Definitions definitions;
   private final Map<ResourceId, List<ResourceId>> parts = new TreeMap<>();
   private final Map<ResourceId, Set<NodeName>> nodes = new TreeMap<>();
 
-  /** These have to be where the others are. */
+  /** A mandatory colocation between two lists of primitives. */
   private record Tie(List<ResourceId> dependent, List<ResourceId> with) {}
 
   /**
-   * @param plan any for these definitions
+   * @param plan any plan for this configuration
    */
   public ForbiddenNodes(Definitions definitions, Plan plan) {
     this.definitions = definitions;
@@ -87,7 +87,7 @@ public final class ForbiddenNodes {
         ties.add(new Tie(named(c.dependent().resource()), named(c.with().resource())));
       } else if (constraint instanceof Constraint.ColocationSets sets
           && sets.score().equals(Score.INFINITY)) {
-        // Which of them depends on which makes no difference for whether all can be there.
+        // The direction of the dependency does not affect whether all can run on a node.
         List<List<ResourceId>> members =
             sets.sets().stream().flatMap(set -> set.members().stream()).map(this::named).toList();
         chain(members, ties);
@@ -97,7 +97,7 @@ public final class ForbiddenNodes {
     return ties;
   }
 
-  /** Each has to be where the one before it is. */
+  /** Ties each member to the previous one. */
   private static void chain(List<List<ResourceId>> members, List<Tie> ties) {
     for (int i = 1; i < members.size(); i++) {
       ties.add(new Tie(members.get(i), members.get(i - 1)));

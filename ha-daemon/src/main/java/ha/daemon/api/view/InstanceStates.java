@@ -12,13 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What an instance is on a node, in the words of the API. */
+/** Converts operation histories to the instance states of the API. */
 public final class InstanceStates {
   private InstanceStates() {}
 
-  /**
-   * State of a resource on the node that reports; of several copies of a clone, the most active.
-   */
+  /** The state of a resource on the reporting node. With several instances, the most active one. */
   public static State of(NodeReport report, String resource) {
     Map<ResourceId, List<OperationRecord>> copies =
         report.history().stream()

@@ -91,7 +91,7 @@ public record LinkDiagnosis(SortedMap<NodeName, List<LinkStatus>> links) {
     };
   }
 
-  /** The direction that all links have in common that carry anything. */
+  /** Present if no link is up and all one-way links work in the same direction. */
   private Optional<OneWay> direction(NodeName node) {
     List<LinkStatus> all = of(node);
     boolean up = all.stream().anyMatch(link -> link.state() == LinkState.UP);
@@ -99,7 +99,7 @@ public record LinkDiagnosis(SortedMap<NodeName, List<LinkStatus>> links) {
     return !up && ways.size() == 1 ? Optional.of(ways.getFirst()) : Optional.empty();
   }
 
-  /** Where the node listens, or should; empty if there is no link to it. */
+  /** The node's configured port. Empty if there is no link to it. */
   public Optional<Integer> port(NodeName node) {
     return of(node).stream().flatMap(link -> link.port().stream()).findFirst();
   }

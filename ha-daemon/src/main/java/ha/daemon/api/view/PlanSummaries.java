@@ -28,14 +28,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A plan in the words of the API. */
+/** Converts plans to API summaries. */
 public final class PlanSummaries {
   private static final Set<String> INTERRUPTING = Set.of("stop", "start");
   private static final Set<String> DEPENDENCIES = Set.of("colocation", "group", "order");
 
   private PlanSummaries() {}
 
-  /** What would be decided if {@code entries} were recorded; nothing is. */
+  /** The plan that would result from {@code entries}. Nothing is recorded. */
   public static Plan planAfter(
       List<LedgerEntry> entries, Definitions definitions, ApiView situation, Decider decider) {
     return inputsAfter(entries, definitions, situation).decide(decider);
@@ -75,7 +75,7 @@ public final class PlanSummaries {
     }
     downtime.sort(Comparator.comparing(Downtime::estimate).reversed());
     List<String> risks = risks(plan);
-    risks.removeAll(risks(situation.plan())); // What is so anyway does not come of this.
+    risks.removeAll(risks(situation.plan())); // This change does not cause existing risks.
     List<String> failures = failures(plan);
     failures.removeAll(new TreeSet<>(failures(situation.plan())));
     return new PlanSummary(steps, downtime, risks, failures);
@@ -120,7 +120,7 @@ public final class PlanSummaries {
     return risks;
   }
 
-  /** What its last stop and start took, wherever; zero where it is not to start, or never did. */
+  /** Estimates downtime from the last stop and start on any node. Zero for a stop or if unknown. */
   private static Duration asLastTime(Decision decision, ApiView situation) {
     if (decision.kind() == Decision.Kind.STOP) {
       return Duration.ZERO;
