@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
-/** Runs a program once for each alert, as "Pacemaker Administration" says under Alert Agents. */
+/** Runs a program for each alert, as specified in "Pacemaker Administration", Alert Agents. */
 final class AlertAgent implements Transport {
   private static final String PREFIX = "CRM_alert_";
 
@@ -118,7 +118,7 @@ final class AlertAgent implements Transport {
     return all;
   }
 
-  /** The format is that of date(1), so that is asked. */
+  /** Runs date(1), because the format uses its syntax. */
   private String timestamp(Instant at, Duration timeout) throws Undelivered, InterruptedException {
     String moment =
         String.format(Locale.ROOT, "--date=@%d.%09d", at.getEpochSecond(), at.getNano());

@@ -26,12 +26,12 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What this node asks of the others about alerts. */
+/** Shares alert queues with other nodes and relays deliveries through them. */
 final class AlertPeers {
   private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final Duration SHARING = Duration.ofSeconds(2);
 
-  /** For one delivery that somebody waits for: a call that is passed on is given up after 45 s. */
+  /** The timeout of a synchronous delivery. A forwarded call times out after 45 s. */
   static final Duration LONGEST = Duration.ofSeconds(40);
 
   private static final ApiReply SILENT =
@@ -41,10 +41,10 @@ final class AlertPeers {
   private final NodeName self;
   private final Function<ApiCall, CompletableFuture<ApiReply>> api;
 
-  /** Of the thread that shares: what each was last asked with, or answered. */
+  /** The last exchange with each node. Used only by the thread that calls {@link #share}. */
   private final Map<NodeName, Exchange> exchanges = new HashMap<>();
 
-  /** One may be stolen, so none is believed that an alert of others was delivered. */
+  /** A witness may be stolen, so it is not trusted to mark other nodes' alerts as delivered. */
   private volatile Set<NodeName> witnesses = Set.of();
 
   private record Exchange(Term term, Mailboxes boxes, MonoTime again) {}
@@ -58,7 +58,7 @@ final class AlertPeers {
     witnesses = definitions.witnesses();
   }
 
-  /** Exchanges mailboxes with all who may know more or less than this node. One thread. */
+  /** Exchanges mailboxes with every node whose state may differ. Call from one thread only. */
   void share(AlertView view, AlertStore store) {
     Mailboxes mine = store.shared();
     exchanges.keySet().retainAll(view.others());
@@ -87,7 +87,7 @@ final class AlertPeers {
     });
   }
 
-  /** What one node answers must not keep this one from sending. */
+  /** A malformed reply must not stop this node from sending. */
   private static Mailboxes read(NodeName node, ApiReply reply) {
     try {
       return reply.read(Mailboxes.class);
@@ -97,7 +97,7 @@ final class AlertPeers {
     }
   }
 
-  /** The node to ask for a delivery, another one in each turn. Any thread. */
+  /** Chooses a relay node by round robin. Thread-safe. */
   Optional<NodeName> relayNode(List<NodeName> others, int turn) {
     List<NodeName> able = others.stream().filter(node -> !witnesses.contains(node)).toList();
     return able.isEmpty()

@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers to one recipient from this node, one attempt at a time, on a thread that is there only
- * meanwhile: a recipient that is slow keeps no other waiting. Thread-safe.
+ * Delivers alerts to one recipient, one attempt at a time. Each attempt has its own thread, so a
+ * slow recipient does not delay the others. Thread-safe.
  */
 final class AlertSender {
   private static final Logger LOG = LoggerFactory.getLogger("had");
@@ -50,7 +50,7 @@ final class AlertSender {
 
   private final DroppedAlerts drops;
 
-  /** Of the thread that delivers. */
+  /** Used only by the delivery thread. */
   private final DeliveryOrder order;
 
   private int relays;
@@ -60,10 +60,10 @@ final class AlertSender {
   private boolean dismissed;
 
   /**
-   * What all senders of a node work with.
+   * The dependencies shared by all senders.
    *
    * @param attributes sets or removes an attribute of this node
-   * @param changed told when an attempt has ended
+   * @param changed called when an attempt has ended
    */
   record Context(
       AlertStore store,
@@ -103,8 +103,8 @@ final class AlertSender {
   }
 
   /**
-   * What this node is to deliver, oldest first. Those of one source keep its order even where a
-   * clock was set back: a delivery stands for all before it.
+   * The pending alerts, oldest first. Alerts from one source keep their sequence even if a clock
+   * was set back, because delivering one marks all earlier ones as done.
    */
   List<Alert> waiting(boolean forAll) {
     Mailbox shared = forAll ? context.store().shared().of(name) : Mailbox.EMPTY;
@@ -118,7 +118,7 @@ final class AlertSender {
     return all;
   }
 
-  /** Begins an attempt, if something waits and it is time. */
+  /** Starts an attempt if alerts are pending and the schedule allows it. */
   synchronized void look(AlertView view, boolean forAll, AlertText words) {
     if (underWay.isPresent()) {
       return;
@@ -126,7 +126,7 @@ final class AlertSender {
     List<Alert> waiting = waiting(forAll);
     if (waiting.isEmpty()) {
       if (!forAll && trouble.filter(t -> !t.ofTest()).isPresent()) {
-        troubled(Optional.empty()); // Whoever sends now finds out for itself.
+        troubled(Optional.empty()); // The new sender reports its own failures.
       }
     } else if (schedule.isDue(view.now())) {
       underWay = Optional.of(context.threads().newThread(new Attempt(waiting, view, words)));
@@ -209,9 +209,7 @@ final class AlertSender {
       return false;
     }
 
-    /**
-     * The fault may be on this node, so another one tries too, and takes over if it gets further.
-     */
+    /** The fault may be local, so another node also tries, and takes over if it does better. */
     private Optional<Undelivered> send(AlertMessage message) throws InterruptedException {
       AlertRelay request = new AlertRelay(name, message);
       if (relay.isPresent()) {
@@ -274,7 +272,7 @@ final class AlertSender {
     context.changed().run();
   }
 
-  /** Sends a test, and waits; whether it was taken. */
+  /** Sends a test message synchronously and returns whether it was accepted. */
   boolean test(AlertMessage message) throws InterruptedException {
     Optional<Undelivered> failure = deliver(message, patience());
     synchronized (this) {
@@ -283,7 +281,7 @@ final class AlertSender {
     return failure.isEmpty();
   }
 
-  /** For another node, which is the one to tell if it fails. */
+  /** Delivers a message for another node, which is responsible for reporting a failure. */
   Optional<Undelivered> relayed(AlertMessage message) throws InterruptedException {
     return deliver(message, patience());
   }
@@ -293,7 +291,7 @@ final class AlertSender {
   }
 
   private synchronized void report(Undelivered failure, boolean ofTest) {
-    // Each other reason would be an entry in the ledger; who asks for a test wants to know it.
+    // Keep the first reason, because each change costs a log entry. A test always updates it.
     if (trouble.isEmpty() || ofTest) {
       Instant since = trouble.map(Trouble::since).orElseGet(context.wall()::instant);
       troubled(Optional.of(new Trouble(since, failure.why(), ofTest)));
@@ -336,12 +334,12 @@ final class AlertSender {
     }
   }
 
-  /** Whether there is nothing that this node would deliver if it had a moment more. */
+  /** Whether waiting longer would deliver nothing more. */
   synchronized boolean isDone(boolean forAll) {
     return trouble.isPresent() || waiting(forAll).isEmpty();
   }
 
-  /** Its recipient is another one now, or the daemon ends; an agent that runs is killed. */
+  /** Stops this sender after a configuration change or at shutdown. Kills a running agent. */
   synchronized Optional<Thread> dismiss() {
     troubled(Optional.empty());
     dismissed = true;

@@ -11,9 +11,7 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * This node's mailboxes, kept over a restart. Thread-safe; nobody waits for the disk but to close.
- */
+/** This node's persistent mailboxes. Thread-safe. Callers wait for the disk only at shutdown. */
 final class AlertStore {
   private static final Logger LOG = LoggerFactory.getLogger("had");
 
@@ -24,8 +22,8 @@ final class AlertStore {
   private boolean complained;
 
   /**
-   * @param shared what any node may send
-   * @param own results of operations here, which only this node sends, as agents expect it
+   * @param shared the alerts that any node may send
+   * @param own local operation results, which alert agents expect to receive on this node
    */
   record Kept(Mailboxes shared, Mailboxes own) {}
 
@@ -70,7 +68,7 @@ final class AlertStore {
     kept = new Kept(change.apply(kept.shared()), change.apply(kept.own()));
   }
 
-  /** Begins to write what has changed. A disk that hangs or is full must silence nobody. */
+  /** Writes changes asynchronously, so that a hung or full disk does not block alerts. */
   synchronized Optional<Thread> save() {
     if (saving.filter(Thread::isAlive).isEmpty() && !kept.equals(saved)) {
       Kept now = kept;

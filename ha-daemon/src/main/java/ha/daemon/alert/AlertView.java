@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 /**
  * The cluster at one moment, as far as alerts depend on it.
  *
- * @param others nodes that can be asked
- * @param first no node that this one hears comes before it in the alphabet, witnesses last
+ * @param others the other reachable nodes
+ * @param first whether this is the first reachable node by name, with witnesses sorted last
  * @param problems those of the status; empty if another node is the leader
  * @param down the services that are down; empty if another node is the leader
  */
@@ -66,7 +66,7 @@ record AlertView(
         follows ? List.of() : status.down(problems));
   }
 
-  /** Of a daemon that has left since. */
+  /** The view after this daemon has left the cluster. */
   AlertView later(MonoTime then, Instant wall) {
     return new AlertView(
         then, wall, self, term, Optional.empty(), false, List.of(), true, List.of(), List.of());

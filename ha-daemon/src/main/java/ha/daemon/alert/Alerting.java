@@ -56,7 +56,7 @@ import java.util.function.Function;
 public final class Alerting {
   private static final Duration CLOSING = Duration.ofSeconds(3);
 
-  /** A daemon that has begun goes through definitions that are in force no more. */
+  /** The time allowed for a starting daemon to replay old configurations. */
   private static final Duration CATCHING_UP = Duration.ofSeconds(10);
 
   private final NodeName self;
@@ -73,11 +73,11 @@ public final class Alerting {
   private Optional<AlertView> lastView = Optional.empty();
 
   /**
-   * Reads what an earlier daemon left.
+   * Loads the stored alerts.
    *
-   * @param api answers calls, passing them on to the nodes that they are for
+   * @param api answers calls, forwarding them to their target nodes
    * @param attributes sets or removes an attribute of this node
-   * @param changed told when another look is worth while
+   * @param changed called when {@link #look} should run again
    */
   public static Alerting open(
       NodeConfig config,
@@ -112,7 +112,7 @@ public final class Alerting {
     this.life = self + " " + context.wall().millis();
   }
 
-  /** The recipients are these from now on; what waits for one that stays goes on waiting. */
+  /** Updates the recipients. Those that remain keep their pending alerts. */
   public synchronized void use(Definitions definitions) {
     cluster = definitions.cluster().name();
     context.peers().use(definitions);
@@ -132,7 +132,7 @@ public final class Alerting {
                 _ -> new AlertSender(name, alert, transports.apply(alert.channel()), context)));
   }
 
-  /** Something has happened. */
+  /** Queues the alerts for an event. */
   public void take(CoreEffect.ToTell told) {
     Instant now = context.wall().instant();
     List<Alert> alerts =
@@ -168,7 +168,7 @@ public final class Alerting {
     return new Alert.Serial(source, numbers.incrementAndGet());
   }
 
-  /** Goes on from how the cluster stands now. */
+  /** Checks the current problems and starts the deliveries that are due. */
   public void look(ApiView view, Optional<FailoverReadiness> failover, boolean checkPending) {
     look(AlertView.of(view, failover, checkPending, context.clock().now()));
   }
@@ -220,7 +220,7 @@ public final class Alerting {
     return new AlertText(cluster, self, ZoneId.systemDefault());
   }
 
-  /** For a daemon that ends: goes on with what no other node would send; whether that is done. */
+  /** At shutdown, delivers the alerts that no other node would send. Returns true when done. */
   public boolean flush() {
     return lastView
         .map(last -> {
@@ -232,13 +232,13 @@ public final class Alerting {
         .orElse(true);
   }
 
-  /** Ends what is under way, and keeps what waits. */
+  /** Aborts running deliveries and saves the pending alerts. */
   public void close() throws InterruptedException {
     for (Thread delivering :
         senders.values().stream().flatMap(c -> c.dismiss().stream()).toList()) {
       delivering.join(CLOSING);
     }
-    for (int turn = 0; turn < 2; turn++) { // What is being written may be older.
+    for (int turn = 0; turn < 2; turn++) { // A write in progress may have older state.
       Optional<Thread> saving = store.save();
       if (saving.isPresent()) {
         saving.get().join(CLOSING);
@@ -294,7 +294,7 @@ public final class Alerting {
     chosen.values().forEach(sender -> tests.add(() -> sender.test(message)));
     try (ExecutorService threads = Executors.newThreadPerTaskExecutor(context.threads())) {
       for (Future<Boolean> test : threads.invokeAll(tests)) {
-        var _ = test.resultNow(); // A bug must not pass for a delivery.
+        var _ = test.resultNow(); // Throws, so that a bug is not reported as success.
       }
     }
     return shown(chosen.values());

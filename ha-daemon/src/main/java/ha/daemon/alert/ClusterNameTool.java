@@ -12,11 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A {@code crm_attribute} for one delivery, which answers the one thing that agents ask Pacemaker.
- * It is a temporary file: the daemon's own directories are closed to other users, or nothing may be
- * run there.
+ * A stand-in for {@code crm_attribute} that returns the cluster name, which is all that alert
+ * agents query. It is a temporary file for one delivery, because the daemon's directories are
+ * private or mounted noexec.
  *
- * @param directory absent where it cannot be written: of a full disk people are told all the same
+ * @param directory empty if the file cannot be written, so that a full disk does not block alerts
  */
 record ClusterNameTool(Optional<Path> directory) implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("had");
@@ -31,7 +31,7 @@ record ClusterNameTool(Optional<Path> directory) implements AutoCloseable {
       esac
       """;
 
-  /** Makes it below that directory, if that can be done. */
+  /** Tries to create the tool under the given directory. */
   static ClusterNameTool in(Path temporary) {
     Optional<Path> made = Optional.empty();
     try {
@@ -47,7 +47,7 @@ record ClusterNameTool(Optional<Path> directory) implements AutoCloseable {
     }
   }
 
-  /** Has an agent with these variables find it. */
+  /** Adds the tool to an agent's environment. */
   void offer(String cluster, Map<String, String> variables) {
     variables.put("HA_CLUSTER_NAME", cluster);
     directory.ifPresent(

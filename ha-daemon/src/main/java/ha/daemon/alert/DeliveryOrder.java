@@ -31,7 +31,7 @@ final class DeliveryOrder {
   /** Skipped alerts that get another try in this round. */
   private final Set<Alert> retried = new HashSet<>();
 
-  /** Accepted, but not recorded yet: a mailbox treats all earlier alerts as done with them. */
+  /** Accepted but not recorded yet, because that would mark all earlier alerts as done. */
   private List<Alert> overtaking = List.of();
 
   private Optional<Alert> shortened = Optional.empty();

@@ -7,9 +7,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-/** When a recipient is tried next: ever later while it fails, and seldom in a storm. */
+/** Schedules deliveries to a recipient, with backoff after failures and a rate limit. */
 final class DeliverySchedule {
-  /** What belongs together, as a loss and its fencing do, comes in one message. */
+  /** The delay that batches related alerts, such as a node loss and its fencing. */
   private static final Duration GATHERING = Duration.ofSeconds(2);
 
   private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
@@ -24,13 +24,13 @@ final class DeliverySchedule {
   private Duration retry = FIRST_RETRY;
 
   /**
-   * @param messages many alerts go in one message, for people to read
+   * @param messages whether alerts are batched into human-readable messages
    */
   DeliverySchedule(boolean messages) {
     this.messages = messages;
   }
 
-  /** Asked while something waits. */
+  /** Call this only while alerts are pending. */
   boolean isDue(MonoTime now) {
     if (notBefore.isEmpty()) {
       MonoTime gathered = messages ? now.plus(GATHERING) : now;
@@ -48,13 +48,13 @@ final class DeliverySchedule {
     works();
   }
 
-  /** The recipient was reached: what waits need not any longer. */
+  /** Resets the backoff after the recipient was reached. */
   void works() {
     notBefore = Optional.empty();
     retry = FIRST_RETRY;
   }
 
-  /** A pause that the recipient asked for replaces the growing one. */
+  /** A delay that the recipient requested replaces the backoff. */
   void failed(MonoTime now, Optional<Duration> retryAfter) {
     if (retryAfter.isPresent()) {
       notBefore = Optional.of(now.plus(Durations.min(retryAfter.get(), MAX_RETRY_AFTER)));

@@ -31,7 +31,7 @@ final class DroppedAlerts {
   private final AlertDefinition definition;
   private final AlertStore store;
 
-  /** The counts that need no further notice. Of the thread that calls {@link #announce}. */
+  /** The drop counts already announced. Used only by the thread that calls {@link #announce}. */
   private long announcedShared;
 
   private long announcedOwn;

@@ -57,7 +57,7 @@ final class EventAlerts {
     return found.alerts;
   }
 
-  /** Empty for what never began, and for a probe that found what was expected. */
+  /** Empty for a canceled operation and for a probe with the expected result. */
   static Optional<Alert> of(OperationRecord result, NodeName node, Alert.Serial id, Instant at) {
     int expected =
         result.expectedExitCode() < 0 ? OcfExitCode.NOT_RUNNING : result.expectedExitCode();
@@ -146,7 +146,7 @@ final class EventAlerts {
     }
   }
 
-  /** Nodes have no numbers here; their places in the alphabet stand in. */
+  /** Nodes have no numeric IDs, so their alphabetical position is used. */
   private SortedMap<String, String> state(NodeName node, String state) {
     int number = told.definitions().nodes().headMap(node).size() + 1;
     return new TreeMap<>(Map.of("desc", state, "nodeid", Integer.toString(number)));
@@ -184,7 +184,7 @@ final class EventAlerts {
   private void failed(LedgerEntry.OperationFailed e) {
     String name = e.resource().base();
     OperationKey key = new OperationKey(e.resource(), e.operation(), e.interval());
-    // The ledger does not say how it ended or what was expected; an agent must see that it failed.
+    // The log has neither the status nor the expected code, but the agent must see a failure.
     int code = e.exitCode() > 0 ? e.exitCode() : OcfExitCode.GENERIC_ERROR;
     Event event = recorded(ResourceEvents.OperationFailed.class, e.node()).orElseGet(this::latest);
     alerts.add(
@@ -258,7 +258,7 @@ final class EventAlerts {
     boolean internal =
         e.attribute().startsWith("#") || e.attribute().startsWith(LastingAttributes.named("#"));
     if (internal && !e.attribute().contains("#health")) {
-      return; // What daemons tell each other.
+      return; // Internal to the daemons.
     }
     String name = LastingAttributes.plain(Map.of(e.attribute(), "")).firstKey();
     alerts.add(

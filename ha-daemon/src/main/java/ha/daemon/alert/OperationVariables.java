@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The end of an operation in the numbers and words that Pacemaker's alert agents compare with. */
+/** Describes an operation result with the codes and texts that Pacemaker alert agents expect. */
 final class OperationVariables {
   private OperationVariables() {}
 

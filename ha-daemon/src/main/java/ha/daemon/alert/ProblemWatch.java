@@ -46,7 +46,7 @@ final class ProblemWatch {
    */
   record Changes(List<Alert> alerts, List<Alert> adopted) {}
 
-  /** Another node watches from now on. */
+  /** Resets the timers when another node takes over. */
   void forget() {
     appeared.clear();
     vanished.clear();

@@ -4,14 +4,14 @@ import ha.model.MonoTime;
 import java.time.Duration;
 
 /**
- * Whether this node sends for the cluster: the leader does; where nobody leads for a while, the
- * first of those that hear each other. Thread-safe.
+ * Decides whether this node sends alerts for the cluster. Normally the leader does. After a period
+ * without a leader, the first reachable node by name does. Thread-safe.
  */
 final class SenderRole {
-  /** Longer than it takes to find another leader, or to be fenced by those who have one. */
+  /** Longer than it takes to elect a leader, or to be fenced by a partition that has one. */
   static final Duration WITHOUT_LEADER = Duration.ofSeconds(10);
 
-  /** So often whoever sends is heard of at least. */
+  /** The maximum interval between calls from the sending node. */
   static final Duration SIGN_OF_LIFE = Duration.ofSeconds(30);
 
   private MonoTime led;
@@ -22,12 +22,12 @@ final class SenderRole {
     heard = now;
   }
 
-  /** Another node that sends has called. */
+  /** Records a call from another sending node. */
   synchronized void heard(MonoTime now) {
     heard = now;
   }
 
-  /** Whether it is this node's turn, or will be unless a leader is found. */
+  /** Whether this node is the sender, or will be unless a leader is elected. */
   synchronized boolean watches(AlertView view) {
     if (view.leader().isPresent()) {
       led = view.now();

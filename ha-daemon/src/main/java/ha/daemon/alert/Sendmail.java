@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Hands a mail (RFC 5322) to the program that this machine sends mail with. */
+/** Passes a mail (RFC 5322) to the host's sendmail program. */
 record Sendmail(AlertDefinition.ByMail mail, UserPrograms programs) implements Transport {
   /** Code points of a subject in one encoded word, which may have 75 characters (RFC 2047). */
   private static final Pattern WORD = Pattern.compile(".{1,11}");

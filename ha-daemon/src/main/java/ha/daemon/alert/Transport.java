@@ -8,9 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Brings messages to a recipient. Thread-safe; who calls waits. */
+/** Delivers messages to a recipient. Thread-safe and blocking. */
 interface Transport {
-  /** Returns once the recipient has taken it. */
+  /** Returns after the recipient has accepted the message. */
   void deliver(AlertMessage message, Duration timeout) throws Undelivered, InterruptedException;
 
   /** False if these alerts have to be split over several messages. */
@@ -18,13 +18,13 @@ interface Transport {
     return true;
   }
 
-  /** Where to, for people; no secret. */
+  /** Describes the destination, without secrets. */
   String where();
 
   /**
-   * The one that the definitions ask for.
+   * Creates the transport for a configured channel.
    *
-   * @param directory where relative paths begin
+   * @param directory the base of relative paths
    */
   static Transport of(AlertDefinition.Channel channel, Path directory, Commands commands) {
     return switch (channel) {
@@ -37,7 +37,7 @@ interface Transport {
     };
   }
 
-  /** What a file holds that only its owner may read. */
+  /** Reads a file that must be readable only by its owner. */
   static String secret(Path file) throws Undelivered {
     try {
       return new String(SecretFile.read(file), StandardCharsets.UTF_8);

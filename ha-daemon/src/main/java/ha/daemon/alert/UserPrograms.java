@@ -17,16 +17,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Runs programs as an ordinary user; a daemon that is not root's runs them as its own. */
+/** Runs programs as an unprivileged user. A non-root daemon runs them as its own user. */
 record UserPrograms(String user, Commands commands) {
 
   /**
-   * Runs one to its end.
+   * Runs a program and waits for it.
    *
-   * @param name of the program that counts, which must be there
-   * @param variables beside those that every program gets; what is called like a secret is never
-   *     shown
-   * @return what it wrote
+   * @param name the main program, which must exist
+   * @param variables additional environment variables; those with secret names are masked in errors
+   * @return the program's output
    */
   String run(
       String name, List<String> arguments, SortedMap<String, String> variables, Duration timeout)
@@ -71,7 +70,7 @@ record UserPrograms(String user, Commands commands) {
     }
   }
 
-  /** Whether it is a URL: those of chat systems let in whoever knows them. */
+  /** Treats URLs as secret, because the webhook URLs of chat systems contain credentials. */
   static boolean mayHoldKey(String value) {
     return value.contains("://");
   }
