@@ -23,7 +23,7 @@ public final class Had {
   private static final int FAILED = 1;
   private static final int USAGE = 2;
 
-  /** What it prints when asked for help. */
+  /** The output of {@code --help}. */
   public static final String HELP =
       """
       Usage: had [--foreground] [--config FILE]
@@ -46,9 +46,9 @@ public final class Had {
 
   private Had() {}
 
-  /** Runs until told to stop. */
+  /** Runs the daemon until it is stopped. */
   public static void main(String[] args) {
-    // Right for a heap as small as ours. To find it out Jetty would start all of JMX.
+    // The correct value for our small heap. Jetty would start JMX to detect it.
     System.setProperty("org.eclipse.jetty.util.referencesPerCacheLine", "16");
     int code = FAILED;
     try {
