@@ -142,7 +142,7 @@ public final class Scheduler {
     return graph;
   }
 
-  /** What must be done for it, and in which order. */
+  /** Creates and orders the actions that reach the placement. */
   private static ActionGraph act(Placements places) {
     ActionGraph graph = new ActionGraph(places);
     Cleanup.outdated(graph);

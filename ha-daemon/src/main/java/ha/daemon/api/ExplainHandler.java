@@ -96,14 +96,14 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
         lately(name, names, List.of()));
   }
 
-  /** The leader keeps a plan that it has carried out; that one tells of how things were before. */
+  /** A completed plan describes the earlier state, so a new one is computed. */
   private Plan plan(PlanInputs inputs, Decider decider) {
     return situation.isSettled() && !situation.plan().actions().isEmpty()
         ? inputs.decide(decider)
         : situation.plan();
   }
 
-  /** What goes on where a daemon is away is no part of the plan, which would call it stopped. */
+  /** The plan reports resources on a node without a daemon as stopped, although they run. */
   private Answer orKept(Answer answer) {
     return situation.record().nodes().entrySet().stream()
         .filter(node -> DaemonAbsence.is(node.getValue()))
@@ -176,7 +176,7 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
             Fix.hactl("status", "-w"));
   }
 
-  /** Who ordered what is in force, and why. */
+  /** The author and reason of each active override. */
   private Map<String, String> orders() {
     Map<String, String> orders = new TreeMap<>();
     situation
@@ -191,7 +191,7 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
 
   // ---- lately --------------------------------------------------------------------------------
 
-  /** What the record and the leader's memory of operations say of it. */
+  /** The recent events from the history and the leader's progress feed. */
   private List<Event> lately(String name, List<String> parts, List<ProgressEvent> known) {
     Set<String> names = new TreeSet<>(Set.of(name));
     names.addAll(parts);

@@ -42,17 +42,17 @@ public final class ProgressFeed {
     }
   }
 
-  /** Whether anything is left to do; a change of it is news. */
+  /** Sets whether the cluster is settled. A change wakes up waiting clients. */
   public void settled(boolean now) {
     settled = now;
   }
 
-  /** Where the feed is now: also tells whether everything was settled then. */
+  /** The current position, including whether the cluster is settled. */
   public String cursor() {
     return term + "." + newest + (settled ? "s" : "");
   }
 
-  /** All that is still known, the oldest first. */
+  /** All retained events, oldest first. */
   List<ProgressEvent> all() {
     return List.copyOf(events);
   }
@@ -62,7 +62,7 @@ public final class ProgressFeed {
     return cursor.isPresent() && !cursor.get().equals(cursor());
   }
 
-  /** What came after {@code cursor}; without one, nothing yet. */
+  /** The events after {@code cursor}. Without a cursor, the page is empty. */
   public ProgressPage after(Optional<String> cursor) {
     if (cursor.isEmpty()) {
       return new ProgressPage(cursor(), false, settled, List.of());

@@ -85,9 +85,9 @@ final class RequestDispatcher {
   }
 
   /**
-   * Considers a call to {@code endpoint}.
+   * Evaluates a call to {@code endpoint}.
    *
-   * @param lately what the progress feed still knows
+   * @param lately the events in the progress feed
    */
   Considered to(Endpoint<?, ?> endpoint, ApiCall call, ApiView s, List<ProgressEvent> lately) {
     try {
@@ -97,7 +97,7 @@ final class RequestDispatcher {
     } catch (IllegalArgumentException e) {
       return new Considered.Answered(ApiReply.malformed(e));
     } catch (RuntimeException | StackOverflowError e) {
-      // A question about what might be must not end the daemon that keeps what is.
+      // A bug in a query or simulation must not terminate the daemon.
       StringWriter stack = new StringWriter();
       e.printStackTrace(new PrintWriter(stack));
       String message = "internal error; nothing was changed: " + e;
@@ -172,7 +172,7 @@ final class RequestDispatcher {
     } else if (endpoint.equals(Endpoints.WHY_REBOOTED)) {
       return lastEnd(ApiHandler.nodeNamed(endpoint, query), s);
     } else if (ApiHandler.ONE_NODES_OWN.contains(endpoint)) {
-      // Whichever node there is has been asked itself.
+      // A call for an existing node would have been routed to that node.
       throw noNode(ApiHandler.nodeNamed(endpoint, query));
     } else if (endpoint.equals(Endpoints.METRIC_FACTS)) {
       return new MetricFactsBuilder(s).build();
@@ -199,7 +199,7 @@ final class RequestDispatcher {
         Kind.NOT_FOUND, RequestError.NO_SUCH_NODE, "no node '" + node + "'", Fix.hactl("status"));
   }
 
-  /** The definitions, if they name that node. */
+  /** The configuration, if it contains the node. */
   private static Optional<Definitions> naming(NodeName node, ApiView s) {
     return s.definitions().filter(d -> d.nodes().containsKey(node));
   }

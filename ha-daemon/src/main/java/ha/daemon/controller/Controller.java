@@ -78,7 +78,9 @@ public final class Controller {
   /** Present until this daemon joins its first term. */
   private Optional<ControllerView> viewOnDisk = Optional.empty();
 
-  /** Whom this node has switched on, or why not, while nobody led who could record it. */
+  /**
+   * Power-on results (empty, or the failure) that arrived while this node could not record them.
+   */
   private final SortedMap<NodeName, Optional<String>> power = new TreeMap<>();
 
   private Term term = Term.NONE;
@@ -86,8 +88,8 @@ public final class Controller {
   private @Nullable Leadership leadership;
 
   /**
-   * @param record what the disk held
-   * @param reader reads definitions that were checked before they entered the ledger
+   * @param record the cluster state loaded from disk
+   * @param reader parses a configuration that was validated before it entered the log
    */
   public Controller(
       NodeName self,
@@ -106,8 +108,9 @@ public final class Controller {
   }
 
   /**
-   * Sets the record with all entries on disk. A daemon cannot tell whether its newest entries were
-   * committed, and they may order a maintenance that it must respect until it has a leader.
+   * Sets the cluster state that includes all entries on disk. The newest entries may be
+   * uncommitted, but they may enable maintenance mode, which the daemon must respect until it has a
+   * leader.
    */
   public void startsWith(ClusterRecord onDisk) {
     viewOnDisk = Optional.of(read(onDisk));
@@ -126,22 +129,22 @@ public final class Controller {
     return next;
   }
 
-  /** The record as far as it is committed here. */
+  /** The cluster state from the entries known to be committed. */
   public ClusterRecord record() {
     return view.record();
   }
 
-  /** The definitions in force, once there are any. */
+  /** The active configuration, if one was applied. */
   public Optional<Definitions> definitions() {
     return view.defined();
   }
 
-  /** What this node reports of itself. */
+  /** This node's current state, as reported to a leader. */
   public NodeReport report() {
     return local.nodeReport();
   }
 
-  /** What the leader knows and wants; empty on every other node. */
+  /** The leader's state and plan. Empty on other nodes. */
   public Optional<LeaderView> leaderView(Now now) {
     if (leadership == null) {
       return Optional.empty();
@@ -164,12 +167,11 @@ public final class Controller {
     return term;
   }
 
-  /** Who leads that term; empty while nobody does, as far as this node knows. */
+  /** The leader of the current term, if one is known. */
   public Optional<NodeName> leader() {
     return leader;
   }
 
-  /** Whether this node leads. */
   public boolean isLeading() {
     return leadership != null;
   }
@@ -179,7 +181,7 @@ public final class Controller {
     return local.activeOrExpected();
   }
 
-  /** What may run on this node. */
+  /** Whether any resource may be active on this node. */
   public NodeActivity holding() {
     return local.holding(view.indexed());
   }
@@ -419,7 +421,7 @@ public final class Controller {
         if (FenceCheckResult.isAttribute(e.attribute())
             || MigrationProgress.isAttribute(e.attribute())
             || e.attribute().equals(OwedPower.ATTRIBUTE)) {
-          return; // no decision follows from it
+          return; // no plan depends on these
         }
       }
       case LedgerEntry ignored -> {}
@@ -448,7 +450,7 @@ public final class Controller {
     somethingChanged();
   }
 
-  /** Takes a record over whose definitions may be others than before. */
+  /** Adopts a cluster state whose configuration may have changed. */
   private void define(ClusterRecord record, Step step) {
     view = view(record);
     view.defined().ifPresent(d -> step.add(new CoreEffect.DefinitionsChanged(d)));

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 final class MetricCounters {
   private static final Pattern CAPITAL = Pattern.compile("(?<=.)(?=[A-Z])");
 
-  /** What entries are called, but for those that nobody reads of. */
+  /** The metric label of each entry type, except those that users never see. */
   private static final Map<Class<?>, String> KINDS =
       Arrays.stream(LedgerEntry.class.getPermittedSubclasses())
           .filter(kind -> !kind.equals(LedgerEntry.AttributeChanged.class))
@@ -42,11 +42,11 @@ final class MetricCounters {
   private Duration deciding = Duration.ZERO;
 
   /**
-   * @param began what happened before, and is read from the disk, does not count
+   * @param began entries before this time are replayed from disk and not counted
    */
   MetricCounters(Instant began) {
     this.began = began;
-    // From the first scrape on, for what appears with a 1 is no increase to Prometheus.
+    // Start at 0, because Prometheus sees no increase in a counter that first appears as 1.
     KINDS.values().forEach(kind -> history.put(kind, 0L));
   }
 
@@ -58,7 +58,7 @@ final class MetricCounters {
     }
   }
 
-  /** {@code node-lost} of a {@code NodeLost}. */
+  /** Converts {@code NodeLost} to {@code node-lost}. */
   private static String name(Class<?> kind) {
     return CAPITAL.matcher(kind.getSimpleName()).replaceAll("-").toLowerCase(Locale.ROOT);
   }
@@ -68,7 +68,7 @@ final class MetricCounters {
     asked.put(number, now);
   }
 
-  /** It is made; whichever were asked for before come no more. */
+  /** Records a finished plan. Earlier requests will no longer be answered. */
   void decided(long number, MonoTime now) {
     MonoTime since = asked.get(number);
     if (since != null) {

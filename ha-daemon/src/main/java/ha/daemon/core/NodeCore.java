@@ -78,9 +78,9 @@ public final class NodeCore {
   private Instant wall;
 
   /**
-   * Definitions to begin with, applied by the first leader of an empty ledger.
+   * The initial configuration, applied by the first leader of an empty log.
    *
-   * @param yaml empty: none
+   * @param yaml empty if there is none
    */
   public record Seed(String yaml, String author, RestoredStorage storage) {
     public Seed(String yaml, String author) {
@@ -123,27 +123,27 @@ public final class NodeCore {
     this.ledgerUpkeep = new LedgerUpkeep(seed, controller.record());
   }
 
-  /** Whether this node may act at {@code at}; executors ask at the last moment. */
+  /** Whether this node may act at {@code at}. Executors check this immediately before acting. */
   public boolean mayAct(MonoTime at) {
     return agreement.mayAct(at);
   }
 
-  /** Why the cluster decided to fence the present life of this node; empty if it did not. */
+  /** The reason, if the cluster has decided to fence this node's current incarnation. */
   public Optional<String> fenceOrdered() {
     return recordWatch.fenceOrdered(life);
   }
 
-  /** The life that this node is in. */
+  /** The current incarnation. */
   public Incarnation life() {
     return life;
   }
 
-  /** What may run on this node. */
+  /** Whether any resource may be active on this node. */
   public NodeActivity holding() {
     return controller.holding();
   }
 
-  /** Until when the lease holds; what is asked from other threads is compared with this. */
+  /** The lease expiry, which other threads compare with the clock. */
   public MonoTime leaseUntil() {
     return agreement.leaseUntil();
   }
@@ -158,7 +158,7 @@ public final class NodeCore {
     return controller;
   }
 
-  /** Takes one event in; returns what is to be done, in order. */
+  /** Processes one event and returns the effects in execution order. */
   public List<CoreEffect> step(CoreEvent event, MonoTime at, Instant wallClock) {
     now = at;
     wall = wallClock;
@@ -219,7 +219,7 @@ public final class NodeCore {
 
   // ---- agreement -----------------------------------------------------------------------------
 
-  /** One after the other: what a step wants is carried out before the next step is taken. */
+  /** Queues the event, so that one step's effects are executed before the next step starts. */
   private void agreement(AgreementEvent event) {
     forAgreement.add(
         event instanceof AgreementEvent.Append(long token, List<LedgerEntry> entries)
@@ -362,7 +362,7 @@ public final class NodeCore {
     leaveIfDone();
   }
 
-  /** The process ends with the leave, and with it whatever its fencings still have to do. */
+  /** Waits for open fences, because leaving ends the process and would abandon their power-on. */
   private void leaveIfDone() {
     if (mayLeave && !fencings.owesPower()) {
       mayLeave = false;
@@ -404,7 +404,7 @@ public final class NodeCore {
     }
   }
 
-  /** The plan is from a record that does not know yet who was heard a moment ago. */
+  /** Rechecks the fence, because the node may have become reachable since the plan was made. */
   private void fence(CoreEffect.Fence e) {
     Optional<String> needless =
         agreement.isComing(e.node())
@@ -453,7 +453,7 @@ public final class NodeCore {
     }
   }
 
-  /** Everything that answers are made from, at this moment. */
+  /** A snapshot of the state for API responses. */
   public ApiView situation() {
     Optional<LedgerOnDisk> held =
         onDisk.filter(_ -> !controller.isLeading() && controller.record().revision().isEmpty());

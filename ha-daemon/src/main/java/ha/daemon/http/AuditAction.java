@@ -29,7 +29,7 @@ record AuditAction(String what, String reason, Effect effect) {
     CHANGE
   }
 
-  /** These bring a body only to ask; what a device says of its peer stands in the history. */
+  /** POST endpoints that are only queries, plus fence-peer, which is recorded in the history. */
   private static final List<Endpoint<?, ?>> ONLY_ASKING =
       List.of(
           Endpoints.PREVIEW,
@@ -55,7 +55,7 @@ record AuditAction(String what, String reason, Effect effect) {
 
   private static AuditAction described(ApiCall call, String name, Effect effect) {
     if (call.isTo(Endpoints.ORDER) || call.isTo(Endpoints.PREVIEW)) {
-      // hactl requests a preview before it orders, so its user is refused at the preview.
+      // hactl requests a preview first, so a refusal happens at the preview.
       Order order = call.read(OrderRequest.class).order();
       String prefix = effect == Effect.NONE ? "preview of " : "";
       return new AuditAction(prefix + words(order), order.reason(), effect);

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Phase: operations that recur while a resource is in its role. */
+/** Phase: schedules and cancels recurring operations according to each resource's role. */
 public final class RecurringActions {
   private final ActionGraph graph;
 
@@ -110,7 +110,7 @@ public final class RecurringActions {
     }
   }
 
-  /** Requires it where it is not running yet, or is to be given anew. */
+  /** Requires the operation if it is not active yet or must be rescheduled. */
   private void begin(Action recurring, Resource r, Node node, String what) {
     String key =
         RecurringOperations.key(r, recurring.operation, recurring.interval.toMillis(), node);
@@ -132,7 +132,7 @@ public final class RecurringActions {
           cancel(active, name + " is paused during maintenance", "stop");
         }
       } else if (definition.isEmpty() || !enabled(r, definition.get())) {
-        // A connection into a bundle's container belongs to a node even where it is not to run.
+        // A bundle's connection is treated as placed even if it will not run.
         boolean placed = graph.assigned(r) != null || (r.isConnection() && r.inBundle());
         if (there
             && placed
@@ -147,13 +147,13 @@ public final class RecurringActions {
     }
   }
 
-  /** Whether the resource is by itself, not only for a node on which it is. */
+  /** Whether the resource or the cluster is in maintenance, ignoring node maintenance. */
   private boolean inMaintenance(Resource r) {
     return graph.facts.options.maintenance()
         || OptionValues.flag(r.options, OptionNames.Resource.MAINTENANCE, false);
   }
 
-  /** What runs on a node that is to be emptied or fenced ends in another way. */
+  /** No cancellation is needed on a node that will be evacuated or fenced. */
   private boolean looksAt(Node node) {
     return node.available() || (node.maintenance && !node.unclean && reached(node));
   }
@@ -178,7 +178,7 @@ public final class RecurringActions {
         && !(beginsAnew(r, node, next) && !whenStopped(options));
   }
 
-  /** What restarts and keeps its role loses its monitors without anybody's help. */
+  /** A restart that keeps the role cancels the monitors implicitly. */
   private boolean beginsAnew(Resource r, Node node, Role next) {
     @Nullable Action start = graph.action(r, "start", node);
     return r.managed && start != null && start.required && r.role.compareTo(next) <= 0;
@@ -188,7 +188,7 @@ public final class RecurringActions {
     return OperationOptions.role(options).equals(Optional.of(Role.STOPPED));
   }
 
-  /** Cancels; before changes of role, but after a stop, which ends it anyway. */
+  /** Cancels the operation before a role change, but after a stop, which ends it anyway. */
   private void cancel(DecisionFacts.ActiveRecurring active, String why, String... changes) {
     Resource r = active.resource();
     Action cancel =

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Everything about one decision: the facts, what was concluded so far, and what is to be done. */
+/** The inputs of one scheduler run and the facts derived from them. */
 public final class DecisionFacts {
   public final Definitions definitions;
   public final Snapshot snapshot;
@@ -109,7 +109,7 @@ public final class DecisionFacts {
     this.unfences = definitions.resources().values().stream().anyMatch(DecisionFacts::unfences);
   }
 
-  /** Attributes that count for the resource on the node: in a guest, if it says so, the host's. */
+  /** The node attributes for a resource. In a guest, the resource can ask for the host's. */
   public Map<String, String> attributes(Resource r, Node node) {
     boolean ofHost = "host".equals(r.options.get(OptionNames.Resource.CONTAINER_ATTRIBUTE_TARGET));
     Optional<Resource> container = node.container();
@@ -128,20 +128,20 @@ public final class DecisionFacts {
     return Optional.ofNullable(byName.get(name));
   }
 
-  /** The resources that a name stands for: of a tag or template, all that it means. */
+  /** Resolves a name to resources. A tag or template resolves to all resources that use it. */
   public List<Resource> expand(ResourceId name) {
     Resource found = byName.get(name.value());
     return found == null ? expand(definitions.meantBy(name)) : List.of(found);
   }
 
-  /** The resources that several names stand for. */
+  /** Resolves several names. */
   public List<Resource> expand(List<ResourceId> names) {
     List<Resource> found = new ArrayList<>();
     names.forEach(name -> found.addAll(expand(name)));
     return found;
   }
 
-  /** One that does it, or one that asks for it, is enough for the whole cluster. */
+  /** One resource that provides or requires unfencing enables it for the whole cluster. */
   private static boolean unfences(ResourceDefinition r) {
     boolean does =
         r instanceof ResourceDefinition.Primitive p
@@ -156,7 +156,7 @@ public final class DecisionFacts {
     return AttributeSet.says(r.options(), option, "unfencing");
   }
 
-  /** Whether this cluster, as it stands, can fence the node. */
+  /** Whether the cluster can currently fence the node. */
   public boolean canFence(Node node) {
     if (node.kind == Node.Kind.GUEST) {
       return canEnd(node);
@@ -171,7 +171,7 @@ public final class DecisionFacts {
         || OptionValues.flag(node.attributes, NodeStandings.STILL_MEMBER, false);
   }
 
-  /** A guest ends with its container; so whoever may still run that must be fenced. */
+  /** A guest is fenced by stopping its container, so each host must be online or fenceable. */
   private boolean canEnd(Node guest) {
     return guest
         .container()
@@ -179,10 +179,7 @@ public final class DecisionFacts {
         .orElse(false);
   }
 
-  /**
-   * Concludes that the node must be fenced, a guest by ending its container. The first reason
-   * stays.
-   */
+  /** Marks the node for fencing; for a guest, stops its container. Keeps the first reason. */
   public void mustFence(Node node, String why) {
     Resource container = node.container().orElse(null);
     if (container != null) {
@@ -199,7 +196,7 @@ public final class DecisionFacts {
     }
   }
 
-  /** Concludes that the node must be fenced because it became unreachable. */
+  /** Marks the node for fencing because it became unreachable. */
   void lost(Node node) {
     boolean first = node.fenceReason == null;
     mustFence(node, "it is unreachable and did not shut down cleanly");

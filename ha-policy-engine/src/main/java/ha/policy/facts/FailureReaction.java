@@ -10,15 +10,14 @@ import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.Standing;
 import java.util.Optional;
 
-/** What follows from the failures of a resource on a node. */
+/** Applies the on-fail policy to the failures of a resource on a node. */
 final class FailureReaction {
   private FailureReaction() {}
 
-  /** The resource is active there. */
   static void whenActive(DecisionFacts facts, Resource r, Node node, OperationResults reader) {
     OnFail onFail = reader.onFail();
     if (node.unclean) {
-      // Fencing the node settles it, but for a connection that rests after a failure.
+      // Fencing recovers the resource, but a connection still waits for its reconnect interval.
       if (onFail == OnFail.RESET_REMOTE) {
         rest(facts, r, what(r, node, reader));
       }
@@ -50,7 +49,7 @@ final class FailureReaction {
     }
   }
 
-  /** The resource is not active there, but may have failed. */
+  /** Handles a resource that is inactive on the node but may have failed there. */
   static void whenStopped(DecisionFacts facts, Resource r, Node node, OperationResults reader) {
     if (!node.unclean) {
       common(facts, r, node, reader);
@@ -83,7 +82,7 @@ final class FailureReaction {
     }
   }
 
-  /** A remote node whose connection was lost may be anything until it was fenced. */
+  /** After a lost connection, the state of a remote node is unknown until it is fenced. */
   private static void resetRemote(DecisionFacts facts, Resource r, String what) {
     r.failAndStop();
     if (facts.options.fencing()) {

@@ -23,21 +23,21 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Phase: what runs where, and what failed, from the nodes' histories. */
+/** Phase: derives resource locations and failures from the nodes' operation histories. */
 public final class HistoryReader {
   /**
-   * Attribute of a node: Pacemaker wrote its history, so what stands there means what Pacemaker
-   * means by it. The number says when it is read, by which instances of a clone that are alike get
-   * theirs; other histories are read in the order of the nodes.
+   * Node attribute that marks a history as written by Pacemaker, so that Pacemaker's semantics
+   * apply. The value is the node's position in the reading order, which determines how anonymous
+   * clone instances are numbered. Other histories are read in node order.
    */
   public static final String PACEMAKER_HISTORY = "#pacemaker-history";
 
-  /** The same in situations that were saved before it had that name. */
+  /** The name of that attribute in older saved situations. */
   private static final String FORMER_NAME = "#position";
 
   /**
-   * Attribute of a node: its history keeps the last of each operation. Without it a newer one that
-   * does not recur takes the place of the one before it, whatever that did.
+   * Node attribute: the history keeps the latest result of each operation. Without it, any
+   * non-recurring operation replaces the previous one.
    */
   public static final String ALL_KEPT = "#history-of-each-operation";
 
@@ -85,7 +85,7 @@ public final class HistoryReader {
     leaveAlone(facts);
   }
 
-  /** What wants fencing and has nothing to fence with cannot be helped: nothing is touched. */
+  /** Makes all resources unmanaged if fencing is required but no fence device exists. */
   private static void leaveAlone(DecisionFacts facts) {
     if (!facts.options.fencing()
         || facts.haveFenceDevice
@@ -97,7 +97,7 @@ public final class HistoryReader {
     facts.error(null, null, new FencingNotConfigured());
   }
 
-  /** Remote nodes and guests, each once its connection is known to be up. */
+  /** Reads the history of each remote or guest node once its connection is known to be up. */
   private void reached(List<Node> nodes, Set<Node> read) {
     boolean more = true;
     while (more) {
@@ -154,7 +154,7 @@ public final class HistoryReader {
     return OptionValues.score(positionByPacemaker(node.attributes), node.index);
   }
 
-  /** In the order of the calls, what is pending last. */
+  /** Sorts by call ID, with pending operations last. */
   private static int byAge(OperationRecord a, OperationRecord b) {
     int order = Integer.compare(call(a), call(b));
     return order == 0 ? changed(a).compareTo(changed(b)) : order;
@@ -245,7 +245,7 @@ public final class HistoryReader {
     activeOn(facts, r, node);
   }
 
-  /** Records that the resource is active on the node, and what follows from being so twice. */
+  /** Records the resource as active on the node, and applies the multiple-active policy. */
   static void activeOn(DecisionFacts facts, Resource r, Node node) {
     if (r.active.contains(node)) {
       return;

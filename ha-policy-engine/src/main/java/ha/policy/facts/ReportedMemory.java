@@ -21,11 +21,11 @@ public final class ReportedMemory {
   private ReportedMemory() {}
 
   /**
-   * In the unit in which the nodes' memory is written, MiB or bytes; rounded up. Empty if no agent
-   * has told it, or no node says how much it has.
+   * The requirement in the unit of the node capacities (MiB or bytes), rounded up. Empty if no
+   * agent has reported it or no node declares its memory.
    *
-   * @param attributes of each node
-   * @param capacities of memory, of those nodes that say it
+   * @param attributes the attributes of each node
+   * @param capacities the memory of each node that declares it
    */
   public static OptionalLong of(
       ResourceId resource,

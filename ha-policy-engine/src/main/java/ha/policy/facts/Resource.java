@@ -26,11 +26,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A resource during one decision: a primitive or one instance of it, a group or one instance of it,
- * or a clone. Filled phase by phase; see {@link ha.policy.Scheduler}.
+ * A resource during one scheduler run: a primitive or one instance of it, a group or one instance
+ * of it, or a clone. Filled phase by phase; see {@link ha.policy.Scheduler}.
  */
 public final class Resource {
-  /** What kind of thing it is. */
   public enum Variant {
     PRIMITIVE,
     GROUP,
@@ -38,7 +37,7 @@ public final class Resource {
     BUNDLE
   }
 
-  /** What must be so before the resource may start. */
+  /** The precondition for starting the resource. */
   public enum Requires {
     NOTHING,
     QUORUM,
@@ -59,7 +58,7 @@ public final class Resource {
 
   private final Optional<Resource> clone;
 
-  /** What its agent is given on every node; null until asked for, or where that differs. */
+  /** Cached agent parameters. Null before first use, or if they can differ between nodes. */
   private @Nullable SortedMap<String, String> parameters;
 
   /** Instance number within a clone, else −1. */
@@ -91,34 +90,34 @@ public final class Resource {
   public CloneLimits limits = CloneLimits.NONE;
   public boolean interleave;
 
-  /** Instances, or members, start one after the other. */
+  /** True if instances or members start sequentially. */
   public boolean ordered;
 
-  /** Of a group: its members share one node, and the first decides which. */
+  /** For a group: all members run on the node of the first member. */
   public boolean together;
 
   public boolean promotable;
 
   // remote nodes, guests and containers
-  /** Of a connection: the node that is reached through it. */
+  /** For a connection: the node that it connects to. */
   public Optional<Node> remoteNode = Optional.empty();
 
-  /** The container in which it lives. */
+  /** The container that this resource runs in. */
   public Optional<Resource> container = Optional.empty();
 
-  /** What lives in it, connections included. */
+  /** The resources in this container, including connections. */
   public List<Resource> fillers = List.of();
 
-  /** It may run on remote nodes, though it holds a guest. */
+  /** True if it may run on remote nodes although it contains a guest node. */
   public boolean anyHost;
 
-  /** Why it stops and starts again for what lives in it; empty where it need not. */
+  /** Present if this container must restart because a resource in it failed. */
   public Optional<String> restartReason = Optional.empty();
 
-  /** Where something failed that lives in it: it may be there, whatever is known. */
+  /** Nodes where a contained resource failed. The container may run there despite its history. */
   public List<Node> fillerFailedOn = List.of();
 
-  // what history says
+  // state derived from the history
   public Role role = Role.STOPPED;
   public final List<Node> active = new ArrayList<>();
   public final Set<Node> known = new LinkedHashSet<>();
@@ -127,7 +126,7 @@ public final class Resource {
   public @Nullable Node partialSource;
   public @Nullable Node partialTarget;
 
-  /** The source has done its half of the migration. */
+  /** True if the source node has completed migrate_to. */
   public boolean partialSent;
 
   public @Nullable Node pendingStart;
@@ -193,12 +192,12 @@ public final class Resource {
     return variant == Variant.BUNDLE;
   }
 
-  /** Whether it is several of one kind: a clone or a bundle. */
+  /** Whether this is a clone or a bundle. */
   public boolean isMultiple() {
     return isClone() || isBundle();
   }
 
-  /** The instances of a clone, the containers of a bundle. */
+  /** The instances of a clone, or the containers of a bundle. */
   public List<Resource> copies() {
     return isBundle() ? children.stream().filter(c -> c.instance >= 0).toList() : children;
   }
@@ -216,24 +215,24 @@ public final class Resource {
     return remoteNode.isPresent();
   }
 
-  /** The connection to a remote node, not to a guest. */
+  /** Whether this connects to a remote node rather than a guest. */
   boolean isRemoteConnection() {
     return isConnection() && container.isEmpty();
   }
 
-  /** Whether it is a part of a bundle itself, and not of that one's child. */
+  /** Whether the direct parent is a bundle. */
   public boolean inBundle() {
     return parent != null && parent.isBundle();
   }
 
-  /** The guest that this container holds. */
+  /** The guest node in this container. */
   public Optional<Node> guest() {
     return fillers.isEmpty()
         ? Optional.empty()
         : fillers.stream().flatMap(filler -> filler.remoteNode.stream()).findFirst();
   }
 
-  /** The container with which it comes and goes; what runs in a guest follows that. */
+  /** The container that it starts and stops with. Resources in a guest follow the guest instead. */
   public Optional<Resource> followedContainer() {
     return container.filter(c -> isConnection() || c.guest().isEmpty());
   }
@@ -248,8 +247,8 @@ public final class Resource {
   }
 
   /**
-   * This container stops and starts again because something in it failed on the node. The first
-   * reason stays. The connection into a bundle's container need not be where that is.
+   * Marks this container for restart because a resource in it failed on the node. Keeps the first
+   * reason. A bundle's connection may run on a different node than its container.
    */
   void restartFor(Resource filler, Node node, String why) {
     restartReason = restartReason.or(() -> Optional.of(why));
@@ -259,7 +258,7 @@ public final class Resource {
     }
   }
 
-  /** The outermost resource that this is a part of; a bundle's parts stand for themselves. */
+  /** The top-level ancestor. The parts of a bundle are treated as top-level. */
   public Resource top() {
     Resource top = this;
     while (top.parent != null && !top.parent.isBundle()) {
@@ -268,7 +267,7 @@ public final class Resource {
     return top;
   }
 
-  /** Where instances are alike, what holds for one on a node holds for all: for their clone. */
+  /** The clone if this is an anonymous instance, since a per-node fact applies to all instances. */
   public Resource orAnonymousClone() {
     return unique ? this : top();
   }
@@ -283,17 +282,17 @@ public final class Resource {
     return cloneOf().map(c -> c.promotable).orElse(false);
   }
 
-  /** What it is once it has started: of what can be promoted, unpromoted. */
+  /** The role after a start: unpromoted if promotable, otherwise started. */
   public Role startedRole() {
     return inPromotable() ? Role.UNPROMOTED : Role.STARTED;
   }
 
-  /** Whether this is, or is part of, an instance of a clone whose instances are alike. */
+  /** Whether this is, or is part of, an instance of an anonymous clone. */
   public boolean inAnonymousClone() {
     return cloneOf().map(c -> !c.unique).orElse(false);
   }
 
-  /** The name without instance number where instances are alike. */
+  /** The name, without the instance number if the clone is anonymous. */
   public ResourceId base() {
     return clone.isPresent() && !unique ? plainId : id;
   }
@@ -303,7 +302,7 @@ public final class Resource {
     return base().equals(id) ? id.value() : "this instance of " + base();
   }
 
-  /** Whether a rule decides on what its agent is given, so that it differs between nodes. */
+  /** Whether the agent parameters depend on rules and can therefore differ between nodes. */
   public boolean hasRuledParameters() {
     for (Resource level = this; level != null; level = level.parent) {
       if (AttributeSets.haveRules(level.definition.parameters())) {
@@ -314,9 +313,9 @@ public final class Resource {
   }
 
   /**
-   * What its agent is given on a node, as far as that is defined.
+   * The configured agent parameters on a node.
    *
-   * @param rules what they see where no node is looked at
+   * @param rules the rule context without node attributes
    */
   public SortedMap<String, String> parameters(RuleContext rules, @Nullable Node node) {
     if (parameters != null) {
@@ -338,8 +337,8 @@ public final class Resource {
   }
 
   /**
-   * The node it is active on; of several the source of a migration, else the first. What needs no
-   * fencing is looked for where nothing is fenced first.
+   * The node on which the resource is active. If there are several, returns the migration source or
+   * else the first. A resource that requires no fencing prefers nodes that are online and clean.
    */
   public @Nullable Node current() {
     if (partialSource != null && active.contains(partialSource)) {
@@ -348,23 +347,23 @@ public final class Resource {
     return firstActive();
   }
 
-  /** The same where no migration is continued. */
+  /** Like {@link #current}, but ignores a migration in progress. */
   public @Nullable Node firstActive() {
     List<Node> counting = countsAsActive();
     return counting.isEmpty() ? null : counting.getFirst();
   }
 
-  /** Whether it runs only where what may hold it elsewhere can be fenced. */
+  /** Whether nodes that may still run the resource must be fenced before it starts. */
   public boolean needsFencing() {
     return requires == Requires.FENCING || requires == Requires.UNFENCING;
   }
 
-  /** Whether it has failed, or a part of it. */
+  /** Whether this resource or any descendant has failed. */
   public boolean anyFailed() {
     return primitives().stream().anyMatch(p -> p.failed);
   }
 
-  /** The nodes on which being active matters; where fencing takes care of it, it may not. */
+  /** The active nodes. If it requires no fencing, only those online and clean, if any are. */
   public List<Node> countsAsActive() {
     if (active.size() < 2 || needsFencing()) {
       return active;
@@ -383,14 +382,13 @@ public final class Resource {
     return isPrimitive() ? !active.isEmpty() : children.stream().anyMatch(Resource::isActive);
   }
 
-  /** The greatest role that it, or a part of it, has now. */
+  /** The highest current role of this resource or its descendants. */
   public Role currentRole() {
     return isPrimitive()
         ? role
         : children.stream().map(Resource::currentRole).max(Role::compareTo).orElse(Role.STOPPED);
   }
 
-  /** Decides the role to come. */
   void setNextRole(Role role, Reason why) {
     next = Optional.of(new NextRole(role, why));
   }
@@ -399,19 +397,19 @@ public final class Resource {
     return next.isPresent() && next.get().role() == Role.STOPPED;
   }
 
-  /** Nobody wants this instance, nor anything in it. */
+  /** Marks this resource and its primitives as orphans. */
   void makeOrphan() {
     orphan = true;
     primitives().forEach(primitive -> primitive.orphan = true);
   }
 
-  /** It has failed in a way that only a stop makes up for. */
+  /** Marks a failure that requires a stop. */
   void failAndStop() {
     failed = true;
     stopNeeded = true;
   }
 
-  /** Nothing is done to it until somebody has seen to it. */
+  /** Prevents all actions on the resource until an administrator intervenes. */
   void block(String why) {
     managed = false;
     blocked = true;
@@ -422,7 +420,7 @@ public final class Resource {
     return Reason.of("blocked", this + " is blocked: " + blockReason);
   }
 
-  /** Every primitive in it, in the order written. */
+  /** All primitives in this resource, in configuration order. */
   public List<Resource> primitives() {
     if (isPrimitive()) {
       return List.of(this);

@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What colocations do to the scores of a dependent whose primary has its place already. */
+/** Applies colocations to the scores of a dependent whose primary is already placed. */
 final class ColocationScores {
   private final Placements places;
 
@@ -23,7 +23,7 @@ final class ColocationScores {
     this.places = places;
   }
 
-  /** Adjusts the dependent's scores (or, if it is placed, its wish to be promoted). */
+  /** Adjusts the dependent's scores (or, if it is placed, its promotion priority). */
   void follow(Resource dependent, Colocation c) {
     switch (dependent.variant) {
       case PRIMITIVE -> followAny(dependent, c.primary(), c);
@@ -48,7 +48,7 @@ final class ColocationScores {
     }
   }
 
-  /** Members that are on several nodes cannot all be followed; each may attract, or repel. */
+  /** If the members can be on different nodes, only non-mandatory scores apply, per member. */
   private void followMembers(Resource dependent, Resource group, Colocation c) {
     boolean strict = c.mandatory();
     if (group.together) {
@@ -101,7 +101,7 @@ final class ColocationScores {
         && c.score() > 0;
   }
 
-  /** Of an interleaved clone the instance on the best node that the dependent may have. */
+  /** The interleaved clone's instance on the dependent's best allowed node. */
   private @Nullable Resource partner(Resource dependent, Resource clone) {
     Node place = places.placeOf(dependent);
     for (Node node : place == null ? NodeComparator.sorted(places, dependent) : List.of(place)) {
@@ -113,7 +113,7 @@ final class ColocationScores {
     return null;
   }
 
-  /** Why a placed instance may not stay: its clone interleaves, and it has no partner there. */
+  /** Returns a reason if a placed, interleaved instance has no partner on its node. */
   Optional<Reason> withoutPartner(Resource dependent, Colocation c) {
     Resource clone = c.primary();
     Node place = places.assigned(dependent);
@@ -182,7 +182,7 @@ final class ColocationScores {
     }
   }
 
-  /** The role to come; of a bundle's container that of the child in it. */
+  /** The planned role. For a bundle's container, that of its child. */
   private Role roleOf(Resource copy) {
     return places.plannedRole(places.facts.bundles.childOr(copy));
   }
@@ -260,7 +260,7 @@ final class ColocationScores {
     if (strict || anyAvailable(places, work)) {
       Relation relation = place == null ? Relation.NOWHERE : Relation.ELSEWHERE;
       String where = place == null ? "" : place.name.value();
-      Reason ban = reason(c, primary, relation, where, -Scores.INFINITY); // what most nodes get
+      Reason ban = reason(c, primary, relation, where, -Scores.INFINITY); // shared by most nodes
       places
           .scores(dependent)
           .adopt(
@@ -288,7 +288,7 @@ final class ColocationScores {
     return dependentSame || primarySame;
   }
 
-  /** The dependent has its place; only whether it is promoted is open. */
+  /** Adjusts the promotion priority of a dependent that is already placed. */
   private void followInRole(Resource dependent, Resource primary, Colocation c) {
     Node mine = places.assigned(dependent);
     Node other = places.assigned(primary);
@@ -318,7 +318,7 @@ final class ColocationScores {
     return false;
   }
 
-  /** Whether nodes are alike; where none has a value, they are (measured with 2.1.5). */
+  /** Two nodes that both lack the attribute also match (measured with Pacemaker 2.1.5). */
   static boolean sameValue(Node a, Node b, String attribute) {
     return a == b
         || (!attribute.equals(Colocation.NODE_NAME)

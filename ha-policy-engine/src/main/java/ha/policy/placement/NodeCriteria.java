@@ -23,9 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * Phase: what follows for each node from where resources are, how often they failed, its health.
- */
+/** Phase: applies stickiness, failures and node health to the scores. */
 public final class NodeCriteria {
   private NodeCriteria() {}
 
@@ -71,11 +69,11 @@ public final class NodeCriteria {
     }
   }
 
-  /** It counts for each resource as if a location constraint said it of the whole. */
+  /** Applies the health score like a location constraint on each top-level resource. */
   private static void health(Placements places, Node node) {
     Reason reason = reason("health", "health score of " + node, node.health);
     for (Resource r : places.resources) {
-      // One that finds out what ails nodes has to run on unhealthy ones as well.
+      // A health agent must also run on unhealthy nodes.
       if (node.health > 0
           || !OptionValues.flag(r.options, OptionNames.Resource.ALLOW_UNHEALTHY_NODES, false)) {
         health(places, r, node, reason);
@@ -95,7 +93,7 @@ public final class NodeCriteria {
     }
   }
 
-  /** Where something is looked for on certain nodes only, it runs on these only. */
+  /** A resource with exclusive discovery runs only on the nodes where it is probed. */
   private static void exclusiveDiscovery(Placements places, Resource r) {
     if (!places.of(r).exclusiveDiscovery && !places.of(r.top()).exclusiveDiscovery) {
       return;
@@ -188,7 +186,7 @@ public final class NodeCriteria {
         .anyMatch(known -> known.failuresOnly() && known.resource() == r && known.node() == node);
   }
 
-  /** What fails in a container counts as a failure of the container. */
+  /** The fail count of a container includes the failures of the resources in it. */
   private static int withFillers(Placements places, Resource r, Node node) {
     int count = FailCounts.effective(places.facts, r, node);
     for (int i = 0; i < r.fillers.size(); i++) {

@@ -14,7 +14,7 @@ import ha.policy.facts.Resource;
 import ha.policy.facts.Scores;
 import org.jspecify.annotations.Nullable;
 
-/** Phase: gives every resource its node. */
+/** Phase: assigns a node to every resource. */
 public final class Placer {
   private final Placements places;
   private final ColocationScores colocation;
@@ -48,7 +48,7 @@ public final class Placer {
     }
   }
 
-  /** What else follows once all have their nodes. */
+  /** Determines the next role and whether a migration continues, after all nodes are assigned. */
   private void settle(Resource r, Place place) {
     Node node = place.assigned;
     if (place.next.isEmpty()) {
@@ -76,7 +76,7 @@ public final class Placer {
             && !r.failed;
   }
 
-  /** Places the resource, and before it whatever it depends on. */
+  /** Places the resource's dependencies, then the resource. */
   @Nullable Node place(Resource r, @Nullable Node preferred) {
     Resource parent = r.parent;
     if (parent != null && !places.of(parent).assigning && places.of(r).provisional) {
@@ -148,7 +148,7 @@ public final class Placer {
     clones.distribute(whole);
   }
 
-  /** A container on a remote node is reached from where the connection to that node is. */
+  /** The connection to a container on a remote node runs with that node's own connection. */
   private void withHost(Resource connection, Resource container) {
     Node host = places.assigned(container);
     if (host != null) {
@@ -157,7 +157,7 @@ public final class Placer {
     }
   }
 
-  /** An instance of a bundle's child belongs in its container, come what may. */
+  /** An instance of a bundle's child always belongs in its own container. */
   private void placeChild(Resource child, @Nullable Node guest) {
     Resource clone = child.cloneOf().orElse(child);
     places.of(clone).assigning = true;
@@ -225,7 +225,7 @@ public final class Placer {
     if (!r.managed) {
       places.of(r).setNextRole(r.role, leftAlone(r));
       if (r.orphan && r.cloneOf().isPresent()) {
-        places.of(r).assigned = r.current(); // one too many does not make its node fuller
+        places.of(r).assigned = r.current(); // a surplus instance uses no capacity
       } else {
         give(places, r, r.current());
       }
@@ -255,8 +255,9 @@ public final class Placer {
   }
 
   /**
-   * Whether a live migration under way is let arrive: whatever is better by now, from there it can
-   * move live again, and else it would be shut down for that. Pacemaker does the latter.
+   * Whether a live migration in progress may finish even if another node is now better. The
+   * resource can then migrate again. Aborting would require a restart, which is what Pacemaker
+   * does.
    */
   private static boolean arrives(Placements places, Resource r) {
     Node target = r.partialTarget;
@@ -301,14 +302,14 @@ public final class Placer {
     }
   }
 
-  /** Takes a place back for good. */
+  /** Revokes an assignment and stops the resource. */
   private void withdraw(Resource r, Reason why) {
     unplace(r);
     places.of(r).provisional = false;
     places.of(r).setNextRole(Role.STOPPED, why);
   }
 
-  /** Takes a place back. */
+  /** Revokes an assignment so that the resource can be placed again. */
   void unplace(Resource r) {
     if (!r.isPrimitive()) {
       r.children.forEach(this::unplace);

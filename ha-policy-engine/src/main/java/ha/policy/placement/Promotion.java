@@ -26,21 +26,21 @@ import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Which instances of a promotable clone are promoted. */
+/** Chooses the instances of a promotable clone to promote. */
 final class Promotion {
   private final Placements places;
   private final ColocationScores colocation;
   private final PreferenceMerger merger;
 
-  /** By a node's attributes, whether agents say anything there: mostly they do not. */
+  /** Caches whether a node's attributes contain any promotion score. Most contain none. */
   private final IdentityHashMap<Map<String, String>, Boolean> scored = new IdentityHashMap<>();
 
   private final BiConsumer<Resource, Reason> withdraw;
 
   /**
-   * For one decision.
+   * Creates an instance for one scheduler run.
    *
-   * @param withdraw takes its place from an instance that may not stay there
+   * @param withdraw revokes the assignment of an instance that may not stay on its node
    */
   Promotion(
       Placements places,
@@ -53,7 +53,7 @@ final class Promotion {
     this.merger = merger;
   }
 
-  /** Before placement: instances are drawn to where their agents promise to be good. */
+  /** Before placement: adds positive promotion scores to the instances' node scores. */
   void addScores(Resource clone) {
     for (Resource instance : clone.children) {
       for (Node node : places.facts.nodes) {
@@ -72,7 +72,7 @@ final class Promotion {
     }
     Scores wanted = wanted(clone);
     for (Node node : places.facts.nodes) {
-      if (places.allows(clone, node)) { // who is colocated with the clone minds that later
+      if (places.allows(clone, node)) { // affects resources colocated with the clone
         places.scores(clone).set(node.index, wanted.get(node.index));
       }
     }
@@ -110,7 +110,7 @@ final class Promotion {
     r.children.forEach(child -> setRole(child, role, why));
   }
 
-  /** Sums what speaks for promoting an instance where it was placed. */
+  /** Computes the promotion priority of an instance on its assigned node. */
   private void judge(Resource instance) {
     Place place = places.of(instance);
     Node node = places.placeOf(instance);
@@ -173,7 +173,7 @@ final class Promotion {
     places.of(instance).promotionPriority = places.of(first).promotionPriority;
   }
 
-  /** How much each node is wanted for promotion, by all who depend on that or on whom it does. */
+  /** Each node's score for promotion, including the preferences of colocated resources. */
   private Scores wanted(Resource clone) {
     Scores table = places.scores(clone).workingCopy();
     for (Resource instance : clone.children) {
@@ -196,7 +196,7 @@ final class Promotion {
     return table;
   }
 
-  /** The instances' priorities with how much their nodes are wanted. */
+  /** The rank of each instance, from its promotion priority and its node's score. */
   private Map<Resource, Integer> rank(Resource clone, Scores wanted) {
     Map<Resource, Integer> rank = new LinkedHashMap<>();
     for (Resource instance : clone.children) {
@@ -272,7 +272,7 @@ final class Promotion {
         : Optional.empty();
   }
 
-  /** What the agent says of an instance on a node; empty if it says nothing that counts. */
+  /** The promotion score that the agent set on the node. Empty if none applies. */
   private OptionalInt score(Resource instance, Node node) {
     if (!instance.isPrimitive()) {
       OptionalInt sum = OptionalInt.empty();
@@ -311,8 +311,8 @@ final class Promotion {
   }
 
   /**
-   * Whether what the agent says on the node is about this instance: it is there, or the node was
-   * asked and no other is there, or nothing is known of it at all.
+   * Whether the node's promotion score applies to this instance. It does if the instance is active
+   * there. It also does if no other instance is, and either this node or no node was probed.
    */
   private static boolean counts(Resource instance, Node node) {
     if (instance.active.contains(node)) {
@@ -330,7 +330,7 @@ final class Promotion {
             .noneMatch(p -> p.active.contains(node) && p.base().equals(instance.base()));
   }
 
-  /** The name by which the node knows an instance like this one. */
+  /** The name of this or an equivalent instance in the node's history. */
   private static String knownAs(Resource instance, Node node) {
     if (instance.unique || instance.historyIds.containsKey(node)) {
       return instance.historyIds.getOrDefault(node, instance.id.value());

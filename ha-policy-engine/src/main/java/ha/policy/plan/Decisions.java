@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What becomes of each instance, in one word, with the reasons. */
+/** Summarizes the planned change of each instance as a decision with reasons. */
 final class Decisions {
   private final ActionGraph graph;
   private final NodeVerdicts verdicts;
@@ -74,7 +74,7 @@ final class Decisions {
         verdicts.of(r));
   }
 
-  /** Adds a reason, unless the same was given in the same words. */
+  /** Adds a reason unless one with the same text is present. */
   private static void add(List<Reason> reasons, @Nullable Reason reason) {
     if (reason == null) {
       return;

@@ -23,7 +23,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** Puts injections into a snapshot, one after the other. */
+/** Applies injections to a snapshot in order. */
 public final class WhatIf {
   private final Definitions definitions;
   private final Instant now;
@@ -41,10 +41,10 @@ public final class WhatIf {
   }
 
   /**
-   * What came of it.
+   * The result of the injections.
    *
-   * @param snapshot with all injections whose names are known
-   * @param unknown names that are not
+   * @param snapshot includes every injection whose names are known
+   * @param unknown the names that could not be resolved
    */
   public record Outcome(Snapshot snapshot, List<UnknownName> unknown) {
     public Outcome {
@@ -52,7 +52,6 @@ public final class WhatIf {
     }
   }
 
-  /** The snapshot as it would be. */
   public static Outcome apply(
       Definitions definitions, Snapshot snapshot, Instant now, List<Injection> injections) {
     WhatIf whatIf = new WhatIf(definitions, snapshot, now);
@@ -67,7 +66,7 @@ public final class WhatIf {
         whatIf.unknown);
   }
 
-  /** Every defined node takes part, nothing runs, every ticket is granted. */
+  /** A snapshot with all nodes online, no active resources and all tickets granted. */
   public static Snapshot allUp(Definitions definitions) {
     SortedMap<NodeName, NodeState> nodes = new TreeMap<>();
     definitions.nodes().keySet().forEach(name -> nodes.put(name, fresh(name, Standing.MEMBER)));
@@ -127,12 +126,12 @@ public final class WhatIf {
         state.name(), standing, attributes, state.history(), state.failures(), state.fenceWanted());
   }
 
-  /** Who takes part still does; who did not has booted, and what was ordered of it still holds. */
+  /** An online node is unchanged. Any other node has just booted and keeps its overrides. */
   private static NodeState up(NodeState state) {
     return switch (state.standing()) {
       case MEMBER, LEAVING -> with(state, Standing.MEMBER, state.attributes());
       case JOINING, LEFT, LOST, FENCED, UNSEEN -> {
-        // A node of Pacemaker's loses what was said of it for now, orders included.
+        // A Pacemaker node loses its transient attributes, including overrides.
         boolean forgets = HistoryReader.isPacemakers(state.attributes());
         SortedMap<String, String> kept = forgets ? new TreeMap<>() : state.attributes();
         yield new NodeState(state.name(), Standing.MEMBER, kept, List.of(), List.of(), false);
@@ -140,21 +139,21 @@ public final class WhatIf {
     };
   }
 
-  /** The state with other attributes. */
+  /** Returns a copy with modified attributes. */
   static NodeState with(NodeState state, Consumer<SortedMap<String, String>> how) {
     SortedMap<String, String> attributes = new TreeMap<>(state.attributes());
     how.accept(attributes);
     return with(state, state.standing(), attributes);
   }
 
-  /** The state with another past. */
+  /** Returns a copy with another history and other failures. */
   static NodeState with(
       NodeState state, List<OperationRecord> history, List<FailureCount> failures) {
     return new NodeState(
         state.name(), state.standing(), state.attributes(), history, failures, state.fenceWanted());
   }
 
-  /** Two nodes change what they know of the resource. */
+  /** Swaps the resource's history between its current node and the target. */
   private void move(ResourceId resource, NodeName to) {
     NodeState here = nodes.get(to);
     if (here == null || runs(here, resource)) {

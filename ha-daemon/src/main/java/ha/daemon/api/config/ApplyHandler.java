@@ -45,14 +45,14 @@ public final class ApplyHandler {
   private final Consumer<String> prepare;
 
   /**
-   * @param reader reads a file's text under a label
+   * @param reader parses a configuration, given a file label and the text
    */
   public ApplyHandler(BiFunction<String, String, ReadResult> reader) {
     this(reader, yaml -> {});
   }
 
   /**
-   * @param prepare told of each text that is about to be in the ledger
+   * @param prepare called with each configuration text before it is appended to the log
    */
   public ApplyHandler(BiFunction<String, String, ReadResult> reader, Consumer<String> prepare) {
     this.reader = reader;
@@ -164,7 +164,7 @@ public final class ApplyHandler {
       String yaml, Definitions next, String author, String reason, ApiView s) {
     prepare.accept(yaml);
     List<LedgerEntry> entries = new ArrayList<>();
-    // Before the definitions: nobody is ever defined and not known to hold nothing.
+    // These come first, so that a new node is never configured while its state is unknown.
     entries.addAll(NodeChanges.newcomers(s, next));
     List<Removal> removals =
         s.definitions().map(now -> new ResourceChanges(s, now, next).removals()).orElse(List.of());
@@ -186,7 +186,7 @@ public final class ApplyHandler {
     }
   }
 
-  /** Entries of others may have come between: the number is what the record says. */
+  /** Reads the revision number from the cluster state, because other entries may intervene. */
   private static ApplyAnswer recorded(
       ApplyAnswer shown, String yaml, String cursor, ClusterRecord record) {
     long revision =
@@ -249,7 +249,7 @@ public final class ApplyHandler {
     }
   }
 
-  /** Refuses what must not come into force although nothing is wrong with it by itself. */
+  /** Refuses a configuration that is valid in itself but unsafe for the running cluster. */
   private static void requireHarmless(ApiView s, Definitions next) throws Refusal {
     requireFormat(Build.ACCESS, !next.access().isEmpty(), "'access'", s);
     requireFormat(

@@ -41,12 +41,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The plan in force on its way: begins each action once what comes before it is done. A fencing is
- * never done within a plan: what waits for it begins by a later plan, which was decided on a record
- * that says that the node is off (safety rule S2).
+ * Executes the current plan, starting each action once its predecessors are done. A fence action
+ * never completes within a plan. Its successors run in a later plan, computed from a cluster state
+ * that records the node as off (safety rule S2).
  */
 final class Execution {
-  /** Who writes into the record what the plan wants there. */
+  /** The author of the log entries that a plan writes. */
   static final String AUTHOR = LedgerEntry.CLUSTER;
 
   private static final Set<String> BRINGS_UP =
@@ -104,23 +104,22 @@ final class Execution {
     return transition.awaitsStops();
   }
 
-  /** Nothing of it can go on, and it has not come to its end; or it asked for what cannot be. */
+  /** True if the plan is outdated, or is incomplete and no action can proceed. */
   boolean isStuck() {
     return overtaken || (transition.isOver() && !transition.isComplete());
   }
 
   /**
-   * It was made while something was under way, and all of it is done: with that ended, there may be
-   * a better place for something, and people are not to be surprised by it at the next occasion.
+   * True if the plan is complete but was computed while operations were in flight. A better
+   * placement may exist now, and should not surprise the user at the next unrelated change.
    */
   boolean isOutgrown() {
     return madeAmidst && transition.isComplete();
   }
 
   /**
-   * From now on this plan counts. What it wants and is in flight already is not commanded again,
-   * unless it is wanted only after something else: then what is in flight is not it. What it does
-   * not want is taken back if it has not arrived yet.
+   * Switches to a new plan. An operation in flight is adopted instead of repeated, unless the plan
+   * orders it after another change. Unneeded commands are withdrawn if they have not arrived yet.
    */
   void replace(PreparedPlan prepared, Step step) {
     preNotifications.keep(transition);
@@ -137,7 +136,7 @@ final class Execution {
     }
   }
 
-  /** Says again what was not heard of. */
+  /** Resends unacknowledged messages. */
   void resend(Step step) {
     new TreeMap<>(released)
         .forEach((node, at) -> {
@@ -160,7 +159,7 @@ final class Execution {
     }
   }
 
-  /** An operation ended; whether the plan in force goes on as if nothing had happened. */
+  /** Records a result and returns whether the current plan expected it. */
   boolean ended(NodeName node, OperationRecord result, Optional<InFlight> commanded) {
     OptionalInt action = running(node, result, commanded);
     if (action.isEmpty()) {
@@ -179,13 +178,13 @@ final class Execution {
         node, result.key(), o -> commanded.stream().allMatch(was -> was.is(o)));
   }
 
-  /** What waits for something that is not about to happen. */
+  /** The deferred actions. Empty while an operation in flight could still release them. */
   List<DeferredAction> heldBack() {
     boolean underWay = members.values().stream().anyMatch(member -> !member.inFlight().isEmpty());
     return underWay ? List.of() : List.copyOf(held);
   }
 
-  /** Begins whatever can begin. */
+  /** Starts all actions that are ready. */
   void advance(ControllerView view, Step step) {
     boolean progressed = true;
     while (progressed) {
@@ -282,7 +281,7 @@ final class Execution {
       case PlannedAction.ForgetHistory f -> {
         ResourceId name = transition.prepared().nameOnNode(f.resource());
         member(f.node()).ifPresent(m -> m.forget(name, step));
-        madeAmidst = true; // what is forgotten, the next plan looks for
+        madeAmidst = true; // the next plan must probe it
       }
       case PlannedAction.ClearFailures c -> {
         ResourceId name = transition.prepared().nameOnNode(c.resource());
@@ -362,7 +361,7 @@ final class Execution {
                 Fix.hactl("fence", "test", where)));
   }
 
-  /** Whether the target of a migration, if it is one, was told and has forgotten what it knew. */
+  /** For a migration, whether the target has been notified and has deleted its history. */
   private boolean isExpected(PlannedAction.Operation action, MemberState source, Step step) {
     if (!action.operation().equals("migrate_to") || action.migrationTarget().isEmpty()) {
       return true;
@@ -385,9 +384,9 @@ final class Execution {
   // ---- leaving -------------------------------------------------------------------------------
 
   /**
-   * A node that is to leave, and of which the plan wants nothing more, may do so. What it keeps is
-   * on record, and left alone by all: a stop failed for good and nothing follows from it (fencing
-   * is off, or {@code on-fail} says block), or something needs it that nobody may stop.
+   * Releases leaving nodes that have no remaining actions. Resources that stay active there are
+   * recorded and become unmanaged. This happens if a stop failed without fencing (fencing is off,
+   * or {@code on-fail} is block), or if a dependent resource may not be stopped.
    */
   void letGo(ControllerView view, Step step) {
     members.forEach((node, member) -> {
@@ -407,13 +406,13 @@ final class Execution {
     step.send(node, new ControllerMessage.Released(term));
   }
 
-  /** Whether the record knows what goes on running on a node that is about to leave. */
+  /** Whether the cluster state lists the resources that stay active on a leaving node. */
   private boolean isOwnedUp(NodeName node, ControllerView view, Step step) {
     MemberState member = members.get(node);
     if (member == null) {
       return true;
     }
-    // Overtaken: what the node may have received is forgotten, and the plan that looks is to come.
+    // If overtaken, the history of incoming migrations was deleted and the next plan must probe.
     if (overtaken
         || transition.awaitsProbeOn(node)
         || isChanging(node)
@@ -437,8 +436,8 @@ final class Execution {
   }
 
   /**
-   * Whether something is being done on the node, or sent to it: what it will run then, nobody knows
-   * yet (safety rule S2).
+   * Whether an operation on the node or a migration to it is in flight. Its final set of resources
+   * is then unknown (safety rule S2).
    */
   private boolean isChanging(NodeName node) {
     return members.values().stream()
@@ -479,8 +478,8 @@ final class Execution {
   }
 
   /**
-   * Whether live migrations have ended of which the node itself has said nothing, as in
-   * maintenance. Then it is to forget what it knew, and the next plan has it looked at.
+   * Whether live migrations ended without a result from the target, as in maintenance mode. If so,
+   * deletes the target's history so that the next plan probes it.
    */
   private boolean mayHaveReceived(MemberState member, Step step) {
     List<IncomingMigration> arrivals = member.arrivals().list();

@@ -70,7 +70,7 @@ public final class Leadership {
   private long decisions;
   private long commands;
 
-  /** What members have said while a plan was being made; heard once it is there. */
+  /** Reports that are deferred until the pending plan is ready. */
   private final List<Said> said = new ArrayList<>();
 
   private record Said(NodeName from, ControllerMessage.Report report) {}
@@ -115,7 +115,7 @@ public final class Leadership {
           .attributes()
           .forEach(
               (name, value) -> attributes.record(record, node, name, Optional.of(value), step));
-      // Also what is not said any more: nobody may count on a watchdog that has been given up.
+      // Also record a missing watchdog, so that no node relies on one that was disabled.
       attributes.watchdog(
           record,
           node,
@@ -145,7 +145,7 @@ public final class Leadership {
     return execution.heldBack();
   }
 
-  /** How often was decided; tells one plan from the next. */
+  /** The number of plans so far, which identifies the current plan. */
   long decisions() {
     return decisions;
   }
@@ -154,7 +154,7 @@ public final class Leadership {
     return members;
   }
 
-  /** Nothing is left to do, and nothing that would change that is on its way. */
+  /** Whether the plan is current and complete, and nothing is in flight. */
   public boolean isSettled() {
     return isPlanCurrent()
         && execution.isComplete()
@@ -162,7 +162,7 @@ public final class Leadership {
         && !fences.mayGoOff(members.keySet());
   }
 
-  /** The same of what the plan leaves stopped, whatever is being started or moved meanwhile. */
+  /** Like {@link #isSettled}, but only for the resources that the plan leaves stopped. */
   boolean areStopsSettled() {
     return isPlanCurrent()
         && !execution.awaitsStops()
@@ -188,7 +188,7 @@ public final class Leadership {
     return true;
   }
 
-  /** Entries that are on their way into the record. */
+  /** The entries that are not committed yet. */
   public PendingEntries entries() {
     return entries;
   }
@@ -215,9 +215,8 @@ public final class Leadership {
   // ---- what members say ----------------------------------------------------------------------
 
   /**
-   * While a plan is being made this waits: the plan will know nothing of it, and is to be carried
-   * out as it was meant before it is judged by what came after. So it is used, too, however much
-   * happens all the time.
+   * Processes a report, or defers it while a plan is being computed. That plan must start before
+   * newer results can invalidate it. Otherwise, constant changes would prevent any progress.
    */
   public void reported(
       NodeName from, ControllerMessage.Report report, ControllerView view, Step step) {
@@ -266,7 +265,7 @@ public final class Leadership {
     }
   }
 
-  /** What lasts may be said of a node that is away. */
+  /** A persistent attribute can be set for an offline node. */
   private static boolean isKnown(Change.AttributeOrdered order, ControllerView view) {
     return LastingAttributes.is(order.attribute())
         && view.definitions().nodes().containsKey(order.node());
@@ -313,13 +312,12 @@ public final class Leadership {
   }
 
   /**
-   * A person has seen to what failed, so it is looked at afresh: the newest result would be held
-   * against the resource for as long as nothing is done to it, and where it is blocked, or stays
-   * because it could not be moved, nothing is.
+   * Probes failed resources again after a manual cleanup. The failed result would otherwise apply
+   * until the next operation, and a resource that is blocked or failed to migrate has none.
    */
   public void failuresCleared(LedgerEntry.FailuresCleared cleared, ControllerView view, Step step) {
     if (cleared.automatic()) {
-      return; // they have expired, which the engine sees by itself
+      return; // the scheduler detects expiry itself
     }
     members.forEach((node, member) -> {
       for (ResourceId failed : member.history().failed()) {
@@ -334,7 +332,7 @@ public final class Leadership {
 
   // ---- deciding and doing --------------------------------------------------------------------
 
-  /** Has a plan made if a fact changed, or begins whatever can begin. */
+  /** Requests a new plan if the state has changed, or starts the actions that are ready. */
   public void advance(ControllerView view, Step step) {
     goOn(view, step);
     if (!said.isEmpty() && !isHearingNobody(step.now())) {
@@ -368,7 +366,7 @@ public final class Leadership {
     if (wanted) {
       replanLimit.wanted(step.mono());
     }
-    // Who waited for the plan to begin is heard before the next one: else it might never be.
+    // Process deferred reports before the next plan, or they could be deferred forever.
     boolean hearsFirst = begins && !said.isEmpty();
     if (wanted && entries.isEmpty() && !hearsFirst) {
       ask(view, step);
@@ -404,7 +402,7 @@ public final class Leadership {
         step);
   }
 
-  /** What is to be decided on now; {@code without} an order, to see what depends on it. */
+  /** The current plan inputs, optionally {@code without} one override to test its effect. */
   Supplier<PlanInputs> inputs(ControllerView view, Optional<OverrideFact> without, Instant at) {
     TreeMap<NodeName, MemberFacts> facts = new TreeMap<>();
     members.forEach((node, member) -> facts.put(node, member.facts()));
@@ -430,7 +428,7 @@ public final class Leadership {
   public void tick(ControllerView view, Step step) {
     fences.tick(step);
     services.tick(view, step);
-    // Nor is anything repeated that newer facts may contradict.
+    // Do not resend commands from a plan that may be outdated.
     if (step.mayAct() && !dirty && !pendingPlans.isWaiting(this)) {
       execution.resend(step);
     }

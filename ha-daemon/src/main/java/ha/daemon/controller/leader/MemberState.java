@@ -35,13 +35,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the leader knows of one member of its term, and what it tells it to do; that is said again
- * until the member has said that it arrived.
+ * The leader's state for one member, including its commands. Each command is resent until the
+ * member accepts it.
  */
 public final class MemberState {
   /**
-   * Commands that a node is given before it has done the first of them: more than it runs at once
-   * (see {@code ExecutorSettings}), and few enough to be looked through for each of them.
+   * The maximum number of outstanding operations of one kind. It exceeds the node's concurrency
+   * (see {@code ExecutorSettings}), but is small enough for linear searches.
    */
   private static final int MOST_AT_ONCE = 200;
 
@@ -63,7 +63,7 @@ public final class MemberState {
   private long version;
   private boolean leaving;
 
-  /** A command on its way. */
+  /** A command that was sent but not yet accepted. */
   private record Sent(ControllerMessage.MemberCommand command, MonoTime at) {}
 
   MemberState(
@@ -121,7 +121,7 @@ public final class MemberState {
     leftovers.takeUndefined(indexed).forEach(leftover -> history.add(leftover.asRunning()));
   }
 
-  /** Resources of which the member has forgotten what it knew, for a migration to come. */
+  /** Resources whose history the member has deleted for an upcoming migration. */
   Set<ResourceId> prepared() {
     return prepared;
   }
@@ -130,7 +130,7 @@ public final class MemberState {
     return inFlight.values();
   }
 
-  /** What a plan is made from, as it is now. */
+  /** A snapshot of this member for planning. */
   MemberFacts facts() {
     return new MemberFacts(leaving, history, List.copyOf(inFlight.values()));
   }
@@ -177,8 +177,8 @@ public final class MemberState {
   }
 
   /**
-   * Takes back what is not wanted any more and has not arrived, as far as anybody knows. It counts
-   * as under way until its end is reported, cancelled or not: it may have begun.
+   * Withdraws unneeded commands that are not yet accepted. They may have started, so they stay in
+   * flight until a result or cancellation is reported.
    */
   void withdraw(Predicate<OperationKey> wanted, Step step) {
     for (Sent sent : List.copyOf(unaccepted.values())) {
@@ -230,7 +230,7 @@ public final class MemberState {
     step.send(node, command);
   }
 
-  /** The command with that number has arrived. */
+  /** Handles the member's acknowledgment of a command. */
   public void accepted(String commandId) {
     Sent sent = unaccepted.remove(commandId);
     if (sent != null
@@ -242,7 +242,7 @@ public final class MemberState {
     }
   }
 
-  /** Says again what was not heard of. */
+  /** Resends unacknowledged commands. */
   void resend(Step step) {
     for (Sent sent : List.copyOf(unaccepted.values())) {
       if (step.mono().since(sent.at()).compareTo(RESEND) >= 0) {
@@ -251,7 +251,7 @@ public final class MemberState {
     }
   }
 
-  /** Whether something is on its way that must not be overtaken by an operation. */
+  /** Whether the resource has an unacknowledged command that an operation must not overtake. */
   boolean isAwaited(ResourceId resource) {
     return unaccepted.values().stream()
         .map(Sent::command)
@@ -274,14 +274,14 @@ public final class MemberState {
   }
 
   /**
-   * Whether it can be given one more of that kind. Changes do not wait for looks, of which there
-   * are many at once after a boot.
+   * Monitors and other operations have separate limits, so that the many probes after a boot do not
+   * delay changes.
    */
   boolean hasRoomFor(boolean look) {
     return (look ? looks : inFlight.size() - looks) < MOST_AT_ONCE;
   }
 
-  /** Whether something is being done to it whose result will say how it is. */
+  /** Whether a non-recurring operation is in flight, whose result will show the state. */
   boolean isBusyWith(ResourceId resource) {
     return inFlight.values().stream()
         .anyMatch(f -> f.resource().equals(resource) && f.interval().isZero());

@@ -6,7 +6,7 @@ import ha.model.ledger.LedgerEntry;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Entries of one leadership that are on their way into the ledger. */
+/** Tracks the leader's uncommitted log entries during one term. */
 public final class PendingEntries {
   private final TreeSet<Long> tokens = new TreeSet<>();
   private long lastToken;

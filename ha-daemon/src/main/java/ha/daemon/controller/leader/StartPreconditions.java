@@ -28,8 +28,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Last look before something is brought up, or looked at. The plan's order says all of this
- * already, or so one should think; this does not trust it (safety rules S1, S3, S7).
+ * The final safety checks before an operation is dispatched. The plan's orderings should already
+ * guarantee these conditions, but this class verifies them independently (safety rules S1, S3, S7).
  */
 final class StartPreconditions {
   private final IndexedDefinitions indexed;
@@ -208,8 +208,8 @@ final class StartPreconditions {
   // ---- start ---------------------------------------------------------------------------------
 
   /**
-   * A resource that runs on a node whose daemon is away is unmanaged. If its probe fails on another
-   * node, it cannot be stopped there, and the plan takes it for a dependency that is running.
+   * A resource that runs on a node whose daemon is down is unmanaged. If its probe fails on another
+   * node, it cannot be stopped there, and the plan mistakes it for a dependency that is running.
    */
   private Optional<DeferredAction> failedBeside(PlannedAction.Operation action) {
     MemberState member = members.get(action.node());
@@ -254,7 +254,7 @@ final class StartPreconditions {
 
   // ---- promote -------------------------------------------------------------------------------
 
-  /** A probe that may find another one promoted is still to come. */
+  /** Waits for probes that may find another instance promoted. */
   private Optional<String> unseen(PlannedAction.Operation action) {
     for (int i : transition.prepared().operationsOn(action.base())) {
       boolean probe =

@@ -34,20 +34,21 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * What a node does that has no leader and has promised itself to none: looks what runs here, and
- * stops or demotes it, in order, when the policy says so or when it is asked to leave. That is
- * always safe; nothing else is ever done here. While there is a leader this is for the leader to
- * do: two that give orders for one resource cross each other. What is in maintenance is left alone
- * here as well (safety rule S11).
+ * Manages resources while this node has no leader and has made no promise to a candidate. If the
+ * no-quorum policy or a shutdown requires it, the node probes, demotes and stops its resources in
+ * order. Only these operations are always safe.
+ *
+ * <p>This must not run while there is a leader, whose commands would conflict with it. Resources in
+ * maintenance are not touched (safety rule S11).
  */
 public final class StopWithoutLeader {
   /**
-   * Detection times for an agreement, or for fencing the peer, before resources pay for the lost
-   * quorum.
+   * The time allowed for an election or for fencing the peer before the no-quorum policy applies,
+   * in failure detection timeouts.
    */
   private static final int GRACE = 10;
 
-  /** Between looks that found nothing that can be stopped. */
+  /** The delay after a plan that found nothing to stop. */
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   private final LocalShutdown shutdown;
@@ -68,17 +69,17 @@ public final class StopWithoutLeader {
     since = Optional.empty();
   }
 
-  /** The leader has let this node go: nothing runs here, and goodbye is being said. */
+  /** The leader has released this node, and the clean shutdown is in progress. */
   public void released() {
     left = true;
   }
 
-  /** What runs here may run elsewhere too: no maintenance is a reason to let it. */
+  /** Local resources may also be running elsewhere, so they must stop even in maintenance. */
   public void disowned() {
     disowned = true;
   }
 
-  /** What keeps this node from leaving while it has no leader. */
+  /** The resources that prevent this node from leaving while it has no leader. */
   public SortedSet<ResourceId> keeps(LocalNode local) {
     return left ? Collections.emptySortedSet() : local.activeOrExpected();
   }
@@ -101,7 +102,7 @@ public final class StopWithoutLeader {
           this,
           () -> inputs.withFormer(view.former(), view.record()),
           (plan, _, then) -> {
-            // What was found out since may say something else: it is asked anew.
+            // Discard an outdated plan. A new one will be requested.
             if (known == local.version() && local.isIdle() && !then.now().pledged()) {
               goOn(local, self, plan, then);
             }
@@ -136,8 +137,8 @@ public final class StopWithoutLeader {
   }
 
   /**
-   * What is next is to be found out. A daemon that has just begun has not looked yet, and must not
-   * say that nothing runs here (S3).
+   * The inputs for the next local plan. A daemon that has just started must probe before it reports
+   * that nothing runs here (S3).
    */
   private PlanInputs inputs(LocalNode local, ControllerView view, NodeName self, Now now) {
     Definitions definitions = view.definitions();

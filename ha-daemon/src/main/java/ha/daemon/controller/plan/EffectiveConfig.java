@@ -53,12 +53,12 @@ public final class EffectiveConfig {
         || AttributeSet.says(definitions.clusterOptions(), OptionNames.Cluster.MAINTENANCE, "true");
   }
 
-  /** The definitions with all that is ordered in the record laid over them. */
+  /** The configuration with all overrides from the cluster state applied. */
   public static Definitions apply(Definitions definitions, ClusterRecord record, Instant at) {
     return apply(definitions, overrides(definitions, record), at);
   }
 
-  /** {@code definitions} as the overrides in force at {@code at} change them. */
+  /** The configuration with the given overrides applied, if they are active at {@code at}. */
   public static Definitions apply(
       Definitions definitions, List<OverrideFact> overrides, Instant at) {
     EffectiveConfig overlay = new EffectiveConfig(definitions);
@@ -82,9 +82,9 @@ public final class EffectiveConfig {
   }
 
   /**
-   * What operators ordered; and what goes on running on a node that left is left alone by all, as
-   * it was when the node left, until that node is back or off. Of copies any number may run: those
-   * elsewhere are looked after as ever.
+   * The recorded overrides plus implicit ones. A resource that stayed active on a node that left is
+   * unmanaged until that node returns or is off. Unlimited anonymous clones are exempt, so their
+   * other instances stay managed.
    */
   static List<OverrideFact> overrides(Definitions definitions, ClusterRecord record) {
     List<OverrideFact> all = new ArrayList<>(record.overrides());
@@ -121,7 +121,7 @@ public final class EffectiveConfig {
             .isPresent();
   }
 
-  /** Primitives of which any number may run, all alike and none of them promoted. */
+  /** The primitives of anonymous, non-promotable clones without an instance limit. */
   private static Set<String> copies(Definitions definitions) {
     return definitions.resources().values().stream()
         .filter(
@@ -139,7 +139,7 @@ public final class EffectiveConfig {
 
   private void add(OperatorOverride override) {
     switch (override) {
-      // Facts of the snapshot: standby and maintenance as attributes of the node.
+      // The snapshot carries these, with standby and maintenance as node attributes.
       case OperatorOverride.Standby ignored -> {}
       case OperatorOverride.NodeMaintenance ignored -> {}
       case OperatorOverride.FenceWanted ignored -> {}
@@ -179,7 +179,7 @@ public final class EffectiveConfig {
               itself ? with(g.options(), key, value) : g.options(),
               g.position());
       case Clone c -> {
-        // Both names mean the same, and what the copies say themselves would win.
+        // Either name refers to both. Set the child too, because its own option takes precedence.
         ResourceId copies = c.child().id();
         boolean mine = itself || copies.equals(resource);
         yield new Clone(

@@ -19,14 +19,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a plan is made from: facts as they were at one moment. Immutable, so any thread can decide
- * on them.
+ * The inputs of a plan. They are immutable, so any thread can compute the plan.
  *
- * @param definitions with what operators ordered laid over them
+ * @param definitions the configuration with the overrides applied
  */
 public record PlanInputs(Definitions definitions, Snapshot snapshot, Instant at) {
 
-  /** What the leader would decide on with that record and those definitions; without witnesses. */
+  /** The inputs that the leader would use for this state and configuration, without witnesses. */
   public static PlanInputs of(
       Definitions definitions, ClusterRecord record, LeaderView leading, Instant at) {
     SortedMap<NodeName, MemberFacts> members = new TreeMap<>();
@@ -39,9 +38,9 @@ public record PlanInputs(Definitions definitions, Snapshot snapshot, Instant at)
   }
 
   /**
-   * Of a leader.
+   * The leader's inputs.
    *
-   * @param without an order that is to be left out, to see whether anything depends on it
+   * @param without an override to omit, to test whether it has any effect
    */
   public static PlanInputs of(
       Definitions definitions,

@@ -24,10 +24,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/**
- * A plan, and what is looked up in it for each operation, found once where the plan is made.
- * Immutable.
- */
+/** An immutable plan with lookup tables, which are built once on the planning thread. */
 public final class PreparedPlan {
   private final Plan plan;
   private final String summary;
@@ -113,34 +110,33 @@ public final class PreparedPlan {
     return successors;
   }
 
-  /** The plan itself. */
   public Plan plan() {
     return plan;
   }
 
-  /** One sentence on what it changes. */
+  /** A one-sentence summary of the changes. */
   public String summary() {
     return summary;
   }
 
-  /** Actions that come right after this one. */
+  /** The direct successors of an action. */
   int[] successors(int action) {
     return successors[action];
   }
 
-  /** How many actions come right before each. */
+  /** The number of direct predecessors of each action. */
   int[] predecessors() {
     return predecessors.clone();
   }
 
-  /** Where operations take place. */
+  /** The nodes on which operations run. */
   public List<NodeName> nodes() {
     return nodes;
   }
 
   /**
-   * For an operation, twice the number of its node among {@link #nodes}, and one more if it only
-   * looks; -1 for any other action.
+   * For an operation, twice its node's index in {@link #nodes}, plus one for a monitor. Returns -1
+   * for other actions.
    */
   public int place(int action) {
     return place[action];
@@ -151,34 +147,34 @@ public final class PreparedPlan {
     return operations.getOrDefault(resource.base(), new int[0]);
   }
 
-  /** Whether a primitive, or any instance of it, is active in the end. */
+  /** Whether a primitive, or any instance of it, is active after the plan. */
   public boolean leavesActive(ResourceId resource) {
     return active.contains(resource.base());
   }
 
-  /** Whether a primitive, or any instance of it, is stopped in the end. */
+  /** Whether a primitive, or any instance of it, is stopped after the plan. */
   public boolean leavesStopped(ResourceId resource) {
     return stopped.contains(resource.base());
   }
 
-  /** Operations on all that it {@link #leavesStopped}. */
+  /** The operations on resources for which {@link #leavesStopped} is true. */
   int[] operationsOnStopped() {
     return operationsOnStopped;
   }
 
-  /** Nodes that it wants fenced. */
+  /** The nodes that the plan fences. */
   public SortedSet<NodeName> fenced() {
     return fenced;
   }
 
-  /** Copies of an anonymous clone go by one name and may run on several nodes. */
+  /** Whether this names an anonymous clone, whose instances share one name on all nodes. */
   public boolean isOfCopies(ResourceId resource) {
     return copied.contains(resource);
   }
 
   /**
-   * The name that a node knows an instance by. It runs one copy of an anonymous clone at most,
-   * whatever number the engine gives it today.
+   * The name of an instance on its node. A node runs at most one instance of an anonymous clone, so
+   * the scheduler's instance number is dropped.
    */
   public ResourceId nameOnNode(ResourceId instance) {
     ResourceId plain = new ResourceId(instance.base());

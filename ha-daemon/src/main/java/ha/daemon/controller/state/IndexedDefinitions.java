@@ -20,10 +20,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
-/**
- * Definitions, with what is asked of them for each operation found once: how long it takes to look
- * something up must not depend on how much is defined.
- */
+/** A configuration with indexes, so that per-operation lookups stay fast in large clusters. */
 public final class IndexedDefinitions {
   private final Definitions definitions;
   private final TreeMap<String, Primitive> primitives = new TreeMap<>();
@@ -88,12 +85,12 @@ public final class IndexedDefinitions {
     return priorities;
   }
 
-  /** Names of all primitives, without numbers of instances. */
+  /** The names of all primitives, without instance numbers. */
   public SortedSet<String> names() {
     return Collections.unmodifiableSortedSet(primitives.navigableKeySet());
   }
 
-  /** The definition of what {@code instance} is one of. */
+  /** The definition of an instance's primitive. */
   public Optional<Primitive> primitive(ResourceId instance) {
     return Optional.ofNullable(primitives.get(instance.base()));
   }
@@ -103,7 +100,7 @@ public final class IndexedDefinitions {
     return Optional.ofNullable(topLevel.get(primitive));
   }
 
-  /** What a resource is made of; a primitive, of itself. */
+  /** The primitives in a resource. A primitive contains itself. */
   public List<Primitive> primitivesOf(ResourceId resource) {
     return primitivesOf.getOrDefault(resource, List.of());
   }
@@ -113,7 +110,7 @@ public final class IndexedDefinitions {
     return Optional.ofNullable(vmOfVolume.get(new ResourceId(volume.base())));
   }
 
-  /** How many of a primitive may be promoted, by the most generous rule; 1 if nothing is said. */
+  /** The highest promoted-max that any rule allows for a primitive. The default is 1. */
   public int promotedMax(String primitive) {
     return promotedMax.getOrDefault(primitive, 1);
   }

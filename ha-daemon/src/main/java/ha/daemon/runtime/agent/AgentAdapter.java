@@ -45,14 +45,14 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs agents for the core and tells it what came of it. */
+/** Runs agents for the core and posts their results. */
 public final class AgentAdapter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AgentAdapter.class);
 
   private final NodeName node;
   private final Executor executor;
 
-  /** The executor looks through all that waits, and nobody who beats may wait for that. */
+  /** Calls the executor, whose queue scans must not delay heartbeats. */
   private final WorkThread requests;
 
   private final AgentCatalog catalog;
@@ -75,10 +75,10 @@ public final class AgentAdapter implements AutoCloseable {
       new AtomicReference<>(Optional.empty());
 
   /**
-   * Ends what operations an earlier daemon left running, then waits for requests.
+   * Kills operations that an earlier daemon left running, then accepts requests.
    *
-   * @param fatal told of what must not happen
-   * @throws IOException if it cannot be told what runs
+   * @param fatal called on an unexpected exception
+   * @throws IOException if the leftover operations cannot be determined
    */
   public AgentAdapter(NodeConfig config, Loop core, Consumer<Throwable> fatal) throws IOException {
     this.node = config.node();
@@ -154,12 +154,12 @@ public final class AgentAdapter implements AutoCloseable {
     return new Validations(executor, node);
   }
 
-  /** What the agents of this node take; runs nothing. */
+  /** The parameters that this node's agents accept. The catalog runs no programs. */
   public AgentCatalog catalog() {
     return catalog;
   }
 
-  /** What would be done, with what follows from what agents say once something has started. */
+  /** A decider that predicts the attributes that agents set after a start. */
   public Decider lookAhead() {
     return new ForecastingDecider(
         (definitions, snapshot, at) ->
@@ -208,7 +208,7 @@ public final class AgentAdapter implements AutoCloseable {
     }
   }
 
-  /** What history keeps of it; what was unusual is told first. */
+  /** Posts any note about the operation, then returns its history record. */
   private OperationRecord noted(OperationResult.Finished end) {
     PlannedAction.Operation action = end.request().action();
     Optional.of(end.remark())
@@ -241,7 +241,7 @@ public final class AgentAdapter implements AutoCloseable {
     executor.close();
   }
 
-  /** What agents say of this node. */
+  /** Posts the attributes that agents set. */
   private record Attributes(Consumer<CoreEvent> loop) implements AttributeSink {
     @Override
     public void set(String name, Optional<String> value) {

@@ -11,7 +11,7 @@ import ha.policy.options.QuartzCron;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Reads definitions as the daemon does everywhere. */
+/** Parses configurations consistently for the whole daemon. */
 public final class ConfigLoader {
   private static final YamlReader READER = new YamlReader(new QuartzCron());
   private static final DefaultTimeouts TIMES = new DefaultTimeouts();
@@ -26,7 +26,7 @@ public final class ConfigLoader {
     }
   }
 
-  /** Small beside their texts, which the ledger holds anyway since its last snapshot. */
+  /** The values are small, and the log keeps the texts since its last snapshot anyway. */
   private static final TextCache<Optional<Voting>> VOTING =
       new TextCache<>(yaml -> recorded(yaml).map(Voting::of), YamlReader.LONGEST);
 
@@ -46,14 +46,14 @@ public final class ConfigLoader {
   }
 
   /**
-   * Definitions that were checked before they entered the ledger, perhaps by a daemon that knew
-   * fewer mistakes: what is wrong with them as a whole must not take them away.
+   * Parses a configuration from the log leniently. An older daemon may have accepted it with fewer
+   * checks, and it must stay usable.
    */
   public static Optional<Definitions> recorded(String yaml) {
     return RECORDED.of(yaml);
   }
 
-  /** Who votes by definitions that are in the ledger. */
+  /** The electorate of a configuration that is in the log. */
   public static Optional<Electorate> electorate(String yaml) {
     return VOTING.of(yaml).map(Voting::electorate);
   }
@@ -64,8 +64,8 @@ public final class ConfigLoader {
   }
 
   /**
-   * Reads definitions that are about to be in the ledger, so that the thread that beats, which has
-   * to know what they say, finds them read.
+   * Parses and caches a configuration before it enters the log, so that the heartbeat thread does
+   * not have to parse it.
    */
   public static void prepare(String yaml) {
     Optional<Definitions> _ = recorded(yaml);
