@@ -25,16 +25,11 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Power losses while the disks of a volume change, on real DRBD 8.4. The tests tell one story. */
-@EnabledIfSystemProperty(
-    named = "drbd.crashes",
-    matches = "true",
-    disabledReason = "too slow for CI")
+/** Power losses while the disks of a volume change, on real DRBD 8.4. The tests run in order, and only on request: see docs/LAB.md. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-final class RealDiskCrashesTest extends EmulatedPair {
+final class DiskCrashesLab extends EmulatedPair {
   private static final long SIZE = 4 << 20;
   private static final ResourceId WEB = new ResourceId("web");
 
