@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
-/** Power losses while the disks of a volume change, on real DRBD 8.4. The tests run in order, and only on request: see docs/LAB.md. */
+/**
+ * Power losses while the disks of a volume change, on real DRBD 8.4. The tests run in order, and
+ * only on request: see docs/LAB.md.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class DiskCrashesLab extends EmulatedPair {

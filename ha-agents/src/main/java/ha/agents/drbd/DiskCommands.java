@@ -57,14 +57,17 @@ record DiskCommands(AgentCall call, DrbdState state, DrbdState.Volume volume, Mo
 
   /** True if the disk was detached because of a read. Only the kernel log has that fact. */
   boolean failedOnlyToRead() throws InterruptedException {
-    return run(List.of("dmesg")).filter(log -> showsOnlyReadErrors(log, volume.minor())).isPresent();
+    return run(List.of("dmesg"))
+        .filter(log -> showsOnlyReadErrors(log, volume.minor()))
+        .isPresent();
   }
 
   /** DRBD limits the rate of these messages, so a log without any error proves nothing. */
   static boolean showsOnlyReadErrors(String log, int minor) {
     String device = "drbd" + minor + ": ";
     String recent = log.substring(log.lastIndexOf(device + "disk( Diskless -> Attaching )") + 1);
-    return (recent.contains(device + "local READ IO error") || recent.contains(device + "read: error="))
+    return (recent.contains(device + "local READ IO error")
+            || recent.contains(device + "read: error="))
         && !recent.contains(device + "local WRITE IO error");
   }
 

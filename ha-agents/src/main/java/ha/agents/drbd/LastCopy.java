@@ -20,7 +20,9 @@ final class LastCopy {
   /** A disk can retry a bad sector for minutes before it reports the error. */
   private static final Duration SAME_ERROR = Duration.ofMinutes(4);
 
-  /** DRBD logs five errors in this time. After an earlier attach, the next one could go unlogged. */
+  /**
+   * DRBD logs five errors in this time. After an earlier attach, the next one could go unlogged.
+   */
   private static final Duration LOG_INTERVAL = Duration.ofSeconds(5);
 
   private static final Duration RESYNC_RETRY = Duration.ofMinutes(10);
@@ -88,7 +90,8 @@ final class LastCopy {
       failWaitingRequests(commands);
       return LastCopyFault.MISSED_WRITES;
     }
-    if (resyncing && suspendedSince.filter(since -> now.before(since.plus(LOG_INTERVAL))).isPresent()) {
+    if (resyncing
+        && suspendedSince.filter(since -> now.before(since.plus(LOG_INTERVAL))).isPresent()) {
       return LastCopyFault.NO_DISK;
     }
     if (attachedAt.isPresent()) {
