@@ -1,1 +1,1 @@
-"""Nodes, links and BMCs in Linux namespaces, for the labs that run real daemons. See docs/LAB.md."""
+"""Nodes, links and BMCs in Linux namespaces, for the labs that run real daemons. See docs/development/labs.md."""

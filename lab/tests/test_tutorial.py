@@ -29,7 +29,7 @@ class TutorialTest(unittest.TestCase):
             return tutorial.run(page, lab)
 
     def test_every_tutorial_of_the_manual_has_commands(self) -> None:
-        pages = list(DOCS.glob("TUTORIAL-*.md"))
+        pages = list(DOCS.glob("tutorials/*.md"))
         self.assertTrue(pages)
         for page in pages:
             with self.subTest(page.name):

@@ -30,7 +30,7 @@ def upgrade(run):
     run.say("the new version lies beside the old one on both hosts")
     before = whereabouts()
     boots = {node.name: node.must(BOOT) for node in lab.each()}
-    run.act("docs/OPERATING.md, A new version")
+    run.act("docs/guides/operations/upgrade.md")
     began = run.began
     for node in lab.each():
         replace(run, node)

@@ -1,4 +1,4 @@
-"""Runs the commands of docs/TUTORIAL-VM.md on two blank hosts, with KVM or with Xen."""
+"""Runs the commands of docs/tutorials/first-vm.md on two blank hosts, with KVM or with Xen."""
 
 import re
 import shlex
@@ -12,7 +12,7 @@ from stack.scenarios import ANY_HOSTS, scenario
 from stack.stock import GUESTS, StockLab
 from stack.xen_tutorial import TIMEOUT, VM, Run, boot_fresh_hosts, check_records, execute, perform, read_steps
 
-PAGE = layout.PROJECT / "docs/TUTORIAL-VM.md"
+PAGE = layout.PROJECT / "docs/tutorials/first-vm.md"
 RECORDS_OFFSET = 16 << 20  # the second partition of the image from lab/vm/build-guest
 
 # On an emulated CPU, a Xen guest needs two more settings.

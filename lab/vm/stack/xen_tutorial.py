@@ -1,4 +1,4 @@
-"""Runs the commands of docs/TUTORIAL-DRBD-XEN.md on two freshly installed hosts."""
+"""Runs the commands of docs/tutorials/xen-on-drbd.md on two freshly installed hosts."""
 
 import time
 from pathlib import Path
@@ -11,7 +11,7 @@ from stack.lab import DOMAIN, EMULATION, Lab
 from stack.machine import LabError
 from stack.scenarios import is_up_again, scenario, writes
 
-PAGE = layout.PROJECT / "docs/TUTORIAL-DRBD-XEN.md"
+PAGE = layout.PROJECT / "docs/tutorials/xen-on-drbd.md"
 VM = "web"
 DEVICE = "/dev/drbd100"
 DISK_BYTES = 1 << 30

@@ -1,5 +1,5 @@
 ------------------------------ MODULE Fencing ------------------------------
-(* Two nodes that fence each other through BMCs. See docs/SPECIFICATIONS.md.
+(* Two nodes that fence each other through BMCs. See docs/development/specifications.md.
 
    Time passes in ticks. No action has to happen unless Tick waits for it,
    so a BMC that is unreachable is a node that does not read or send. *)

@@ -1,6 +1,6 @@
 ------------------------------ MODULE Handover ------------------------------
 (* A VM migrates live on its own DRBD volume, which has two primaries only meanwhile.
-   See docs/SPECIFICATIONS.md.
+   See docs/development/specifications.md.
 
    The log records the migration, and a job takes the same record as its lock. The leader has no
    other memory, so the model also covers a new leader at any step. The record may lag behind

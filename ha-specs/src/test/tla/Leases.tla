@@ -1,5 +1,5 @@
 ------------------------------- MODULE Leases -------------------------------
-(* Leases and watchdog fencing. See docs/SPECIFICATIONS.md.
+(* Leases and watchdog fencing. See docs/development/specifications.md.
 
    The leader and the follower belong to an old term. The voter stands for the member that
    the old and the new quorum have in common. Leases pass along a chain:

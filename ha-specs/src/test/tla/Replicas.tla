@@ -1,6 +1,6 @@
 ------------------------------ MODULE Replicas ------------------------------
 (* Two replicas of a volume, with disks that fail and return, and two sides that notice a lost
-   connection at different times. See docs/SPECIFICATIONS.md.
+   connection at different times. See docs/development/specifications.md.
 
    The model has no epoch numbers. Instead, setting a mark discards the evidence for the previous
    one. The replicated log is always available, and a node that is down counts as fenced. *)

@@ -1,5 +1,5 @@
 -------------------------------- MODULE Terms --------------------------------
-(* Terms, the replicated log and the last-man record. See docs/SPECIFICATIONS.md.
+(* Terms, the replicated log and the last-man record. See docs/development/specifications.md.
 
    There is no time here. Fencing.tla justifies that Fence is one step, and Leases.tla that
    an old leader stops acting. Every write to a disk is a step of its own, so a crash can

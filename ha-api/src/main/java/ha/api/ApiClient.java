@@ -143,7 +143,7 @@ public final class ApiClient {
               RequestError.PERMISSION_DENIED,
               "you do not have permission to connect to the daemon",
               Fix.advice("run the command as root"),
-              Fix.advice("ask an administrator for a role (docs/ACCESS.md)"))
+              Fix.advice("ask an administrator for a role (docs/guides/operations/access.md)"))
           .at(socket.toString(), "");
     }
     if (socket.equals(ApiSocket.DEFAULT) && Files.notExists(Path.of(NodeConfig.USUAL_FILE))) {

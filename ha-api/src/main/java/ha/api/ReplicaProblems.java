@@ -177,7 +177,7 @@ public interface ReplicaProblems {
       return List.of(
           Fix.advice(
               "to choose the replica to keep, see \"Repair differing replicas\" in"
-                  + " docs/VOLUMES.md"),
+                  + " docs/guides/storage/volumes.md"),
           Fix.hactl("volume", "repair", volume));
     }
   }

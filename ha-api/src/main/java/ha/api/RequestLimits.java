@@ -76,7 +76,7 @@ public final class RequestLimits {
         ApiError.Kind.USAGE,
         RequestError.REQUEST_TOO_LARGE,
         message,
-        Fix.advice("see Limits in docs/API.md"));
+        Fix.advice("see Limits in docs/reference/api.md"));
   }
 
   /** The error for a part of a request that has too many bytes. */

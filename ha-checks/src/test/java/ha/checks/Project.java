@@ -26,11 +26,11 @@ public record Project(Path root, List<ProjectFile> files) {
   public static Project thisOne() {
     Path here = Path.of("").toAbsolutePath();
     for (Path up = here; up != null; up = up.getParent()) {
-      if (Files.exists(up.resolve("docs/ARCHITECTURE.md"))) {
+      if (Files.exists(up.resolve("docs/development/architecture.md"))) {
         return at(up);
       }
     }
-    throw new IllegalStateException("no docs/ARCHITECTURE.md in " + here + " or above it");
+    throw new IllegalStateException("no docs/development/architecture.md in " + here + " or above it");
   }
 
   /** The tree below {@code root}. */

@@ -8,11 +8,11 @@ import java.util.stream.Stream;
 
 /** Tells where the manual is installed, after a message that refers to one of its pages. */
 final class ManualLocation {
-  private static final Pattern PAGE = Pattern.compile("(?<![\\w/])docs/[A-Z-]+\\.md");
+  private static final Pattern PAGE = Pattern.compile("(?<![\\w/])docs/[\\w/-]+\\.md");
 
   private ManualLocation() {}
 
-  /** The note for a text that names a page such as {@code docs/FENCING.md}. */
+  /** The note for a text that names a page such as {@code docs/guides/fencing/configure.md}. */
   static Optional<String> note(String text) {
     return text.contains("docs/")
         ? note(text, System.getProperty("java.class.path", ""))

@@ -14,8 +14,9 @@ class ManualLocationTest {
     Path docs = Files.createDirectories(share.resolve("doc/ha/docs"));
     String classPath = share.resolve("ha/lib/ha-cli.jar") + ":other.jar";
 
-    assertThat(ManualLocation.note("see docs/FENCING.md", classPath))
+    assertThat(ManualLocation.note("see docs/guides/fencing/configure.md", classPath))
         .hasValue("The manual (docs/) is in " + docs);
+    assertThat(ManualLocation.note("an older daemon: see docs/FENCING.md", classPath)).isPresent();
     assertThat(ManualLocation.note("path: /srv/docs/README.md", classPath)).isEmpty();
   }
 }

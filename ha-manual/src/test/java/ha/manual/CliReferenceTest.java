@@ -14,9 +14,9 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** docs/CLI.md shows the commands' own help. {@code -Drewrite=true} writes it. */
+/** docs/reference/commands.md shows the commands' own help. {@code -Drewrite=true} writes it. */
 final class CliReferenceTest {
-  private static final Path PAGE = Path.of("..", "docs", "CLI.md");
+  private static final Path PAGE = Path.of("../docs/reference/commands.md");
 
   @Test
   void pageListsEveryCommandAndOption() throws IOException {

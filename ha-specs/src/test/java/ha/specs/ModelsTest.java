@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The models satisfy their properties, and their broken variants do not. */
 class ModelsTest {
-  private static final Path MANUAL = Path.of("../docs/SPECIFICATIONS.md");
+  private static final Path MANUAL = Path.of("../docs/development/specifications.md");
 
   /** {@code -Dspecs=TEXT} selects the checks whose names contain the text. */
   private static final String SELECTED = System.getProperty("specs", "");

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Power losses while the disks of a volume change, on real DRBD 8.4. The tests run in order, and
- * only on request: see docs/LAB.md.
+ * only on request: see docs/development/labs.md.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)

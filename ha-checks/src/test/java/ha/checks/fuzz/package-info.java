@@ -1,4 +1,4 @@
-/** Fuzz targets for the project's own parsers. See docs/FUZZING.md. */
+/** Fuzz targets for the project's own parsers. See docs/development/fuzzing.md. */
 @NullMarked
 package ha.checks.fuzz;
 

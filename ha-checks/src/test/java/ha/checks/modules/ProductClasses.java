@@ -13,7 +13,7 @@ import java.util.Set;
 public final class ProductClasses {
   static final Path ROOT = Project.thisOne().root();
   static final Map<String, Set<String>> TABLE =
-      ModuleTable.read(new ProjectFile(ROOT, "docs/ARCHITECTURE.md").lines());
+      ModuleTable.read(new ProjectFile(ROOT, "docs/development/architecture.md").lines());
 
   /** Has only tests, which may be compiled while these checks run, so its sources are read. */
   static final String BESIDE = "ha-e2e";

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every code has one description. {@code -Drewrite=true} writes docs/CODES.md. */
+/** Every code has one description. {@code -Drewrite=true} writes docs/reference/codes.md. */
 class CodesTest {
-  private static final Path PAGE = Path.of("..", "docs", "CODES.md");
+  private static final Path PAGE = Path.of("../docs/reference/codes.md");
   private static final String INTRODUCTION =
       """
       # Problem and error codes
@@ -29,7 +29,7 @@ class CodesTest {
       `hactl explain --code CODE`.
 
       Scripts should match on the code, because the text of a message can change between versions.
-      To start from a symptom instead, see [Troubleshooting](TROUBLESHOOTING.md).
+      To start from a symptom instead, see [Troubleshooting](../guides/troubleshooting.md).
 
       """;
 

@@ -48,7 +48,7 @@ class ReferenceTest {
   }
 
   static Stream<Path> pages() throws IOException {
-    try (Stream<Path> files = Files.list(DOCS)) {
+    try (Stream<Path> files = Files.walk(DOCS)) {
       return files.filter(file -> file.toString().endsWith(".md")).sorted().toList().stream();
     }
   }
@@ -84,7 +84,7 @@ class ReferenceTest {
 
   @Test
   void firstExampleIsSound() throws IOException {
-    String text = Files.readString(DOCS.resolve("CONFIGURATION.md"));
+    String text = Files.readString(DOCS.resolve("reference/configuration.md"));
     int start = text.indexOf("```yaml\n") + "```yaml\n".length();
 
     assertThat(

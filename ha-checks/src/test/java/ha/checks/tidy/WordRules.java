@@ -27,16 +27,17 @@ record WordRules(Pattern word, String advice, List<Pattern> exceptions) implemen
   static final WordRules GLOSSARY =
       new WordRules(
           Pattern.compile("mast" + "er|sla" + "ve|ston" + "ith", Pattern.CASE_INSENSITIVE),
-          "say promoted/unpromoted, leader or fence (docs/GLOSSARY.md)",
+          "say promoted/unpromoted, leader or fence (docs/concepts/glossary.md)",
           List.of(
               // Name the words once, to say what they are called here.
-              Pattern.compile("docs/GLOSSARY\\.md"),
-              Pattern.compile("docs/CONTRIBUTING\\.md"),
+              Pattern.compile("docs/concepts/glossary\\.md"),
+              Pattern.compile("docs/development/contributing\\.md"),
               // Read what Pacemaker, Heartbeat and keepalived wrote, and what its users write out
               // of habit.
               Pattern.compile(".*/(cib|pacemaker|importing|corpus)/.*"),
               Pattern.compile(
-                  "docs/(PACEMAKER|PCS-CRM|TUTORIAL-DRBD-XEN|SCHEDULER-DIFFERENCES)\\.md"),
+                  "docs/(guides/migrate-from-pacemaker|tutorials/xen-on-drbd)\\.md"),
+Pattern.compile("docs/reference/(pcs-and-crm|scheduler-differences)\\.md"),
               Pattern.compile(".*/(Cib|Pacemaker)\\w*\\.java"),
               Pattern.compile("lab/make-cib|lab/(peer|vm/stack)/pacemaker\\.py"),
               // What ip(8) calls the bridge of a link.

@@ -108,7 +108,7 @@ final class FenceFindings {
                 device.position(),
                 withoutPosition(problem, device),
                 "valid parameters for the agent '" + device.agent() + "'",
-                "see docs/FENCING.md"));
+                "see docs/guides/fencing/configure.md"));
       }
     }
   }

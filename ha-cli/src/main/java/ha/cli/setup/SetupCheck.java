@@ -50,7 +50,7 @@ record SetupCheck(Context context, SetupQuestions questions) {
             + " server is powered off, for example: hactl fence confirm "
             + node,
         "To avoid this, add a switched PDU or a shared disk as a second fencing level. See"
-            + " docs/FENCING.md");
+            + " docs/guides/fencing/configure.md");
   }
 
   /** Gives the password of the new node's BMC to the nodes that were there before. */

@@ -38,7 +38,7 @@ public record ApiReply(int status, String body) {
         ApiError.Kind.USAGE,
         RequestError.MALFORMED_REQUEST,
         String.valueOf(why.getMessage()),
-        Fix.advice("see docs/API.md"));
+        Fix.advice("see docs/reference/api.md"));
   }
 
   public boolean succeeded() {

@@ -106,7 +106,7 @@ final class AlertAdapter implements AutoCloseable {
               DaemonError.NO_SUCH_RECIPIENT,
               "no alert recipients are configured",
               Fix.hactl("config", "edit")
-                  .after("to add one under 'alerts' (see docs/ALERTS.md), run"));
+                  .after("to add one under 'alerts' (see docs/guides/monitoring/alerts.md), run"));
     }
     try {
       Alerting here = alerting.join();

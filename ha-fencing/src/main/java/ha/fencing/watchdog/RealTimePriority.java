@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * node is not declared lost because of swapping or CPU load.
  *
  * <p>Real-time priority for the whole JVM, including its compiler threads, would starve the
- * programs that the daemon starts (see docs/PERFORMANCE.md). Child threads and processes do not
+ * programs that the daemon starts (see docs/concepts/performance.md). Child threads and processes do not
  * inherit the priority.
  */
 public final class RealTimePriority {

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Measures what docs/PERFORMANCE.md states of fencing: run with the module's test class path;
+ * Measures what docs/concepts/performance.md states of fencing: run with the module's test class path;
  * arguments choose from {@code off}, {@code sim}, {@code slow}, {@code dead}, {@code faults},
  * {@code loss}, {@code agents} (default: all).
  */

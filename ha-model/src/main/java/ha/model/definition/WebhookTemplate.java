@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 public record WebhookTemplate(String text) {
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{([^{}]*)}}");
 
-  /** The values that a template can use. docs/ALERTS.md describes them. */
+  /** The values that a template can use. docs/guides/monitoring/alerts.md describes them. */
   public enum Placeholder {
     TEXT(false),
     SUBJECT(false),

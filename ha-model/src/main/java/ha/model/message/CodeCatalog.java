@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The description of every code, for {@code hactl explain --code} and docs/CODES.md. Each area has
+ * The description of every code, for {@code hactl explain --code} and docs/reference/codes.md. Each area has
  * a Markdown file beside this class, with one {@code ### code} section for each code.
  */
 public final class CodeCatalog {

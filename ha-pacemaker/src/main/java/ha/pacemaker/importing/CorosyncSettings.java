@@ -84,7 +84,7 @@ final class CorosyncSettings {
         "install the 'had' daemon on that server and add the server under 'nodes', with an address"
             + " on each cluster network: NAME: {links: ["
             + String.join(", ", Collections.nCopies(links, "ADDRESS"))
-            + "], kind: witness}; see docs/WITNESS.md");
+            + "], kind: witness}; see docs/guides/fencing/witness.md");
   }
 
   private Optional<String> detection() {

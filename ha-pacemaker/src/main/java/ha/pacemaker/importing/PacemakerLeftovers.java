@@ -20,13 +20,13 @@ final class PacemakerLeftovers {
           "ocf:linbit:drbd",
           new String[] {
             "DRBD's fence-peer handler must call ha instead of Pacemaker",
-            "in drbd.conf: fence-peer \"/usr/share/ha/drbd/had-fence-peer\"; see docs/STORAGE.md"
+            "in drbd.conf: fence-peer \"/usr/share/ha/drbd/had-fence-peer\"; see docs/guides/storage/manual-setup.md"
           },
           "ocf:pacemaker:controld",
           new String[] {
             "the lock manager relies on Pacemaker for fencing",
             "use the agent 'dlm', start Corosync before that agent, and configure 'had-fence-node'"
-                + " in dlm.conf; see docs/STORAGE.md"
+                + " in dlm.conf; see docs/guides/storage/manual-setup.md"
           });
 
   private PacemakerLeftovers() {}

@@ -82,7 +82,7 @@ record PreviousSetupCheck(
               SetupCode.PREVIOUS_SETUP_FOUND,
               "the cluster state in " + state + " cannot be read: " + e.getMessage(),
               "run the command as root; if the state is damaged, see \"Replace a node\" in"
-                  + " docs/NODES.md"));
+                  + " docs/guides/operations/nodes.md"));
       return Optional.empty();
     }
   }

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /**
  * The only reasons for which the oracle excuses a violation. Each is a limit that the manual states
- * in {@code docs/LIMITS.md}.
+ * in {@code docs/concepts/limits.md}.
  */
 public enum Limit {
   /** An administrator confirmed that a running node is off. */

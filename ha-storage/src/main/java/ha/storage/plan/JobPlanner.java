@@ -235,7 +235,7 @@ public final class JobPlanner {
     if (primaries.size() != 1) {
       throw notReady(
           "the volume '" + name + "' can be repaired only while it has exactly one Primary",
-          Fix.advice("see \"Repair differing replicas\" in docs/VOLUMES.md"));
+          Fix.advice("see \"Repair differing replicas\" in docs/guides/storage/volumes.md"));
     }
     NodeName source = primaries.getFirst().node();
     NodeName target = volume.peerOf(primaries.getFirst()).node();

@@ -179,7 +179,7 @@ record Preflight(JobContext context, JobSubmission submission) {
               + "', but managed volumes need the name '"
               + VolumeResources.OCFS2_CLUSTER
               + "'",
-          Fix.advice("create this volume manually; see docs/STORAGE.md"));
+          Fix.advice("create this volume manually; see docs/guides/storage/manual-setup.md"));
     }
     boolean missing = false;
     for (NodeName node : nodes) {

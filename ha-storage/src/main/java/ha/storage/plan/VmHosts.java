@@ -171,7 +171,7 @@ final class VmHosts {
                   .orElse("the nodes have no network bridge in common")
               + ": "
               + byNode(host -> host.bridges().isEmpty() ? "none" : Phrases.all(host.bridges())),
-          Fix.advice("see \"Create a bridge\" in INSTALL.md"));
+          Fix.advice("see \"Create a bridge\" in docs/guides/install.md"));
     }
     return candidates.getFirst();
   }

@@ -216,7 +216,7 @@ final class JobView {
                   + name
                   + " differed by "
                   + Sizes.rounded(different)
-                  + "; see \"Repair differing replicas\" in docs/VOLUMES.md";
+                  + "; see \"Repair differing replicas\" in docs/guides/storage/volumes.md";
 
       case REMOVE -> name + " and its data were deleted";
       case BENCH -> "the benchmark is complete, and its scratch volumes were deleted";

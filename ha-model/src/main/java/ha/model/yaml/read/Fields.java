@@ -198,7 +198,7 @@ public final class Fields {
           "unknown key '" + entry.key() + "' in " + owner,
           keys.names().size() <= MOST_LISTED || owner.equals(WHOLE_FILE)
               ? "one of " + String.join(", ", keys.names())
-              : "a key that is listed in docs/CONFIGURATION.md",
+              : "a key that is listed in docs/reference/configuration.md",
           fix(entry));
     }
     return this;

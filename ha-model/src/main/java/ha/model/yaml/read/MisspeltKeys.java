@@ -42,7 +42,7 @@ public record MisspeltKeys(Keys keys, Findings findings) {
             FindingCode.CONFIG_UNKNOWN_KEY,
             entry.position(),
             "unknown key '" + entry.key() + "' in resource '" + resource.key() + "'",
-            "a key that is listed in docs/CONFIGURATION.md",
+            "a key that is listed in docs/reference/configuration.md",
             "write " + key));
     return new Yaml.Entry(meant.orElse(entry.key()), entry.position(), entry.value());
   }

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /** Reads options, parameters and the like: plain values, or sets with priorities and rules. */
 public final class OptionReader {
-  /** Pacemaker options that have no effect here. See docs/CONFIGURATION.md. */
+  /** Pacemaker options that have no effect here. See docs/reference/configuration.md. */
   private static final Set<String> IDLE =
       Set.of(
           OptionNames.Cluster.SHUTDOWN_LOCK,
@@ -212,7 +212,7 @@ public final class OptionReader {
                 FindingCode.CONFIG_UNKNOWN_KEY,
                 entry.position(),
                 "unknown option '" + entry.key() + "'",
-                "an option that is listed in docs/CONFIGURATION.md, or a custom option that"
+                "an option that is listed in docs/reference/configuration.md, or a custom option that"
                     + " starts with x-",
                 Spelling.meant(entry.key(), options.names()));
           }
