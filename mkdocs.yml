@@ -33,6 +33,7 @@ markdown_extensions:
 
 nav:
   - Home: README.md
+  - Contents: docs/README.md
   - Tutorials:
       - docs/tutorials/demo.md
       - docs/tutorials/web-service.md

@@ -1,1 +1,1 @@
-"""The parts of lab/chaos: faults, oracles and regression cases for clusters of real daemons. See docs/development/labs.md."""
+"""Faults, oracles and regression cases for clusters of real daemons. See docs/development/labs.md."""

@@ -12,7 +12,7 @@ from nslab import builds, lab
 from nslab.system import SetupError, interrupt_on_termination, require
 
 PASSED, VIOLATION, NOT_SET_UP, INTERRUPTED = 0, 1, 2, 130
-EPILOG = "Exit status: 0 no violation, 1 violation, 2 could not be set up, 130 interrupted. See docs/development/labs.md."
+EPILOG = "Exit status: 0 no violation, 1 violation, 2 setup failed, 130 interrupted. See docs/development/labs.md."
 
 
 def parse(arguments: Sequence[str] | None) -> argparse.Namespace:

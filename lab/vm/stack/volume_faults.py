@@ -106,7 +106,7 @@ def replace_disk(run: Run) -> None:
     failed = prepare(run)
     lab = run.lab
     boot = records.latest(VM).boot
-    # After an earlier fault, a late fence-peer handler can still mark the peer; see the limits in docs/guides/storage/volumes.md.
+    # After an earlier fault, a late fence-peer handler can still mark the peer; see docs/guides/storage/volumes.md.
     handler = "pgrep -f '[h]ad-fence-peer'"
     lab.wait("the handler has ended", lambda: lab.nodes[failed].run(handler, timeout=30)[0] == 1, PATIENCE, pause=3)
     lab.wait("no replica is outdated", lambda: lab.status().get("overrides") == [], PATIENCE, pause=3)

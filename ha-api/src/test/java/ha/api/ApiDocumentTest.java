@@ -11,7 +11,9 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Holds {@code docs/reference/api.md} to the code. A failure prints the lines that belong there. */
+/**
+ * Holds {@code docs/reference/api.md} to the code. A failure prints the lines that belong there.
+ */
 class ApiDocumentTest {
   private static final Path DOCUMENT = Path.of("../docs/reference/api.md");
 

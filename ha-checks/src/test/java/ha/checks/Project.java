@@ -30,7 +30,8 @@ public record Project(Path root, List<ProjectFile> files) {
         return at(up);
       }
     }
-    throw new IllegalStateException("no docs/development/architecture.md in " + here + " or above it");
+    throw new IllegalStateException(
+        "no docs/development/architecture.md in " + here + " or above it");
   }
 
   /** The tree below {@code root}. */

@@ -14,7 +14,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A new version on one node after the other, as docs/guides/operations/upgrade.md says, under what runs. */
+/**
+ * A new version on one node after the other, as docs/guides/operations/upgrade.md says, under what
+ * runs.
+ */
 class UpgradeTest {
   @RegisterExtension
   static final ClusterGuard GUARD = new ClusterGuard(2, Site.Fencing.BMC, node -> node.knows(0));

@@ -8,7 +8,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Which module may import which: the table of docs/development/architecture.md. Think hard before a line grows.
+ * Which module may import which: the table of docs/development/architecture.md. Think hard before a
+ * line grows.
  */
 final class ModuleTable {
   private ModuleTable() {}

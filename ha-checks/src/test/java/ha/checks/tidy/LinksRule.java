@@ -45,7 +45,7 @@ final class LinksRule implements Rule {
     return found.stream();
   }
 
-  private static boolean resolves(ProjectFile file, String target) {
+  static boolean resolves(ProjectFile file, String target) {
     int hash = target.indexOf('#');
     String name = hash < 0 ? target : target.substring(0, hash);
     Path place = name.isEmpty() ? file.location() : file.location().resolveSibling(name);

@@ -35,9 +35,8 @@ record WordRules(Pattern word, String advice, List<Pattern> exceptions) implemen
               // Read what Pacemaker, Heartbeat and keepalived wrote, and what its users write out
               // of habit.
               Pattern.compile(".*/(cib|pacemaker|importing|corpus)/.*"),
-              Pattern.compile(
-                  "docs/(guides/migrate-from-pacemaker|tutorials/xen-on-drbd)\\.md"),
-Pattern.compile("docs/reference/(pcs-and-crm|scheduler-differences)\\.md"),
+              Pattern.compile("docs/(guides/migrate-from-pacemaker|tutorials/xen-on-drbd)\\.md"),
+              Pattern.compile("docs/reference/(pcs-and-crm|scheduler-differences)\\.md"),
               Pattern.compile(".*/(Cib|Pacemaker)\\w*\\.java"),
               Pattern.compile("lab/make-cib|lab/(peer|vm/stack)/pacemaker\\.py"),
               // What ip(8) calls the bridge of a link.

@@ -141,7 +141,8 @@ final class GeneratedRequestsTest {
       bus.pass(Duration.ofSeconds(50));
       assertThat(bus.answers.values()).allSatisfy(replies -> assertThat(replies).hasSize(1));
       assertThat(bus.said).noneMatch(line -> line.contains("Bug"));
-      // docs/concepts/limits.md: no guarantee applies to a running node that an administrator confirms as
+      // docs/concepts/limits.md: no guarantee applies to a running node that an administrator
+      // confirms as
       // off.
       assertThat(bus.left).isSubsetOf(confirmedOff);
 

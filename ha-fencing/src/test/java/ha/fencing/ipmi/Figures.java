@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Measures what docs/concepts/performance.md states of fencing: run with the module's test class path;
- * arguments choose from {@code off}, {@code sim}, {@code slow}, {@code dead}, {@code faults},
+ * Measures what docs/concepts/performance.md states of fencing: run with the module's test class
+ * path; arguments choose from {@code off}, {@code sim}, {@code slow}, {@code dead}, {@code faults},
  * {@code loss}, {@code agents} (default: all).
  */
 final class Figures {

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A small version of the loss table in docs/concepts/performance.md, which {@link Figures} measures. */
+/**
+ * A small version of the loss table in docs/concepts/performance.md, which {@link Figures}
+ * measures.
+ */
 class LossTest {
   @ParameterizedTest
   @CsvSource({"10, 8", "30, 5"})

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The description of every code, for {@code hactl explain --code} and docs/reference/codes.md. Each area has
- * a Markdown file beside this class, with one {@code ### code} section for each code.
+ * The description of every code, for {@code hactl explain --code} and docs/reference/codes.md. Each
+ * area has a Markdown file beside this class, with one {@code ### code} section for each code.
  */
 public final class CodeCatalog {
   private static final List<String> AREAS =

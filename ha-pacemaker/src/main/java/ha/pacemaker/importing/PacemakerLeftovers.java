@@ -20,7 +20,8 @@ final class PacemakerLeftovers {
           "ocf:linbit:drbd",
           new String[] {
             "DRBD's fence-peer handler must call ha instead of Pacemaker",
-            "in drbd.conf: fence-peer \"/usr/share/ha/drbd/had-fence-peer\"; see docs/guides/storage/manual-setup.md"
+            "in drbd.conf: fence-peer \"/usr/share/ha/drbd/had-fence-peer\"; see"
+                + " docs/guides/storage/manual-setup.md"
           },
           "ocf:pacemaker:controld",
           new String[] {

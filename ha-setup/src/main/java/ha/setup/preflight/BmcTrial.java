@@ -47,7 +47,8 @@ public final class BmcTrial {
         cause ->
             switch (cause) {
               case CERTIFICATE, CIPHER, BAD_CONFIGURATION ->
-                  "correct this, or configure the device manually as described in docs/guides/fencing/redfish.md";
+                  "correct this, or configure the device manually as described in"
+                      + " docs/guides/fencing/redfish.md";
               default -> remedy(cause, settings.user());
             };
     return check(device, settings.origin().host(), remedies, owner, others, limit);

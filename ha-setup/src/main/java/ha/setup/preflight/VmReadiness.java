@@ -132,7 +132,8 @@ public final class VmReadiness {
             .filter(name -> !NetworkBridges.isPrivate(name))
             .toList();
     if (bridges.isEmpty()) {
-      advice.add("There is no network bridge for VMs. See \"Create a bridge\" in docs/guides/install.md.");
+      advice.add(
+          "There is no network bridge for VMs. See \"Create a bridge\" in docs/guides/install.md.");
     } else {
       found.add("bridge " + String.join(", ", bridges));
     }

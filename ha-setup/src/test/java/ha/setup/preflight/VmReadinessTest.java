@@ -23,7 +23,8 @@ class VmReadinessTest {
             "  Install the missing packages: apt install qemu-system-x86 libvirt-daemon-system"
                 + " lvm2 drbd-utils qemu-utils xorriso",
             "  The CPU has no vmx or svm flag. Enable virtualization in the firmware.",
-            "  There is no network bridge for VMs. See \"Create a bridge\" in docs/guides/install.md."),
+            "  There is no network bridge for VMs. See \"Create a bridge\" in"
+                + " docs/guides/install.md."),
         VmReadiness.of(host.source()));
   }
 

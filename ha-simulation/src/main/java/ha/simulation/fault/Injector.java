@@ -282,7 +282,10 @@ public final class Injector {
     }
   }
 
-  /** The old disk lacks the pending power-ons (docs/concepts/limits.md), so the administrator does them. */
+  /**
+   * The old disk lacks the pending power-ons (docs/concepts/limits.md), so the administrator does
+   * them.
+   */
   private void finishRestore() {
     if (restoring) {
       restoring = false;

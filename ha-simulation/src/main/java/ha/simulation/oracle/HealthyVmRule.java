@@ -28,8 +28,8 @@ import java.util.Set;
 
 /**
  * Rule S16: the cluster stops a running VM only for a reason that the section "When the cluster
- * stops a VM" of {@code docs/concepts/limits.md} lists. The reasons come from what happened on the hosts,
- * and never from the scheduler's explanation.
+ * stops a VM" of {@code docs/concepts/limits.md} lists. The reasons come from what happened on the
+ * hosts, and never from the scheduler's explanation.
  */
 public final class HealthyVmRule implements GuestObserver {
   /** A command can still arrive this long after its reason has ended. */

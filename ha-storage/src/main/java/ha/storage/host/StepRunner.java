@@ -270,7 +270,8 @@ public final class StepRunner {
       if (stall.isStalled(state, MonoClock.SYSTEM.now())) {
         throw new IOException(
             "the resynchronization has stopped; a disk may have failed or have unreadable blocks,"
-                + " so check the kernel logs of both nodes and see docs/guides/storage/disk-failures.md"
+                + " so check the kernel logs of both nodes and see"
+                + " docs/guides/storage/disk-failures.md"
                 + plan.replaced()
                     .map(old -> "; the old replica " + old.path() + " was not deleted")
                     .orElse(""));

@@ -54,7 +54,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The steps of each kind of job. docs/guides/operations/jobs.md explains why a crash at any step is safe. */
+/**
+ * The steps of each kind of job. docs/guides/operations/jobs.md explains why a crash at any step is
+ * safe.
+ */
 final class JobPlans {
   private static final List<NodeName> LEADER = List.of();
 

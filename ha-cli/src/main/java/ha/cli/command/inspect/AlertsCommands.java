@@ -47,7 +47,8 @@ public record AlertsCommands(Context context) {
           survey,
           page -> {
             if (survey.names().isEmpty()) {
-              page.remark("No alert recipients are configured. See docs/guides/monitoring/alerts.md.");
+              page.remark(
+                  "No alert recipients are configured. See docs/guides/monitoring/alerts.md.");
             }
             survey.names().forEach(name -> recipient(name, survey, page));
             survey.nodes().stream()

@@ -212,8 +212,8 @@ public final class OptionReader {
                 FindingCode.CONFIG_UNKNOWN_KEY,
                 entry.position(),
                 "unknown option '" + entry.key() + "'",
-                "an option that is listed in docs/reference/configuration.md, or a custom option that"
-                    + " starts with x-",
+                "an option that is listed in docs/reference/configuration.md, or a custom option"
+                    + " that starts with x-",
                 Spelling.meant(entry.key(), options.names()));
           }
           return option.flatMap(known -> value(context, known, entry));

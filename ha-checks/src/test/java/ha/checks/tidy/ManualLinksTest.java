@@ -1,0 +1,57 @@
+package ha.checks.tidy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.checks.Project;
+import ha.checks.ProjectFile;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Checks the references to the manual that are not Markdown links. */
+class ManualLinksTest {
+  private static final Project PROJECT = Project.thisOne();
+  private static final Pattern PAGE = Pattern.compile("(?<![\\w/])docs/[\\w/-]+\\.md");
+
+  private static List<String> releasedLinks() {
+    return new ProjectFile(PROJECT.root(), "packaging/released-links")
+        .lines().stream().filter(line -> !line.startsWith("#")).toList();
+  }
+
+  @Test
+  void linksOfReleasedVersionsResolve() {
+    ProjectFile readme = new ProjectFile(PROJECT.root(), "README.md");
+
+    assertThat(releasedLinks())
+        .isNotEmpty()
+        .allMatch(link -> LinksRule.resolves(readme, "docs/" + link));
+  }
+
+  /** The site omits these files, so a new page must be in a folder. */
+  @Test
+  void pagesOutsideTheFoldersOnlyForwardReleasedLinks() {
+    List<String> released =
+        releasedLinks().stream().map(link -> "docs/" + link.replaceFirst("#.*", "")).toList();
+
+    assertThat(PROJECT.ending(".md").filter(file -> file.path().matches("docs/(?!README)[^/]+")))
+        .allSatisfy(file -> {
+          assertThat(file.path()).isIn(released);
+          assertThat(file.lines()).startsWith("# Page moved");
+        });
+  }
+
+  @Test
+  void pagesThatMessagesAndCommentsNameExist() {
+    assertThat(
+            PROJECT.files().stream()
+                .filter(file -> !file.path().contains("/src/test/resources/") && !file.isBinary())
+                .flatMap(file -> file.lines().stream())
+                .filter(line -> line.contains("docs/"))
+                .flatMap(line -> PAGE.matcher(line).results().map(MatchResult::group))
+                .distinct())
+        .isNotEmpty()
+        .allMatch(page -> Files.exists(PROJECT.root().resolve(page)));
+  }
+}
