@@ -56,6 +56,7 @@ nav:
       - Operate:
           - docs/guides/operations/status-and-control.md
           - docs/guides/operations/services.md
+          - docs/guides/operations/simulate.md
           - docs/guides/operations/web-console.md
           - docs/guides/monitoring/alerts.md
           - docs/guides/monitoring/prometheus.md
@@ -66,7 +67,6 @@ nav:
       - Maintain:
           - docs/guides/operations/maintenance.md
           - docs/guides/operations/power-failure.md
-          - docs/guides/operations/ups.md
           - docs/guides/operations/nodes.md
           - docs/guides/operations/upgrade.md
           - docs/guides/operations/backup.md
@@ -98,6 +98,7 @@ nav:
       - docs/guides/operations/keys.md
   - Development:
       - docs/development/architecture.md
+      - docs/development/membership-protocol.md
       - docs/development/contributing.md
       - config-examples/plugin-example/README.md
       - Checklists:
@@ -109,6 +110,7 @@ nav:
           - docs/development/specifications.md
           - docs/development/fuzzing.md
           - docs/development/labs.md
+          - docs/development/component-tests.md
       - Design decisions:
           - docs/development/adr/0001-record-architecture-decisions.md
           - docs/development/adr/0002-dependencies.md

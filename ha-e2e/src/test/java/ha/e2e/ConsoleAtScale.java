@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Measures the console with 8 daemons and 300 resources. By its name it is no part of the build;
- * docs/guides/operations/web-console.md has its command.
+ * docs/development/component-tests.md has its command.
  */
 class ConsoleAtScale {
   private static final int RESOURCES = 300;

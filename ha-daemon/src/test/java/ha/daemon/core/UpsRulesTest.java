@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** How the cluster reports the rules of docs/guides/operations/ups.md. */
+/** How the cluster reports the rules of docs/guides/operations/power-failure.md. */
 final class UpsRulesTest {
   private static final List<NodeName> NODES = List.of(new NodeName("alice"), new NodeName("bob"));
   private static final String CLUSTER =

@@ -1,6 +1,6 @@
 /**
  * Membership, leader election and log replication, as one deterministic state machine per node. It
- * uses no threads, clocks, files or random numbers. {@code docs/concepts/quorum.md} describes the
+ * uses no threads, clocks, files or random numbers. {@code docs/development/membership-protocol.md} describes the
  * protocol.
  *
  * <p>Start with {@link ha.membership.agreement.Agreement}. {@code Peers} tracks heartbeats, and
