@@ -36,45 +36,55 @@ nav:
   - Contents: docs/README.md
   - Tutorials:
       - docs/tutorials/demo.md
-      - docs/tutorials/web-service.md
       - docs/tutorials/first-vm.md
+      - docs/tutorials/web-service.md
       - docs/tutorials/xen-on-drbd.md
-  - How-to guides:
-      - Set up:
+  - Guides:
+      - Setup:
           - docs/guides/install.md
+          - docs/guides/migrate-from-pacemaker.md
+      - Virtual machines:
+          - docs/guides/vms/create-and-change.md
+          - docs/guides/vms/migrate-and-stop.md
+          - docs/guides/vms/checks.md
+      - Storage:
+          - docs/guides/storage/volumes.md
+          - docs/guides/storage/disk-failures.md
+          - docs/guides/storage/manual-setup.md
+      - Fencing:
           - docs/guides/fencing/configure.md
           - docs/guides/fencing/redfish.md
           - docs/guides/fencing/test-devices.md
           - docs/guides/fencing/witness.md
-          - docs/guides/storage/volumes.md
-          - docs/guides/storage/disk-failures.md
-          - docs/guides/storage/manual-setup.md
-          - docs/guides/vms/create-and-change.md
-          - docs/guides/vms/migrate-and-stop.md
-          - docs/guides/vms/checks.md
-          - docs/guides/migrate-from-pacemaker.md
-      - Operate:
+      - Operations:
           - docs/guides/operations/status-and-control.md
           - docs/guides/operations/services.md
           - docs/guides/operations/simulate.md
           - docs/guides/operations/web-console.md
-          - docs/guides/monitoring/alerts.md
-          - docs/guides/monitoring/prometheus.md
-          - docs/guides/monitoring/doctor.md
-          - docs/guides/monitoring/hardware.md
-          - docs/guides/monitoring/outages.md
           - docs/guides/operations/jobs.md
-      - Maintain:
           - docs/guides/operations/maintenance.md
           - docs/guides/operations/power-failure.md
           - docs/guides/operations/nodes.md
           - docs/guides/operations/upgrade.md
           - docs/guides/operations/backup.md
+          - docs/guides/operations/access.md
+          - docs/guides/operations/keys.md
+      - Monitoring:
+          - docs/guides/monitoring/alerts.md
+          - docs/guides/monitoring/prometheus.md
+          - docs/guides/monitoring/doctor.md
+          - docs/guides/monitoring/hardware.md
+          - docs/guides/monitoring/outages.md
+      - Problems:
+          - docs/guides/troubleshooting.md
+          - docs/guides/host-problems.md
   - Concepts:
       - docs/concepts/overview.md
       - docs/concepts/failure-detection.md
       - docs/concepts/quorum.md
+      - docs/concepts/safety-rules.md
       - docs/concepts/limits.md
+      - SECURITY.md
       - docs/concepts/performance.md
       - docs/concepts/glossary.md
   - Reference:
@@ -89,19 +99,12 @@ nav:
       - docs/reference/files.md
       - docs/reference/pcs-and-crm.md
       - docs/reference/scheduler-differences.md
-  - Troubleshooting:
-      - docs/guides/troubleshooting.md
-      - docs/guides/host-problems.md
-  - Security:
-      - SECURITY.md
-      - docs/guides/operations/access.md
-      - docs/guides/operations/keys.md
   - Development:
-      - docs/development/architecture.md
-      - docs/development/membership-protocol.md
-      - docs/development/contributing.md
-      - config-examples/plugin-example/README.md
-      - Checklists:
+      - Code:
+          - docs/development/architecture.md
+          - docs/development/membership-protocol.md
+          - docs/development/contributing.md
+          - config-examples/plugin-example/README.md
           - docs/development/checklists/new-agent.md
           - docs/development/checklists/new-command.md
           - docs/development/checklists/new-constraint.md
@@ -109,6 +112,7 @@ nav:
           - docs/development/simulation.md
           - docs/development/specifications.md
           - docs/development/fuzzing.md
+          - lab/README.md
           - docs/development/labs.md
           - docs/development/component-tests.md
       - Design decisions:

@@ -1,4 +1,4 @@
-/** Checks the safety rules S1 to S11 of {@code docs/development/simulation.md} after every step. */
+/** Checks the rules of {@code docs/concepts/safety-rules.md} after every step. */
 @NullMarked
 package ha.simulation.oracle;
 
