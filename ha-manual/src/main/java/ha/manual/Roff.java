@@ -30,6 +30,8 @@ final class Roff {
   /** What is marked in {@code text} is bold. */
   private static String marked(String text) {
     return plain(text.replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1"))
+        // A very long word, such as an SSH key, needs a point at which the line can break.
+        .replaceAll("\\w{40}(?=\\w)", "$0\\\\:")
         .replaceAll("`([^`]*)`", "\\\\fB$1\\\\fR");
   }
 

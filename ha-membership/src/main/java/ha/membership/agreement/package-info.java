@@ -1,7 +1,7 @@
 /**
  * Membership, leader election and log replication, as one deterministic state machine per node. It
- * uses no threads, clocks, files or random numbers. {@code docs/development/membership-protocol.md} describes the
- * protocol.
+ * uses no threads, clocks, files or random numbers. {@code docs/development/membership-protocol.md}
+ * describes the protocol.
  *
  * <p>Start with {@link ha.membership.agreement.Agreement}. {@code Peers} tracks heartbeats, and
  * {@code Election} decides when to propose a term. {@code LeaderTerm} runs a proposal and then
