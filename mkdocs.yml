@@ -64,6 +64,7 @@ nav:
           - docs/guides/operations/jobs.md
           - docs/guides/operations/maintenance.md
           - docs/guides/operations/power-failure.md
+          - docs/guides/operations/ups.md
           - docs/guides/operations/nodes.md
           - docs/guides/operations/upgrade.md
           - docs/guides/operations/backup.md
