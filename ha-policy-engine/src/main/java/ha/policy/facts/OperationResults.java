@@ -107,6 +107,7 @@ final class OperationResults {
     state = state.after(op, OperationOutcome.UNDER_WAY);
     switch (op.operation()) {
       case "start" -> r.pendingStart = node;
+      case "stop" -> r.liveMigration &= !isStoppingHere();
       case "migrate_to" -> MigrationHistory.pending(facts, r, node, op);
       default -> {}
     }
@@ -114,6 +115,19 @@ final class OperationResults {
     if (r.pendingNode == null && !op.key().probes()) {
       r.pendingNode = node;
     }
+  }
+
+  /**
+   * Whether the pending stop ends a healthy resource. A migration would adopt that stop as its last
+   * step, and then send a resource that no longer runs.
+   */
+  private boolean isStoppingHere() {
+    return !HistoryReader.isPacemakers(node.attributes)
+        && state.mayRun()
+        && state.failure().isEmpty()
+        && operations.stream()
+            .noneMatch(
+                op -> op.operation().equals("migrate_to") && OperationOutcome.isAsPlanned(op));
   }
 
   private void succeeded(OperationRecord op) {
