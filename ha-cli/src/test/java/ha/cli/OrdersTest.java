@@ -8,6 +8,7 @@ import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.Order;
+import ha.api.OrderRequest;
 import ha.api.PlanSummary;
 import ha.api.ProgressPage;
 import ha.api.RequestError;
@@ -196,6 +197,8 @@ class OrdersTest extends CommandTest {
             """)
         .contains("✔ no resources are running on alice")
         .contains("Problems\n  ✖ vm1 is stopped");
+    assertThat(daemon().received(OrderRequest.class).getLast().acceptedDowntime())
+        .contains(List.of(new ResourceId("web")));
     assertThat(run.code()).isEqualTo(ExitCode.OK);
     assertThat(orders())
         .last()

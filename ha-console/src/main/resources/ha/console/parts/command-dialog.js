@@ -55,9 +55,11 @@ function Form({ command, status, onAccepted }) {
     if (!ready) return;
     setSent(true);
     const until = end === "never" ? undefined : new Date(now() + parseInt(end) * HOUR_MS);
-    post("orders", { order: { ...command.order, reason, until } }).then(onAccepted, (e) =>
-      setSent(uncertain(e)),
-    );
+    const order = { ...command.order, reason, until };
+    const down = preview.answer?.downtime.map(({ resource }) => resource);
+    // A longer list could exceed the limits of a request.
+    const acceptedDowntime = down && down.length <= 200 ? down : undefined;
+    post("orders", { order, acceptedDowntime }).then(onAccepted, (e) => setSent(uncertain(e)));
   };
   // The second click of a double click on the button that opened this may fall here.
   const onClick = (/** @type {MouseEvent} */ event) => event.detail > 1 && event.preventDefault();

@@ -129,10 +129,11 @@ final class RequestDispatcher {
     } else if (endpoint.equals(Endpoints.WHAT_IF)) {
       return Considered.answered(WhatIfHandler.answer(call.read(WhatIfRequest.class), s, decider));
     } else if (endpoint.equals(Endpoints.ORDER) || endpoint.equals(Endpoints.PREVIEW)) {
-      Order order = call.read(OrderRequest.class).order();
+      OrderRequest request = call.read(OrderRequest.class);
+      Order order = request.order();
       require(AccessControl.of(order), call, s);
       return endpoint.equals(Endpoints.ORDER)
-          ? order(order, call, s)
+          ? order(request, call, s)
           : preview(order, call.author(), s);
     }
     return Considered.answered(question(endpoint, call.query(), s, lately));
@@ -246,7 +247,8 @@ final class RequestDispatcher {
 
   // ---- orders --------------------------------------------------------------------------------
 
-  private Considered order(Order order, ApiCall call, ApiView s) throws Refusal {
+  private Considered order(OrderRequest request, ApiCall call, ApiView s) throws Refusal {
+    Order order = request.order();
     String author = call.author();
     if (s.leading().isEmpty()) {
       if (order instanceof Order.ShutdownOrder
@@ -257,7 +259,7 @@ final class RequestDispatcher {
     }
     Definitions definitions = s.definitions().orElseThrow(() -> noConfiguration(Kind.REFUSED));
     return PromisedMigrations.addTo(
-        new OperatorRequestHandler(s, definitions, author).take(order), s, decider);
+        new OperatorRequestHandler(s, definitions, author).take(order), request, s, decider);
   }
 
   private Considered preview(Order order, String author, ApiView s) throws Refusal {

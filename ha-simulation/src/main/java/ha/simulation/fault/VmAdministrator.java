@@ -94,7 +94,9 @@ record VmAdministrator(World world, Operators operators) {
           if (reply.succeeded()
               && reply.read(PlanSummary.class).downtime().stream()
                   .noneMatch(down -> vms().contains(down.resource()))) {
-            operators.later(Duration.ZERO, () -> operators.order(at, order));
+            OrderRequest request = OrderRequest.previewed(order, reply.read(PlanSummary.class));
+            operators.later(
+                Duration.ZERO, () -> operators.call(at, Endpoints.ORDER, request, _ -> {}));
           } else {
             world.counters().count("moves declined");
           }

@@ -85,6 +85,7 @@ public final class RequestRunner {
         context.print(
             context.page().add(Line.WARNING, "This interrupts " + Phrases.list(interrupted) + "."));
       }
+      return send(OrderRequest.previewed(order, plan), test);
     }
     return carryOut(order, test);
   }
@@ -102,7 +103,8 @@ public final class RequestRunner {
       plan.warnings().forEach(warning -> page.add(Line.WARNING, warning));
       context.print(page);
     }
-    return carryOut(order, test);
+    return send(
+        options.yes() ? new OrderRequest(order) : OrderRequest.previewed(order, plan), test);
   }
 
   /** As {@link Consent#ask(List, String)}. */
@@ -120,7 +122,12 @@ public final class RequestRunner {
 
   /** Orders without asking. */
   public int carryOut(Order order, Verdict.Test test) {
-    OrderAccepted accepted = session.order(order);
+    return send(new OrderRequest(order), test);
+  }
+
+  private int send(OrderRequest request, Verdict.Test test) {
+    Order order = request.order();
+    OrderAccepted accepted = session.ask(Endpoints.ORDER, request);
     return follow(
         accepted.cursor(), accepted.text(), test, ResourceResult.of(session, order, test));
   }

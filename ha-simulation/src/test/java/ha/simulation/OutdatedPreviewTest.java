@@ -1,0 +1,50 @@
+package ha.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.api.Endpoints;
+import ha.api.Order;
+import ha.api.OrderRequest;
+import ha.api.PlanSummary;
+import ha.simulation.cluster.Blueprint;
+import ha.simulation.cluster.BlueprintWriter;
+import ha.simulation.world.Machine;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** A standby does not stop a VM if its preview showed a live migration. */
+final class OutdatedPreviewTest {
+  private final ScriptedCluster cluster = new ScriptedCluster(1, 2, OutdatedPreviewTest::withVm);
+
+  private static Blueprint withVm(Blueprint random) {
+    Blueprint base = BlueprintWriter.withVolume(random);
+    String yaml =
+        base.yaml().replace("dummy, with: {service: vm}", "xen, with: {config: /etc/xen/vm.cfg}");
+    return Blueprint.of(yaml, base.rules(), base.hardware());
+  }
+
+  private OrderRequest previewStandby(Machine node) {
+    Order order = new Order.StandbyOrder(node.name(), true, Optional.empty(), "");
+    return OrderRequest.previewed(
+        order, cluster.ask(Endpoints.PREVIEW, new OrderRequest(order)).read(PlanSummary.class));
+  }
+
+  @Test
+  void theRequestNeedsANewPreview() {
+    Machine source =
+        cluster.world.machines().stream()
+            .filter(m -> m.instance("vm").isUp())
+            .findFirst()
+            .orElseThrow();
+    OrderRequest outdated = previewStandby(source);
+    cluster.ask(Endpoints.ORDER, previewStandby(cluster.world.machine(source.index() + 1)));
+
+    assertThat(cluster.ask(Endpoints.ORDER, outdated).body()).contains("would now interrupt vm");
+    cluster.pacer.advance(Duration.ofSeconds(20));
+    assertThat(source.instance("vm").isUp()).isTrue();
+
+    assertThat(cluster.ask(Endpoints.ORDER, previewStandby(source)).succeeded()).isTrue();
+    cluster.await("the stop", () -> !source.instance("vm").isUp());
+  }
+}
