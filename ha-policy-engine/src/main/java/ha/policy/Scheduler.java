@@ -37,6 +37,7 @@ import ha.policy.ordering.PendingStarts;
 import ha.policy.ordering.ProbeOrderings;
 import ha.policy.ordering.Propagation;
 import ha.policy.ordering.RemoteOrderings;
+import ha.policy.ordering.SpareStops;
 import ha.policy.ordering.VolumesInUse;
 import ha.policy.placement.ColocationReader;
 import ha.policy.placement.Locations;
@@ -178,6 +179,7 @@ public final class Scheduler {
     Migrations.apply(graph);
     HandoverOrderings.apply(graph);
     LoadOrderings.apply(graph);
+    SpareStops.create(graph);
     Notifications.create(graph);
     ContainerOrderings.untangle(graph);
     Circles.open(graph);

@@ -125,6 +125,11 @@ public final class Executor implements AutoCloseable {
     post(new ExecutorEvent.VmStorageChanged(resources));
   }
 
+  /** Sets the resources that the previous daemon on this node left active. */
+  public void inherit(List<ResourceId> resources) {
+    post(new ExecutorEvent.LeftActive(resources));
+  }
+
   /** Runs the recurring monitor of each active instance of the resource now. */
   public void monitorNow(ResourceId resource) {
     watches.instances(resource).forEach(instance -> post(new ExecutorEvent.Changed(instance)));

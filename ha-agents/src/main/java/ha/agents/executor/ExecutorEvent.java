@@ -6,6 +6,7 @@ import ha.model.OperationKey;
 import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.definition.AgentRef;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -28,6 +29,9 @@ public sealed interface ExecutorEvent {
 
   /** From now on, these are the base names of the storage resources that VMs depend on. */
   record VmStorageChanged(Set<String> resources) implements ExecutorEvent {}
+
+  /** The previous daemon on this node left these resources active. */
+  record LeftActive(List<ResourceId> resources) implements ExecutorEvent {}
 
   /** Nothing more is to begin. */
   record Closed() implements ExecutorEvent {}

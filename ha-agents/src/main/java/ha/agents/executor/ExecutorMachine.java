@@ -61,6 +61,7 @@ public final class ExecutorMachine {
   private Optional<MonoTime> alarm = Optional.empty();
   private long jobs;
   private boolean closed;
+  private boolean shuttingDown;
 
   /** The moment of the present step. */
   private MonoTime now = new MonoTime(0);
@@ -97,7 +98,11 @@ public final class ExecutorMachine {
       case ExecutorEvent.RecurringCancelled(OperationKey key) ->
           queue(key.resource()).recurring(key).ifPresent(r -> cancel(queue(key.resource()), r));
       case ExecutorEvent.QueueCancelled(String reason) -> cancelQueued(reason);
-      case ExecutorEvent.LimitRemoved ignored -> turns.removeLimit();
+      case ExecutorEvent.LimitRemoved ignored -> {
+        turns.removeLimit();
+        shuttingDown = true;
+      }
+      case ExecutorEvent.LeftActive e -> slowMonitors.inherit(e.resources());
       case ExecutorEvent.VmStorageChanged e -> slowMonitors.vmStorage(e.resources());
       case ExecutorEvent.Closed ignored -> close();
       case ExecutorEvent.AboutToBegin e -> begin(queue(e.job()), e.job(), e.permitted());
@@ -209,6 +214,9 @@ public final class ExecutorMachine {
               + "'";
       job.recurring().ifPresent(r -> r.schedule(now));
       AgentResult late = new TimedOut(why);
+      if (retryProbe(queue, job, late)) {
+        continue;
+      }
       AgentResult result = slowMonitors.substitute(job.request().action(), late).orElse(late);
       tell(new Finished(job.request(), result, "", wall, Duration.ZERO, ""));
     }
@@ -307,7 +315,9 @@ public final class ExecutorMachine {
       endMonitors(queue);
     }
     if (job.recurring().isEmpty()) {
-      tell(finished);
+      if (!retryProbe(queue, job, result)) {
+        tell(finished);
+      }
       return;
     }
     Recurring recurring = job.recurring().get();
@@ -325,6 +335,19 @@ public final class ExecutorMachine {
     } else if (!excused && !(job.repeat() && slowMonitors.isUnansweredOnSpare(action, result))) {
       report(job, finished);
     }
+  }
+
+  /** Queues an unanswered probe again, unless that would delay a stop or a cluster shutdown. */
+  private boolean retryProbe(ResourceQueue queue, ExecutorJob job, AgentResult result) {
+    if (closed
+        || shuttingDown
+        || queue.waiting.stream().anyMatch(ExecutorJob::ends)
+        || !slowMonitors.retriesProbe(job.request().action(), result)) {
+      return false;
+    }
+    tell(new Excused(job.request(), new TimedOut(result.reason())));
+    queue.waiting.addFirst(new ExecutorJob(job.request(), jobs++, now, Optional.empty(), false));
+    return true;
   }
 
   private void report(ExecutorJob job, Finished finished) {

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.AgentResult;
 import ha.agents.OcfCodes;
+import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
 import java.time.Duration;
 import java.util.List;
@@ -85,11 +86,50 @@ final class SlowMonitorsTest {
   }
 
   @Test
-  void aProbeStillFails() {
+  void aProbeFailsIfTheVmWasNotSeenOnThisNode() {
     executor.agent = AgentRef.builtIn("libvirt");
-    executor.order("start a");
     executor.order("monitor a");
 
-    assertThat(reported(SLOW)).containsExactly(OK, GENERIC_ERROR);
+    assertThat(reported(SLOW)).containsExactly(GENERIC_ERROR);
+    assertThat(executor.news()).noneMatch(line -> line.endsWith("excused"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"slow", "hangs"})
+  void theProbeOfARunningVmFailsOnlyAfterAllAttempts(String reason) {
+    executor.agent = AgentRef.builtIn("libvirt");
+    executor.answer("monitor a", new AgentResult.TimedOut(reason));
+    executor.order("start a");
+    executor.order("monitor a");
+    executor.pass(Duration.ofMinutes(10));
+
+    assertThat(executor.results).map(OcfCodes::exitCode).containsExactly(OK, GENERIC_ERROR);
+    assertThat(executor.news())
+        .filteredOn(line -> line.endsWith("excused"))
+        .hasSize(SlowMonitors.MAX_PROBE_ATTEMPTS - 1);
+  }
+
+  private void probeSlowlyAfterDaemonRestart() {
+    executor.agent = AgentRef.builtIn("drbd");
+    executor.step(new ExecutorEvent.LeftActive(List.of(new ResourceId("a"))));
+    executor.answer("monitor a", SLOW);
+    executor.order("monitor a");
+    executor.pass(Duration.ofSeconds(5));
+  }
+
+  @Test
+  void aNewDaemonRepeatsTheProbeUntilItAnswers() {
+    probeSlowlyAfterDaemonRestart();
+
+    assertThat(reported(AgentResult.OK)).containsExactly(OK);
+  }
+
+  @Test
+  void aStopDoesNotWaitForMoreProbes() {
+    probeSlowlyAfterDaemonRestart();
+    executor.order("stop a");
+    executor.pass(Duration.ofSeconds(3));
+
+    assertThat(executor.results).map(OcfCodes::exitCode).containsExactly(GENERIC_ERROR, OK);
   }
 }

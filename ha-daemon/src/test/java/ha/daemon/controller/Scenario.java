@@ -100,6 +100,7 @@ final class Scenario {
       case "lift" -> commit(new LedgerEntry.OverrideLifted(wall(), rest, "root", ""));
       case "cleanup" -> cleanup(new ResourceId(words[1]));
       case "exits" -> exits(words);
+      case "timeout" -> cluster.exits.put(rest, Together.TIMES_OUT); // timeout stop web on bob
       case "mended" -> cluster.exits.clear();
       case "during" -> during(rest.split(": ", 2));
       case "ahead" -> cluster.ahead.put(new NodeName(words[1]), time(words[2]));

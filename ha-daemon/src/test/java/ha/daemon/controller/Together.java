@@ -24,6 +24,7 @@ import ha.model.ledger.Position;
 import ha.model.plan.PlannedAction;
 import ha.model.plan.Problem;
 import ha.model.snapshot.OcfExitCode;
+import ha.model.snapshot.OperationRecord;
 import ha.policy.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +45,9 @@ import java.util.regex.Pattern;
  * Controllers that hear each other, with agents that do what they are told, and the real engine.
  */
 public final class Together {
+  /** The value in {@link #exits} for an operation that gets no answer. */
+  static final int TIMES_OUT = -1;
+
   /**
    * What was done or said.
    *
@@ -271,10 +275,17 @@ public final class Together {
     }
     int code =
         exits.containsKey(what) ? Objects.requireNonNull(exits.get(what)) : perform(name, action);
-    step(
-        name,
-        new CoreEvent.OperationEnded(
-            Optional.of(order.operationId()), Samples.result(action, code, at)));
+    OperationRecord result = Samples.result(action, code, at);
+    if (code == TIMES_OUT) {
+      result =
+          result.answered(
+              new OperationRecord.Answer(
+                  OperationRecord.Status.TIMED_OUT,
+                  OcfExitCode.GENERIC_ERROR,
+                  action.expectedExitCode(),
+                  ""));
+    }
+    step(name, new CoreEvent.OperationEnded(Optional.of(order.operationId()), result));
   }
 
   private int perform(NodeName name, PlannedAction.Operation action) {

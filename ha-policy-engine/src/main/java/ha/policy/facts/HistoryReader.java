@@ -10,6 +10,7 @@ import ha.model.plan.Reason;
 import ha.model.plan.ResourceProblems.MultipleActive;
 import ha.model.plan.ResourceProblems.ResourceMultipleActive;
 import ha.model.snapshot.OperationRecord;
+import ha.model.snapshot.OperationRecord.Status;
 import ha.model.snapshot.Standing;
 import ha.policy.options.OptionValues;
 import java.time.Instant;
@@ -120,7 +121,8 @@ public final class HistoryReader {
     for (Map.Entry<ResourceId, List<OperationRecord>> entry : byResource.entrySet()) {
       List<OperationRecord> operations = entry.getValue();
       operations.sort(HistoryReader::byAge);
-      if (isDoubtfulReplica(operations) && !isPacemakers(node.attributes)) {
+      if ((isDoubtfulReplica(operations) || isUnansweredVm(operations))
+          && !isPacemakers(node.attributes)) {
         readLast.add(() -> resource(node, entry.getKey(), operations));
       } else {
         resource(node, entry.getKey(), operations);
@@ -138,6 +140,34 @@ public final class HistoryReader {
         && OperationOutcome.of(first) == OperationOutcome.FAILED
         && first.agent().has(AgentTrait.DRBD)
         && operations.stream().noneMatch(op -> op.operation().equals("start"));
+  }
+
+  /** Whether only a probe without an answer suggests a copy of a VM. */
+  private static boolean isUnansweredVm(List<OperationRecord> operations) {
+    OperationRecord first = operations.getFirst();
+    return first.key().probes()
+        && (first.status() == Status.TIMED_OUT || first.status() == Status.UNKNOWN)
+        && first.agent().has(AgentTrait.VIRTUAL_MACHINE)
+        && operations.stream().skip(1).allMatch(op -> op.operation().equals("stop"));
+  }
+
+  /**
+   * Whether a stop or a fence on this node alone resolves an unanswered probe (safety rule S6), so
+   * that the VM can keep running on its own node (S16).
+   */
+  private static boolean isSpare(Resource r, Node node, OnFail onFail) {
+    return r.managed
+        && !r.failed
+        && r.cloneOf().isEmpty()
+        && (r.multipleActive == MultipleActive.STOP_START
+            || r.multipleActive == MultipleActive.STOP_UNEXPECTED)
+        && r.active.stream().anyMatch(Node::sound)
+        && !r.active.contains(node)
+        && r.partialTarget != node
+        && !node.maintenance
+        && !isPacemakers(node.attributes)
+        && (onFail == OnFail.RESTART || onFail == OnFail.FENCE)
+        && (r.needsFencing() || (onFail == OnFail.RESTART && node.sound()));
   }
 
   private static @Nullable String positionByPacemaker(Map<String, String> attributes) {
@@ -186,7 +216,7 @@ public final class HistoryReader {
       known(r, node);
     }
     RecurringOperations.read(facts, r, node, operations, reader::expired);
-    settle(r, node, role.orElse(Role.STOPPED), reader);
+    settle(r, node, role.orElse(Role.STOPPED), reader, isUnansweredVm(operations));
     r.targetRole.ifPresent(target -> {
       boolean limits = target == Role.STOPPED || target == Role.UNPROMOTED;
       if (limits && r.next.map(next -> target.compareTo(next.role()) < 0).orElse(true)) {
@@ -217,7 +247,8 @@ public final class HistoryReader {
     }
   }
 
-  private void settle(Resource r, Node node, Role role, OperationResults reader) {
+  private void settle(
+      Resource r, Node node, Role role, OperationResults reader, boolean unanswered) {
     r.role = role;
     boolean active = role.isActive();
     if (active && !node.online) {
@@ -236,6 +267,10 @@ public final class HistoryReader {
     }
     if (!active && reader.danglingMigration()) {
       r.dangling.add(node);
+    }
+    if (active && unanswered && isSpare(r, node, reader.onFail())) {
+      r.unanswered.add(node);
+      active = false;
     }
     if (!active) {
       FailureReaction.whenStopped(facts, r, node, reader);

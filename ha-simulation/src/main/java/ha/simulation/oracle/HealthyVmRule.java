@@ -1,19 +1,15 @@
 package ha.simulation.oracle;
 
 import ha.model.Durations;
-import ha.model.NodeName;
 import ha.model.Role;
 import ha.model.key.Spelling;
-import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.OperatorOverride;
 import ha.model.plan.PlannedAction;
-import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord.Status;
 import ha.simulation.world.GuestObserver;
 import ha.simulation.world.Machine;
 import ha.simulation.world.Outcome;
-import ha.simulation.world.ReplicaServer;
 import ha.simulation.world.SimulatedDaemon;
 import ha.simulation.world.SimulatedVolume;
 import ha.simulation.world.World;
@@ -49,8 +45,7 @@ public final class HealthyVmRule implements GuestObserver {
     HOST_SHUTDOWN,
     NO_QUORUM,
     FAILED_OPERATION,
-    UNCERTAIN_MIGRATION,
-    FAILED_PROBE
+    UNCERTAIN_MIGRATION
   }
 
   /** A resource on a host, until that host loses power. */
@@ -72,7 +67,6 @@ public final class HealthyVmRule implements GuestObserver {
   private final Map<HostedCopy, Optional<StopReason>> orderedStops = new HashMap<>();
   private final Map<SimulatedDaemon, Map<String, Integer>> shutdowns = new HashMap<>();
   private final Map<Machine, Duration> mayBeFencedUntil = new HashMap<>();
-  private final Set<OverrideFact> seenRequests = new HashSet<>();
   private final Set<HostedCopy> failedStops = new HashSet<>();
 
   private HealthyVmRule(World world, RunVerdict verdict) {
@@ -97,10 +91,10 @@ public final class HealthyVmRule implements GuestObserver {
     for (Machine host : world.machines()) {
       host.daemon()
           .map(daemon -> daemon.core().controller().record())
-          .ifPresent(record -> record.overrides().forEach(fact -> noteRequest(fact, record)));
+          .ifPresent(record -> record.overrides().forEach(this::noteRequest));
     }
     running.forEach((copy, call) -> {
-      if (call.daemon().isDead() && !call.action().key().probes()) {
+      if (call.daemon().isDead()) {
         failed(copy, call.action());
       }
     });
@@ -108,41 +102,13 @@ public final class HealthyVmRule implements GuestObserver {
     doubts.values().removeIf(permit -> isOver(permit.until()));
   }
 
-  private void noteRequest(OverrideFact fact, ClusterRecord record) {
+  private void noteRequest(OverrideFact fact) {
     if (fact.override() instanceof OperatorOverride.Restart restart) {
       requestedUntil.put(restart.resource().base(), after(IN_TRANSIT));
     } else if (fact.override() instanceof OperatorOverride.TargetRole target
         && target.role() == Role.STOPPED) {
       requestedUntil.put(target.resource().base(), after(IN_TRANSIT));
-    } else if (seenRequests.add(fact)) {
-      for (SimulatedVolume volume : world.volumes()) {
-        for (ReplicaServer source : volume.servers()) {
-          // The administrator's preview can be outdated when the request arrives.
-          if (source.isOpen() && moves(fact, volume, source) && !canLeave(volume, source, record)) {
-            requestedUntil.put(volume.user(), after(IN_TRANSIT));
-          }
-        }
-      }
     }
-  }
-
-  private static boolean moves(OverrideFact fact, SimulatedVolume volume, ReplicaServer source) {
-    NodeName node = source.machine().name();
-    return switch (fact.override()) {
-      case OperatorOverride.Standby standby -> standby.node().equals(node);
-      case OperatorOverride.Move move ->
-          !move.evacuates()
-              && move.resource().base().equals(volume.user())
-              && move.from().equals(Optional.of(node));
-      case OperatorOverride _ -> false;
-    };
-  }
-
-  private boolean canLeave(SimulatedVolume volume, ReplicaServer source, ClusterRecord record) {
-    ReplicaServer target = volume.servers().get(1 - volume.servers().indexOf(source));
-    return target.replica().isInSync()
-        && target.machine().daemon().filter(daemon -> !shutdowns.containsKey(daemon)).isPresent()
-        && record.overrides().stream().noneMatch(fact -> moves(fact, volume, target));
   }
 
   @Override
@@ -181,7 +147,7 @@ public final class HealthyVmRule implements GuestObserver {
 
   @Override
   public void begins(SimulatedDaemon daemon, PlannedAction.Operation action) {
-    if (action.key().recurs() || action.operation().equals("notify")) {
+    if (action.operation().equals("monitor") || action.operation().equals("notify")) {
       return;
     }
     String name = action.resource().base();
@@ -205,10 +171,9 @@ public final class HealthyVmRule implements GuestObserver {
     if (running.remove(copy) == null) {
       return;
     }
-    boolean found = outcome.is(OcfExitCode.NOT_RUNNING) || outcome.is(OcfExitCode.RUNNING_PROMOTED);
     if (action.operation().equals("migrate_to") && outcome.status() == Status.DONE) {
       migrated(daemon, copy.resource(), outcome.isOk());
-    } else if (!outcome.isOk() && !(action.key().probes() && found)) {
+    } else if (!outcome.isOk()) {
       failed(copy, action);
     } else if (action.operation().equals("stop")) {
       doubts.computeIfPresent(
@@ -230,11 +195,9 @@ public final class HealthyVmRule implements GuestObserver {
 
   private void failed(HostedCopy copy, PlannedAction.Operation action) {
     StopReason reason =
-        switch (action.operation()) {
-          case "migrate_to" -> StopReason.UNCERTAIN_MIGRATION;
-          case "monitor" -> StopReason.FAILED_PROBE;
-          default -> StopReason.FAILED_OPERATION;
-        };
+        action.operation().equals("migrate_to")
+            ? StopReason.UNCERTAIN_MIGRATION
+            : StopReason.FAILED_OPERATION;
     doubts.put(copy, new StopPermit(reason, after(FOREVER)));
     if (action.operation().equals("stop")) {
       failedStops.add(copy);

@@ -57,9 +57,13 @@ final class Rig {
     world.timeline().after(hangs ? action.timeout() : span, () -> end(run, hangs, whenDone));
   }
 
-  /** How long what is stopped can still write: its agent says "stopped" only after that. */
+  /** How much longer the agent waits, for example until a stopped resource can no longer write. */
   private Duration held(PlannedAction.Operation action) {
     String base = Blueprint.service(action);
+    if (action.operation().equals("monitor") && isVm(action)) {
+      // The real executor repeats a call with an unknown result until its timeout.
+      return trouble.left(Trouble.Kind.LOOK_UNKNOWN, base, world.timeline().nowNanos());
+    }
     return action.operation().equals("stop") && machine.instance(base).isActive()
         ? trouble.left(Trouble.Kind.DEVICE_HELD, base, world.timeline().nowNanos())
         : Duration.ZERO;

@@ -51,6 +51,10 @@ final class RunDirectory {
         world.has(Weakness.APPLY_IGNORES_RENAME) ? List.of() : List.copyOf(started.values()));
   }
 
+  List<ResourceId> started() {
+    return List.copyOf(started.keySet());
+  }
+
   /** A stop or demote gets the parameters of the start, even if the resource was removed. */
   SortedMap<String, String> parameters(PlannedAction.Operation action) {
     return Set.of("stop", "demote").contains(action.operation())

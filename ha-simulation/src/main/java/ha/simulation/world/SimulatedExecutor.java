@@ -45,6 +45,7 @@ final class SimulatedExecutor {
     this.world = world;
     this.daemon = daemon;
     this.dice = dice;
+    step(new ExecutorEvent.LeftActive(daemon.machine().runDirectory().started()));
   }
 
   void termBegan(Term term) {

@@ -15,6 +15,7 @@ import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.controller.plan.Decider;
 import ha.daemon.controller.plan.ForecastingDecider;
 import ha.daemon.controller.state.OperationNote;
+import ha.daemon.controller.state.OrphanedResource;
 import ha.daemon.runtime.loop.Loop;
 import ha.daemon.runtime.loop.WorkThread;
 import ha.fencing.watchdog.RealTimePriority;
@@ -103,7 +104,8 @@ public final class AgentAdapter implements AutoCloseable {
     startParameters =
         new StartParameters(config.runDirectory().resolve("agents").resolve("started-with"));
     journal = new OperationJournal(config.runDirectory().resolve("agents").resolve("unfinished"));
-    loop.accept(new CoreEvent.Inherited(journal.interrupted(), startParameters.leftovers()));
+    List<OrphanedResource> leftovers = startParameters.leftovers();
+    loop.accept(new CoreEvent.Inherited(journal.interrupted(), leftovers));
     prerequisites =
         new Prerequisites(
             need -> validations().validate(need), vmChecks(settings, core), validating, loop);
@@ -119,6 +121,7 @@ public final class AgentAdapter implements AutoCloseable {
                 startParameters::parametersOf,
                 this::told),
             request -> journal.beginning(request.action()));
+    executor.inherit(leftovers.stream().map(OrphanedResource::resource).toList());
     long seconds = Prerequisites.RECHECK.toSeconds();
     var _ =
         validating.scheduleWithFixedDelay(
