@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * That something without a process or device of its own was started on this node, such as the
- * watching of others: a file in the run directory. Gone with a reboot.
+ * A file in the run directory that marks a resource as started on this node. It is for resources
+ * that have no process or device of their own, such as health checks. A reboot removes it.
  */
 public final class ActiveMark {
   private final Path directory;
@@ -25,22 +25,22 @@ public final class ActiveMark {
     return directory.resolve("r-" + call.resource().value());
   }
 
-  /** Whether it was started, and not stopped since. */
+  /** True if the resource was started and has not been stopped since. */
   public boolean isSet(AgentCall call) {
     return Files.exists(file(call));
   }
 
-  /** What was noted when it was started; empty if it was not, or nothing was. */
+  /** The note that was stored at the start; empty if the resource is not marked as started. */
   public Optional<String> note(AgentCall call) {
     return OptionalFiles.text(file(call));
   }
 
-  /** Success, or why it cannot be noted. */
+  /** Marks the resource as started. */
   public AgentResult set(AgentCall call) {
     return set(call, "active");
   }
 
-  /** The same with something to remember until it is stopped. */
+  /** Marks the resource as started, and keeps {@code note} until it is stopped. */
   public AgentResult set(AgentCall call, String note) {
     try {
       PrivateFiles.replace(file(call), note + "\n");
@@ -50,7 +50,7 @@ public final class ActiveMark {
     }
   }
 
-  /** Success, or why it cannot be noted. */
+  /** Marks the resource as stopped. */
   public AgentResult clear(AgentCall call) {
     try {
       Files.deleteIfExists(file(call));

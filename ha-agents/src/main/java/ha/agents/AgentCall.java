@@ -16,19 +16,19 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * One call of an agent: all that it may know.
+ * The input for one operation of an agent.
  *
- * @param resource instance, {@code disk:0}
- * @param interval of the recurring operation that this run belongs to, zero for none
- * @param parameters as the definitions give them, rules evaluated; may hold secrets
- * @param environment further variables of the plan, such as notify lists
- * @param timeout the whole time given
- * @param deadline moment by which the agent must have answered
- * @param term fencing token: who orders
- * @param migrationSource of migrate_to and migrate_from
- * @param migrationTarget of migrate_to and migrate_from
- * @param attributes where to leave attributes of this node
- * @param commands runs programs, killed with all their children at the deadline
+ * @param resource the instance, such as {@code disk:0}
+ * @param interval the interval of a recurring operation, otherwise zero
+ * @param parameters the configured parameters, with rules evaluated; may contain secrets
+ * @param environment additional variables from the plan, such as notify lists
+ * @param timeout the total time allowed
+ * @param deadline the time by which the agent must return
+ * @param term the term of the leader that requested the operation, as a fencing token
+ * @param migrationSource the source node of migrate_to and migrate_from
+ * @param migrationTarget the target node of migrate_to and migrate_from
+ * @param attributes receives the node attributes that the agent sets
+ * @param commands runs programs, and kills them and their children at the deadline
  */
 public record AgentCall(
     ResourceId resource,
@@ -62,13 +62,13 @@ public record AgentCall(
     return left.isNegative() ? Duration.ZERO : left;
   }
 
-  /** One of so many equal parts of the whole time, but no more than {@code most}. */
+  /** The timeout divided by {@code parts}, but no more than {@code most}. */
   public Duration share(int parts, Duration most) {
     Duration share = timeout.dividedBy(parts);
     return Durations.min(share, most);
   }
 
-  /** Waits a moment before something is looked at again; false once no time is left for that. */
+  /** Sleeps between two polls. Returns false immediately if too little time remains. */
   public boolean pause(Duration moment) throws InterruptedException {
     if (remaining().compareTo(moment) <= 0) {
       return false;
@@ -82,27 +82,27 @@ public record AgentCall(
     return commands.run(command, deadline);
   }
 
-  /** The same call, asking for another operation. */
+  /** A copy with a different operation. */
   public AgentCall asking(Operation other) {
     return copy(other, parameters, deadline, term, commands);
   }
 
-  /** The same call with other parameters. */
+  /** A copy with different parameters. */
   public AgentCall given(SortedMap<String, String> others) {
     return copy(operation, others, deadline, term, commands);
   }
 
-  /** The same call with all of its time before it, from {@code now} on. */
+  /** A copy whose timeout starts again at {@code now}. */
   public AgentCall from(MonoTime now) {
     return copy(operation, parameters, now.plus(timeout), term, commands);
   }
 
-  /** The same call in another term. */
+  /** A copy with a different term. */
   public AgentCall in(Term other) {
     return copy(operation, parameters, deadline, other, commands);
   }
 
-  /** The same call, running programs in another way. */
+  /** A copy with a different command runner. */
   public AgentCall through(Commands other) {
     return copy(operation, parameters, deadline, term, other);
   }
@@ -131,7 +131,7 @@ public record AgentCall(
         clock);
   }
 
-  /** Without the parameters' values, which may be secret. */
+  /** Omits the parameter values, which may be secret. */
   @Override
   public String toString() {
     return operation.wireName() + " of " + resource + " (" + agent + ") in term " + term;

@@ -1,7 +1,7 @@
 package ha.agents;
 
-/** What an agent says about itself, or why it could not be asked. */
+/** An agent's metadata, or the reason why it is unavailable. */
 public sealed interface AgentDescription permits AgentMetadata, AgentDescription.Unavailable {
-  /** The agent is there but does not describe itself. */
+  /** The agent exists, but its metadata could not be read. */
   record Unavailable(String reason) implements AgentDescription {}
 }

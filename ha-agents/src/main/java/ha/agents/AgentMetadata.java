@@ -15,12 +15,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What an agent says about itself.
+ * Describes an agent, its parameters and its operations.
  *
- * @param version the agent's own, empty if it names none
+ * @param version the agent's version, or empty if it reports none
  * @param summary one line for lists
- * @param actions operations that it offers, with the time that it suggests for each
- * @param notUnderstood advertised actions that are no {@link Operation}, by name
+ * @param actions the supported operations, with their suggested timeouts
+ * @param notUnderstood the names of advertised actions that match no {@link Operation}
  */
 public record AgentMetadata(
     String name,
@@ -40,10 +40,9 @@ public record AgentMetadata(
   /**
    * One parameter.
    *
-   * @param type of its values
-   * @param uniqueGroup resources of this agent must differ in the parameters of one group; empty
-   *     where there is no such demand
-   * @param reloadable whether a change is taken over without a restart
+   * @param uniqueGroup no two resources of this agent may have the same values for the parameters
+   *     of one group; empty if the value need not be unique
+   * @param reloadable whether a change is applied without a restart
    * @param choices the values of a {@link Type#SELECT}
    */
   public record Parameter(
@@ -67,7 +66,7 @@ public record AgentMetadata(
           name, type, false, Optional.empty(), false, defaultValue, List.of(), summary, summary);
     }
 
-    /** An optional parameter of a built-in agent that takes one of some words. */
+    /** An optional parameter of a built-in agent, with a fixed list of values. */
     public static Parameter choice(
         String name, List<String> choices, Optional<String> defaultValue, String summary) {
       return new Parameter(
@@ -88,7 +87,7 @@ public record AgentMetadata(
           name, type, true, Optional.empty(), false, Optional.empty(), List.of(), summary, summary);
     }
 
-    /** The same, in which no two resources of the agent may agree. */
+    /** A copy whose value must be unique among the agent's resources. */
     public Parameter unique(String group) {
       return new Parameter(
           name,
@@ -102,13 +101,13 @@ public record AgentMetadata(
           description);
     }
 
-    /** The same, a change of which is taken over without a restart. */
+    /** A copy that can be changed by a reload, without a restart. */
     public Parameter takenOverByReload() {
       return new Parameter(
           name, type, required, uniqueGroup, true, defaultValue, choices, summary, description);
     }
 
-    /** What was expected in place of {@code value}; empty if it is good. */
+    /** Describes the expected values if {@code value} is invalid; otherwise empty. */
     public Optional<String> expected(String value) {
       boolean good =
           switch (type) {
@@ -128,21 +127,21 @@ public record AgentMetadata(
   }
 
   /**
-   * One operation on offer.
+   * A supported operation.
    *
-   * @param timeout that the agent suggests
-   * @param interval that it suggests for a recurring monitor, zero for none
-   * @param role that a monitor is for, where it names one
+   * @param timeout the suggested timeout
+   * @param interval the suggested interval of a recurring monitor, otherwise zero
+   * @param role the role to which a monitor applies, if the agent specifies one
    */
   public record Action(
       Operation operation, Duration timeout, Duration interval, Optional<String> role) {
-    /** One that does not recur. */
+    /** A non-recurring operation. */
     public static Action of(Operation operation, Duration timeout) {
       return new Action(operation, timeout, Duration.ZERO, Optional.empty());
     }
   }
 
-  /** Kinds of values. */
+  /** The type of a parameter's value. */
   public enum Type {
     STRING("text"),
     INTEGER("a whole number"),
@@ -153,9 +152,9 @@ public record AgentMetadata(
     SIZE("a size such as 512MiB or 10GiB"),
     /** An absolute path. */
     PATH("an absolute path"),
-    /** IPv4 or IPv6, in figures. */
+    /** A numeric IPv4 or IPv6 address. */
     ADDRESS("a numeric IPv4 or IPv6 address"),
-    /** One of some words. */
+    /** One of a fixed list of values. */
     SELECT("one of the listed values");
 
     private final String words;
@@ -170,7 +169,7 @@ public record AgentMetadata(
     return actions.stream().anyMatch(a -> a.operation() == operation);
   }
 
-  /** What it suggests for this operation; of several monitors the one that takes longest. */
+  /** The suggested timeout of an operation; the longest one if there are several monitors. */
   public Optional<Duration> timeout(Operation operation) {
     return actions.stream()
         .filter(a -> a.operation() == operation)
@@ -183,7 +182,7 @@ public record AgentMetadata(
     return offers(Operation.PROMOTE) && offers(Operation.DEMOTE);
   }
 
-  /** What is wrong with {@code given}: names, missing ones, and values of the wrong kind. */
+  /** Reports unknown parameters, missing parameters and invalid values. */
   public List<String> problems(Map<String, String> given) {
     List<String> problems = new ArrayList<>(problems(given.keySet()));
     for (Parameter parameter : parameters) {
@@ -198,7 +197,7 @@ public record AgentMetadata(
     return List.copyOf(problems);
   }
 
-  /** What is wrong with {@code given}: names that the agent does not know, and missing ones. */
+  /** Reports unknown and missing parameters. */
   public List<String> problems(Set<String> given) {
     var known = new TreeSet<String>();
     var problems = new ArrayList<String>();

@@ -16,8 +16,9 @@ public interface AgentProvider {
   List<AgentRef> agents(AgentSettings settings);
 
   /**
-   * Those that are called by a bare name. A provider of scripts has none, and looks for none: this
-   * is asked wherever definitions are read, and must not need a program or a directory.
+   * The agents whose names have no standard prefix. This is called whenever a configuration is
+   * read, so it must not run a program or need a directory. A provider of scripts returns an empty
+   * list.
    */
   default List<AgentRef> bareNames(AgentSettings settings) {
     return agents(settings).stream()

@@ -1,28 +1,29 @@
 package ha.agents;
 
 /**
- * How a call of an agent ended. What is not known is {@link Unknown}, never {@link NotRunning}.
+ * The result of an agent's operation. A state that cannot be determined is {@link Unknown}, never
+ * {@link NotRunning}.
  *
- * <p>{@link OcfCodes} maps these to and from the numbers of the OCF standard.
+ * <p>{@link OcfCodes} maps these to and from the exit codes of the OCF standard.
  */
 public sealed interface AgentResult {
-  /** Plain success; of a monitor: active, and not promoted. */
+  /** Success. For a monitor, the resource is active and not promoted. */
   AgentResult OK = new Ok(false);
 
   /** Active in the promoted role. */
   AgentResult PROMOTED = new Promoted(false);
 
-  /** Cleanly stopped, without further words. */
+  /** Cleanly stopped, with no reason text. */
   AgentResult NOT_RUNNING = new NotRunning("");
 
-  /** What the agent says about it; empty if it has nothing to say. */
+  /** The agent's explanation; may be empty. */
   String reason();
 
   /**
-   * The operation succeeded; of a monitor: active, and not promoted.
+   * The operation succeeded. For a monitor, the resource is active and not promoted.
    *
-   * @param degraded it works, but likely not for long or not well
-   * @param reason why it is degraded, where the agent can tell
+   * @param degraded the resource works, but is impaired or likely to fail soon
+   * @param reason why it is degraded, if known
    */
   record Ok(boolean degraded, String reason) implements AgentResult {
     public Ok(boolean degraded) {
@@ -43,7 +44,7 @@ public sealed interface AgentResult {
   /**
    * The operation failed, or the resource is broken.
    *
-   * @param code the agent's own number, where it has one; else that of the kind
+   * @param code the agent's own exit code if it has one, otherwise the code of {@code kind}
    */
   record Failed(Kind kind, int code, String reason) implements AgentResult {
     public Failed(Kind kind, String reason) {
@@ -51,23 +52,23 @@ public sealed interface AgentResult {
     }
   }
 
-  /** Not done at its deadline; everything that the agent had running for it was killed. */
+  /** The deadline passed, and all programs that the agent ran for the operation were killed. */
   record TimedOut(String reason) implements AgentResult {}
 
   /** The agent cannot tell what state the resource is in. */
   record Unknown(String reason) implements AgentResult {}
 
-  /** A failure without a finer kind. */
+  /** A generic failure. */
   static Failed failed(String reason) {
     return new Failed(Kind.GENERIC, reason);
   }
 
-  /** A failure because of a parameter that is wrong here. */
+  /** A failure caused by a parameter that is invalid on this node. */
   static Failed invalid(String reason) {
     return new Failed(Kind.INVALID_PARAMETER, reason);
   }
 
-  /** An operation that the agent does not have. */
+  /** The result of an unsupported operation. */
   static Failed unimplemented(Operation operation) {
     return new Failed(
         Kind.UNIMPLEMENTED, "the agent has no operation '" + operation.wireName() + "'");
@@ -79,7 +80,7 @@ public sealed interface AgentResult {
     AgentResult run() throws InterruptedException;
   }
 
-  /** Runs one part after the other for as long as they succeed; the result of the last that ran. */
+  /** Runs the parts in order until one does not succeed. Returns the last result. */
   static AgentResult inOrder(Part... parts) throws InterruptedException {
     AgentResult result = OK;
     for (int i = 0; i < parts.length && result instanceof Ok; i++) {
@@ -88,16 +89,16 @@ public sealed interface AgentResult {
     return result;
   }
 
-  /** Why something failed, as far as it decides what to try next. */
+  /** The category of a failure, which determines the recovery. */
   enum Kind {
     GENERIC(1),
-    /** A parameter is wrong on this node; another node may do. */
+    /** A parameter is invalid on this node, but may be valid on another. */
     INVALID_PARAMETER(2),
     UNIMPLEMENTED(3),
     INSUFFICIENT_PRIVILEGE(4),
-    /** Something that it needs is missing on this node. */
+    /** A prerequisite is missing on this node. */
     NOT_INSTALLED(5),
-    /** The parameters are wrong everywhere. */
+    /** The parameters are invalid on every node. */
     NOT_CONFIGURED(6),
     /** Broken in the promoted role. */
     PROMOTED(9);
@@ -108,7 +109,7 @@ public sealed interface AgentResult {
       this.code = code;
     }
 
-    /** The OCF number of this kind. */
+    /** The OCF exit code. */
     public int code() {
       return code;
     }

@@ -8,15 +8,15 @@ import ha.agents.command.ProcFs;
 import java.nio.file.Path;
 
 /**
- * Where agents find and leave things on this node.
+ * The directories and services that agents use on this node.
  *
- * @param runDirectory what agents remember about what runs; kept over restarts of the daemon, gone
- *     with a reboot ({@code /run/had})
+ * @param runDirectory state of running resources; survives a daemon restart but not a reboot
+ *     ({@code /run/had})
  * @param logDirectory output of processes that the cluster starts
- * @param ocfRoot of the OCF scripts, {@code /usr/lib/ocf}
- * @param ocfStateDirectory given to OCF scripts as {@code HA_RSCTMP}
- * @param commands for what agents run outside of a call, such as reading metadata
- * @param cluster how the other nodes stand
+ * @param ocfRoot the root of the OCF scripts, such as {@code /usr/lib/ocf}
+ * @param ocfStateDirectory passed to OCF scripts as {@code HA_RSCTMP}
+ * @param commands runs programs outside an operation, for example to read metadata
+ * @param cluster the state of the other nodes
  */
 public record AgentSettings(
     Path runDirectory,
@@ -26,7 +26,7 @@ public record AgentSettings(
     Commands commands,
     MonoClock clock,
     ClusterView cluster) {
-  /** The usual places, with OCF scripts below {@code OCF_ROOT} where that is set. */
+  /** The default settings. The {@code OCF_ROOT} variable overrides the location of OCF scripts. */
   public static AgentSettings of(Path runDirectory, Path logDirectory) {
     String root = System.getenv("OCF_ROOT");
     return new AgentSettings(
@@ -39,13 +39,13 @@ public record AgentSettings(
         ClusterView.NONE);
   }
 
-  /** The same with knowledge of the other nodes. */
+  /** A copy with the given view of the cluster. */
   public AgentSettings with(ClusterView view) {
     return new AgentSettings(
         runDirectory, logDirectory, ocfRoot, ocfStateDirectory, commands, clock, view);
   }
 
-  /** The same for somebody else than the daemon: what is run for it is noted nowhere. */
+  /** A copy for use outside the daemon. It does not record programs in the command journal. */
   public AgentSettings unnoted() {
     return new AgentSettings(
         runDirectory,
@@ -57,13 +57,13 @@ public record AgentSettings(
         cluster);
   }
 
-  /** For who only asks agents what they take: nothing is started, so no place is needed. */
+  /** Settings without directories, for callers that only read agent metadata. */
   public static AgentSettings nowhere() {
     Path none = Path.of("/nonexistent");
     return of(none, none).unnoted();
   }
 
-  /** What runs for the daemon now; ends what an earlier one has left behind. */
+  /** The journal of the daemon's running programs, used to kill those left by a previous daemon. */
   public CommandJournal journal() {
     return journal(runDirectory);
   }

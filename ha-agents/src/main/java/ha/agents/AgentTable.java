@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** What built-in agents say about themselves, from {@code agents.keys}. */
+/** The metadata of the built-in agents, read from {@code agents.keys}. */
 public final class AgentTable {
   private static final Map<String, Keys> TABLES = ParameterKeys.AGENTS;
   private static final String OPERATIONS = "Operations: ";
@@ -26,7 +26,6 @@ public final class AgentTable {
     return TABLES;
   }
 
-  /** What a built-in agent says. */
   public static AgentMetadata of(String agent) {
     Keys table = Objects.requireNonNull(TABLES.get(agent), agent);
     String operations = table.notes().getLast().substring(OPERATIONS.length());
@@ -40,12 +39,12 @@ public final class AgentTable {
         List.of());
   }
 
-  /** Operations as that table writes them: {@code start 1min, monitor 20s every 10s}. */
+  /** Parses a list of operations, such as {@code start 1min, monitor 20s every 10s}. */
   public static List<Action> actions(String operations) {
     return Arrays.stream(operations.split(", ")).map(AgentTable::action).toList();
   }
 
-  /** The parameter that a built-in agent needs where it is not given this one. */
+  /** The alternative parameter that is required if {@code parameter} is not set. */
   static Optional<String> requiredUnless(String agent, String parameter) {
     return Optional.ofNullable(TABLES.get(agent))
         .flatMap(table -> table.find(parameter))
@@ -73,7 +72,7 @@ public final class AgentTable {
         key.meaning());
   }
 
-  /** {@code monitor 20s every 10s Promoted}: the name, its time, how often it recurs, the role. */
+  /** Parses name, timeout, interval and role: {@code monitor 20s every 10s Promoted}. */
   private static Action action(String text) {
     String[] words = text.split(" ");
     return new Action(

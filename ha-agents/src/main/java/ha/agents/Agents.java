@@ -28,18 +28,19 @@ public final class Agents {
     this.settings = settings;
   }
 
-  /** Those of the given providers alone; the first that has an agent provides it. */
+  /** Uses only the given providers. If several have the same agent, the first one wins. */
   public static Agents of(List<AgentProvider> providers, AgentSettings settings) {
     return new Agents(providers, settings);
   }
 
-  /** Those on the class path. */
+  /** Finds the agents on the class path. */
   public static Agents discover(AgentSettings settings) {
     return load(settings, Agents.class.getClassLoader());
   }
 
   /**
-   * Those on the class path and in the jars of {@code plugins}, which only its owner may write to.
+   * Finds the agents on the class path and in the jars of {@code plugins}, which only its owner may
+   * write to.
    *
    * @throws UncheckedIOException if the directory cannot be read
    */
@@ -49,7 +50,7 @@ public final class Agents {
       for (Path jar : files.filter(f -> f.toString().endsWith(".jar")).sorted().toList()) {
         jars.add(jar.toUri().toURL());
       }
-      // Open as long as the daemon lives: agents load their classes when they need them.
+      // The loader is never closed, because agents load their classes lazily.
       var loader = new URLClassLoader(jars.toArray(URL[]::new), Agents.class.getClassLoader());
       return load(settings, loader);
     } catch (IOException e) {
@@ -79,21 +80,20 @@ public final class Agents {
     return Optional.empty();
   }
 
-  /** Names of all agents, sorted, without repetitions. */
+  /** The sorted, distinct names of all agents. */
   public List<AgentRef> names() {
     TreeSet<AgentRef> all = new TreeSet<>(java.util.Comparator.comparing(AgentRef::toString));
     providers.forEach(p -> all.addAll(p.agents(settings)));
     return List.copyOf(all);
   }
 
-  /** Names of the agents that are called by a bare one; found without running a program. */
+  /** The agent names that have no standard prefix. Runs no program. */
   SortedSet<String> bareNames() {
     TreeSet<String> names = new TreeSet<>();
     providers.forEach(p -> p.bareNames(settings).forEach(ref -> names.add(ref.type())));
     return names;
   }
 
-  /** Where these agents find and leave things. */
   public AgentSettings settings() {
     return settings;
   }

@@ -15,16 +15,16 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** What the agents of this machine take, for whoever checks definitions. Thread-safe. */
+/** The parameter schemas of this host's agents, for configuration checks. Thread-safe. */
 public final class AgentsCatalog implements AgentCatalog {
-  /** Where plugins lie unless the daemon's configuration names another place. */
+  /** The default plugin directory. The daemon's configuration can override it. */
   public static final Path PLUGINS = Path.of("/usr/local/lib/had/agents");
 
   private final Agents agents;
   private final boolean scriptsToo;
   private final SortedSet<String> bareNames;
 
-  /** Of the agents on the class path and in the usual directory of plugins. */
+  /** Includes the agents on the class path and in the default plugin directory. */
   public AgentsCatalog() {
     this(usual(), true);
   }
@@ -35,7 +35,7 @@ public final class AgentsCatalog implements AgentCatalog {
     this.bareNames = Collections.unmodifiableSortedSet(agents.bareNames());
   }
 
-  /** Of those that can be asked without running anything. */
+  /** Includes only the agents whose metadata is available without running a program. */
   public static AgentsCatalog withoutScripts(Agents agents) {
     return new AgentsCatalog(agents, false);
   }
@@ -70,7 +70,7 @@ public final class AgentsCatalog implements AgentCatalog {
                 : Optional.empty());
   }
 
-  /** Scripts say of values what people take for a hint: their kinds are not held against anyone. */
+  /** Value types are not enforced for scripts, whose metadata gives them only as hints. */
   private static AgentSchema schema(AgentMetadata metadata, boolean ours) {
     List<AgentSchema.Parameter> parameters = new ArrayList<>();
     for (AgentMetadata.Parameter p : metadata.parameters()) {

@@ -6,8 +6,8 @@ import ha.model.Score;
 import java.util.Optional;
 
 /**
- * Where an agent leaves attributes of the node that it runs on. Calls may come from any thread and
- * return at once; the daemon writes them to the ledger.
+ * Receives the node attributes that an agent sets. Methods may be called from any thread and return
+ * immediately. The daemon writes the attributes to the replicated log.
  */
 public interface AttributeSink {
   /** Drops everything. */
@@ -24,10 +24,10 @@ public interface AttributeSink {
   void set(String name, Optional<String> value);
 
   /**
-   * Has the leader set an attribute of any node; empty removes it. It may come to nothing: whether
-   * it was done is seen in {@link ClusterView#picture}.
+   * Asks the leader to set an attribute of any node; empty removes it. The request may be lost, so
+   * check the result with {@link ClusterView#picture}.
    *
-   * @param lasting whether it stays when that node is lost, leaves or boots again
+   * @param lasting whether the attribute is kept when that node is lost, leaves or reboots
    */
   default void order(NodeName node, String name, Optional<String> value, boolean lasting) {}
 

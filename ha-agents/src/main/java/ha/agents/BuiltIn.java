@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Provides one agent that is called by a bare name. */
+/** Provides one agent whose name has no standard prefix. */
 public abstract class BuiltIn implements AgentProvider {
   private final AgentRef name;
   private final Function<AgentSettings, ResourceAgent> maker;
 
   /**
-   * @param name bare, such as {@code ip}
-   * @param maker makes the agent, once for each node
+   * @param name the agent's name, such as {@code ip}
+   * @param maker creates the agent, once for each node
    */
   protected BuiltIn(String name, Function<AgentSettings, ResourceAgent> maker) {
     this.name = AgentRef.builtIn(name);

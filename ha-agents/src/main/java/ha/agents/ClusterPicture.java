@@ -10,13 +10,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The cluster as an agent may ask for it, committed by all members.
+ * A snapshot of the committed cluster state, for agents.
  *
- * @param nodes how each node stands
- * @param leader who decides
- * @param quorate whether this node is in a partition that may act
- * @param attributes of each node, lasting ones too, under their own names
- * @param copies what is where, as far as is known
+ * @param nodes the state of each node
+ * @param leader the current leader
+ * @param quorate whether this node is in a partition with quorum
+ * @param attributes the transient and permanent attributes of each node, by attribute name
+ * @param copies the known resource instances and their locations
  */
 public record ClusterPicture(
     SortedMap<NodeName, Standing> nodes,
@@ -30,7 +30,7 @@ public record ClusterPicture(
     copies = List.copyOf(copies);
   }
 
-  /** One copy of a primitive, active on a node or found broken there. */
+  /** An instance of a primitive that is active or failed on a node. */
   public record Copy(
       ResourceId base, String agent, NodeName node, boolean promoted, boolean failed) {}
 

@@ -15,15 +15,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What an agent may know of the cluster around its node. Callable from any thread; may take some
- * seconds.
+ * An agent's access to the cluster state. Methods may be called from any thread, and may block for
+ * several seconds.
  */
 @FunctionalInterface
 public interface ClusterView {
-  /** Knows nobody, so nobody counts as off. */
+  /** A view without any nodes, so no node is considered off. */
   ClusterView NONE = () -> Facts.UNKNOWN;
 
-  /** What is known at this moment. */
+  /** The current state of the nodes and replicas. */
   Facts facts();
 
   /**
@@ -44,18 +44,18 @@ public interface ClusterView {
     return Optional.empty();
   }
 
-  /** All that there is to know; empty without a leader, or without an answer in time. */
+  /** A full snapshot; empty if there is no leader or the query times out. */
   default Optional<ClusterPicture> picture() {
     return Optional.empty();
   }
 
   /**
-   * Has it noted that the replica on another node is behind the one here, so that it is promoted
-   * nowhere before it has caught up.
+   * Asks the cluster to mark the peer's replica as outdated, so that it cannot be promoted until it
+   * has caught up.
    *
-   * @param device the device's own name for the resource, such as {@code r0}
-   * @param epoch of an earlier answer, to learn what has become of it
-   * @param asking for how long this has been asked since the connection was lost
+   * @param device the storage layer's name of the resource, such as {@code r0}
+   * @param epoch the epoch of an earlier response, to poll the status of that request
+   * @param asking how long the caller has been asking since the connection was lost
    */
   default Declaration declareBehind(
       String device, NodeName peer, Optional<Long> epoch, Duration asking) {
@@ -89,22 +89,21 @@ public interface ClusterView {
   }
 
   /**
-   * What has become of it.
+   * The status of a request to mark a replica as outdated.
    *
-   * @param epoch to ask again with; absent: it was not taken
-   * @param inForce whether it is on record, and the other replica can do no harm
-   * @param text why, or why not
+   * @param epoch the value to poll with; absent if the request was not accepted
+   * @param inForce whether the mark is committed and the other replica can do no harm
+   * @param text the reason for this status
    */
   record Declaration(Optional<Long> epoch, boolean inForce, String text) {}
 
   /**
-   * Facts of the cluster's record.
+   * An extract of the cluster state.
    *
-   * @param nodes how each node stands, this one too; empty if that cannot be told now
-   * @param behind resources whose replica on this node was declared behind, with the epoch of that
-   *     declaration
-   * @param present by resource, the nodes where a copy is, unless it is being stopped, or is on
-   *     record as behind and not promoted
+   * @param nodes the state of each node, including this one; empty if currently unknown
+   * @param behind the resources whose local replica is marked outdated, with the epoch of the mark
+   * @param present the nodes that have an instance of each resource, except instances that are
+   *     stopping, or that are marked outdated and not promoted
    */
   record Facts(
       SortedMap<NodeName, Standing> nodes,
@@ -119,12 +118,12 @@ public interface ClusterView {
       present = FixedMap.copyOf(present);
     }
 
-    /** Where a copy of {@code resource} is that may be written. */
+    /** The nodes on which an instance of {@code resource} may be written to. */
     public Set<NodeName> present(ResourceId resource) {
       return present.getOrDefault(new ResourceId(resource.base()), Set.of());
     }
 
-    /** Epoch of the declaration that this node's replica of {@code resource} is behind. */
+    /** The epoch of the outdated mark on this node's replica of {@code resource}. */
     public OptionalLong behind(String resource) {
       return behind.entrySet().stream()
           .filter(e -> e.getKey().value().equals(resource))
@@ -133,7 +132,7 @@ public interface ClusterView {
     }
   }
 
-  /** Whether everything on a node is certainly at an end: it was fenced, or left cleanly. */
+  /** True if the node certainly runs no resources, because it was fenced or left cleanly. */
   static boolean isOff(Standing standing) {
     return standing == Standing.FENCED || standing == Standing.LEFT;
   }

@@ -18,17 +18,17 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * How long operations may take of which the definitions do not say it: what the agent asks for, if
- * it is built in. Twenty seconds for everything would switch machines off that shut down in thirty,
- * and end each live migration.
+ * Uses the timeouts that built-in agents suggest for operations without a configured timeout. A
+ * general default of 20 seconds would power off VMs that need 30 seconds to shut down, and would
+ * abort every live migration.
  */
 public final class DefaultTimeouts {
-  /** Standards whose agents say it themselves; of a script it would have to be asked. */
+  /** The agent standards whose metadata is available without running a script. */
   private static final Set<String> OURS = Set.of(AgentRef.BUILT_IN, "systemd");
 
   private final Agents agents = Agents.discover(AgentSettings.nowhere());
 
-  /** The definitions with these times as the last of the defaults of operations. */
+  /** Appends the suggested timeouts to the configuration's operation defaults. */
   public Definitions in(Definitions d) {
     Map<String, AgentRef> used = new TreeMap<>();
     for (Primitive primitive : d.primitives()) {

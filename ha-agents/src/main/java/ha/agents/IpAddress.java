@@ -5,7 +5,7 @@ import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Addresses of the Internet protocols, written in figures. Never asks a name server. */
+/** Parses numeric IP addresses, without DNS lookups. */
 public final class IpAddress {
   private static final String PART = "(25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])";
   private static final Pattern V4 = Pattern.compile(PART + "(\\." + PART + "){3}");
@@ -13,7 +13,7 @@ public final class IpAddress {
 
   private IpAddress() {}
 
-  /** The address that {@code text} writes, or empty if it is none; no scope, no prefix length. */
+  /** Returns empty if {@code text} is not an address, or has a scope or a prefix length. */
   public static Optional<InetAddress> parse(String text) {
     boolean figures = V4.matcher(text).matches() || V6.matcher(text).matches();
     if (!figures) {

@@ -1,14 +1,17 @@
 package ha.agents;
 
 /**
- * Whom an agent tells what it notices of a running resource between two monitors. Thread-safe; of
- * no effect once the watch is closed.
+ * Receives the events that an agent detects for a running resource between monitors. Thread-safe.
+ * Calls have no effect after the watch is closed.
  */
 @FunctionalInterface
 public interface Observer {
-  /** The resource has ended: what a monitor would say. To be said at most once, and last. */
+  /**
+   * Reports that the resource has exited, with the result that a monitor would return. Call this at
+   * most once, as the last event.
+   */
   void ended(AgentResult result);
 
-  /** Something may have changed: a monitor is to look soon. Often said, it is looked once. */
+  /** Requests an early monitor because the state may have changed. Repeated calls are merged. */
   default void changed() {}
 }

@@ -10,11 +10,11 @@ import ha.agents.AgentResult.Unknown;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord;
 
-/** Between results and the exit codes of the OCF resource agent API 1.1: the one place. */
+/** Converts between results and the exit codes of the OCF resource agent API 1.1. */
 public final class OcfCodes {
   private OcfCodes() {}
 
-  /** What {@code code} of a script means; {@code reason} is the script's own words. */
+  /** Converts a script's exit code and its exit reason to a result. */
   public static AgentResult result(int code, String reason) {
     return switch (code) {
       case OcfExitCode.OK -> AgentResult.OK;
@@ -33,8 +33,8 @@ public final class OcfCodes {
   }
 
   /**
-   * The OCF number of a result. Of what timed out or is unknown it is {@link
-   * OcfExitCode#GENERIC_ERROR}, and {@link #status} tells.
+   * The OCF exit code of a result. Timeouts and unknown states both map to {@link
+   * OcfExitCode#GENERIC_ERROR}; {@link #status} distinguishes them.
    */
   public static int exitCode(AgentResult result) {
     return switch (result) {
@@ -49,8 +49,8 @@ public final class OcfCodes {
   }
 
   /**
-   * The number that history keeps of an operation. Only of what a monitor sees is <em>degraded</em>
-   * an answer of its own: a start or promote that left something to be wished for has succeeded.
+   * The exit code for the operation history. Only a monitor is recorded as degraded. A degraded
+   * start or promote is recorded as a success.
    */
   public static int exitCode(String operation, AgentResult result) {
     return result instanceof Ok && !operation.equals(Operation.MONITOR.wireName())
@@ -58,7 +58,7 @@ public final class OcfCodes {
         : exitCode(result);
   }
 
-  /** How a result goes into a node's history. */
+  /** The status for the operation history. */
   public static OperationRecord.Status status(AgentResult result) {
     return switch (result) {
       case Ok ok -> OperationRecord.Status.DONE;

@@ -2,11 +2,11 @@ package ha.agents;
 
 import java.util.Optional;
 
-/** What can be asked of an agent. */
+/** An operation of a resource agent. */
 public enum Operation {
   START("start"),
   STOP("stop"),
-  /** A stop by force, after one that failed. */
+  /** A forced stop, after a normal stop has failed. */
   FORCE_STOP("stop"),
   MONITOR("monitor"),
   PROMOTE("promote"),
@@ -39,14 +39,14 @@ public enum Operation {
   }
 
   /**
-   * Whether what a monitor saw before is no longer to be expected, however it ends. What is sent to
-   * another node is watched on where the migration fails.
+   * True if the operation invalidates earlier monitor results, whatever its outcome. A migration
+   * does not, because the resource must still be monitored if the migration fails.
    */
   public boolean endsMonitors() {
     return this == START || this == STOP || this == FORCE_STOP;
   }
 
-  /** Whether it leaves the resource as it is. */
+  /** True if the operation does not change the resource. */
   public boolean onlyLooks() {
     return this == MONITOR || this == VALIDATE;
   }

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The parameters of a call, checked against what the agent says about itself. Defaults come from
- * there too, so that they are written in one place.
+ * The parameters of a call, validated against the agent's metadata. Defaults also come from the
+ * metadata, so they are declared only once.
  */
 public final class ParameterValues {
   private final AgentMetadata metadata;
@@ -24,9 +24,9 @@ public final class ParameterValues {
   }
 
   /**
-   * Checks all of them.
+   * Validates all parameters.
    *
-   * @throws WrongParameter that names each wrong one and what was expected
+   * @throws WrongParameter with each invalid parameter and its expected values
    */
   public static ParameterValues of(AgentMetadata metadata, AgentCall call) {
     List<String> problems = metadata.problems(call.parameters());
@@ -36,9 +36,7 @@ public final class ParameterValues {
     return new ParameterValues(metadata, call);
   }
 
-  /**
-   * What {@code reader} makes of a parameter; what it refuses is told with the parameter's name.
-   */
+  /** Runs {@code reader}, and adds the parameter's name to its error message. */
   public static <T> T read(String parameter, Supplier<T> reader) {
     try {
       return reader.get();
@@ -47,7 +45,7 @@ public final class ParameterValues {
     }
   }
 
-  /** The value as written, or the default; empty where there is neither. */
+  /** The configured value, or the default; empty if there is neither. */
   public Optional<String> text(String name) {
     return call.parameter(name)
         .or(() -> call.parameter(metadata.releasedName(name)))
@@ -59,32 +57,31 @@ public final class ParameterValues {
     return text(name).orElseThrow(() -> new IllegalStateException("no default for " + name));
   }
 
-  /** The length of time of a parameter that is required or has a default. */
+  /** Reads a duration that is required or has a default. */
   public Duration duration(String name) {
     return Durations.readAny(need(name)).orElseThrow();
   }
 
-  /** The length of time of an optional parameter. */
   public Optional<Duration> durationIfGiven(String name) {
     return text(name).flatMap(Durations::readAny);
   }
 
-  /** The whole number of a parameter that is required or has a default. */
+  /** Reads an integer that is required or has a default. */
   public long integer(String name) {
     return Long.parseLong(need(name).strip());
   }
 
-  /** The bytes of an optional parameter. */
+  /** Reads an optional size, in bytes. */
   public Optional<Long> bytes(String name) {
     return text(name).flatMap(Sizes::read);
   }
 
-  /** The answer of a parameter that is required or has a default. */
+  /** Reads a boolean that is required or has a default. */
   public boolean flag(String name) {
     return new Kind.Flag().readKindly(need(name)).map(Boolean::valueOf).orElseThrow();
   }
 
-  /** The path of an optional parameter. */
+  /** Reads an optional path. */
   public Optional<Path> path(String name) {
     return text(name).map(Path::of);
   }

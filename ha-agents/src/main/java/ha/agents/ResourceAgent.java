@@ -1,56 +1,60 @@
 package ha.agents;
 
 /**
- * Starts, stops and watches one kind of resource.
+ * Starts, stops and monitors one kind of resource.
  *
- * <p>The rules: starting what runs and stopping what is stopped succeed; a monitor of something
- * stopped says {@link AgentResult.NotRunning}; stop and monitor work without the resource's own
- * configuration; whatever cannot be determined is {@link AgentResult.Unknown}, upon which start,
- * stop, monitor, reload and validate are called again until their time is over. Calls come on a
- * thread each, never two at a time for one resource but for validate, and are interrupted past
- * their deadline. Exceptions are bugs, but for {@link WrongParameter}.
+ * <ul>
+ *   <li>Starting a running resource and stopping a stopped resource both succeed.
+ *   <li>A monitor of a stopped resource returns {@link AgentResult.NotRunning}.
+ *   <li>Stop and monitor work even if the resource's own configuration is missing.
+ *   <li>If the state cannot be determined, the result is {@link AgentResult.Unknown}. Start, stop,
+ *       monitor, reload and validate are then retried until they time out.
+ *   <li>Each call has its own thread, which is interrupted after the deadline. Calls for one
+ *       resource never overlap, except for validate.
+ *   <li>Any exception other than {@link WrongParameter} is a bug.
+ * </ul>
  */
 public interface ResourceAgent {
-  /** What this agent is and takes. May run a program and so take seconds. */
+  /** Returns the agent's metadata. May run a program, and so take seconds. */
   AgentDescription describe();
 
-  /** Brings the resource up and returns when it serves. */
+  /** Starts the resource, and returns when it is ready. */
   AgentResult start(AgentCall call) throws InterruptedException;
 
-  /** Takes the resource down and returns when nothing of it is left. */
+  /** Stops the resource, and returns when it has stopped completely. */
   AgentResult stop(AgentCall call) throws InterruptedException;
 
   /**
-   * Takes down, by force, what {@link #stop} could not, and touches nothing but this resource.
-   * Called after a stop that failed, with all of the operation's time again.
+   * Stops the resource by force after {@link #stop} has failed. Must not affect other resources.
+   * The call gets the full stop timeout again.
    */
   default AgentResult forceStop(AgentCall call) throws InterruptedException {
     return stop(call);
   }
 
   /**
-   * Whether {@link AgentResult.NotRunning} of a monitor proves that nothing of the resource is
-   * left, even after a stop that failed: the agent looks at the thing itself (the table of mounts,
-   * the hypervisor's list), not at what a program says of itself.
+   * True if a monitor result of {@link AgentResult.NotRunning} proves that the resource has stopped
+   * completely, even after a failed stop. This requires an authoritative source, such as the mount
+   * table or the hypervisor, rather than a status that the service reports.
    */
   default boolean provesStopped() {
     return false;
   }
 
-  /** Looks without changing anything. */
+  /** Checks the state of the resource without changing it. */
   AgentResult monitor(AgentCall call) throws InterruptedException;
 
-  /** From unpromoted to promoted. */
+  /** Changes the role from unpromoted to promoted. */
   default AgentResult promote(AgentCall call) throws InterruptedException {
     return AgentResult.unimplemented(call.operation());
   }
 
-  /** From promoted to unpromoted. */
+  /** Changes the role from promoted to unpromoted. */
   default AgentResult demote(AgentCall call) throws InterruptedException {
     return AgentResult.unimplemented(call.operation());
   }
 
-  /** Learns what is about to happen, or has happened, to the other instances. */
+  /** Receives a notification before or after an operation on the other instances. */
   default AgentResult notify(AgentCall call) throws InterruptedException {
     return AgentResult.unimplemented(call.operation());
   }
@@ -65,7 +69,7 @@ public interface ResourceAgent {
     return AgentResult.unimplemented(call.operation());
   }
 
-  /** Takes over changed parameters without a restart. */
+  /** Applies changed parameters without a restart. */
   default AgentResult reload(AgentCall call) throws InterruptedException {
     return AgentResult.unimplemented(call.operation());
   }
@@ -76,20 +80,20 @@ public interface ResourceAgent {
   }
 
   /**
-   * Notices what becomes of a resource that runs, between monitors, and tells {@code observer}.
-   * Called after a start or monitor that found the resource active.
+   * Reports changes of a running resource to {@code observer} between monitors. Called after a
+   * start or monitor that found the resource active.
    */
   default Watch watch(AgentCall call, Observer observer) {
     return Watch.NONE;
   }
 
   /**
-   * Leaves in {@code call.attributes()} what a start leaves there when all is well, and does
-   * nothing else: from that it is said what the cluster would do.
+   * Sets the attributes in {@code call.attributes()} that a successful start would set, and has no
+   * other effect. Simulations use them to predict what the cluster would do.
    */
   default void forecast(AgentCall call) {}
 
-  /** Does what {@code call} asks for. */
+  /** Runs the operation of {@code call}. */
   default AgentResult perform(AgentCall call) throws InterruptedException {
     try {
       return switch (call.operation()) {

@@ -13,15 +13,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What has to be known of a resource as long as it runs on this node, whatever becomes of its
- * definition: a line for each. Forgotten with a reboot, like what it is about.
+ * Stores one line for each resource that runs on this node, for data that is still needed if the
+ * resource's configuration changes. A reboot removes the notes.
  */
 public record ResourceNotes(Path directory) {
   private static final String PREFIX = "r-";
 
-  /** What was remembered of a resource. */
   public Optional<String> of(ResourceId resource) {
-    // One that cannot be read is as good as none: the parameters tell it again.
+    // An unreadable note is treated as missing, and callers fall back to the parameters.
     return OptionalFiles.text(file(resource)).filter(t -> !t.isEmpty());
   }
 
@@ -45,9 +44,9 @@ public record ResourceNotes(Path directory) {
   }
 
   /**
-   * Remembers it.
+   * Stores the note of a resource.
    *
-   * @throws IOException if the run directory does not take it
+   * @throws IOException if the run directory cannot be written
    */
   public void put(ResourceId resource, String text) throws IOException {
     if (!of(resource).equals(Optional.of(text))) {
@@ -56,7 +55,7 @@ public record ResourceNotes(Path directory) {
   }
 
   /**
-   * Forgets it.
+   * Deletes the note of a resource.
    *
    * @throws IOException if the file cannot be removed
    */

@@ -17,13 +17,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Another user than the daemon's, as whom a program runs, with all groups of that user.
+ * Runs a program as another user, with all of that user's groups.
  *
- * <p>By chroot(1) of coreutils, which becomes the program and leaves nothing between it and us.
+ * <p>Uses chroot(1) from coreutils, which execs the program and leaves no intermediate process.
  *
- * @param user a name or number that this node knows
- * @param numbers the user's and its groups', as {@link #numbers(AgentCall)} gives them; empty if
- *     they are looked up whenever something runs
+ * @param user a user name or ID on this node
+ * @param numbers the user and group IDs from {@link #numbers(AgentCall)}; if empty, they are looked
+ *     up for every run
  */
 public record RunAs(String user, Optional<String> numbers) {
   private static final String PARAMETER = "user";
@@ -32,9 +32,9 @@ public record RunAs(String user, Optional<String> numbers) {
   private static final Path ACCOUNTS = Path.of("/etc/passwd");
 
   /**
-   * The user that a call names.
+   * The user in the call's parameters.
    *
-   * @throws WrongParameter that says why nothing can run so
+   * @throws WrongParameter if the user does not exist or cannot be looked up
    */
   public static Optional<RunAs> of(AgentCall call) {
     Optional<RunAs> wanted =
@@ -44,8 +44,8 @@ public record RunAs(String user, Optional<String> numbers) {
   }
 
   /**
-   * The same without a look-up, which may fail when something has to be stopped: {@code noted} is
-   * what {@link #numbers(AgentCall)} gave when it was started.
+   * Avoids the user lookup, which could make a stop fail. {@code noted} is the result of {@link
+   * #numbers(AgentCall)} from the time when the resource was started.
    */
   public static Optional<RunAs> of(AgentCall call, Optional<String> noted) {
     Optional<String> numbers = noted.filter(text -> NUMBERS.matcher(text).matches());
@@ -54,7 +54,7 @@ public record RunAs(String user, Optional<String> numbers) {
         : call.parameter(PARAMETER).map(user -> new RunAs(user, numbers));
   }
 
-  /** The numbers of the user and all its groups; empty if they cannot be had. */
+  /** The user ID and all group IDs; empty if the lookup fails. */
   public Optional<String> numbers(AgentCall call) throws InterruptedException {
     List<String> all = new ArrayList<>();
     for (String which : List.of("-u", "-G")) {
@@ -75,7 +75,7 @@ public record RunAs(String user, Optional<String> numbers) {
     }
   }
 
-  /** The arguments that run {@code arguments} so; the first is the program's file. */
+  /** Wraps a command line so that it runs as this user. It must start with the program's path. */
   public List<String> arguments(List<String> arguments) {
     Path chroot = Tools.find("chroot", Tools.PATH).orElse(Path.of("/usr/sbin/chroot"));
     List<String> all = new ArrayList<>(List.of(chroot.toString()));
@@ -85,7 +85,7 @@ public record RunAs(String user, Optional<String> numbers) {
     return all;
   }
 
-  /** The plus says that it is no name, so that nothing is looked up. */
+  /** A leading plus marks an ID as numeric, which prevents a name lookup. */
   private static List<String> byNumbers(String numbers) {
     String[] all = numbers.split(" ", -1);
     String groups =
@@ -93,7 +93,7 @@ public record RunAs(String user, Optional<String> numbers) {
     return List.of("--userspec=+" + all[0] + ":+" + all[1], "--groups=" + groups);
   }
 
-  /** What programs expect to find of their user, as far as this node's own accounts tell. */
+  /** {@code USER} and {@code LOGNAME}, and {@code HOME} if the user is in {@code /etc/passwd}. */
   public SortedMap<String, String> environment() {
     SortedMap<String, String> variables = new TreeMap<>();
     variables.put("USER", user);

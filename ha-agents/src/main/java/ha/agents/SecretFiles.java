@@ -9,19 +9,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Secrets of resources, which definitions name by their files: an agent is given {@code password}
- * where they say {@code password-file}. Read on the node where the agent runs, at each call, so
- * that the secret itself is neither recorded nor shown.
+ * Reads the secret files that a resource's parameters refer to. For {@code password-file}, the
+ * agent receives {@code password}. Files are read on the agent's node for each call, so the secret
+ * is never stored in the cluster state or displayed.
  */
 public final class SecretFiles {
   private SecretFiles() {}
 
   /**
-   * The call with the secrets. What only looks or takes down goes on without one that cannot be
-   * read: a node is not fenced for that.
+   * Adds the secrets to a call. Stop, demote, monitor and notify continue if a file cannot be read,
+   * so that this does not get the node fenced.
    *
-   * @param directory that relative names start from
-   * @throws SecretFile.Unusable that says why and what to do
+   * @param directory the base directory of relative paths
+   * @throws SecretFile.Unusable if another operation needs a file that cannot be used
    */
   public static AgentCall read(AgentCall call, ResourceAgent agent, Path directory)
       throws SecretFile.Unusable {
@@ -50,7 +50,7 @@ public final class SecretFiles {
     return call.given(given);
   }
 
-  /** Agents may read such files themselves. */
+  /** An agent that declares the file parameter reads the file itself. */
   private static boolean takes(ResourceAgent agent, String name) {
     return agent.describe() instanceof AgentMetadata metadata
         && metadata.parameters().stream().anyMatch(p -> p.name().equals(name));

@@ -2,41 +2,41 @@ package ha.agents;
 
 import java.util.Optional;
 
-/** What an agent has looked for, or the result that its operation has for lack of it. */
+/** The value that a query returned, or the operation's result if the query failed. */
 public sealed interface Seen<T> {
-  /** It could be told. */
+  /** The query succeeded. */
   record Known<T>(T value) implements Seen<T> {}
 
-  /** It could not. */
+  /** The query failed. */
   record Unclear<T>(AgentResult why) implements Seen<T> {}
 
-  /** What is done with what is known. */
+  /** A function of a known value. */
   @FunctionalInterface
   interface Next<T, R> {
     R with(T value) throws InterruptedException;
   }
 
-  /** Empty where it could not be told. */
+  /** Empty if the query failed. */
   default Optional<T> known() {
     return this instanceof Known<T>(T value) ? Optional.of(value) : Optional.empty();
   }
 
-  /** What stood against seeing it; success if nothing did. */
+  /** The query's failure, or success if the value is known. */
   default AgentResult problem() {
     return this instanceof Unclear<T>(AgentResult why) ? why : AgentResult.OK;
   }
 
-  /** The result of going on with it, or why nothing can go on. */
+  /** Continues with the value, or returns the query's failure. */
   default AgentResult then(Next<T, AgentResult> next) throws InterruptedException {
     return this instanceof Known<T>(T value) ? next.with(value) : problem();
   }
 
-  /** What is seen with the help of it. */
+  /** Runs another query that depends on the value. */
   default <U> Seen<U> flatMap(Next<T, Seen<U>> next) throws InterruptedException {
     return this instanceof Known<T>(T value) ? next.with(value) : new Unclear<>(problem());
   }
 
-  /** What follows from it. */
+  /** Transforms the value if it is known. */
   default <U> Seen<U> map(Next<T, U> next) throws InterruptedException {
     return flatMap(value -> new Known<>(next.with(value)));
   }

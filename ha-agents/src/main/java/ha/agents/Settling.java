@@ -10,19 +10,20 @@ import ha.agents.command.Pause;
 import ha.model.Durations;
 
 /**
- * Start and stop of what can be looked at: does nothing if it is so already, else acts, and then
- * looks until it is so. What a program said of its own success counts for nothing.
+ * Idempotent start and stop. Does nothing if the resource is already in the target state. Otherwise
+ * runs the action and polls until that state is reached, because a program's exit code does not
+ * prove it.
  */
 public final class Settling {
   private Settling() {}
 
-  /** Something that an agent does for a call. */
+  /** An action or a status check of an agent. */
   @FunctionalInterface
   public interface Step {
     AgentResult take(AgentCall call) throws InterruptedException;
   }
 
-  /** Starts with {@code act}, until {@code look} sees it active. */
+  /** Runs {@code act}, then polls {@code look} until the resource is active. */
   public static AgentResult start(AgentCall call, Step look, Step act) throws InterruptedException {
     AgentResult before = look.take(call);
     switch (before) {
@@ -57,7 +58,7 @@ public final class Settling {
     return AgentResult.OK;
   }
 
-  /** Stops with {@code act}, until {@code look} sees it inactive. */
+  /** Runs {@code act}, then polls {@code look} until the resource is inactive. */
   public static AgentResult stop(AgentCall call, Step look, Step act) throws InterruptedException {
     if (look.take(call) instanceof NotRunning) {
       return AgentResult.OK;

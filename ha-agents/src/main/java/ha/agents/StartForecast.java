@@ -11,9 +11,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** What agents say of a node after starts that went well. */
+/** Predicts the node attributes that agents set after a successful start. */
 public final class StartForecast {
-  /** Told to the instances of promotable clones only. */
+  /** This variable is set only for instances of promotable clones. */
   private static final String PROMOTABLE = "OCF_RESKEY_CRM_meta_promoted_max";
 
   private final Supplier<Agents> agents;
@@ -26,26 +26,26 @@ public final class StartForecast {
     this.agents = agents;
   }
 
-  /** Looked for once, and only where something is to start. */
+  /** Discovers the agents lazily, when the first start is predicted. */
   private static final class Usual {
     static final Agents AGENTS = AgentsCatalog.usual();
   }
 
-  /** Of the agents on the class path and in the usual directory of plugins. */
+  /** Uses the agents on the class path and in the default plugin directory. */
   public static StartForecast usual() {
     return new StartForecast(() -> Usual.AGENTS);
   }
 
   /**
-   * Attributes of the node after this start. An instance of a promotable clone can be promoted,
-   * also where nothing is known of its agent.
+   * The node attributes after this start. An instance of a promotable clone gets a promotion score
+   * even if its agent is unknown.
    */
   public SortedMap<String, String> attributes(PlannedAction.Operation start) {
     SortedMap<String, String> told = new TreeMap<>();
     try {
       agents.get().find(start.agent()).ifPresent(agent -> agent.forecast(call(start, told)));
     } catch (IllegalArgumentException e) {
-      // With such parameters the agent would refuse to start, which 'hactl check' says.
+      // The parameters are invalid, so the start would fail. 'hactl check' reports that.
       told.clear();
     }
     if (start.environment().containsKey(PROMOTABLE)) {
@@ -74,7 +74,7 @@ public final class StartForecast {
         settings.clock());
   }
 
-  /** Keeps what it is told. */
+  /** Collects the attributes in a map. */
   private record ToldAttributes(SortedMap<String, String> told) implements AttributeSink {
     @Override
     public void set(String name, Optional<String> value) {

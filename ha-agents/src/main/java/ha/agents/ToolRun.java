@@ -19,16 +19,15 @@ public record ToolRun(AgentCall call) {
   private static final SortedMap<String, String> ENVIRONMENT =
       new TreeMap<>(Map.of("PATH", Tools.PATH, "LC_ALL", "C", "HOME", "/root"));
 
-  /** What became of a tool. */
+  /** The outcome of running a tool. */
   public sealed interface Answer {
-    /** It ended by itself. */
+    /** The tool exited with an exit code. */
     record Exited(int code, String output) implements Answer {
-      /** Whether it succeeded. */
       public boolean ok() {
         return code == 0;
       }
 
-      /** Its last words, for people: {@code drbdadm: exit code 11, Device is held open}. */
+      /** A message with the exit code and the last three lines of output. */
       public String words(String tool) {
         List<String> lines = output.lines().map(String::strip).filter(l -> !l.isEmpty()).toList();
         int from = Math.max(0, lines.size() - 3);
@@ -37,7 +36,7 @@ public record ToolRun(AgentCall call) {
       }
     }
 
-    /** It did not end by itself; whether it has done its work is not known. */
+    /** The tool did not exit normally, so its effect is unknown. */
     record Lost(AgentResult result) implements Answer {}
 
     /** Success, or why {@code tool} did not succeed. */
@@ -48,28 +47,28 @@ public record ToolRun(AgentCall call) {
       };
     }
 
-    /** What it wrote, if it succeeded. */
+    /** The tool's output, if it succeeded. */
     default Optional<String> written() {
       return this instanceof Exited e && e.ok() ? Optional.of(e.output()) : Optional.empty();
     }
   }
 
-  /** Runs a tool to change something; its error output is part of the answer. */
+  /** Runs a tool that makes a change. Captures standard output and standard error. */
   public Answer change(String... arguments) throws InterruptedException {
     return run(List.of(arguments), true, call.deadline());
   }
 
-  /** Runs a tool to change something, until {@code deadline} at most. */
+  /** Like {@link #change}, with an additional deadline. */
   public Answer changeBy(MonoTime deadline, List<String> arguments) throws InterruptedException {
     return run(arguments, true, deadline.min(call.deadline()));
   }
 
-  /** Runs a tool to read what it writes to its normal output alone. */
+  /** Runs a query. Captures only standard output. */
   public Answer read(String... arguments) throws InterruptedException {
     return run(List.of(arguments), false, call.deadline());
   }
 
-  /** Runs a tool to read what it writes, for {@code patience} at most. */
+  /** Like {@link #read}, with an additional timeout. */
   public Answer readWithin(Duration patience, List<String> arguments) throws InterruptedException {
     return run(arguments, false, call.clock().now().plus(patience).min(call.deadline()));
   }

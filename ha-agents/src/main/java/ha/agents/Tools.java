@@ -15,33 +15,33 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Runs the system's own programs for agents. */
+/** Runs system tools for agents. */
 public final class Tools {
-  /** Where programs are looked for. */
+  /** The search path for programs. */
   public static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
   private static final int LONGEST_REASON = 400;
 
   private Tools() {}
 
-  /** The environment of programs whose output is read: nothing inherited, nothing translated. */
+  /** A fixed environment that keeps the output untranslated, so that it can be parsed. */
   public static SortedMap<String, String> environment() {
     return new TreeMap<>(Map.of("PATH", PATH, "LC_ALL", "C.UTF-8"));
   }
 
-  /** A program and its arguments, in that environment. */
+  /** A command that runs in {@link #environment()}. */
   public static Command command(String program, String... arguments) {
     List<String> words = new ArrayList<>(List.of(program));
     words.addAll(List.of(arguments));
     return Command.of(words, environment());
   }
 
-  /** The file of a program, by its path or by name; empty if there is none that can be run. */
+  /** Finds an executable file by path or by name. */
   public static Optional<Path> find(String program) {
     return find(program, PATH);
   }
 
-  /** The same with another search path. */
+  /** Finds an executable file with the given search path. */
   public static Optional<Path> find(String program, String path) {
     List<Path> places =
         program.contains("/")
@@ -50,7 +50,7 @@ public final class Tools {
     return places.stream().filter(f -> Files.isRegularFile(f) && Files.isExecutable(f)).findFirst();
   }
 
-  /** Success for exit code 0, else a failure in the program's own last words. */
+  /** Success for exit code 0, otherwise a failure with the last line of output. */
   public static AgentResult result(AgentCall call, Command command, CommandOutcome outcome) {
     return outcome instanceof CommandOutcome.Exited exited
         ? exited.code() == 0
@@ -60,19 +60,19 @@ public final class Tools {
         : unfinished(call, command, outcome);
   }
 
-  /** What a program wrote that ended with exit code 0. */
+  /** Runs a program, and returns its output if the exit code is 0. */
   public static Seen<String> output(AgentCall call, Command command) throws InterruptedException {
     return output(call, command, call.run(command));
   }
 
-  /** The same of one that has run. */
+  /** The output of a finished program, if the exit code is 0. */
   public static Seen<String> output(AgentCall call, Command command, CommandOutcome outcome) {
     return outcome instanceof CommandOutcome.Exited exited && exited.code() == 0
         ? new Seen.Known<>(exited.output())
         : new Seen.Unclear<>(unfinished(call, command, outcome));
   }
 
-  /** What to say of a program that did not come to its own end; never "not running". */
+  /** The result for a program that did not succeed. It is never "not running". */
   public static AgentResult unfinished(AgentCall call, Command command, CommandOutcome outcome) {
     return switch (outcome) {
       case CommandOutcome.Exited exited ->
@@ -89,8 +89,8 @@ public final class Tools {
   }
 
   /**
-   * The last three different lines of a log, as the end of a sentence: a program that was tried
-   * several times has said the same each time. Empty if there are none.
+   * A message suffix with the last three distinct lines of a log; empty if there are none.
+   * Duplicates are dropped because a retried program repeats its output.
    */
   public static String lastWrote(String log) {
     List<String> lines = log.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
@@ -99,7 +99,7 @@ public final class Tools {
     return words.isEmpty() ? "" : "; last output: " + words;
   }
 
-  /** The last line of an output, as the end of a sentence; empty if it wrote nothing. */
+  /** A message suffix with the last line of the output; empty if there is none. */
   public static String said(String output) {
     String last =
         output.lines().filter(l -> !l.isBlank()).reduce("", (earlier, later) -> later).strip();

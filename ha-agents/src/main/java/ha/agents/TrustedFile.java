@@ -9,11 +9,14 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a file may be run with our rights: nobody but its owner and root can change it. */
+/**
+ * Checks that a file is safe to run with the daemon's privileges: it must belong to root or to the
+ * daemon's user, and must not be world-writable.
+ */
 public final class TrustedFile {
   private TrustedFile() {}
 
-  /** What is wrong with it or its directory, and what helps; empty if it may be run. */
+  /** The problem with the file or its directory, with a fix; empty if the file may be run. */
   public static Optional<String> problem(Path file) {
     Optional<String> wrong = changeable(file).or(() -> changeable(file.getParent()));
     if (wrong.isPresent()) {
@@ -27,7 +30,7 @@ public final class TrustedFile {
         : Optional.of(file + " cannot be executed; run chmod +x on it");
   }
 
-  /** Whether somebody else can change a file or directory, and what helps. */
+  /** Reports a file or directory that another user can modify, with a fix. */
   public static Optional<String> changeable(@Nullable Path path) {
     if (path == null) {
       return Optional.empty();

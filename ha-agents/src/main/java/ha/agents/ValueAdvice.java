@@ -7,13 +7,13 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** What to write in place of a value that a parameter does not take. */
+/** Suggests a correction for an invalid parameter value. */
 final class ValueAdvice {
   private static final String PREFIX = "prefix";
 
   private ValueAdvice() {}
 
-  /** Advice for who gave {@code parameter} this value, or empty. */
+  /** The suggested correction, or an empty string. */
   static String of(AgentMetadata agent, Parameter parameter, String value) {
     return switch (parameter.type()) {
       case STRING, PATH, BOOLEAN -> "";
@@ -26,7 +26,7 @@ final class ValueAdvice {
     };
   }
 
-  /** Of an address with its network, as in 10.0.0.50/24 or 10.0.0.50/255.255.255.0. */
+  /** Handles an address with a network suffix, such as 10.0.0.50/24 or 10.0.0.50/255.255.255.0. */
   private static String address(AgentMetadata agent, Parameter parameter, String value) {
     String[] parts = value.strip().split("/", 2);
     if (IpAddress.parse(parts[0]).isEmpty()) {
@@ -46,7 +46,7 @@ final class ValueAdvice {
         + bits.filter(b -> apart).map(b -> ", " + PREFIX + ": " + b).orElse("");
   }
 
-  /** The length of the prefix that a mask such as 255.255.255.0 stands for. */
+  /** Converts a netmask such as 255.255.255.0 to a prefix length. */
   private static Optional<String> netmask(String value) {
     Optional<Integer> mask =
         IpAddress.parse(value)

@@ -2,15 +2,13 @@ package ha.agents;
 
 import ha.model.NodeName;
 
-/**
- * An agent's attention to one running resource, until closed. Closing does not stop the resource.
- */
+/** A subscription to the events of one running resource. Closing it does not stop the resource. */
 @FunctionalInterface
 public interface Watch extends AutoCloseable {
-  /** Of agents that notice nothing between two monitors. */
+  /** For agents that detect no events between monitors. */
   Watch NONE = () -> {};
 
-  /** A node was fenced, or somebody vouched for it: it does nothing any more. Returns at once. */
+  /** Called when a node was fenced or manually confirmed off. Must return immediately. */
   default void nodeIsOff(NodeName node) {}
 
   @Override

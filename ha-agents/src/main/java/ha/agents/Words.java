@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /**
  * Splits a parameter into words: {@code nginx -g 'daemon off;'} or {@code [nginx, -g, "daemon
- * off;"]}. No shell: nothing but quotes and backslashes means anything.
+ * off;"]}. No shell is used, and only quotes and backslashes are special.
  */
 public final class Words {
   private final String text;
@@ -31,7 +31,7 @@ public final class Words {
   /**
    * Reads variables, each a word of the form {@code NAME=VALUE}.
    *
-   * @throws IllegalArgumentException if a word is none, or a quote is not closed
+   * @throws IllegalArgumentException if a word has another form, or a quote is not closed
    */
   public static SortedMap<String, String> variables(String text) {
     SortedMap<String, String> variables = new TreeMap<>();
@@ -56,7 +56,7 @@ public final class Words {
     return List.copyOf(words);
   }
 
-  /** White space; in a list commas too. */
+  /** Skips white space, and also commas in a list. */
   private void skip() {
     while (at < text.length() && separates(text.charAt(at))) {
       at++;

@@ -2,7 +2,7 @@ package ha.agents;
 
 import java.util.Optional;
 
-/** What a call's parameters say cannot be done; {@link ResourceAgent#perform} answers with it. */
+/** An invalid parameter. {@link ResourceAgent#perform} converts it to a failed result. */
 public final class WrongParameter extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
@@ -11,7 +11,7 @@ public final class WrongParameter extends IllegalArgumentException {
     super(message);
   }
 
-  /** Goes on if there is no {@code problem}. */
+  /** Throws if {@code problem} is present. */
   public static void refuse(Optional<String> problem) {
     if (problem.isPresent()) {
       throw new WrongParameter(problem.get());

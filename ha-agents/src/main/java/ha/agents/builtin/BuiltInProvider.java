@@ -24,16 +24,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Provides our own agents that are called by a bare name. */
+/** Provides the built-in agents, whose names have no standard prefix. */
 public final class BuiltInProvider implements AgentProvider {
   private final SortedMap<String, Function<AgentSettings, ResourceAgent>> makers = new TreeMap<>();
 
-  /** Of this machine. */
   public BuiltInProvider() {
     this(Path.of("/"));
   }
 
-  /** Of a machine whose {@code /sys}, {@code /proc} and {@code /dev} lie below {@code system}. */
+  /** Uses {@code /sys}, {@code /proc} and {@code /dev} under {@code system}. */
   public BuiltInProvider(Path system) {
     makers.put("dlm", settings -> new DlmAgent(system));
     makers.put("drbd", settings -> new DrbdAgent(settings, system));

@@ -22,7 +22,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** A file that says that it runs. Can be told to be slow and to fail. */
+/** A test agent whose resource is only a state file. Parameters can make it slow or fail. */
 class DummyAgent implements ResourceAgent {
   private static final Pattern BETWEEN_WORDS = Pattern.compile("[,\\s]+");
 
@@ -93,12 +93,12 @@ class DummyAgent implements ResourceAgent {
             "parameter 'delay': '" + delay + "' is not a duration such as 500ms or 2s");
   }
 
-  /** What an instance is after its start. */
+  /** The role after a start. */
   Role idleRole() {
     return Role.STARTED;
   }
 
-  /** Goes to a role, slowly or not at all if so ordered. */
+  /** Changes the role, with the configured delay or failure. */
   AgentResult change(AgentCall call, Role role) throws InterruptedException {
     Optional<AgentResult> ordered = orders(call);
     if (ordered.isPresent()) {
@@ -125,7 +125,7 @@ class DummyAgent implements ResourceAgent {
     }
   }
 
-  /** A result that the parameters order in place of the true one. */
+  /** The simulated result that {@code fail-on} or {@code unknown-on} requests. */
   private static Optional<AgentResult> orders(AgentCall call) {
     if (named(call, "fail-on")) {
       return Optional.of(AgentResult.failed("parameter 'fail-on' says so"));
@@ -145,7 +145,7 @@ class DummyAgent implements ResourceAgent {
     return false;
   }
 
-  /** The file whose existence is "running" and whose content is the role. */
+  /** The state file. It exists while the resource runs, and contains the role. */
   private Path file(AgentCall call) {
     return call.parameter("state")
         .map(Path::of)
@@ -153,9 +153,9 @@ class DummyAgent implements ResourceAgent {
   }
 
   /**
-   * The role written there, {@link Role#STOPPED} if there is no file.
+   * The role in the state file, or {@link Role#STOPPED} if there is no file.
    *
-   * @throws IOException if it cannot be read or holds no role
+   * @throws IOException if it cannot be read or contains no role
    */
   Role role(AgentCall call) throws IOException {
     try {

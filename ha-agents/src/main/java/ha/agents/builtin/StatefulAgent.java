@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** A dummy with two active roles; says how suitable it is for promotion. */
+/** A promotable dummy agent that sets a promotion score. */
 final class StatefulAgent extends DummyAgent {
   private static final String UNPROMOTED_SCORE = "unpromoted-score";
   private static final String PROMOTED_SCORE = "promoted-score";

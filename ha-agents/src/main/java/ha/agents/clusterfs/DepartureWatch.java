@@ -19,29 +19,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells OCFS2 at once that a node is off, which it would else believe after {@code dead-after} only
- * and wait for it that long.
+ * Notifies OCFS2 that a node is off, so that it need not wait for {@code dead-after}.
  *
- * <p>O2CB counts a node as gone when it has been silent for that long, or when its block on the
- * disk says that it left (measured, and {@code o2hb_check_slot} of Linux). Of a node that is off
- * for certain this writes the latter: the others then evict it from the lock manager and replay its
- * journal, as ever. Nothing is written unless the cluster's record says at this moment that the
- * node is off, and the disk itself agrees: its block has not changed for longer than two beats. A
- * node that still beats is not off, whatever a fence device said. Should this fail, OCFS2 waits.
+ * <p>O2CB considers a node dead when its heartbeat times out, or when its block on the disk shows
+ * that it has left (measured; see {@code o2hb_check_slot} in Linux). This class writes such a block
+ * for a node that is confirmed off. The other nodes then evict it from the lock manager and replay
+ * its journal as usual.
+ *
+ * <p>The block is written only if the current cluster state shows the node as off, and the block
+ * has not changed for more than two heartbeats. A node that still writes heartbeats is not off,
+ * whatever a fence device reported. If the notification fails, OCFS2 waits for its timeout.
  */
 final class DepartureWatch implements Watch {
   private static final Logger LOG = LoggerFactory.getLogger(DepartureWatch.class);
 
-  /** How long a disk is watched: a node beats every two seconds. */
+  /** How long the block must stay unchanged. A node writes a heartbeat every two seconds. */
   static final Duration SILENCE = Duration.ofSeconds(5);
 
-  /** A disk that holds back its writes until a fencing is confirmed cannot be read before that. */
+  /** A disk that suspends I/O cannot be read until fencing is confirmed, so retries are needed. */
   private static final int ATTEMPTS = 5;
 
   /**
-   * How old the record's word may be when the block is written. A node that comes back has to join,
-   * and then to mount, for which O2CB alone takes two beats; a program that waits for a processor
-   * for longer (a minute, seen) must not write any more.
+   * The maximum age of the cluster state when the block is written. A returning node must join and
+   * then mount, for which O2CB alone needs two heartbeats. A writer that is delayed for longer must
+   * not write. CPU starvation of a minute has been observed.
    */
   static final Duration FRESH = Duration.ofSeconds(3);
 
@@ -73,7 +74,7 @@ final class DepartureWatch implements Watch {
     this.fresh = fresh;
   }
 
-  /** Whether nothing is left to be told. */
+  /** True if no notification is pending. */
   boolean isIdle() {
     return attended.get() == 0;
   }
@@ -85,8 +86,8 @@ final class DepartureWatch implements Watch {
   }
 
   /**
-   * Tells of nodes that were off before anybody watched, as when this daemon was begun anew while
-   * OCFS2 went on.
+   * Handles nodes that were already off when the watch began, for example if the daemon restarted
+   * while OCFS2 kept running.
    */
   void catchUp() {
     attended.incrementAndGet();

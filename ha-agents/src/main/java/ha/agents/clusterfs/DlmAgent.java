@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Runs {@code dlm_controld}, and ends it only when no file system needs it any more. */
+/** Runs {@code dlm_controld}, and stops it only when no file system needs it. */
 public final class DlmAgent implements ResourceAgent {
   private static final Duration POLL = Duration.ofMillis(250);
   private static final Duration ASK = Duration.ofSeconds(10);
@@ -78,7 +78,7 @@ public final class DlmAgent implements ResourceAgent {
   /**
    * Whether a file system can take distributed locks.
    *
-   * @param cluster whose locks are meant; empty if any will do
+   * @param cluster the required cluster name; empty to accept any
    */
   public AgentResult givesLocks(AgentCall call, Optional<String> cluster)
       throws InterruptedException {
@@ -107,7 +107,7 @@ public final class DlmAgent implements ResourceAgent {
                 + " 'tunegfs2 -o locktable'");
   }
 
-  /** What {@code dlm_tool status} amounts to. */
+  /** Interprets the output of {@code dlm_tool status}. */
   static AgentResult quorate(String status) {
     Matcher quorate = QUORATE.matcher(status);
     if (!quorate.find()) {
@@ -154,7 +154,10 @@ public final class DlmAgent implements ResourceAgent {
     }
   }
 
-  /** Without an answer GFS2 would stand still after a loss, without a question go on too early. */
+  /**
+   * Checks that DLM waits for fencing. After a node loss, GFS2 would hang without a fence handler,
+   * and would resume too early with fencing disabled.
+   */
   private AgentResult configured(AgentCall call) {
     try {
       return machine.asksWhoIsOff(call.parameter(ARGUMENTS).orElse(""))

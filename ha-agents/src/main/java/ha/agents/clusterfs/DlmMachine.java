@@ -10,31 +10,31 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What there is of the lock manager on a machine.
+ * The state of the lock manager on a host.
  *
- * @param system root of the machine's file systems
+ * @param system the host's root directory
  */
 record DlmMachine(Path system) {
   private static final String DAEMON = "dlm_controld";
 
-  /** What the daemon runs when it has lost a node, or that it runs nothing (dlm.conf(5)). */
+  /** Matches a setting that defines how the daemon fences a lost node (dlm.conf(5)). */
   private static final Pattern ASKS = Pattern.compile("(?m)^(fence_all|device)\\s+\\S");
 
   /**
-   * That it does not ask, at all or when it starts. One that starts without asking takes a node
-   * that it does not see for one without locks.
+   * Matches a setting that disables fencing or startup fencing. Without startup fencing, the daemon
+   * assumes that an unseen node holds no locks.
    */
   private static final Pattern NEVER_ASKS =
       Pattern.compile("(?m)^enable_(startup_)?fencing\\s*=\\s*0");
 
-  /** The same as a word for the daemon, which counts more. */
+  /** The command-line form of {@link #NEVER_ASKS}, which overrides the file. */
   private static final Pattern TOLD_NOT_TO_ASK =
       Pattern.compile("(^|\\s)(-[fs]|--enable_(startup_)?fencing)[\\s=]*0");
 
   /**
-   * Processes of the daemon.
+   * The process IDs of the daemon.
    *
-   * @throws IOException if processes cannot be seen
+   * @throws IOException if processes cannot be listed
    */
   List<Long> daemons() throws IOException {
     return new ProcFs(system.resolve("proc"))
@@ -42,9 +42,9 @@ record DlmMachine(Path system) {
   }
 
   /**
-   * Whether the daemon asks somebody if a lost node is off before it gives away the node's locks.
+   * True if the daemon waits for fencing before it releases the locks of a lost node.
    *
-   * @param arguments what the daemon is told beside its configuration
+   * @param arguments the daemon's command-line arguments
    * @throws IOException if its configuration cannot be read
    */
   boolean asksWhoIsOff(String arguments) throws IOException {
@@ -55,25 +55,25 @@ record DlmMachine(Path system) {
         && !TOLD_NOT_TO_ASK.matcher(arguments).find();
   }
 
-  /** What dlm_controld writes when it has joined its cluster; empty if that is not known. */
+  /** The name of the cluster that dlm_controld has joined; empty if unknown. */
   String cluster() {
     try {
       return Files.readString(system.resolve("sys/kernel/config/dlm/cluster/cluster_name")).strip();
     } catch (IOException e) {
-      // mount(8) will tell; this was only to say it in better words.
+      // The name only improves an error message. mount(8) still detects a mismatch.
       return "";
     }
   }
 
-  /** Whether the kernel's settings of the lock manager can be seen, which lie in configfs. */
+  /** True if the lock manager's settings are visible in configfs. */
   boolean hasConfiguration() {
     return Files.isDirectory(system.resolve("sys/kernel/config/dlm"));
   }
 
   /**
-   * Lockspaces that the kernel holds, one for each file system that is mounted.
+   * The kernel's lockspaces, one for each mounted file system.
    *
-   * @throws IOException if they cannot be seen
+   * @throws IOException if they cannot be listed
    */
   List<String> lockspaces() throws IOException {
     return O2cbKernel.entries(system.resolve("sys/kernel/dlm"));

@@ -5,11 +5,13 @@ import java.nio.ByteOrder;
 import java.util.zip.CRC32;
 
 /**
- * What one node says of itself on a disk that O2CB beats on: when it did so last, and in which life
- * ("generation"). A node that leaves writes the generation 0, and the others stop waiting for it at
- * once. Little endian, from byte 0: sequence (8), node number (1), unused (3), checksum (4),
- * generation (8), {@code dead_ms} (4); the rest is zero. The checksum is CRC-32 over the whole
- * block with zero in its own place, begun with 0 and not inverted (Linux, {@code crc32_le}).
+ * One node's block in an O2CB disk heartbeat region, with its latest heartbeat and its generation.
+ * A node that leaves writes the generation 0, and the others stop waiting for it immediately.
+ *
+ * <p>The layout is little endian, from byte 0: sequence (8), node number (1), unused (3), checksum
+ * (4), generation (8), {@code dead_ms} (4); the rest is zero. The checksum is CRC-32 over the whole
+ * block with the checksum field zeroed, initialized with 0 and not inverted (Linux, {@code
+ * crc32_le}).
  */
 final class HeartbeatBlock {
   private static final int NODE = 8;
@@ -26,27 +28,27 @@ final class HeartbeatBlock {
     bytes = ByteBuffer.wrap(block.clone()).order(ByteOrder.LITTLE_ENDIAN);
   }
 
-  /** Whether it is what a node has written, and that node. */
+  /** True if the checksum is valid and the block belongs to {@code node}. */
   boolean isOf(int node) {
     return bytes.getInt(CHECKSUM) == checksum() && Byte.toUnsignedInt(bytes.get(NODE)) == node;
   }
 
-  /** Whether the node has left by itself, or never was there. */
+  /** True if the node has left cleanly or has never joined. */
   boolean hasLeft() {
     return bytes.getLong(GENERATION) == 0;
   }
 
-  /** Changes with each beat. */
+  /** Changes with each heartbeat. */
   long sequence() {
     return bytes.getLong(0);
   }
 
-  /** Changes with each life. */
+  /** Changes with each incarnation of the node. */
   long generation() {
     return bytes.getLong(GENERATION);
   }
 
-  /** What this node would have written, had it left. */
+  /** The block that the node would have written when leaving cleanly. */
   byte[] afterLeaving() {
     HeartbeatBlock left = new HeartbeatBlock(bytes.array());
     left.bytes.putLong(GENERATION, 0);
@@ -56,7 +58,7 @@ final class HeartbeatBlock {
 
   private int checksum() {
     CRC32 sum = new CRC32();
-    // Brings the register, which Java begins inverted, to the 0 that the kernel begins with.
+    // Java initializes the CRC register to all ones. This resets it to the kernel's initial 0.
     sum.update(new byte[] {-1, -1, -1, -1});
     sum.update(bytes.array(), 0, CHECKSUM);
     sum.update(new byte[Integer.BYTES]);

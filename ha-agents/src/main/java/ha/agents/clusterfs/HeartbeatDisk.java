@@ -13,16 +13,16 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The blocks of one region on its disk, read and written past the cache, as the kernel does. By a
- * program, because a disk may hang, and then the program is left behind.
+ * Reads and writes heartbeat blocks with direct I/O, as the kernel does. Uses {@code dd}, because a
+ * separate process can be abandoned if the disk hangs.
  *
- * @param scratch a directory for the block on its way
+ * @param scratch a directory for temporary files
  */
 record HeartbeatDisk(AgentCall call, O2cbKernel.Region region, Path device, Path scratch) {
   /**
-   * The block of a node.
+   * Reads the block of a node.
    *
-   * @throws IOException if it cannot be read, or not in time
+   * @throws IOException if the read fails or times out
    */
   HeartbeatBlock read(int node) throws IOException, InterruptedException {
     Path file = file();
@@ -50,9 +50,9 @@ record HeartbeatDisk(AgentCall call, O2cbKernel.Region region, Path device, Path
   }
 
   /**
-   * Writes the block of a node, until {@code deadline} or not at all: the program is killed then.
+   * Writes the block of a node. The writer is killed at {@code deadline}.
    *
-   * @throws IOException if it cannot be written, or not in time
+   * @throws IOException if the write fails or times out
    */
   void write(int node, byte[] block, MonoTime deadline) throws IOException, InterruptedException {
     Path file = file();

@@ -20,12 +20,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Registers the cluster with O2CB. What is active is read from the kernel, not from a tool. */
+/** Registers the cluster with O2CB. The state is read from the kernel, not from a tool. */
 public final class O2cbAgent implements ResourceAgent {
   private final AgentSettings settings;
   private final O2cbKernel kernel;
 
-  /** What was started: a probe has to find it, and is only given what is defined now. */
+  /** The name of the started cluster. A probe must find it even if the parameters have changed. */
   private final ResourceNotes remembered;
 
   private final Path scratch;
@@ -76,7 +76,7 @@ public final class O2cbAgent implements ResourceAgent {
     }
   }
 
-  /** What a registered cluster lacks to be of use. */
+  /** The reason why a registered cluster is unusable, if any. */
   private Optional<String> missing(String cluster, String self) throws IOException {
     String stack = kernel.stack();
     if (!stack.equals(O2cbKernel.OWN)) {
@@ -113,7 +113,7 @@ public final class O2cbAgent implements ResourceAgent {
                 + "' is already registered, and O2CB supports only one cluster");
       }
       remembered.put(call.resource(), cluster);
-      // Also where it is registered: it then takes over what cluster.conf says now.
+      // Register even if already registered, to apply the current cluster.conf.
       AgentResult registered = run(call, "o2cb", "register-cluster", cluster);
       if (!(registered instanceof Ok)) {
         return registered;
@@ -177,7 +177,7 @@ public final class O2cbAgent implements ResourceAgent {
     }
   }
 
-  /** OCFS2 need not wait for a node that is off for certain. */
+  /** Saves OCFS2 from waiting for a node that is confirmed off. */
   @Override
   public Watch watch(AgentCall call, Observer observer) {
     Optional<String> cluster = known(call);

@@ -13,9 +13,9 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 
 /**
- * What the kernel holds of O2CB, in configfs and sysfs.
+ * The kernel's O2CB state in configfs and sysfs.
  *
- * @param system root of the machine's file systems
+ * @param system the host's root directory
  */
 public record O2cbKernel(Path system) {
   private static final String CONFIGFS = "sys/kernel/config";
@@ -24,14 +24,14 @@ public record O2cbKernel(Path system) {
   /** The name of this stack. */
   static final String OWN = "o2cb";
 
-  /** What an operator does about a stack that is not there. */
+  /** The suggested fix for a missing cluster stack. */
   private static final String WAY_OUT =
       "first start an o2cb resource on this node (a clone that is ordered before this resource)";
 
   /**
-   * What a file system lacks that was made for {@code stack}; empty if it can be mounted.
+   * The reason why a file system created for {@code stack} cannot be mounted, if any.
    *
-   * @param cluster that it was made for; empty if it does not say
+   * @param cluster the cluster name in the file system, if it has one
    * @throws IOException if the kernel's state cannot be read
    */
   public Optional<String> missing(String stack, Optional<String> cluster, NodeName self)
@@ -76,14 +76,14 @@ public record O2cbKernel(Path system) {
             "cluster '" + online + "' of O2CB does not include this node, '" + self + "'");
   }
 
-  /** Whether configfs is mounted where it belongs. */
+  /** True if configfs is mounted at its standard path. */
   boolean hasConfigfs() throws IOException {
     return TextFile.readAny(system.resolve("proc/self/mountinfo"))
         .lines()
         .anyMatch(line -> line.contains(" /" + CONFIGFS + " ") && line.contains(" - configfs "));
   }
 
-  /** Whether the node manager is there, so that clusters can be. */
+  /** True if the node manager is loaded, so that clusters can be registered. */
   boolean hasNodeManager() {
     return Files.isDirectory(clusters());
   }
@@ -96,7 +96,7 @@ public record O2cbKernel(Path system) {
     return clusters().resolve(name);
   }
 
-  /** Names of the clusters that are registered; there can be one. */
+  /** The names of the registered clusters. The kernel allows at most one. */
   List<String> registered() throws IOException {
     return entries(clusters());
   }
@@ -106,7 +106,7 @@ public record O2cbKernel(Path system) {
     return entries(cluster(name).resolve("node"));
   }
 
-  /** Disks that this node beats on: one for each file system that is mounted. */
+  /** This node's heartbeat regions, one for each mounted file system. */
   List<String> regions(String name) throws IOException {
     Path heartbeat = cluster(name).resolve("heartbeat");
     return entries(heartbeat).stream()
@@ -115,18 +115,18 @@ public record O2cbKernel(Path system) {
   }
 
   /**
-   * Where nodes beat on a disk, each in the block of its own number.
+   * A disk heartbeat region. Each node writes to the block with its node number.
    *
-   * @param name of the file system, a UUID
-   * @param device its last name, {@code drbd0}
-   * @param firstBlock of the region, in blocks from the device's beginning
+   * @param name the UUID of the file system
+   * @param device the device name, such as {@code drbd0}
+   * @param firstBlock the region's offset on the device, in blocks
    */
   record Region(String name, String device, long firstBlock, int blockBytes) {}
 
   /**
-   * The regions that this node beats on.
+   * The regions to which this node writes heartbeats.
    *
-   * @throws IOException if one of them cannot be read, or is not understood
+   * @throws IOException if a region cannot be read or parsed
    */
   List<Region> beating(String cluster) throws IOException {
     List<Region> found = new ArrayList<>();
@@ -146,7 +146,7 @@ public record O2cbKernel(Path system) {
     return List.copyOf(found);
   }
 
-  /** The number of a node, which is that of its block. */
+  /** The node number, which is also the index of the node's block. */
   OptionalInt number(String cluster, String node) throws IOException {
     Optional<String> number = setting(cluster, "node/" + node + "/num");
     return number.isPresent() && number.get().matches("[0-9]{1,3}")
@@ -155,10 +155,10 @@ public record O2cbKernel(Path system) {
   }
 
   /**
-   * Heartbeat regions that the kernel keeps for a device alone, by their UUIDs. A global heartbeat
-   * goes on without file systems and is none.
+   * The UUIDs of a device's local heartbeat regions. Global regions are excluded, because they stay
+   * active without a mounted file system.
    *
-   * @param device its last name, {@code drbd0}
+   * @param device the device name, such as {@code drbd0}
    * @throws IOException if the kernel's state cannot be read
    */
   public List<String> localRegionsOf(String device) throws IOException {
@@ -197,7 +197,7 @@ public record O2cbKernel(Path system) {
         .toList();
   }
 
-  /** One of a cluster's times and thresholds, such as {@code heartbeat/dead_threshold}. */
+  /** Reads a cluster setting, such as {@code heartbeat/dead_threshold}. */
   Optional<String> setting(String cluster, String name) throws IOException {
     Path file = cluster(cluster).resolve(name);
     return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
@@ -206,7 +206,7 @@ public record O2cbKernel(Path system) {
   /**
    * Writes settings that differ.
    *
-   * @throws IOException if the kernel refuses one: it does while a file system is mounted
+   * @throws IOException if the kernel rejects one, as it does while a file system is mounted
    */
   void set(String cluster, SortedMap<String, String> wanted) throws IOException {
     for (var entry : wanted.entrySet()) {
@@ -217,7 +217,7 @@ public record O2cbKernel(Path system) {
     }
   }
 
-  /** The names in a directory of the kernel, which is missing where its module is. */
+  /** Lists a kernel directory. The directory is missing if its module is not loaded. */
   static List<String> entries(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();

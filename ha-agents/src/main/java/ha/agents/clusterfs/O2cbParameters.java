@@ -20,7 +20,7 @@ final class O2cbParameters {
   private static final String KEEPALIVE = "keepalive-delay";
   private static final String RECONNECT = "reconnect-delay";
 
-  /** O2CB beats every two seconds, and counts one beat more than it waits. */
+  /** The O2CB heartbeat interval. The threshold is the number of intervals to wait, plus one. */
   private static final Duration BEAT = Duration.ofSeconds(2);
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9]{1,16}");
@@ -34,7 +34,7 @@ final class O2cbParameters {
         .filter(n -> NAME.matcher(n).matches());
   }
 
-  /** The kernel's settings, by their file below the cluster's directory. */
+  /** The kernel settings, keyed by their path under the cluster's directory. */
   static SortedMap<String, String> settings(AgentCall call) {
     SortedMap<String, String> settings = new TreeMap<>();
     duration(call, DEAD_AFTER)

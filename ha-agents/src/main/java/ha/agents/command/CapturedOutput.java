@@ -14,7 +14,7 @@ final class CapturedOutput {
   private int headLength;
   private long tailWritten;
 
-  /** Whether {@code line} stands for a part that was left out. */
+  /** True if {@code line} is the marker for omitted output. */
   static boolean isCut(String line) {
     return line.startsWith(CUT) && line.endsWith(CUT_END);
   }
@@ -28,7 +28,7 @@ final class CapturedOutput {
     }
   }
 
-  /** All of it, or both ends with a line between them that says how much is left out. */
+  /** The whole output, or its head and tail around a line that gives the omitted size. */
   String text() {
     if (tailWritten <= tail.length) {
       // Decoded as one, so that no character is cut where head and tail meet.

@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A program to run. Secrets belong into the environment, never into the arguments, which every user
- * of the machine can read.
+ * A program to run. Pass secrets in the environment, because every local user can read the
+ * arguments.
  *
- * @param arguments the program's path and its arguments, passed as they are
- * @param environment all of it; nothing is inherited
- * @param errorsToo whether what it writes to its error output is captured along with the rest, else
- *     it is dropped and the normal output is {@linkplain #forParsing never shortened}
+ * @param arguments the program's path and its arguments, passed unchanged
+ * @param environment the complete environment; nothing is inherited
+ * @param errorsToo whether standard error is captured too. If false, it is dropped, and standard
+ *     output is {@linkplain #forParsing never shortened}.
  */
 public record Command(
     List<String> arguments,
@@ -28,7 +28,7 @@ public record Command(
     environment = FixedMap.copyOf(environment);
   }
 
-  /** One whose normal and error output are captured together. */
+  /** A command whose standard output and standard error are captured together. */
   public static Command of(List<String> arguments, SortedMap<String, String> environment) {
     return new Command(arguments, environment, Optional.empty(), true);
   }
@@ -41,7 +41,7 @@ public record Command(
     return new Command(arguments, environment, directory, false);
   }
 
-  /** The program alone: arguments and environment are not for logs. */
+  /** Only the program name, because arguments and environment must not be logged. */
   @Override
   public String toString() {
     return arguments.getFirst();

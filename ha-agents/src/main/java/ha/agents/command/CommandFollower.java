@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the lines of a program that is not meant to end, and starts it again when it does: soon at
- * first, less and less often while it does not stay.
+ * Reads the output lines of a long-running program. Restarts the program with exponential backoff
+ * if it exits.
  */
 final class CommandFollower implements Following {
   private static final Logger LOG = LoggerFactory.getLogger(CommandFollower.class);
@@ -41,7 +41,7 @@ final class CommandFollower implements Following {
     this.launcher = launcher;
     this.processes = processes;
     this.journal = journal;
-    // Reading from a program occupies a thread of the system.
+    // Reading from a process blocks an operating system thread.
     this.thread = Thread.ofPlatform().daemon().name("follow " + command).unstarted(this::follow);
   }
 
@@ -121,7 +121,8 @@ final class CommandFollower implements Following {
     }
     // The daemon may exit before another thread gets to run.
     process.filter(Process::isAlive).ifPresent(p -> Signals.toGroup(p.pid(), Signals.KILL));
-    // Ends the reading, too, which waits for all that hold the output. The caller may hold locks.
+    // This also unblocks the reader, which waits until all writers have closed the pipe. Use
+    // another thread, because the caller may hold locks.
     process.ifPresent(p -> Thread.startVirtualThread(() -> end(p)));
     thread.interrupt();
   }

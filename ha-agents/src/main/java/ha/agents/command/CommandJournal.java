@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which programs are running for the daemon now: one empty file each, named after the process. A
- * daemon that was killed leaves its files behind, so that the next one can end what still runs for
- * nobody: a start that goes on in the background would come true after it was probed as stopped.
+ * Records each program that the daemon is running as an empty file named after the process. If the
+ * daemon is killed, the next daemon uses the files to kill the orphans. Otherwise an orphaned start
+ * could complete after a probe had found the resource stopped.
  */
 public final class CommandJournal {
   private static final Duration KILL_PATIENCE = Duration.ofSeconds(5);
@@ -22,7 +22,7 @@ public final class CommandJournal {
   private final Optional<Path> directory;
   private final ProcFs processes;
 
-  /** In a directory that does not outlive a reboot. */
+  /** The directory must be one that a reboot clears. */
   public CommandJournal(Path directory, ProcFs processes) {
     this(Optional.of(directory), processes);
   }
@@ -32,12 +32,12 @@ public final class CommandJournal {
     this.processes = processes;
   }
 
-  /** Notes nothing: for who ends with its programs, such as a command that an operator gives. */
+  /** A journal that records nothing, for short-lived callers such as the command-line tool. */
   public static CommandJournal none() {
     return new CommandJournal(Optional.empty(), ProcFs.system());
   }
 
-  /** One running program, as the name of its file. */
+  /** The identity of a running program, which is encoded in its file name. */
   private record Entry(String bootId, long pid, long startTicks) {
     String fileName() {
       return bootId + "." + pid + "." + startTicks;
@@ -56,10 +56,10 @@ public final class CommandJournal {
   }
 
   /**
-   * Notes a program that was just started.
+   * Records a program that has just started.
    *
-   * @return its note, to be given back at its end; empty if it has ended already
-   * @throws IOException if it cannot be noted
+   * @return the file to pass to {@link #ended}; empty if the program has already exited
+   * @throws IOException if the file cannot be created
    */
   Optional<Path> began(long pid) throws IOException {
     if (directory.isEmpty() || !(processes.find(pid) instanceof ProcFs.Found.There there)) {
@@ -80,13 +80,15 @@ public final class CommandJournal {
   }
 
   /**
-   * Ends what an earlier daemon has left running, with all that belongs to it. To be called before
-   * anything is probed, and by one daemon at a time. What waits in the kernel, such as for a volume
-   * that holds writes back, ends when that is over, and not before: waiting for it here would keep
-   * away the daemon that can end it.
+   * Kills the programs that a previous daemon left running, with their children. Call this before
+   * any probe, and from only one daemon at a time.
    *
-   * @return what became of each process, for people
-   * @throws IOException if it cannot be told what runs
+   * <p>A process that is blocked in the kernel, for example on a suspended volume, exits only when
+   * it is unblocked. This method gives up waiting for it, because the daemon may be needed to
+   * unblock it.
+   *
+   * @return a message for each process
+   * @throws IOException if the running processes cannot be determined
    */
   public List<String> endLeftovers() throws IOException {
     List<String> killed = new ArrayList<>();

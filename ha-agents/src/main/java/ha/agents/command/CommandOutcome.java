@@ -6,25 +6,25 @@ import java.util.regex.Pattern;
 
 /** How a program ended. */
 public sealed interface CommandOutcome {
-  /** What it wrote, shortened in the middle where it was too much. */
+  /** The program's output. If it is too long, the middle is omitted. */
   String output();
 
-  /** Whether {@code line} stands in an output for a part that was left out. */
+  /** True if {@code line} is the marker for omitted output. */
   static boolean isCut(String line) {
     return CapturedOutput.isCut(line);
   }
 
-  /** It ended by itself. */
+  /** The program exited with an exit code. */
   record Exited(int code, String output, Duration took) implements CommandOutcome {}
 
-  /** A signal ended it, not ours; {@code signal} is the number. */
+  /** The program was killed by a signal that we did not send. */
   record Signalled(int signal, String output) implements CommandOutcome {}
 
   /**
-   * It was killed at its deadline, with all that it had started.
+   * The program and its children were killed at the deadline.
    *
-   * @param running what was running then, for people: pid, name, state
-   * @param survivors what could not be killed, such as processes that wait for a dead disk
+   * @param running the PID, name and state of each process that was still running
+   * @param survivors processes that could not be killed, such as those blocked on a failed disk
    */
   record Expired(String output, List<String> running, List<String> survivors)
       implements CommandOutcome {
@@ -33,7 +33,7 @@ public sealed interface CommandOutcome {
       survivors = List.copyOf(survivors);
     }
 
-    /** The same in one sentence. */
+    /** Describes the timeout in one sentence. */
     public String sentence(Duration timeout) {
       return "not finished after "
           + timeout.toMillis()
@@ -45,15 +45,15 @@ public sealed interface CommandOutcome {
     }
   }
 
-  /** It could not be run at all. */
+  /** The program could not be started. */
   record NotStarted(String reason) implements CommandOutcome {
-    /** What errno(3) says of a machine that is short of something: EAGAIN, ENOMEM and the like. */
+    /** The errno(3) messages of temporary resource shortages, such as EAGAIN and ENOMEM. */
     private static final Pattern SHORTAGE =
         Pattern.compile(
             "Resource temporarily unavailable|Cannot allocate memory|Too many open files"
                 + "|Text file busy");
 
-    /** Whether it is there, and may run a moment later. */
+    /** True if the failure is temporary, so a retry may succeed. */
     public boolean passes() {
       return SHORTAGE.matcher(reason).find();
     }

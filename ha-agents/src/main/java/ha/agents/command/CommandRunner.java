@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs programs on this machine. Output for people is shortened to 64 KiB; output {@linkplain
+ * Runs programs on this host. Output for messages is shortened to 64 KiB; output {@linkplain
  * Command#forParsing for parsing} is complete. Thread-safe.
  */
 public final class CommandRunner implements Commands {
@@ -25,7 +25,7 @@ public final class CommandRunner implements Commands {
    */
   private static final Duration WHILE_WRITING = Duration.ofMillis(1);
 
-  /** Exit codes of {@code setsid} that found, or could run, no program. */
+  /** Exit codes of {@code setsid} if the program cannot be executed or found. */
   private static final int CANNOT_EXECUTE = 126;
 
   private static final int NOT_FOUND = 127;
@@ -48,7 +48,7 @@ public final class CommandRunner implements Commands {
     this.journal = journal;
   }
 
-  /** With this machine's clock and processes. */
+  /** Uses the system clock and {@code /proc}. */
   public static CommandRunner system(CommandJournal journal) {
     return new CommandRunner(MonoClock.SYSTEM, Launcher.system(), ProcFs.system(), journal);
   }
@@ -114,7 +114,7 @@ public final class CommandRunner implements Commands {
   }
 
   /**
-   * A program that cannot be noted is run all the same: a full disk must not keep us from a stop.
+   * The program runs even if it cannot be recorded, because a full disk must not prevent a stop.
    */
   private Optional<Path> noted(Process process) {
     try {

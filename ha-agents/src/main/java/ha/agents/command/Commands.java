@@ -7,14 +7,14 @@ import java.util.function.Consumer;
 @FunctionalInterface
 public interface Commands {
   /**
-   * Runs {@code command} until it ends or {@code deadline} comes; then, and when the caller is
-   * interrupted, it is killed with all that it started.
+   * Runs {@code command} until it exits. If {@code deadline} passes or the caller is interrupted,
+   * the program and its children are killed.
    */
   CommandOutcome run(Command command, MonoTime deadline) throws InterruptedException;
 
   /**
-   * Runs {@code command} on and on, and hands over each line that it writes, on a thread of its
-   * own. What it writes at the beginning comes again whenever it had to be started again.
+   * Keeps {@code command} running, and delivers each output line on a separate thread. After each
+   * restart, the program's initial output is delivered again.
    */
   default Following follow(Command command, Consumer<String> lines) {
     return Following.NONE;

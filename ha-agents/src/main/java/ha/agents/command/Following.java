@@ -1,9 +1,9 @@
 package ha.agents.command;
 
-/** A program that is run for its lines, until closed. */
+/** A handle for a program whose output is being followed. Closing it stops the program. */
 @FunctionalInterface
 public interface Following extends AutoCloseable {
-  /** Of who cannot follow anything. */
+  /** For implementations that cannot follow output. */
   Following NONE = () -> {};
 
   @Override

@@ -12,19 +12,19 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Starts programs in sessions of their own.
+ * Starts each program in its own session.
  *
- * <p>That is done by {@code setsid}, which becomes the program and leaves nothing between it and
- * us. Without {@code setsid} a program shares our session; its children are found by descent then.
+ * <p>Uses {@code setsid}, which execs the program and leaves no intermediate process. Without
+ * {@code setsid}, a program shares our session, and its children are found by parent PID.
  */
 public final class Launcher {
-  /** Longest single argument or {@code name=value} of Linux: MAX_ARG_STRLEN, execve(2). */
+  /** The Linux limit for one argument or {@code name=value} (MAX_ARG_STRLEN in execve(2)). */
   private static final int LONGEST_BYTES = 131_071;
 
   private static final Path NOTHING = Path.of("/dev/null");
   private static final String SHELTER = "oom_score_adj";
 
-  /** Whether this process is spared when memory runs out, which its children would inherit. */
+  /** True if this process is protected from the OOM killer. Children would inherit that. */
   private static final boolean SHELTERED = isSheltered();
 
   private final Optional<Path> setsid;
@@ -35,7 +35,7 @@ public final class Launcher {
     this.encoding = encoding;
   }
 
-  /** With this machine's {@code setsid}, if it has one. */
+  /** Uses {@code setsid} if it is installed. */
   public static Launcher system() {
     return new Launcher(
         found("setsid"), Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8")));
@@ -54,10 +54,10 @@ public final class Launcher {
   }
 
   /**
-   * Starts a program; its input is empty.
+   * Starts a program with empty input.
    *
-   * @param streams says where its output goes
-   * @throws IOException if it cannot be run, or not be given exactly what the command says
+   * @param streams sets up the output redirection
+   * @throws IOException if it cannot be run, or an argument or variable cannot be passed unchanged
    */
   public Process start(Command command, Consumer<ProcessBuilder> streams) throws IOException {
     List<String> arguments = new ArrayList<>();
@@ -90,12 +90,12 @@ public final class Launcher {
     return OptionalFiles.text(Path.of("/proc/self", SHELTER)).orElse("").startsWith("-");
   }
 
-  /** A service that leaks is to be killed before the machine's other programs are. */
+  /** Removes the inherited OOM protection, so a leaking service is killed before other programs. */
   private static void makeOrdinary(Process process) {
     try {
       Files.writeString(Path.of("/proc", Long.toString(process.pid()), SHELTER), "0");
     } catch (IOException e) {
-      return; // It has ended already.
+      return; // The process has already exited.
     }
   }
 
@@ -105,7 +105,9 @@ public final class Launcher {
     }
   }
 
-  /** Refuses what would not arrive as it is; the value itself may be secret. */
+  /**
+   * Rejects a value that cannot be passed unchanged. Errors omit the value, which may be secret.
+   */
   private void requirePassable(String what, String value) throws IOException {
     if (value.indexOf('\0') >= 0) {
       throw new IOException(

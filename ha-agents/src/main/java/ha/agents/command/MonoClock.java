@@ -6,7 +6,6 @@ import java.time.Duration;
 /** The monotonic clock. */
 @FunctionalInterface
 public interface MonoClock {
-  /** This process's own. */
   MonoClock SYSTEM = () -> new MonoTime(System.nanoTime());
 
   MonoTime now();

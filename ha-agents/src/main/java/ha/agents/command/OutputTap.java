@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Takes what a program has written so far, and never waits for more. The end of its output cannot
- * be waited for: what it leaves in the background, a daemon or the announcement of an address,
- * holds it open. Of one thread.
+ * Reads a program's available output without blocking. Waiting for end of file is not possible,
+ * because a background child, such as a daemon or an ARP sender, may keep the pipe open. Not
+ * thread-safe.
  */
 final class OutputTap {
   private final InputStream stream;
@@ -16,14 +16,14 @@ final class OutputTap {
     this.stream = stream;
   }
 
-  /** Whether there was anything new. Once the program has ended, that is all that it wrote. */
+  /** Returns true if there was new output. After the program has exited, this reads the rest. */
   boolean take() {
     try {
       byte[] bytes = stream.readNBytes(stream.available());
       captured.append(bytes, bytes.length);
       return bytes.length > 0;
     } catch (IOException e) {
-      return false; // Closed, by whoever killed the program.
+      return false; // The stream was closed when the program was killed.
     }
   }
 

@@ -3,19 +3,18 @@ package ha.agents.command;
 import ha.model.Durations;
 import java.time.Duration;
 
-/** Waits between two looks at something that cannot be waited for. */
+/** Sleeps between polls, with exponential backoff. */
 public final class Pause {
   private static final Duration FIRST = Duration.ofMillis(20);
   private static final Duration LONGEST = Duration.ofMillis(500);
 
   private Duration next = FIRST;
 
-  /** Waits this long. */
   public static void of(Duration time) throws InterruptedException {
     Thread.sleep(time);
   }
 
-  /** Waits, longer each time, and never past what is {@code left}. */
+  /** Sleeps for the next backoff interval, but no longer than {@code left}. */
   public void rest(Duration left) throws InterruptedException {
     Duration now = Durations.min(next(), left);
     if (now.isPositive()) {

@@ -14,10 +14,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How much this machine has been short of something so far: pressure stall information of Linux.
+ * A sample of the host's Linux pressure stall information (PSI).
  *
- * @param stalled microseconds since the boot in which something waited, by what it waited for;
- *     empty where the kernel does not tell
+ * @param stalled the total stall time since boot in microseconds, by resource; empty if the kernel
+ *     has no PSI
  */
 public record Pressure(SortedMap<String, Long> stalled) {
   private static final Path HERE = Path.of("/proc/pressure");
@@ -28,7 +28,6 @@ public record Pressure(SortedMap<String, Long> stalled) {
     stalled = FixedMap.copyOf(stalled);
   }
 
-  /** Up to this moment. */
   public static Pressure now() {
     return in(HERE);
   }
@@ -42,7 +41,7 @@ public record Pressure(SortedMap<String, Long> stalled) {
           stalled.put(kind, Long.parseLong(total.group(1)));
         }
       } catch (IOException e) {
-        // This kernel does not tell.
+        // This kernel does not provide PSI.
         return new Pressure(new TreeMap<>());
       }
     }
@@ -50,10 +49,10 @@ public record Pressure(SortedMap<String, Long> stalled) {
   }
 
   /**
-   * Shares of a time in which something waited, {@code cpu 12 %, io 80 %, memory 0 %}. Empty where
-   * the kernel does not tell.
+   * The stall percentages for an interval that ends with this sample, such as {@code cpu 12 %, io
+   * 80 %, memory 0 %}. Empty if the kernel has no PSI.
    *
-   * @param earlier at its beginning; this is at its end
+   * @param earlier the sample at the start of the interval
    */
   public String shares(Pressure earlier, Duration time) {
     List<String> words = new ArrayList<>();

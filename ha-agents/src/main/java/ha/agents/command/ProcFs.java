@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** This machine's processes. What cannot be read is never reported as gone. */
+/** Inspects the host's processes. An unreadable process is never reported as gone. */
 public final class ProcFs {
   private final Path root;
 
@@ -18,24 +18,22 @@ public final class ProcFs {
     this.root = root;
   }
 
-  /** The one below {@code /proc}. */
   public static ProcFs system() {
     return new ProcFs(Path.of("/proc"));
   }
 
-  /** What is known of a process. */
+  /** The result of looking up a process. */
   public sealed interface Found {
-    /** It is there; perhaps only as a zombie. */
+    /** The process exists, but may be a zombie. */
     record There(ProcessView view) implements Found {}
 
     /** There is certainly no such process. */
     record Gone() implements Found {}
 
-    /** It cannot be told. */
+    /** The state of the process cannot be determined. */
     record Unreadable(String reason) implements Found {}
   }
 
-  /** Looks for one process. */
   public Found find(long pid) {
     try {
       return new Found.There(read(pid));
@@ -53,7 +51,7 @@ public final class ProcFs {
     }
   }
 
-  /** Gone, unless the whole file system is not what it should be. */
+  /** Reports the process as gone, unless {@code /proc} itself is unreadable. */
   private Found sane() {
     return Files.isReadable(root.resolve("self/stat"))
         ? new Found.Gone()
@@ -100,7 +98,7 @@ public final class ProcFs {
   }
 
   /**
-   * Identity of this boot of the machine.
+   * The kernel's boot ID.
    *
    * @throws IOException if it cannot be read
    */

@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A program with everything that it started: its session, its process group, and what descends from
- * them. A daemon that has detached itself on purpose does not belong to it.
+ * A program's session and process group, and their descendants. A daemon that has detached itself
+ * is not included.
  *
- * @param leader the program's process
+ * @param leader the program's process ID
  */
 public record ProcessSession(ProcFs processes, long leader) {
   /**
-   * Those alive now.
+   * The live processes.
    *
-   * @throws IOException if the processes cannot be seen
+   * @throws IOException if processes cannot be listed
    */
   public List<ProcessView> members() throws IOException {
     List<ProcessView> all = processes.alive();
@@ -42,9 +42,9 @@ public record ProcessSession(ProcFs processes, long leader) {
   }
 
   /**
-   * Signals all of them; the group at once, so that none can escape by forking.
+   * Signals all members. The group is signaled as a whole, so none can escape by forking.
    *
-   * @throws IOException if the processes cannot be seen
+   * @throws IOException if processes cannot be listed
    */
   public List<ProcessView> signal(int number) throws IOException {
     List<ProcessView> members = members();
@@ -60,10 +60,10 @@ public record ProcessSession(ProcFs processes, long leader) {
   }
 
   /**
-   * Kills all of them, repeatedly until none is left or {@code patience} is over.
+   * Kills the members repeatedly until none is left or {@code patience} has elapsed.
    *
-   * @return those that are still there, such as processes that wait for a dead disk
-   * @throws IOException if the processes cannot be seen
+   * @return the survivors, such as processes that are blocked on a failed disk
+   * @throws IOException if processes cannot be listed
    */
   public List<ProcessView> kill(Duration patience) throws IOException {
     long end = System.nanoTime() + patience.toNanos();
@@ -73,7 +73,7 @@ public record ProcessSession(ProcFs processes, long leader) {
       try {
         Thread.sleep(5);
       } catch (InterruptedException e) {
-        // Killing has to be finished all the same; the caller learns of it afterwards.
+        // Finish killing first, and restore the interrupt flag afterward.
         interrupted = true;
       }
       left = signal(Signals.KILL);

@@ -3,7 +3,7 @@ package ha.agents.command;
 /** One process as {@code /proc/PID/stat} shows it (proc_pid_stat(5)). */
 public record ProcessView(
     long pid, String name, char state, long parent, long group, long session, long startTicks) {
-  /** Whether it can still do anything: neither ended and unreaped, nor gone. */
+  /** True unless the process is a zombie or dead. */
   public boolean alive() {
     return state != 'Z' && state != 'X';
   }
@@ -33,7 +33,7 @@ public record ProcessView(
         Long.parseLong(rest[19]));
   }
 
-  /** For people, without arguments, which may be secret: {@code 4711 mount (D)}. */
+  /** For example {@code 4711 mount (D)}. Omits the arguments, which may be secret. */
   @Override
   public String toString() {
     return pid + " " + name + " (" + state + ")";

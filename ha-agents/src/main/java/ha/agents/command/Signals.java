@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/** Sends signals to processes and process groups: kill(2), which Java has for two signals only. */
+/** Calls kill(2) for processes and process groups. Java itself supports only two signals. */
 public final class Signals {
   public static final int TERM = 15;
   public static final int KILL = 9;
@@ -30,7 +30,7 @@ public final class Signals {
     return number == null ? OptionalInt.empty() : OptionalInt.of(number);
   }
 
-  /** Whether there is a process of that number, be it a zombie or another user's. */
+  /** True if the process exists, even as a zombie or under another user. */
   public static boolean exists(long pid) {
     return send(Math.toIntExact(pid), 0) != ESRCH;
   }
@@ -49,7 +49,7 @@ public final class Signals {
     }
   }
 
-  /** The error number; 0 if it was sent. */
+  /** Returns errno, or 0 on success. */
   private static int send(int target, int signal) {
     return KILL_FUNCTION.call(target, signal).error();
   }

@@ -3,18 +3,18 @@ package ha.agents.contract;
 import java.util.Optional;
 
 /**
- * One demand of the contract.
+ * One requirement of the agent contract.
  *
- * @param name what is demanded, for people
+ * @param name a description of the requirement
  */
 public record ContractCheck(String name, Body body) {
-  /** Tries the agent. */
+  /** Tests the agent. */
   @FunctionalInterface
   interface Body {
     void run() throws InterruptedException, Violation;
   }
 
-  /** What was expected and what came. */
+  /** A failed check, with the expected and the actual behavior. */
   static final class Violation extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -23,7 +23,7 @@ public record ContractCheck(String name, Body body) {
     }
   }
 
-  /** Runs it; empty if the agent does what is demanded, else what it did. */
+  /** Runs the check. Returns the violation, or empty if the agent passes. */
   public Optional<String> violation() throws InterruptedException {
     try {
       body.run();

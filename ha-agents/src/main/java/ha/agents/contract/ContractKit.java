@@ -28,13 +28,13 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The demands that every agent meets. Each check begins and ends with the resource stopped, and
- * starts and stops it for real.
+ * The checks that every agent must pass. They really start and stop the resource. Each check begins
+ * and ends with the resource stopped.
  */
 public final class ContractKit {
   private static final Duration SHORT = Duration.ofMillis(300);
 
-  /** For an agent that ends by its own deadline to say so, on a busy machine. */
+  /** Extra time for an agent to report its own timeout on a busy host. */
   private static final Duration GRACE = Duration.ofSeconds(10);
 
   private final TestBench bench;
@@ -48,7 +48,7 @@ public final class ContractKit {
   /**
    * All checks.
    *
-   * @param scratch a directory of the check's own
+   * @param scratch a private temporary directory
    */
   public static List<ContractCheck> checks(TestBench bench, Path scratch) {
     ContractKit kit = new ContractKit(bench, scratch.resolve("canary"));
@@ -144,7 +144,7 @@ public final class ContractKit {
     }
   }
 
-  /** Runs nothing, and says of each program that it came to the same bad end. */
+  /** Returns the same failure for every command, without running it. */
   private record Adverse(CommandOutcome outcome, AtomicInteger asked) implements Commands {
     @Override
     public CommandOutcome run(Command command, MonoTime deadline) {
@@ -153,7 +153,7 @@ public final class ContractKit {
     }
   }
 
-  /** Whoever cannot see must not say that nothing is there. */
+  /** An agent whose tools fail must not report the resource as stopped. */
   private void adverse(CommandOutcome outcome) throws InterruptedException, Violation {
     expectOk(bench, Operation.START, "start");
     TestBench blind = bench.with(new Adverse(outcome, new AtomicInteger()));
@@ -191,8 +191,8 @@ public final class ContractKit {
   }
 
   /**
-   * Every value in every parameter; nothing is started. Of scripts of others only the parameters
-   * that are in use, all of them at once: they take their time.
+   * Tries every hostile value in every parameter, without starting the resource. Third-party
+   * scripts are slow, so only their configured parameters are tested, all in one call.
    */
   private void hostileValues() throws InterruptedException, Violation {
     List<List<String>> names = new ArrayList<>();

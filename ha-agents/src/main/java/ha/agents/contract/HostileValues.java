@@ -3,17 +3,17 @@ package ha.agents.contract;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Values that go wrong wherever a value is taken for something else than data. */
+/** Values that expose injection and quoting bugs. */
 public final class HostileValues {
-  /** Longest value that has to arrive. */
+  /** The longest value that must be passed intact. */
   private static final int LONG = 64 * 1024;
 
   private HostileValues() {}
 
   /**
-   * All of them, free of NUL, which no program can be given.
+   * All test values. None contains NUL, which cannot be passed to a program.
    *
-   * @param canary a file that comes into being if one of them is run by a shell
+   * @param canary a file that is created if a shell evaluates one of the values
    */
   public static List<String> values(Path canary) {
     String touch = "touch " + canary;

@@ -18,12 +18,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * An agent, a resource to try it with, and how to call it.
+ * An agent with a resource to test it on.
  *
- * @param parameters with which the resource can be started
- * @param bare what is left of the parameters when the resource's configuration is lost: enough to
- *     know which one is meant
- * @param timeout of each operation
+ * @param parameters parameters with which the resource can be started
+ * @param bare only the parameters that identify the resource, to simulate a lost configuration
+ * @param timeout the timeout of each operation
  */
 public record TestBench(
     ResourceAgent agent,
@@ -40,17 +39,15 @@ public record TestBench(
     bare = FixedMap.copyOf(bare);
   }
 
-  /** The same with other parameters. */
   TestBench with(SortedMap<String, String> others) {
     return new TestBench(agent, ref, resource, node, others, bare, attributes, commands, timeout);
   }
 
-  /** The same, running programs in another way. */
   TestBench with(Commands others) {
     return new TestBench(agent, ref, resource, node, parameters, bare, attributes, others, timeout);
   }
 
-  /** The same with another time for each operation. */
+  /** A copy with a different operation timeout. */
   TestBench within(Duration other) {
     return new TestBench(agent, ref, resource, node, parameters, bare, attributes, commands, other);
   }

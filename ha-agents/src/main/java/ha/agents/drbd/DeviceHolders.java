@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What keeps a device open, for messages. */
+/** Finds the mounts and stacked devices that keep a DRBD device open, for error messages. */
 record DeviceHolders(Path system) {
-  /** Registered for DRBD in the kernel's list of devices. */
+  /** The registered major device number of DRBD. */
   private static final int MAJOR = 147;
 
-  /** "; it is in use: mounted on /srv/xen", or empty if nothing was found. */
+  /** A message suffix that lists the holders; empty if none was found. */
   String sentence(DrbdState state) {
     List<String> found = new ArrayList<>();
     for (DrbdState.Volume volume : state.volumes()) {

@@ -10,15 +10,16 @@ import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A promoted replica that does not reach all others. DRBD's fence-peer handler has the cluster note
- * who is behind, and lets the writing go on. Here it is seen to where there is no such handler, or
- * where it has given up or was killed: DRBD does not ask again, and would hold all writes back
- * until the other one is there again.
+ * Marks the disconnected peers of a promoted replica as outdated, and resumes I/O.
+ *
+ * <p>DRBD's fence-peer handler normally does this. This class is the fallback if the handler is not
+ * configured, has given up or was killed. DRBD does not call the handler again, and would suspend
+ * all writes until the peer reconnects.
  */
 final class DisconnectedPrimary {
   private final ClusterView cluster;
 
-  /** What was declared since the connection was lost, so that it is declared once. */
+  /** The requests made since the connection was lost, so that each peer is marked only once. */
   private final Map<ResourceId, OutdatedPeers> declared = new ConcurrentHashMap<>();
 
   DisconnectedPrimary(ClusterView cluster) {
@@ -26,7 +27,7 @@ final class DisconnectedPrimary {
   }
 
   /**
-   * @param facts as they were before the state was looked at
+   * @param facts the cluster state, read before {@code state}
    */
   void see(AgentCall call, Drbd drbd, Facts facts, DrbdState state) throws InterruptedException {
     if (!state.isPrimary() || state.isConnected()) {

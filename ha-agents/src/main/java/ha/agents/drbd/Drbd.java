@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 
-/** The tools of DRBD, for one call about one resource. */
+/** Runs the DRBD tools for one operation on one resource. */
 final class Drbd {
   private static final Duration LOOK = Duration.ofSeconds(15);
   private static final Duration GENERATION = Duration.ofSeconds(3);
@@ -38,18 +38,18 @@ final class Drbd {
     this.module = system.resolve("sys/module/drbd");
   }
 
-  /** What a look at the kernel found. */
+  /** The result of querying the kernel for the resource. */
   sealed interface Found {
-    /** It is configured. */
+    /** The resource exists in the kernel. */
     record There(DrbdState state) implements Found {}
 
-    /** It is certainly not configured. */
+    /** The resource certainly does not exist in the kernel. */
     record Absent() implements Found {}
 
-    /** It cannot be told. */
+    /** The query failed. */
     record Unclear(AgentResult result) implements Found {}
 
-    /** The result of an operation that needs it to be there, where it is not. */
+    /** The query's failure if there was one, otherwise {@code absent}. */
     default AgentResult otherwise(AgentResult absent) {
       return this instanceof Unclear(AgentResult result) ? result : absent;
     }
@@ -61,7 +61,7 @@ final class Drbd {
 
   Found look() throws InterruptedException {
     if (!Files.exists(module)) {
-      // Without the module there is no resource, and looking must not load it.
+      // Without the module there is no resource, and a query must not load the module.
       return new Found.Absent();
     }
     String fileBefore = file();
@@ -146,7 +146,7 @@ final class Drbd {
     return configuration.get();
   }
 
-  /** Loads the kernel's module, unless it is there. */
+  /** Loads the kernel module if necessary. */
   AgentResult load() throws InterruptedException {
     return Files.exists(module)
         ? AgentResult.OK
@@ -183,7 +183,7 @@ final class Drbd {
     return result("drbdsetup down", tools.change("drbdsetup", "down", resource));
   }
 
-  /** To unpromoted; by {@code drbdsetup} where the configuration does not know it any more. */
+  /** Demotes the resource. Uses {@code drbdsetup} if it is no longer in DRBD's configuration. */
   AgentResult secondary(DrbdState state) throws InterruptedException {
     for (int minor : unlistedMinors) {
       tools.change("drbdsetup", "secondary", Integer.toString(minor));

@@ -24,9 +24,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Brings a DRBD resource up, promotes and demotes it. Data is never discarded here: replicas that
- * were written apart from each other stay apart until a person decides with {@code hactl drbd
- * resolve}.
+ * Starts, promotes and demotes a DRBD resource. Never discards data: after a split brain, the
+ * replicas stay disconnected until an administrator runs {@code hactl drbd resolve}.
  */
 public final class DrbdAgent implements ResourceAgent {
   private static final Duration POLL = Duration.ofMillis(250);
@@ -107,14 +106,14 @@ public final class DrbdAgent implements ResourceAgent {
     };
   }
 
-  /** Degraded: not everything that is written reaches all replicas, or nothing is written. */
+  /** The result is degraded if the replicas are not in sync or I/O is suspended. */
   private static AgentResult role(DrbdState state) {
     boolean degraded = !state.isInSync() || state.isSuspended();
     String reason = degraded ? state.ailments() : "";
     return state.isPrimary() ? new Promoted(degraded, reason) : new Ok(degraded, reason);
   }
 
-  /** DRBD tells of each change; how suitable the replica is must not wait for the next monitor. */
+  /** Follows DRBD's events, so that the promotion score need not wait for the next monitor. */
   @Override
   public Watch watch(AgentCall call, Observer observer) {
     Optional<String> resource = DrbdParameters.resource(call);
@@ -188,7 +187,7 @@ public final class DrbdAgent implements ResourceAgent {
     }
   }
 
-  /** Whether a peer that is not connected may come: its node is up. */
+  /** True if a disconnected peer may still connect, because its node is online. */
   private boolean expected(AgentCall call, Drbd drbd, DrbdState state) throws InterruptedException {
     return peers(call, drbd, state).missing(state).containsValue(Standing.MEMBER);
   }
@@ -197,7 +196,7 @@ public final class DrbdAgent implements ResourceAgent {
   public AgentResult stop(AgentCall call) throws InterruptedException {
     Optional<String> resource = DrbdParameters.resource(call);
     if (resource.isEmpty()) {
-      // A stop is given what the start was, and without a name nothing starts.
+      // A stop gets the parameters of the start, which cannot have succeeded without a name.
       return AgentResult.OK;
     }
     Drbd drbd = drbd(call, resource.get());
@@ -262,7 +261,7 @@ public final class DrbdAgent implements ResourceAgent {
         if (isUnanswered(said)) {
           return said;
         }
-        // However late it is by now: drbdadm waits for the fence-peer handler.
+        // Check even after the deadline: drbdadm waits for the fence-peer handler.
         if (said instanceof Ok
             && drbd.look() instanceof Found.There(DrbdState after)
             && after.isPrimary()) {
@@ -303,19 +302,19 @@ public final class DrbdAgent implements ResourceAgent {
     }
   }
 
-  /** Something happened to the other replicas: how suitable this one is may be another matter. */
+  /** A change of another replica can change this replica's promotion score. */
   @Override
   public AgentResult notify(AgentCall call) throws InterruptedException {
     return done(call);
   }
 
-  /** Success, once the cluster was told how the replica is now. */
+  /** Publishes the replica's current state, and returns success. */
   private AgentResult done(AgentCall call) throws InterruptedException {
     monitor(call);
     return AgentResult.OK;
   }
 
-  /** A tool that refuses is asked again; one that was killed or cut off is not. */
+  /** True if the tool was killed or timed out. Unlike a refusal, that is not retried. */
   private static boolean isUnanswered(AgentResult said) {
     return !(said instanceof Ok || said instanceof Failed);
   }

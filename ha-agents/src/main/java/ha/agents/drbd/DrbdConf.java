@@ -9,13 +9,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What {@code drbd.conf} says of a resource.
+ * A resource's settings in {@code drbd.conf}.
  *
- * @param hosts names of the machines that have it; empty if that cannot be told
- * @param asksCluster whether a side that loses its peer has this cluster asked, so that whoever
- *     missed something is on record
- * @param diskless those of the hosts that hold no data
- * @param numbers the hosts by their node-id, as DRBD 9 has them
+ * @param hosts the hosts of the resource; empty if unknown
+ * @param asksCluster whether DRBD calls our fence-peer handler when it loses a peer, so that a
+ *     replica that misses writes is marked outdated
+ * @param diskless the hosts without a backing disk
+ * @param numbers the hosts by DRBD 9 node-id
  */
 record DrbdConf(
     Set<String> hosts, boolean asksCluster, Set<String> diskless, Map<Integer, String> numbers) {
@@ -35,12 +35,12 @@ record DrbdConf(
     numbers = Map.copyOf(numbers);
   }
 
-  /** Where all hosts hold data, as far as is known. */
+  /** A configuration without known diskless hosts. */
   DrbdConf(Set<String> hosts, boolean asksCluster) {
     this(hosts, asksCluster, Set.of(), Map.of());
   }
 
-  /** Reads what {@code drbdadm dump --verbose} prints: with what stands in {@code common}. */
+  /** Parses {@code drbdadm dump --verbose}, which includes the settings from {@code common}. */
   static DrbdConf read(String dump) {
     Set<String> hosts = new HashSet<>();
     Set<String> diskless = new HashSet<>();
@@ -64,7 +64,7 @@ record DrbdConf(
     return new DrbdConf(hosts, asks, diskless, numbers);
   }
 
-  /** From behind an opening brace to the one that closes it. */
+  /** The text from just after an opening brace through the matching closing brace. */
   private static String section(String dump, int from) {
     int depth = 1;
     int end = from;

@@ -30,7 +30,6 @@ final class DrbdParameters {
     return call.parameter(PATIENCE).flatMap(Durations::readAny).orElse(USUAL_PATIENCE);
   }
 
-  /** What is wrong with the parameters. */
   static Optional<String> problem(AgentCall call) {
     List<String> names = METADATA.problems(call.parameters().keySet());
     if (!names.isEmpty()) {

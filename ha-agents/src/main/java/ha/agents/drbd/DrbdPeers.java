@@ -16,11 +16,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The nodes at the other ends of a resource's connections, as the cluster knows them.
+ * The cluster's view of the peer nodes of a DRBD resource.
  *
- * @param nodes how each node stands, this one too; empty if that cannot be told
- * @param present where a replica is up and may be written
- * @param configuration what {@code drbd.conf} says; read only where a connection is missing
+ * @param nodes the state of each node, including this one; empty if unknown
+ * @param present the nodes whose replica is up and may be written to
+ * @param configuration the settings in {@code drbd.conf}; not read while replicas are in sync
  */
 record DrbdPeers(
     SortedMap<NodeName, Standing> nodes,
@@ -32,8 +32,8 @@ record DrbdPeers(
   }
 
   /**
-   * Nodes whose replica may be written without this node learning of it: neither connected nor off,
-   * nor idle.
+   * The nodes whose replica could be written to without this node noticing. They are not connected,
+   * not off and not {@linkplain #idle idle}.
    */
   SortedMap<NodeName, Standing> apart(DrbdState state) {
     SortedMap<NodeName, Standing> apart = missing(state);
@@ -42,10 +42,12 @@ record DrbdPeers(
   }
 
   /**
-   * Members whose replica nobody can write, for it is stopped, as after {@code hactl standby}, or
-   * on record as behind. Before anything is written here without them, the cluster must know that
-   * they are behind. There are none where it is not known that the replica here missed nothing:
-   * after a split brain, or where the cluster is not asked when a connection is lost.
+   * The members whose replica cannot be written to, because it is stopped (for example after {@code
+   * hactl standby}) or marked outdated. They must be marked outdated before this node writes
+   * without them.
+   *
+   * <p>Empty if the local replica may itself have missed writes: after a split brain, or if DRBD
+   * does not call our fence-peer handler.
    */
   SortedSet<NodeName> idle(DrbdState state) {
     SortedSet<NodeName> idle = new TreeSet<>();
@@ -60,7 +62,7 @@ record DrbdPeers(
     return idle;
   }
 
-  /** Nodes whose replica is not connected, off or not. */
+  /** The nodes whose replica is disconnected, including nodes that are off. */
   SortedSet<NodeName> away(DrbdState state) {
     SortedSet<NodeName> away = new TreeSet<>();
     for (Connection connection : state.connections()) {
@@ -88,12 +90,12 @@ record DrbdPeers(
     return missing;
   }
 
-  /** Whether the other nodes could be asked for. */
+  /** True if the node states could be queried. */
   boolean areKnown() {
     return !nodes.isEmpty();
   }
 
-  /** Why {@code apart} is not off, for people: "bob is lost, but not confirmed off". */
+  /** A message that lists the nodes in {@code apart} with their states. */
   static String sentence(SortedMap<NodeName, Standing> apart) {
     List<String> each =
         apart.entrySet().stream()
@@ -110,9 +112,9 @@ record DrbdPeers(
   }
 
   /**
-   * The nodes that a connection may lead to. Nobody is at the end of one to a machine without data,
-   * or outside of the cluster, as a witness is: nothing is promoted there. Where the peer has no
-   * name that tells, as in 8.4, it may be any other node.
+   * The nodes to which a connection may lead. Empty for a diskless host or a host outside the
+   * cluster, such as a witness, because nothing is promoted there. If the peer cannot be
+   * identified, as in DRBD 8.4, it may be any other node.
    */
   SortedMap<NodeName, Standing> at(Connection connection) {
     String host = configuration.numbers().getOrDefault(connection.number(), connection.peer());
@@ -127,7 +129,7 @@ record DrbdPeers(
       found.put(named.get(), nodes.getOrDefault(named.get(), Standing.UNSEEN));
       return found;
     }
-    // Only where drbd.conf has the cluster's names is a strange one that of a stranger.
+    // An unknown name proves an external host only if drbd.conf uses the cluster's node names.
     boolean outside =
         configuration.hosts().contains(host)
             && others.keySet().stream().anyMatch(n -> configuration.hosts().contains(n.value()));
@@ -146,7 +148,7 @@ record DrbdPeers(
     return others;
   }
 
-  /** Whether it is connected to all replicas that the cluster has. */
+  /** True if this replica is connected to all other replicas in the cluster. */
   boolean areConnected(DrbdState state) {
     return state.isConnected()
         || (areKnown()

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * One resource as the kernel of this node holds it.
+ * The state of a DRBD resource in this node's kernel.
  *
  * @param role Primary or Secondary
- * @param suspended why its input and output is held back: {@code fencing}, {@code no-data} …;
- *     {@code no} if it is not
+ * @param suspended why I/O is suspended, such as {@code fencing} or {@code no-data}; otherwise
+ *     {@code no}
  */
 record DrbdState(
     String resource,
@@ -23,7 +23,7 @@ record DrbdState(
   static final String DISKLESS = "Diskless";
   private static final String CONNECTED = "Connected";
 
-  /** In place of a disk's state, where there is to be none. */
+  /** Shown as the disk state of an intentionally diskless replica. */
   private static final String CLIENT = "Client";
 
   private static final String STAND_ALONE = "StandAlone";
@@ -37,18 +37,18 @@ record DrbdState(
   /**
    * One device of the resource.
    *
-   * @param client whether it is to have no disk of its own here
+   * @param client whether the volume is intentionally diskless on this node
    */
   record Volume(int number, int minor, String disk, boolean client) {}
 
   /**
-   * The way to one peer.
+   * The connection to one peer.
    *
-   * @param peer the peer's host name; empty where DRBD does not tell
-   * @param role of the peer, Unknown while not connected
-   * @param number of the peer; -1 where DRBD does not tell
-   * @param peerDisks state of the peer's disk for each volume
-   * @param client whether the peer is to have no disk, such as one that only breaks ties
+   * @param peer the peer's host name; empty if DRBD does not report it
+   * @param role the peer's role; Unknown while disconnected
+   * @param number the peer's node-id; -1 if DRBD does not report it
+   * @param peerDisks the peer's disk state for each volume
+   * @param client whether the peer is intentionally diskless, such as a tiebreaker
    */
   record Connection(
       String peer, int number, String state, String role, List<String> peerDisks, boolean client) {
@@ -60,7 +60,7 @@ record DrbdState(
       return state.equals(CONNECTED);
     }
 
-    /** Given up, after a split brain or by hand: it does not come back by itself. */
+    /** True if StandAlone, after a split brain or a manual disconnect. DRBD will not reconnect. */
     boolean isGivenUp() {
       return state.equals(STAND_ALONE);
     }
@@ -90,12 +90,12 @@ record DrbdState(
     return !suspended.equals("no");
   }
 
-  /** Whether writes wait until it is certain that no other replica is written. */
+  /** True if I/O is suspended until the peer is fenced or outdated. */
   boolean isHeldByFencing() {
     return suspended.contains("fencing");
   }
 
-  /** Whether there is to be no data here. */
+  /** True if this replica is intentionally diskless. */
   boolean isClient() {
     return !volumes.isEmpty() && volumes.stream().allMatch(Volume::client);
   }
@@ -104,26 +104,26 @@ record DrbdState(
     return !volumes.isEmpty() && volumes.stream().allMatch(v -> v.disk().equals(UP_TO_DATE));
   }
 
-  /** Whether every volume holds data of one moment, be it an old one. */
+  /** True if every volume has consistent data, which may be old. */
   boolean isConsistent() {
     return !volumes.isEmpty()
         && volumes.stream()
             .allMatch(v -> v.disk().equals(UP_TO_DATE) || v.disk().equals(CONSISTENT));
   }
 
-  /** Whether all replicas there are hold the same, and new data goes to all. */
+  /** True if all replicas are connected and up to date. */
   boolean isInSync() {
     return (isUpToDate() || isClient())
         && isConnected()
         && connections.stream().allMatch(Connection::isPeerUpToDate);
   }
 
-  /** Whether there are connections, and all of them stand. */
+  /** True if there is at least one connection, and all are established. */
   boolean isConnected() {
     return !connections.isEmpty() && connections.stream().allMatch(Connection::isConnected);
   }
 
-  /** Whether some connection was given up. */
+  /** True if any connection is StandAlone. */
   boolean isGivenUp() {
     return connections.stream().anyMatch(Connection::isGivenUp);
   }
@@ -139,7 +139,7 @@ record DrbdState(
         : volumes.stream().map(v -> v.number() + ":" + v.disk()).collect(Collectors.joining(","));
   }
 
-  /** What is not as it should be, for people; empty if nothing is. */
+  /** Describes the replica's problems; empty if it is healthy. */
   String ailments() {
     List<String> all = new ArrayList<>();
     if (!isUpToDate() && !isClient()) {
@@ -164,7 +164,7 @@ record DrbdState(
     return String.join("; ", all);
   }
 
-  /** One line for people and {@code hactl drbd status}: words of the form {@code key=value}. */
+  /** One line of {@code key=value} pairs, for display and for {@code hactl drbd status}. */
   String words() {
     String peers =
         connections.stream()

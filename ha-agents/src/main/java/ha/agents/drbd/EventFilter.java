@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Tells of each line of {@code drbdsetup events2} whether it is worth a look at one resource. How
- * far a resynchronization has come is told many times, and is not.
+ * Selects the lines of {@code drbdsetup events2} that should trigger a monitor of one resource.
+ * Ignores the frequent resynchronization progress updates.
  */
 final class EventFilter {
   private static final Set<String> OBJECTS =
       Set.of("resource", "connection", "device", "peer-device");
 
-  /** What decides anything: the state, and what the cluster is told of it. */
+  /** The fields that affect the monitor result or the published attributes. */
   private static final Set<String> TELLING =
       Set.of(
           "role",
@@ -25,7 +25,7 @@ final class EventFilter {
           "peer-disk",
           "blocked");
 
-  /** What an object is told apart by. */
+  /** The fields that identify an object. */
   private static final List<String> NAMING = List.of("conn-name", "peer-node-id", "peer", "volume");
 
   private final String resource;
@@ -43,7 +43,7 @@ final class EventFilter {
     String verb = words.getFirst();
     String object = words.get(1);
     if (verb.equals("exists") && object.equals("-")) {
-      // The stream begins here, perhaps anew: whatever was said meanwhile is lost.
+      // The stream has started or restarted, so events may have been missed.
       return true;
     }
     Map<String, String> values = Events2.values(words.subList(2, words.size()));

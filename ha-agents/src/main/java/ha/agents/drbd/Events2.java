@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
- * Reads what {@code drbdsetup events2 --now all} writes: a line for each object, then {@code exists
- * -}. Objects and words that are not known are skipped, so that a newer DRBD is read as well.
+ * Parses the output of {@code drbdsetup events2 --now all}: one line for each object, then {@code
+ * exists -}. Unknown objects and fields are skipped, to support newer DRBD versions.
  */
 final class Events2 {
   private static final String EXISTS = "exists";
@@ -27,7 +27,7 @@ final class Events2 {
   private final Map<String, Map<String, String>> connections = new LinkedHashMap<>();
   private final Map<String, List<String>> peerDisks = new LinkedHashMap<>();
 
-  /** Peers that have a disk, or are to have one. */
+  /** The peers that are not intentionally diskless. */
   private final Set<String> replicas = new HashSet<>();
 
   private Map<String, String> self = Map.of();
@@ -91,7 +91,7 @@ final class Events2 {
     }
   }
 
-  /** The words of a line; early versions number their events, which is left out. */
+  /** Splits a line into words, without the event number that early versions print. */
   static List<String> words(String line) {
     List<String> words = List.of(line.strip().split("\\s+"));
     return words.getFirst().matches("[0-9]+\\*?") ? words.subList(1, words.size()) : words;
@@ -103,7 +103,7 @@ final class Events2 {
     return !volume.matches("[0-9]{1,5}") || wanted.test(Integer.parseInt(volume));
   }
 
-  /** {@code key:value}, several times. */
+  /** Parses {@code key:value} pairs. */
   static Map<String, String> values(List<String> words) {
     Map<String, String> values = new LinkedHashMap<>();
     for (String word : words) {
@@ -115,7 +115,7 @@ final class Events2 {
     return values;
   }
 
-  /** What connections are told apart by; 8.4 has one for each resource and need not name it. */
+  /** The key of a connection. DRBD 8.4 has only one for each resource, and may omit its name. */
   private static String peer(Map<String, String> values) {
     return values.getOrDefault("conn-name", values.getOrDefault("peer-node-id", ""));
   }

@@ -13,13 +13,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A replica that the OCF agent of DRBD's makers looks after. That one gives scores, but the cluster
- * has to know as well how the replica is, and when one that was behind has caught up; else it would
- * never be promoted again.
+ * Wraps LINBIT's OCF agent for DRBD, which sets only promotion scores. The cluster also needs the
+ * replica's state, and must learn when an outdated replica has caught up. Otherwise that replica
+ * would never be promoted again.
  */
 public record LinbitAgent(ResourceAgent agent, AgentSettings settings, Path system)
     implements ResourceAgent {
-  /** {@code agent} itself, unless it is the one for DRBD. */
+  /** Wraps {@code agent} if it is LINBIT's DRBD agent; otherwise returns it unchanged. */
   public static ResourceAgent of(AgentRef ref, ResourceAgent agent, AgentSettings settings) {
     return ref.provider().equals(Optional.of("linbit")) && ref.type().equals("drbd")
         ? new LinbitAgent(agent, settings, Path.of("/"))

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Replicas that are stopped while the one here is promoted. The cluster notes that they are behind
- * before anything is written, whatever {@code drbd.conf} says of a fence-peer handler.
+ * Has the cluster mark stopped replicas as outdated before the local replica is written to. This
+ * does not depend on a fence-peer handler in {@code drbd.conf}.
  */
 final class OutdatedPeers {
   private final ClusterView cluster;
@@ -31,19 +31,19 @@ final class OutdatedPeers {
     this.began = clock.now();
   }
 
-  /** Why the replica here must not be written yet; empty once all of them are on record. */
+  /** The reason why local writes must still wait; empty once all marks are in effect. */
   Optional<String> refusal(Set<NodeName> idle) {
     Optional<String> refusal = Optional.empty();
     for (NodeName node : idle) {
       Optional<Long> epoch = epochs.getOrDefault(node, Optional.empty());
       Declaration declared = declare(node, epoch);
       if (epoch.isEmpty() && declared.epoch().isPresent()) {
-        // Taken and on record by now; whether the other replica can do harm is the next answer.
+        // The mark is committed. Ask again to learn whether the other replica is harmless.
         declared = declare(node, declared.epoch());
       }
       epochs.put(node, declared.epoch());
       if (refusal.isEmpty() && !declared.inForce()) {
-        // It may take long until a lost node is off; the others go on record all the same.
+        // Fencing a lost node can take a long time, so continue to mark the other nodes.
         refusal =
             Optional.of(
                 "the replica on "

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * When a replica may be written (safety rule S1): it holds the newest data, and every replica that
- * does not learn of the writing is on a node that is certainly off.
+ * Decides whether a replica may be promoted (safety rule S1). It must have the latest data, and
+ * every replica that could diverge from it must be on a node that is confirmed off.
  *
- * <p>A replica that was cut off from its peers calls its data consistent, not up to date. With all
- * peers off that is enough: DRBD itself then asks the cluster, through its fence-peer handler,
- * whether newer data is known elsewhere.
+ * <p>A replica that was cut off from its peers reports Consistent instead of UpToDate. That is
+ * enough if all peers are off, because DRBD then asks the cluster, through its fence-peer handler,
+ * whether newer data exists elsewhere.
  */
 final class PromotionRule {
   private PromotionRule() {}

@@ -18,14 +18,14 @@ record ReplicaAttributes(AgentCall call, Drbd drbd, Facts facts) {
     publishState(state, resync);
   }
 
-  /** Without the score. */
+  /** Publishes only the state, without the score. */
   void publishState(DrbdState state, String resync) throws InterruptedException {
     String generation = drbd.generation(state).map(g -> " generation=" + g).orElse("");
     String base = call.resource().base();
     call.attributes().set(STATE + base, Optional.of(state.words() + generation + resync));
   }
 
-  /** Nothing is configured here. */
+  /** Removes the score and the state when the resource does not exist on this node. */
   static void gone(AgentCall call) {
     call.attributes().promotionScore(call.resource(), Optional.empty());
     forgetState(call);

@@ -5,15 +5,15 @@ import ha.model.snapshot.Standing;
 import java.util.Optional;
 
 /**
- * How suitable a replica is for promotion. None at all where a promotion would be refused, so that
- * the cluster does not try; but a peer that is lost does not count here: it is being fenced, and
- * nobody should wait for the next monitor once it is off.
+ * The promotion score of a replica. There is no score if a promotion would be refused, so the
+ * cluster does not attempt one. A lost peer is ignored: it is being fenced, and the promotion
+ * should not have to wait for the next monitor afterward.
  */
 final class ReplicaScore {
   static final Score IN_SYNC = new Score(10_000);
   static final Score ALONE = new Score(1_000);
 
-  /** Good enough to stay promoted, not to become so. */
+  /** The score of a Primary whose disk is not up to date. It only keeps the replica promoted. */
   static final Score WORN = new Score(5);
 
   private ReplicaScore() {}

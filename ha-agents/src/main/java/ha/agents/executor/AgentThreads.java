@@ -10,9 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The threads on which agents run. Not virtual ones: the kernel may hold them (a file system that
- * waits for a lost node), and with each one of the few carriers that all virtual threads share. Nor
- * new ones, which cost more than a built-in monitor. Thread-safe.
+ * The pool of platform threads on which agents run. An agent can block in the kernel, for example
+ * on a file system that waits for a lost node, and a virtual thread would then block one of the few
+ * shared carrier threads. Threads are reused, because creating one costs more than a built-in
+ * monitor. Thread-safe.
  */
 final class AgentThreads {
   private static final Logger LOG = LoggerFactory.getLogger(AgentThreads.class);
@@ -27,12 +28,13 @@ final class AgentThreads {
     ScheduledThreadPoolExecutor timer =
         new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("timeouts").factory());
     timer.setRemoveOnCancelPolicy(true);
-    // A timer is woken for each task that is due before all others; usual timeouts come after this.
+    // Scheduling a task wakes the timer thread if that task is the next one due. This empty task is
+    // due before the usual timeouts, and so avoids those wakeups.
     var _ = timer.scheduleWithFixedDelay(() -> {}, 0, 5, TimeUnit.SECONDS);
     return timer;
   }
 
-  /** Begins work that has a thread to itself until it ends. */
+  /** Runs the work on a dedicated thread. */
   static void begin(Runnable work) {
     try {
       THREADS.execute(work);
@@ -45,9 +47,7 @@ final class AgentThreads {
     }
   }
 
-  /**
-   * Does something later, unless it is cancelled; on a virtual thread, which is always to be had.
-   */
+  /** Runs the work after a delay. Uses a virtual thread, which can always be created. */
   static Future<?> after(Duration delay, Runnable work) {
     long nanos = TimeUnit.NANOSECONDS.convert(delay);
     return TIMER.schedule(() -> Thread.startVirtualThread(work), nanos, TimeUnit.NANOSECONDS);

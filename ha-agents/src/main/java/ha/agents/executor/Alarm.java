@@ -3,7 +3,7 @@ package ha.agents.executor;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** One task that waits for its time, by the monotonic clock. Thread-safe. */
+/** A timer for a single task, based on the monotonic clock. Thread-safe. */
 public final class Alarm implements AutoCloseable {
   private final String name;
   private @Nullable Thread sleeper;
@@ -13,7 +13,7 @@ public final class Alarm implements AutoCloseable {
     this.name = name;
   }
 
-  /** Runs {@code task} once, on a thread of its own; instead of one that has not begun. */
+  /** Runs {@code task} once on its own thread. Replaces a task that has not started yet. */
   public synchronized void set(Duration delay, Runnable task) {
     if (!closed) {
       replace(Thread.ofVirtual().name("wake " + name).start(() -> sleep(delay, task)));
@@ -30,7 +30,7 @@ public final class Alarm implements AutoCloseable {
       if (!Thread.currentThread().equals(sleeper)) {
         return;
       }
-      sleeper = null; // Only the sleep is interrupted: the task runs undisturbed.
+      sleeper = null; // From here on, the task cannot be interrupted.
     }
     task.run();
   }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** When time alone gives each resource something to do next. */
+/** The time of each resource's next timer event. */
 final class DueTimes {
   private final Map<ResourceId, Due> byResource = new HashMap<>();
   private final TreeSet<Due> inOrder =
@@ -17,7 +17,7 @@ final class DueTimes {
 
   private record Due(MonoTime moment, ResourceId resource) {}
 
-  /** Replaces what was noted of the resource; empty for never. */
+  /** Replaces the resource's due time; empty removes it. */
   void set(ResourceId resource, Optional<MonoTime> moment) {
     Optional.ofNullable(byResource.remove(resource)).ifPresent(inOrder::remove);
     if (moment.isPresent()) {
@@ -27,7 +27,7 @@ final class DueTimes {
     }
   }
 
-  /** Those whose moment has come. */
+  /** The resources that are due. */
   List<ResourceId> due(MonoTime now) {
     return inOrder.stream().takeWhile(due -> !now.before(due.moment())).map(Due::resource).toList();
   }

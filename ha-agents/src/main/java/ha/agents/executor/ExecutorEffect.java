@@ -3,7 +3,7 @@ package ha.agents.executor;
 import ha.model.MonoTime;
 import ha.model.ResourceId;
 
-/** What an {@link ExecutorMachine} wants done, in this order. */
+/** An action that an {@link ExecutorMachine} requests. Effects must be executed in order. */
 public sealed interface ExecutorEffect {
   /**
    * Call the agent: {@link ExecutorEvent.AboutToBegin}, {@link ExecutorEvent.Ended} and {@link
@@ -14,12 +14,12 @@ public sealed interface ExecutorEffect {
   /** The answer to {@link ExecutorEvent.AboutToBegin}, if the agent may be called. */
   record Begin(ExecutorJob job) implements ExecutorEffect {}
 
-  /** Tell whoever makes the requests. */
+  /** Report a result to the requester. */
   record Tell(OperationResult result) implements ExecutorEffect {}
 
-  /** What the agent would notice of the resource has no meaning any more. */
+  /** Close the resource's watch, whose events are no longer relevant. */
   record EndWatch(ResourceId resource) implements ExecutorEffect {}
 
-  /** Send {@link ExecutorEvent.Woken} at that moment; replaces an earlier wish. */
+  /** Send {@link ExecutorEvent.Woken} at that time. Replaces the previous timer. */
   record WakeAt(MonoTime moment) implements ExecutorEffect {}
 }

@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * One run to come.
+ * One run of an operation.
  *
- * @param number order of arrival
- * @param recurring what it is a run of, where it recurs
- * @param repeat not the first one
+ * @param number the sequence number, in order of arrival
+ * @param recurring the recurring operation to which this run belongs, if any
+ * @param repeat true for every run after the first
  */
 public record ExecutorJob(
     OperationRequest request,
@@ -22,12 +22,12 @@ public record ExecutorJob(
     return recurring.filter(r -> r == one).isPresent();
   }
 
-  /** Whether it only looks; such jobs come after those that change something. */
+  /** True if the job is read-only. Such jobs have a lower priority. */
   boolean looks() {
     return is(Operation::onlyLooks);
   }
 
-  /** Whether monitors of before have no meaning after it. */
+  /** True if the job invalidates the resource's existing monitors. */
   boolean ends() {
     return is(Operation::endsMonitors);
   }

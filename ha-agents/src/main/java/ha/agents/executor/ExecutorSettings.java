@@ -11,17 +11,17 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * What an executor works with.
+ * The settings of an executor.
  *
- * @param node this one
- * @param secrets directory that relative names of secret files start from
- * @param limit most agents that run at once
- * @param permitted asked at the last moment before an agent begins: whether this node may act now
- * @param parameters what the agent is given for an operation; asked for on the operation's thread,
- *     since it may be noted on a disk
- * @param told hears what becomes of each request: of a recurring one the first result, each change
- *     and each failure. On threads of the executor; for one resource in their order, before its
- *     next operation begins
+ * @param node the local node
+ * @param secrets the base directory for relative paths of secret files
+ * @param limit the maximum number of concurrent agent calls
+ * @param permitted whether this node may act; checked immediately before an agent is called
+ * @param parameters resolves the agent's parameters; called on the operation's thread, because it
+ *     may access the disk
+ * @param told receives the results on the executor's threads. For a recurring operation, these are
+ *     the first result, each change and each failure. The results of one resource arrive in order,
+ *     each before its next operation starts.
  */
 public record ExecutorSettings(
     Agents agents,
@@ -32,6 +32,6 @@ public record ExecutorSettings(
     Predicate<OperationRequest> permitted,
     Function<PlannedAction.Operation, SortedMap<String, String>> parameters,
     Consumer<OperationResult> told) {
-  /** Twice as many agents as processors, four at least. */
+  /** Twice the number of CPUs, and at least four. */
   public static final int USUAL_LIMIT = Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
 }

@@ -30,10 +30,10 @@ import org.slf4j.LoggerFactory;
 final class Invocation {
   private static final Logger LOG = LoggerFactory.getLogger(Invocation.class);
 
-  /** For an agent that ends by its own deadline to say so. */
+  /** Extra time for an agent to report its own timeout. */
   private static final Duration GRACE = Duration.ofMillis(500);
 
-  /** For an interrupted agent to kill its programs and return. */
+  /** The time for an interrupted agent to kill its programs and return. */
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
   private final Thread thread = Thread.currentThread();
@@ -42,7 +42,7 @@ final class Invocation {
   private final AtomicBoolean told = new AtomicBoolean();
   private final CompletableFuture<Boolean> hangEnded = new CompletableFuture<>();
 
-  /** Why it is being interrupted; empty while it is in time. */
+  /** The reason for the interruption; empty until the call has timed out. */
   private volatile Optional<String> overdue = Optional.empty();
 
   private boolean returned;
@@ -55,16 +55,16 @@ final class Invocation {
   /**
    * How a call ended.
    *
-   * @param hanging of an agent that did not even heed its interruption: completes when it returns
+   * @param hanging present if the agent ignored the interruption; completes when it returns
    */
   record Ended(AgentResult result, Optional<CompletionStage<?>> hanging) {}
 
   /**
-   * Calls the agent on this thread, one of {@link AgentThreads}, if {@code gate} lets it; nothing
-   * comes between its answer and the agent.
+   * Calls the agent on the current thread, which belongs to {@link AgentThreads}. {@code gate} is
+   * checked immediately before the call.
    *
-   * @param then told once, with nothing if the gate was closed: on this thread, or on another if
-   *     the agent hangs
+   * @param then called once, with empty if the gate refused. It runs on this thread, or on another
+   *     one if the agent hangs.
    */
   static void call(
       ResourceAgent agent, AgentCall call, BooleanSupplier gate, Consumer<Optional<Ended>> then) {
@@ -80,7 +80,7 @@ final class Invocation {
     invocation.returned(answer);
   }
 
-  /** The same for whoever can wait, on any thread. */
+  /** A blocking form of {@link #call} that can be used from any thread. */
   static Optional<Ended> await(ResourceAgent agent, AgentCall call, BooleanSupplier gate)
       throws InterruptedException {
     BlockingQueue<Optional<Ended>> end = new ArrayBlockingQueue<>(1);
@@ -92,7 +92,8 @@ final class Invocation {
     String reason =
         "the agent did not finish within " + Durations.rounded(timeout) + "; it was " + where();
     overdue = Optional.of(reason);
-    // First, for even interrupting may hang: it closes the file that the thread waits for.
+    // Schedule this first. Interrupting can itself hang, because it closes the file on which the
+    // thread is blocked.
     var _ = AgentThreads.after(PATIENCE, () -> giveUp(reason));
     synchronized (this) {
       if (!returned) {
@@ -111,7 +112,7 @@ final class Invocation {
   private void returned(Optional<AgentResult> answer) {
     synchronized (this) {
       returned = true;
-      // Never what the thread does next.
+      // Clear the interrupt flag, so that it does not affect the thread's next task.
       Thread.interrupted();
     }
     if (told.compareAndSet(false, true)) {
@@ -139,9 +140,9 @@ final class Invocation {
   }
 
   /**
-   * Asks again as long as the operation may take, where the agent cannot tell: what it asks itself
-   * (systemd that is being replaced, a hypervisor that is busy, a machine short of memory) answers
-   * a moment later. Only what may be done twice is; a start needs its leave each time.
+   * Retries an unknown result until the timeout, because the cause is usually temporary: a systemd
+   * upgrade, a busy hypervisor or low memory. Only idempotent operations are retried. A start needs
+   * permission for each attempt.
    */
   private static AgentResult insist(ResourceAgent agent, AgentCall call, BooleanSupplier gate)
       throws InterruptedException {
@@ -166,7 +167,7 @@ final class Invocation {
     try {
       return agent.perform(call);
     } catch (OutOfMemoryError e) {
-      // Also thrown where the machine has no thread left for the output of a program.
+      // Also thrown if no thread can be created to read a program's output.
       return new Unknown("this node is low on memory: " + e.getMessage());
     }
   }

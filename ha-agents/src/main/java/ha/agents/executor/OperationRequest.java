@@ -5,11 +5,11 @@ import ha.model.Term;
 import ha.model.plan.PlannedAction;
 
 /**
- * A request to run one operation on this node; once, or on and on where it has an interval.
+ * A request to run an operation on this node. It recurs if it has an interval.
  *
- * @param operationId unique in all terms
- * @param term of the leader that commands
- * @param withoutLeader commanded by nobody: a node without quorum stops what it runs; needs no
+ * @param operationId unique across all terms
+ * @param term the term of the requesting leader
+ * @param withoutLeader true if a node without quorum is stopping its own resources; this needs no
  *     lease
  */
 public record OperationRequest(
@@ -18,7 +18,7 @@ public record OperationRequest(
     return action.resource();
   }
 
-  /** Without the parameters' values, which may be secret. */
+  /** Omits the parameter values, which may be secret. */
   @Override
   public String toString() {
     return action.operation()

@@ -20,12 +20,12 @@ import java.util.Optional;
  */
 public sealed interface OperationResult {
   /**
-   * The agent was called, or its time was over before that.
+   * The agent was called, or the request timed out in the queue.
    *
-   * @param output what its program wrote, at most 64 KiB, without secrets; for people
+   * @param output the program's output for display, at most 64 KiB, with secrets masked
    * @param began when the agent was called (UTC)
-   * @param took from then to its answer
-   * @param remark what it took beyond the operation that was requested; empty: nothing
+   * @param took the duration of the call
+   * @param remark describes additional steps, such as a forced stop; empty if there were none
    */
   record Finished(
       OperationRequest request,
@@ -47,14 +47,14 @@ public sealed interface OperationResult {
     }
   }
 
-  /** A recurring monitor timed out, which is no failure yet; it is asked again at once. */
+  /** A recurring monitor timed out. This is not yet a failure, and it is retried immediately. */
   record Excused(OperationRequest request, AgentResult.TimedOut result)
       implements OperationResult {}
 
   /**
-   * A stop has not succeeded, and is tried once more, by force; how that ends follows.
+   * A stop failed and is being retried by force. The final result follows.
    *
-   * @param why what became of the ordinary stop, in the middle of a sentence
+   * @param why how the normal stop failed, as a sentence fragment
    */
   record Forcing(OperationRequest request, String why) implements OperationResult {}
 
@@ -65,10 +65,10 @@ public sealed interface OperationResult {
     }
   }
 
-  /** The resource has ended by itself, and no recurring monitor is there that would say so. */
+  /** The resource exited unexpectedly, and has no recurring monitor that would report it. */
   record Unsolicited(ResourceId resource, AgentRef agent, AgentResult result, Instant at)
       implements OperationResult {
-    /** As if a probe had found it. */
+    /** Records the exit as the result of a probe. */
     public OperationRecord record() {
       return new OperationRecord(
           new OperationKey(resource, "monitor", Duration.ZERO),

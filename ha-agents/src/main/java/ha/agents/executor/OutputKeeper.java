@@ -7,7 +7,7 @@ import ha.agents.command.Following;
 import ha.model.MonoTime;
 import java.util.function.Consumer;
 
-/** Runs programs and keeps what the last of them wrote. */
+/** Runs programs, and keeps the latest nonempty output. */
 final class OutputKeeper implements Commands {
   private final Commands commands;
   private volatile String last = "";

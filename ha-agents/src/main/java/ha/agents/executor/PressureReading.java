@@ -7,20 +7,21 @@ import ha.model.MonoTime;
 import java.time.Duration;
 
 /**
- * Says with each timeout how pressed the machine was: the most frequent cause, and gone later.
+ * Adds the host's pressure stall figures to timeout messages. Overload is the most common cause of
+ * a timeout, and leaves no trace afterward.
  *
- * @param read when {@code before} was
+ * @param read the time at which {@code before} was sampled
  */
 record PressureReading(Pressure before, MonoTime read) {
-  /** Reading it costs more than a built-in monitor, so those that begin together share it. */
+  /** A sample costs more than a built-in monitor, so operations share it for this long. */
   private static final Duration FRESH = Duration.ofMillis(250);
 
-  /** For an operation that begins now. */
+  /** The sample for an operation that starts now. */
   PressureReading at(MonoTime now) {
     return now.since(read).compareTo(FRESH) < 0 ? this : new PressureReading(Pressure.now(), now);
   }
 
-  /** A timeout with what the machine was short of since; any other result as it is. */
+  /** Adds the pressure since this sample to a timeout. Other results are unchanged. */
   AgentResult explain(AgentResult result, MonoTime now) {
     if (!(result instanceof TimedOut timedOut)) {
       return result;

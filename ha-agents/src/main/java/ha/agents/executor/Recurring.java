@@ -13,12 +13,12 @@ import ha.model.OperationKey;
 import java.time.Duration;
 import java.util.Optional;
 
-/** An operation that goes on until it is cancelled. */
+/** An operation that repeats until it is canceled. */
 final class Recurring {
   private static final int GRAIN_SHARE = 10;
   private static final Duration COARSEST_GRAIN = Duration.ofSeconds(1);
 
-  /** One change seldom comes alone. */
+  /** The delay of an early monitor. Changes tend to come in bursts. */
   private static final Duration HURRY = Duration.ofMillis(200);
 
   final OperationRequest request;
@@ -48,17 +48,17 @@ final class Recurring {
     next = Optional.empty();
   }
 
-  /** When it runs again; empty while it runs or waits for its turn. */
+  /** The time of the next run; empty while a run is queued or in progress. */
   Optional<MonoTime> next() {
     return next;
   }
 
-  /** Lets it come again; at once after an excused timeout. */
+  /** Schedules the next run. After a tolerated timeout, it is due immediately. */
   void schedule(MonoTime now) {
     next = Optional.of(again ? now : soon ? now.plus(HURRY) : afterInterval(now));
   }
 
-  /** The next run is not to wait for the interval; whether that is news. */
+  /** Requests an early run. Returns false if one was already requested. */
   boolean hurry() {
     boolean news = !soon;
     soon = true;
@@ -76,8 +76,8 @@ final class Recurring {
   }
 
   /**
-   * Whether this timeout is no failure yet; one that follows no answer, or too many others, is.
-   * Answers end a row of timeouts.
+   * True if the result is a timeout that is tolerated. A timeout is a failure if there is no
+   * earlier result, or after too many consecutive timeouts.
    */
   boolean excuses(AgentResult result) {
     timeouts = result instanceof TimedOut ? timeouts + 1 : 0;
@@ -85,7 +85,9 @@ final class Recurring {
     return again;
   }
 
-  /** Takes a result in; whether it is worth a report: the first, a change, a failure. */
+  /**
+   * Records a result. Returns true if it must be reported: the first one, a change or a failure.
+   */
   boolean took(AgentResult result, boolean counted) {
     boolean changed = last.isEmpty() || !alike(last.get(), result);
     if (first.isEmpty()) {
@@ -107,7 +109,7 @@ final class Recurring {
   }
 
   /**
-   * "Not running" is none where it was so from the beginning: it was requested for a stopped one.
+   * "Not running" is expected if it was the first result, as when monitoring a stopped resource.
    */
   private boolean failure(AgentResult result) {
     return switch (result) {
@@ -118,9 +120,8 @@ final class Recurring {
   }
 
   /**
-   * A little later than the interval says, at a round moment: a daemon that is woken for each
-   * monitor by itself spends more on waking than on monitors. How many run at once is limited
-   * anyway.
+   * Rounds the due time up, so that monitors run in batches. Waking the daemon for each monitor
+   * would cost more than the monitors themselves. The concurrency limit still applies.
    */
   private MonoTime afterInterval(MonoTime now) {
     Duration interval = key().interval();

@@ -8,24 +8,23 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** What waits, runs and recurs of one resource. */
+/** The queued, running and recurring operations of one resource. */
 final class ResourceQueue {
   final ResourceId resource;
   final List<ExecutorJob> waiting = new ArrayList<>();
   final List<Recurring> recurring = new ArrayList<>();
 
-  /** The one whose agent runs now. */
   Optional<ExecutorJob> running = Optional.empty();
 
-  /** Whether that agent was called already; a start that cannot be told asks for leave again. */
+  /** True once the running job's agent was called. A retried start asks for permission again. */
   boolean begun;
 
-  /** An agent that hangs past its deadline; nothing may run beside it. */
+  /** An agent that hangs past its deadline. No other job may run until it returns. */
   Optional<Hanging> hanging = Optional.empty();
 
-  /** What hangs, and since when it is known to. */
+  /** The hanging operation, and the time at which the hang was detected. */
   record Hanging(String operation, MonoTime since) {
-    /** A request must not wait for it for ever. */
+    /** The time at which a job that waits behind this operation times out. */
     MonoTime end(ExecutorJob job) {
       return since.max(job.requested()).plus(job.request().action().timeout());
     }
@@ -39,7 +38,7 @@ final class ResourceQueue {
     return running.isEmpty() && hanging.isEmpty();
   }
 
-  /** What is to run next: requests as they came, repeats only when there is nothing else. */
+  /** The next job. Requests run in order of arrival, and take priority over repeats. */
   Optional<ExecutorJob> next() {
     return waiting.stream()
         .filter(j -> !j.repeat())
@@ -51,21 +50,21 @@ final class ResourceQueue {
     return recurring.stream().filter(r -> r.key().equals(key)).findFirst();
   }
 
-  /** Ends a recurring operation and takes its waiting runs out. */
+  /** Cancels a recurring operation, and removes its queued repeats. */
   void cancel(Recurring one) {
     one.cancel();
     recurring.remove(one);
     waiting.removeIf(j -> j.repeat() && j.isOf(one));
   }
 
-  /** The monitor that looks most often. */
+  /** The monitor with the shortest interval. */
   Optional<Recurring> closestMonitor() {
     return recurring.stream()
         .filter(r -> r.key().operation().equals("monitor"))
         .min(Comparator.comparing(r -> r.key().interval()));
   }
 
-  /** When something recurs, or a request has waited long enough behind an agent that hangs. */
+  /** The next time at which a repeat is due, or a request times out behind a hanging agent. */
   Optional<MonoTime> nextMomentAfter(MonoTime now) {
     List<MonoTime> moments = new ArrayList<>();
     recurring.forEach(r -> r.next().ifPresent(moments::add));

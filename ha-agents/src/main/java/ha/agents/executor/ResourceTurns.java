@@ -8,22 +8,22 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Whose turn it is; found without looking at the queues that have not changed. */
+/** Selects the next job across all resources, without scanning unchanged queues. */
 final class ResourceTurns {
   private final int limit;
   private boolean limitsChanges = true;
   private final Map<ResourceId, ExecutorJob> running = new TreeMap<>();
 
-  /** Of each free queue what it would run next. */
+  /** The next job of each idle queue. */
   private final Map<ResourceId, ExecutorJob> offered = new HashMap<>();
 
-  /** The same jobs: changes before looks, then in order of arrival. */
+  /** The offered jobs in order of arrival, with read-only jobs last. */
   private final TreeSet<ExecutorJob> inOrder =
       new TreeSet<>(
           Comparator.comparing(ExecutorJob::looks).thenComparingLong(ExecutorJob::number));
 
   /**
-   * @param limit most that may run at once
+   * @param limit the maximum number of concurrent jobs
    */
   ResourceTurns(int limit) {
     this.limit = limit;
@@ -34,7 +34,7 @@ final class ResourceTurns {
     limitsChanges = false;
   }
 
-  /** Takes note of how a queue is now. */
+  /** Must be called after a queue has changed. */
   void changed(ResourceQueue queue) {
     running.remove(queue.resource);
     queue.running.ifPresent(job -> running.put(queue.resource, job));
@@ -49,8 +49,8 @@ final class ResourceTurns {
   }
 
   /**
-   * What to run next. Looks leave a quarter of the places free, so that monitors that hang never
-   * keep a stop from running.
+   * The next job to run. Read-only jobs leave a quarter of the slots free, so that hanging monitors
+   * never block a stop.
    */
   Optional<ExecutorJob> next() {
     if (inOrder.isEmpty() || (limitsChanges && running.size() >= limit)) {

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has agents watch what is active, and passes on what they notice. Thread-safe. */
+/** Keeps a watch on each active resource, and forwards its events. Thread-safe. */
 final class ResourceWatches {
   private static final Logger LOG = LoggerFactory.getLogger(ResourceWatches.class);
 
@@ -29,7 +29,7 @@ final class ResourceWatches {
     this.noticed = noticed;
   }
 
-  /** Has the agent watch what is active, from the first result that says so. */
+  /** Starts a watch at the first result that shows the resource as active. */
   void begin(ResourceAgent agent, AgentCall call, AgentResult result) {
     boolean active = result instanceof Ok || result instanceof Promoted;
     boolean tells =
@@ -94,7 +94,7 @@ final class ResourceWatches {
     all.forEach(watch -> watch.nodeIsOff(node));
   }
 
-  /** Takes what one agent notices of one resource. */
+  /** Receives the events of one resource's watch. */
   private final class ResourceObserver implements Observer {
     private final ResourceId resource;
     private final AgentCall call;

@@ -7,22 +7,22 @@ import ha.agents.Operation;
 import java.util.Optional;
 
 /**
- * What a stop goes through before it counts as failed, because what follows is that the node is
- * fenced and everything on it dies. It decides what is asked of the agent next, and asks nothing.
+ * Decides what to try before a stop is reported as failed. A failed stop gets the node fenced,
+ * which kills all its resources. This class does not call the agent itself.
  *
  * <pre>
- * asked       answered              then
- * STOP        stopped, or hangs     over
- *             anything else         FORCE_STOP where that is wanted; else as after it
- * FORCE_STOP  stopped, or hangs     over
- *             anything else         MONITOR where it proves that something is stopped; else over
- * MONITOR     not running           over: it is stopped after all
- *             anything else         over, as the last stop ended
+ * operation   result              next step
+ * STOP        stopped, or hangs   done
+ *             anything else       FORCE_STOP if enabled, otherwise as after FORCE_STOP
+ * FORCE_STOP  stopped, or hangs   done
+ *             anything else       MONITOR if it can prove a stop, otherwise done
+ * MONITOR     not running         done; the stop succeeded
+ *             anything else       done, with the result of the last stop
  * </pre>
  *
- * <p>All of it is one operation, and once begun it needs no further leave: another term may have
- * begun meanwhile. Whoever leads by now knows that the stop is under way and waits for its end, and
- * nothing else is done to the resource here before that.
+ * <p>All steps form one operation, which needs no further permission even if a new term starts. The
+ * new leader knows that the stop is in progress and waits for it. No other operation runs on this
+ * node for the resource until then.
  */
 final class StopEscalation {
   private final boolean force;
@@ -33,15 +33,15 @@ final class StopEscalation {
   private String remark = "";
 
   /**
-   * @param force whether a stop that failed is tried once more, by force
-   * @param provesStopped whether the agent's monitor does
+   * @param force whether a failed stop is retried by force
+   * @param provesStopped whether the agent's monitor can prove that the resource is stopped
    */
   StopEscalation(boolean force, boolean provesStopped) {
     this.force = force;
     this.provesStopped = provesStopped;
   }
 
-  /** What to ask after this answer; empty: it is over. */
+  /** The next operation after this result; empty if the escalation is finished. */
   Optional<Operation> next(AgentResult answer, boolean hangs) {
     boolean isDown = answer instanceof Ok || answer instanceof NotRunning;
     switch (asked) {
@@ -69,17 +69,17 @@ final class StopEscalation {
     return mayForce || provesStopped ? Optional.of(asked) : Optional.empty();
   }
 
-  /** How the stop ended after all. */
+  /** The final result of the stop. */
   AgentResult result() {
     return result;
   }
 
-  /** What it took beyond an ordinary stop; empty: nothing. */
+  /** Describes the steps beyond a normal stop; empty if there were none. */
   String remark() {
     return remark;
   }
 
-  /** What became of the ordinary stop, in the middle of a sentence. */
+  /** How the normal stop failed, as a sentence fragment. */
   String failed() {
     return failed;
   }
@@ -94,7 +94,7 @@ final class StopEscalation {
     };
   }
 
-  /** In the middle of a sentence. */
+  /** Describes a result as a sentence fragment. */
   private static String words(AgentResult result) {
     String why = result.reason().isEmpty() ? "" : " (" + result.reason() + ")";
     return switch (result) {

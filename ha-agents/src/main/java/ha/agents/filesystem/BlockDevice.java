@@ -7,14 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Block devices of this machine. */
+/** Looks up the host's block devices. */
 final class BlockDevice {
   private static final int BLOCK = 0x6000;
   private static final int KIND = 0xf000;
 
   private BlockDevice() {}
 
-  /** The file of a device that is named by its path, label or number; empty if there is none. */
+  /** Finds a device file by path, label or UUID. */
   static Optional<Path> find(AgentCall call, String device) throws InterruptedException {
     if (device.startsWith("/")) {
       return Optional.of(Path.of(device)).filter(Files::exists);
@@ -23,7 +23,7 @@ final class BlockDevice {
     return found.lines().findFirst().map(String::strip).map(Path::of);
   }
 
-  /** Major and minor number, as in mountinfo; empty of what is no block device. */
+  /** The major and minor number, as in mountinfo; empty if the file is not a block device. */
   static Optional<String> number(Path file) {
     try {
       boolean block = ((int) Files.getAttribute(file, "unix:mode") & KIND) == BLOCK;
@@ -33,7 +33,7 @@ final class BlockDevice {
     }
   }
 
-  /** The number of the device on which a file lies; empty if it cannot be told. */
+  /** The number of the device that contains a file; empty if unknown. */
   static Optional<String> under(Path file) {
     try {
       return Optional.of(number(file, "unix:dev"));
@@ -44,7 +44,7 @@ final class BlockDevice {
 
   private static String number(Path file, String attribute) throws IOException {
     long number = (long) Files.getAttribute(file, attribute);
-    // The coding of glibc, which the kernel hands out: 12 bits of major, 20 of minor.
+    // The glibc encoding of dev_t. The kernel uses 12 bits for the major and 20 for the minor.
     long major = (number >>> 8) & 0xfff;
     long minor = (number & 0xff) | ((number >>> 12) & 0xfff00);
     return major + ":" + minor;

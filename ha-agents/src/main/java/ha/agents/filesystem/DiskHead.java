@@ -12,11 +12,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
-/** The first bytes of a disk, read by a program that can be left behind: a dead disk hangs. */
+/** The first bytes of a disk, read by a separate process because a failed disk can hang. */
 record DiskHead(ByteBuffer all) {
   private static final Duration PATIENCE = Duration.ofSeconds(15);
 
-  /** A text that ends with a zero byte, or with its field. */
+  /** Reads a NUL-terminated string from a fixed-length field. */
   String text(int at, int length) {
     byte[] field = new byte[length];
     all.get(at, field);
@@ -29,7 +29,7 @@ record DiskHead(ByteBuffer all) {
     return all.limit() >= at + length;
   }
 
-  /** Positions in it count from {@code offset}. */
+  /** Positions in the result are relative to {@code offset}. */
   static Seen<DiskHead> read(AgentCall call, String device, int offset, int count)
       throws InterruptedException {
     Command command =

@@ -12,26 +12,26 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Whether somebody has a block device for himself, as every file system on one has: out of sight,
- * in a mount namespace without processes, or under a number of its own like btrfs. The kernel lets
- * nobody else open it with {@code O_EXCL} then (open(2)).
+ * Checks whether a block device is in exclusive use, by opening it with {@code O_EXCL} (open(2)).
+ * This also detects file systems that the mount table does not reveal: detached ones, those in a
+ * namespace without processes, and those with their own device number, such as btrfs.
  */
 final class ExclusiveOpen {
   private static final int O_NONBLOCK = 0x800;
   private static final int O_CLOEXEC = 0x80000;
 
-  /** The same on all processors that Java runs on with Linux. */
+  /** The value is the same on all Linux architectures that Java supports. */
   private static final int O_EXCL = 0x80;
 
   private static final int EBUSY = 16;
 
   /**
-   * That it is not there, has no medium, or is a DRBD volume that is not promoted; and that we may
-   * not look, which leaves what the lists of mounts say.
+   * The errno values that are treated as "not in use": the device is missing, has no medium, or is
+   * an unpromoted DRBD volume. Permission errors are included, so the mount tables decide then.
    */
   private static final Set<Integer> NOBODY = Set.of(2, 6, 19, 123, 124, 1, 13);
 
-  /** A disk that is gone may hold whoever opens it. */
+  /** Opening a disk that has disappeared can block. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
@@ -41,7 +41,7 @@ final class ExclusiveOpen {
   private ExclusiveOpen() {}
 
   /**
-   * Who has it, in words; empty if nobody has, or if it is gone.
+   * Describes why the device may be in use; empty if it is free or missing.
    *
    * @param number major and minor number, {@code 8:17}
    */
@@ -61,7 +61,7 @@ final class ExclusiveOpen {
     return said.get();
   }
 
-  /** The kernel names the file that it has made for a device. */
+  /** Finds the device file by the name that the kernel reports in sysfs. */
   private static Optional<Path> file(String number, Path system) {
     return OptionalFiles.text(system.resolve("sys/dev/block/" + number + "/uevent"))
         .orElse("")

@@ -33,12 +33,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Mounts and unmounts. Whether something is mounted is what the kernel's list says. */
+/** Mounts and unmounts a file system. The kernel's mount table determines its state. */
 public final class FilesystemAgent implements ResourceAgent {
-  /** For removing what probes left; a dead file system must not take the time of a stop. */
+  /** The timeout for deleting the probe file, so a hanging file system cannot use up the stop. */
   private static final Duration TIDY_TIME = Duration.ofSeconds(1);
 
-  /** More links in a row than anybody makes: they go in a circle. */
+  /** A longer chain of symbolic links is assumed to be a loop. */
   private static final int MOST_LINKS = 8;
 
   private final ClusterView cluster;
@@ -46,14 +46,14 @@ public final class FilesystemAgent implements ResourceAgent {
   private final Path proc;
   private final ResourceNotes notes;
 
-  /** Since when those file systems have not answered that do not. */
+  /** The time at which each unresponsive file system stopped responding. */
   private final Map<ResourceId, MonoTime> silentSince = new ConcurrentHashMap<>();
 
   private final UnkillableProcesses probing;
   private final UnkillableProcesses mounting;
 
   /**
-   * @param system root of the machine's file systems
+   * @param system the host's root directory
    */
   public FilesystemAgent(AgentSettings settings, Path system) {
     this.notes = new ResourceNotes(settings.runDirectory().resolve("filesystem-detached"));
@@ -69,7 +69,7 @@ public final class FilesystemAgent implements ResourceAgent {
     return FilesystemParameters.METADATA;
   }
 
-  /** What is done once the mounts are known. */
+  /** An action that needs the mount table. */
   @FunctionalInterface
   private interface Body {
     AgentResult run(Mounts mounts) throws InterruptedException, IOException;
@@ -121,9 +121,9 @@ public final class FilesystemAgent implements ResourceAgent {
   }
 
   /**
-   * Success unless something is known to be missing that a kind of file system stands on.
+   * Checks the prerequisites of the file system type. Fails only if one is known to be missing.
    *
-   * @param device the file of the device where there is one, else as the parameters name it
+   * @param device the device file if there is one, otherwise the configured value
    */
   private AgentResult mountable(AgentCall call, FilesystemParameters p, String device)
       throws InterruptedException {
@@ -135,7 +135,7 @@ public final class FilesystemAgent implements ResourceAgent {
     };
   }
 
-  /** Whether it is what the parameters mean; of btrfs several trees may be mounted at once. */
+  /** True if the mount is of this device, and for btrfs also of the configured subvolume. */
   private static boolean isSame(String number, Mount mount, FilesystemParameters p) {
     return mount.device().equals(number)
         || (mount.tree().filter(t -> t.startsWith(number + "/")).isPresent()
@@ -160,7 +160,7 @@ public final class FilesystemAgent implements ResourceAgent {
     Command command = Tools.command("mount", words.toArray(String[]::new));
     CommandOutcome outcome = call.run(command);
     if (!p.shared()) {
-      // It may succeed when another node has the device.
+      // A blocked mount could still succeed after another node has taken over the device.
       mounting.keep(call.resource(), outcome);
     }
     AgentResult result = Tools.result(call, command, outcome);
@@ -191,14 +191,14 @@ public final class FilesystemAgent implements ResourceAgent {
     });
   }
 
-  /** All that can be told when nothing but the directory is known. */
+  /** The monitor for a resource of which only the directory is known. */
   private AgentResult look(AgentCall call, Mounts mounts) throws IOException, InterruptedException {
     Optional<Mount> mount = mounts.at(real(directory(call), mounts));
     mount.ifPresent(leftovers(call)::saw);
     return mount.isPresent() ? AgentResult.OK : gone(call, mounts);
   }
 
-  /** Not mounted there; but what is only out of sight is not stopped. */
+  /** The result if nothing is mounted on the directory. A hidden mount is not a clean stop. */
   private AgentResult gone(AgentCall call, Mounts mounts) throws IOException, InterruptedException {
     return leftovers(call)
         .held(mounts)
@@ -216,8 +216,8 @@ public final class FilesystemAgent implements ResourceAgent {
   }
 
   /**
-   * The directory as the kernel names it. What is mounted there may be dead, so only what is above
-   * it is asked, and itself, whether it is a link, only where nothing is mounted.
+   * Resolves symbolic links to get the path that the kernel reports. Never accesses the directory
+   * itself if it is a mount point, because that file system may hang.
    */
   private static Path real(Path directory, Mounts mounts) {
     Path named = directory;
@@ -235,7 +235,7 @@ public final class FilesystemAgent implements ResourceAgent {
     return named;
   }
 
-  /** Whether what is mounted is what was to be, and serves. */
+  /** Checks that the mount matches the parameters, and that it responds. */
   private AgentResult judge(AgentCall call, FilesystemParameters p, Mounts mounts, Mount mount)
       throws InterruptedException, IOException {
     boolean bind = FilesystemParameters.isBind(call);
@@ -265,7 +265,7 @@ public final class FilesystemAgent implements ResourceAgent {
       return probed;
     }
     if (!p.patience(mount).isZero() && isSomebodyMissing()) {
-      // However long that takes: what is held back goes on once the missing one is known to be off.
+      // No time limit applies, because I/O resumes when the lost node is confirmed off.
       silentSince.remove(call.resource());
       return new Ok(
           true, silent.reason() + "; the file system is waiting for a lost node to be fenced");
@@ -278,20 +278,20 @@ public final class FilesystemAgent implements ResourceAgent {
     }
     MonoTime earlier = silentSince.putIfAbsent(call.resource(), began);
     Duration lasted = call.clock().now().since(earlier == null ? began : earlier);
-    // To restart it would not help: it waits until the cluster is sure of a lost node.
+    // A restart would not help while the file system waits for the recovery of a lost node.
     return lasted.compareTo(p.patience(mount)) < 0
         ? new Ok(true, silent.reason() + "; unresponsive for " + Durations.rounded(lasted))
         : AgentResult.failed(silent.reason());
   }
 
-  /** Whether a node is lost, or so many that nobody leads. */
+  /** True if a node is lost, or if there is no leader. */
   private boolean isSomebodyMissing() {
     return !cluster.equals(ClusterView.NONE)
         && (cluster.facts().nodes().isEmpty()
             || cluster.facts().nodes().containsValue(Standing.LOST));
   }
 
-  /** Whether it shows the directory that the parameters name as the device. */
+  /** True if the mount is a bind mount of the directory in the {@code device} parameter. */
   private static boolean isBound(FilesystemParameters p, Mounts mounts, Mount mount) {
     Path shown = real(Path.of(p.device()), mounts);
     Optional<Mount> below = mounts.of(shown);
@@ -312,12 +312,12 @@ public final class FilesystemAgent implements ResourceAgent {
       return mount.source().equals(p.device()) || mount.source().equals(p.device() + "/");
     }
     Optional<String> number = BlockDevice.find(call, p.device()).flatMap(BlockDevice::number);
-    // btrfs mounts under a number of its own; only the device that it names tells which it is.
+    // A btrfs mount has its own device number, so only its source identifies the device.
     Optional<String> mounted =
         mount.device().startsWith("0:")
             ? BlockDevice.number(Path.of(mount.source()))
             : Optional.of(mount.device());
-    // Where the device is gone, or no block device, its number cannot tell it from others.
+    // If the device is missing or is not a block device, there is no number to compare.
     return number.isEmpty() || number.equals(mounted);
   }
 
@@ -344,7 +344,7 @@ public final class FilesystemAgent implements ResourceAgent {
       AgentResult result =
           new Unmounting(call, system, leftovers(call), directory, endUsers, force).run();
       silentSince.remove(call.resource());
-      // They wait for what was mounted until now, not for what will be.
+      // Probes that are blocked on the old mount must not affect the next one.
       probing.forget(call.resource());
       return result;
     } catch (IOException e) {
@@ -352,7 +352,7 @@ public final class FilesystemAgent implements ResourceAgent {
     }
   }
 
-  /** Also of a resource the rest of whose definition is lost. */
+  /** Defaults to true, so that a stop works even if the other parameters are missing. */
   private static boolean endsUsers(AgentCall call) {
     try {
       return ParameterValues.of(FilesystemParameters.METADATA, call).flag("kill-processes");

@@ -13,11 +13,11 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The parameters of a {@code filesystem}, read.
+ * The parsed parameters of a {@code filesystem}.
  *
- * @param device as written: a path, {@code UUID=}, {@code LABEL=} or {@code HOST:PATH}
- * @param probe how a monitor makes sure that the device answers
- * @param recoveryTime as given; see {@link #patience}
+ * @param device a path, {@code UUID=}, {@code LABEL=} or {@code HOST:PATH}
+ * @param probe how a monitor checks that the device responds
+ * @param recoveryTime the configured value; see {@link #patience}
  */
 record FilesystemParameters(
     String device,
@@ -36,11 +36,11 @@ record FilesystemParameters(
           "/.*|(UUID|LABEL|PARTUUID|PARTLABEL)=.+|[^-/:\\s][^/:\\s]*:.+|\\[[^\\]]+\\]:.+|tmpfs");
   private static final Pattern WORD = Pattern.compile("[a-z0-9][a-z0-9_.+-]*");
 
-  /** Those whose file system may be mounted on several nodes, or several times, at once. */
+  /** Types that may be mounted several times, or on several nodes, at the same time. */
   private static final Set<String> SHARED =
       Set.of("ocfs2", "gfs2", "nfs", "nfs4", "cifs", "glusterfs", "ceph", "tmpfs", "lustre");
 
-  /** Those that hold everything back while a lost node is recovered. */
+  /** Types that block all I/O during the recovery of a lost node. */
   private static final Set<String> WAITING = Set.of("ocfs2", "gfs2");
 
   private static final Duration USUAL_RECOVERY = Duration.ofMinutes(2);
@@ -50,7 +50,7 @@ record FilesystemParameters(
   /**
    * Reads a call's parameters.
    *
-   * @throws WrongParameter that says which one is wrong
+   * @throws WrongParameter if one is invalid
    */
   static FilesystemParameters of(AgentCall call) {
     ParameterValues values = ParameterValues.of(METADATA, call);
@@ -76,7 +76,7 @@ record FilesystemParameters(
         values.flag("make-directory"));
   }
 
-  /** The directory of a call of which nothing else may be known any more. */
+  /** Parses only the directory, for calls whose other parameters may be missing. */
   static Path directory(String text) {
     if (!text.startsWith("/") || text.indexOf('\0') >= 0) {
       throw new WrongParameter("parameter 'directory': expected an absolute path");
@@ -88,9 +88,7 @@ record FilesystemParameters(
     return directory;
   }
 
-  /**
-   * Whether a call shows a directory in a second place; as in fstab(5), the type is "none" then.
-   */
+  /** True for a bind mount. As in fstab(5), its type is "none". */
   static boolean isBind(AgentCall call) {
     List<String> options = List.of(call.parameter("options").orElse("").split(","));
     return options.contains("bind") || options.contains("rbind");
@@ -100,17 +98,17 @@ record FilesystemParameters(
     return isShared(type);
   }
 
-  /** Whether file systems of a type may be mounted on several nodes, or several times, at once. */
+  /** True if the type may be mounted several times, or on several nodes, at the same time. */
   static boolean isShared(String type) {
     return SHARED.contains(type);
   }
 
-  /** The same of what a call names, by either name of the parameter. */
+  /** True if the call's {@code fstype} or {@code type} is a shared type. */
   static boolean isShared(AgentCall call) {
     return isShared(call.parameter(FSTYPE).or(() -> call.parameter(TYPE)).orElse(""));
   }
 
-  /** Whether it lies on a block device of this machine; {@code //server/share} is none. */
+  /** True if the device is a local block device, unlike {@code //server/share}. */
   boolean onBlockDevice() {
     return (device.startsWith("/") && !device.startsWith("//")) || device.matches("[A-Z]+=.*");
   }
@@ -123,7 +121,7 @@ record FilesystemParameters(
     return optionList().contains("ro");
   }
 
-  /** How long no answer is no failure yet. */
+  /** How long the file system may be unresponsive before the monitor fails. */
   Duration patience(Mount mount) {
     boolean waitsForNodes = WAITING.contains(mount.type()) || mount.isOnDrbd();
     return recoveryTime.orElse(waitsForNodes ? USUAL_RECOVERY : Duration.ZERO);

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * GFS2: its superblock names a lock protocol and a table, {@code CLUSTER:NAME}; the lock manager
- * has to be there before it is mounted. After an error the file system withdraws, and answers
- * everything with an error from then on.
+ * Checks for GFS2. Its superblock has a lock protocol and a lock table, {@code CLUSTER:NAME}. The
+ * lock manager must run before the mount. After an error, the file system withdraws, and all
+ * further I/O fails.
  */
 final class Gfs2 {
   /** 128 blocks of 512 bytes, whatever the block size. */
@@ -24,7 +24,7 @@ final class Gfs2 {
   private static final int LENGTH = 256;
   private static final int MAGIC = 0x01161970;
 
-  /** Offsets from the superblock's beginning, measured on what mkfs.gfs2 3.5 writes. */
+  /** Offsets within the superblock, measured on the output of mkfs.gfs2 3.5. */
   private static final int PROTOCOL = 96;
 
   private static final int TABLE = 160;
@@ -33,15 +33,15 @@ final class Gfs2 {
 
   private Gfs2() {}
 
-  /** What the disk says. */
+  /** The lock settings from the superblock. */
   record Volume(String protocol, String table) {
-    /** Whose locks it takes; empty where the table names nobody. */
+    /** The cluster name in the lock table, if any. */
     Optional<String> cluster() {
       int colon = table.indexOf(':');
       return colon > 0 ? Optional.of(table.substring(0, colon)) : Optional.empty();
     }
 
-    /** As the mount options override it. */
+    /** Applies the overrides in the mount options. */
     Volume with(List<String> options) {
       Volume volume = this;
       for (String option : options) {
@@ -62,7 +62,7 @@ final class Gfs2 {
         : Optional.empty();
   }
 
-  /** Whether all is there that {@code device} needs to be mounted. */
+  /** Checks the prerequisites for mounting {@code device}. */
   static AgentResult mountable(AgentCall call, String device, List<String> options, Path system)
       throws InterruptedException {
     Seen<DiskHead> head = DiskHead.read(call, device, SUPERBLOCK, LENGTH);
@@ -75,7 +75,7 @@ final class Gfs2 {
         : AgentResult.OK;
   }
 
-  /** Whether the kernel has given the mounted file system up. */
+  /** True if the kernel has withdrawn the file system after an error. */
   static boolean hasWithdrawn(Mount mount, Path system) {
     Path all = system.resolve("sys/fs/gfs2");
     if (!Files.isDirectory(all)) {
@@ -89,7 +89,7 @@ final class Gfs2 {
       }
       return false;
     } catch (IOException | DirectoryIteratorException e) {
-      // The probe will tell.
+      // The I/O probe will detect a withdrawn file system.
       return false;
     }
   }

@@ -16,19 +16,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes sure that a file system answers, by programs that can be left behind: who asks a dead disk
- * hangs with it.
+ * Checks that a file system responds. Uses separate processes, which can be abandoned if the disk
+ * hangs.
  *
- * @param earlier probes that still wait for an answer
+ * @param earlier earlier probes that are still blocked
  */
 record IoProbe(AgentCall call, FilesystemParameters parameters, UnkillableProcesses earlier) {
   private static final String BLOCK = "bs=4096";
 
   /**
-   * Reads or writes, as the parameters say. Degraded is what did not answer in time: it may only be
-   * waiting for something.
+   * Runs the configured read or write probe. A probe timeout gives a degraded result, because the
+   * file system may be blocked only temporarily.
    *
-   * @throws IOException if it cannot be seen whether earlier probes still wait
+   * @throws IOException if the state of earlier probes cannot be read
    */
   AgentResult run(Mount mount) throws InterruptedException, IOException {
     for (Command command : commands(mount)) {
@@ -51,10 +51,9 @@ record IoProbe(AgentCall call, FilesystemParameters parameters, UnkillableProces
       return commands;
     }
     String directory = parameters.directory().toString();
-    // Under a bind mount lies what may be the system's own disk, and is watched elsewhere if at
-    // all.
+    // Skip the device of a bind mount: it may be the system disk, and is not this resource's job.
     if (mount.source().startsWith("/dev/") && !FilesystemParameters.isBind(call)) {
-      // Past all caches: the first block of the device.
+      // Read the first block of the device, bypassing all caches.
       commands.add(
           Tools.command(
               "dd", "if=" + mount.source(), "of=/dev/null", BLOCK, "count=1", "iflag=direct"));
@@ -78,7 +77,7 @@ record IoProbe(AgentCall call, FilesystemParameters parameters, UnkillableProces
   private AgentResult run(Command command) throws InterruptedException, IOException {
     Optional<String> waiting = earlier.of(call.resource());
     if (waiting.isPresent()) {
-      // One more would wait beside them, and could not be ended either.
+      // Another probe would also block, and could not be killed either.
       return new Ok(
           true,
           parameters.directory() + " is still not responding; blocked processes: " + waiting.get());

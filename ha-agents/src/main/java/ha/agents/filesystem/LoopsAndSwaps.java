@@ -8,20 +8,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the kernel itself has made of files of a file system, and what keeps it busy without any
- * process: loop devices, which may be mounted in turn wherever that is, and swap files.
+ * Finds loop devices and swap files, which keep a file system busy without any process. A loop
+ * device may itself be mounted anywhere.
  */
 record LoopsAndSwaps(AgentCall call, Path system) {
   private static final String DELETED = " (deleted)";
 
-  /** What is mounted of a file in {@code mount}; empty if nothing is. */
+  /** A mounted loop device whose backing file is in {@code mount}, if any. */
   Optional<Mount> mounted(Mounts mounts, Mount mount) {
     return loops(mounts, mount).stream()
         .flatMap(loop -> mounts.ofTree(line(loop.resolve("dev"))).stream())
         .findFirst();
   }
 
-  /** Gives back what is not mounted. */
+  /** Detaches the loop devices and disables the swap files in {@code mount}. */
   void end(Mounts mounts, Mount mount) throws InterruptedException {
     for (Path loop : loops(mounts, mount)) {
       new ToolRun(call).change("losetup", "--detach", "/dev/" + loop.getFileName());
@@ -57,6 +57,6 @@ record LoopsAndSwaps(AgentCall call, Path system) {
   }
 
   private static String line(Path file) {
-    return OptionalFiles.text(file).orElse(""); // Else the device is free.
+    return OptionalFiles.text(file).orElse(""); // A free loop device has no such file.
   }
 }

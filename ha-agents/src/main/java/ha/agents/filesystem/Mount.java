@@ -7,11 +7,11 @@ import java.util.Optional;
 /**
  * One line of {@code /proc/PID/mountinfo} (proc_pid_mountinfo(5)).
  *
- * @param id of this very mount, in this boot
- * @param parent the mount on which it lies
+ * @param id the mount ID, valid until the next boot
+ * @param parent the ID of the parent mount
  * @param device major and minor number of the file system, {@code 147:0}
- * @param root what of the file system is seen at {@code point}
- * @param options of the mount and of the file system
+ * @param root the directory of the file system that is mounted at {@code point}
+ * @param options the options of the mount and of the file system
  */
 record Mount(
     long id,
@@ -22,13 +22,13 @@ record Mount(
     String type,
     String source,
     List<String> options) {
-  /** With this the numbers begin of what does not lie on one block device. */
+  /** The device number prefix of file systems that are not on a single block device. */
   static final String NO_BLOCK_DEVICE = "0:";
 
-  /** The major number of DRBD's devices, in the kernel's list. */
+  /** The registered major device number of DRBD. */
   private static final String DRBD = "147:";
 
-  /** Reads a line; empty if it is none. */
+  /** Parses a line; empty if it is malformed. */
   static Optional<Mount> parse(String line) {
     List<String> words = List.of(line.split(" ", -1));
     int dash = words.indexOf("-");
@@ -67,15 +67,15 @@ record Mount(
     return text.toString();
   }
 
-  /** Whether mount(8) means this by {@code wanted}; it falls back to what it finds on the disk. */
+  /** True if this mount matches the type {@code wanted}, which mount(8) may have detected. */
   boolean isOf(String wanted) {
     return wanted.equals("auto") || type.startsWith(wanted) || type.endsWith("." + wanted);
   }
 
   /**
-   * What block device it uses, as {@code 8:17}; of btrfs also which of the trees on it, as {@code
-   * 8:17/subvolid=5}: these are mounted apart from each other, and under a number that is not the
-   * device's. Empty where there is no such device.
+   * The block device number, such as {@code 8:17}; empty if there is no block device. For btrfs, it
+   * includes the subvolume, as in {@code 8:17/subvolid=5}, because subvolumes are mounted
+   * independently and do not use the device's number.
    */
   Optional<String> tree() {
     if (!device.startsWith(NO_BLOCK_DEVICE)) {
@@ -86,7 +86,7 @@ record Mount(
         : Optional.empty();
   }
 
-  /** Whether mount(8) would mount the same tree of a btrfs with these options. */
+  /** True if these mount options select the same btrfs subvolume. */
   boolean isSubvolume(List<String> wanted) {
     Optional<String> number = wanted.stream().filter(o -> o.startsWith("subvolid=")).findFirst();
     String path =
@@ -102,12 +102,11 @@ record Mount(
     return options.stream().filter(o -> o.startsWith("subvolid=")).findFirst().orElse("");
   }
 
-  /** Over a network from a server that others may use as well. */
   boolean isNfs() {
     return Nfs.isType(type);
   }
 
-  /** Whether writing and reading stop while DRBD waits for its peer to be fenced. */
+  /** True for a DRBD device, whose I/O is suspended while the peer is being fenced. */
   boolean isOnDrbd() {
     return device.startsWith(DRBD);
   }

@@ -22,38 +22,38 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is left of a file system when it is not mounted any more where it was. It counts as stopped
- * only when nothing of it may touch its device or server.
+ * Finds remnants of a file system that is no longer on its mount point. The resource is stopped
+ * only when nothing can still access its device or server.
  */
 final class MountRemains {
   private static final Logger LOG = LoggerFactory.getLogger(MountRemains.class);
 
-  /** Before the number of a mount, in the notes. */
+  /** The prefix of a mount ID in the notes. */
   private static final String MOUNT = "#";
 
-  /** Before the directory: what the resource had elsewhere, it was told to leave there. */
+  /** The prefix of the directory in the notes. Notes for a previous directory are ignored. */
   private static final String DIRECTORY = "@";
 
-  /** Noted of a bind mount, whose device rightly stays in use. */
+  /** Marks a bind mount in the notes. Its device is expected to stay in use. */
   private static final String BIND = "bind";
 
   private final AgentCall call;
   private final Path system;
   private final Path proc;
 
-  /** Outlives this stop: who looks later has to know, too, and sees no mount any more. */
+  /** Persistent, because later operations can no longer see the mount. */
   private final ResourceNotes notes;
 
-  /** Of mount(8): the kernel may be about to mount it. */
+  /** Blocked mount(8) processes, which may still complete the mount. */
   private final UnkillableProcesses mounting;
 
   /**
-   * What was seen: {@link Mount#tree trees} on block devices, numbers of what was detached, and the
-   * last mount, as {@code #50}.
+   * The observed {@link Mount#tree trees}, the device numbers of detached mounts, and the last
+   * mount ID, such as {@code #50}.
    */
   private final Set<String> noted = new TreeSet<>();
 
-  /** Devices of OCFS2: their last names by their numbers. */
+  /** The names of OCFS2 devices, by device number. */
   private final Map<String, String> beating = new HashMap<>();
 
   MountRemains(AgentCall call, Path system, ResourceNotes notes, UnkillableProcesses mounting) {
@@ -74,7 +74,7 @@ final class MountRemains {
     noted.add(here);
   }
 
-  /** It is there, and whoever looks when it is not has to know what it was. */
+  /** Records a mount, so that its remnants can be found after it is gone. */
   void saw(Mount mount) {
     if (isBind(mount)) {
       noted.add(BIND);
@@ -82,12 +82,12 @@ final class MountRemains {
       noted.removeIf(word -> word.startsWith(MOUNT));
       noted.addAll(List.of(mount.tree().get(), MOUNT + mount.id()));
     } else {
-      return; // What lies on no block device, others may have as well.
+      return; // A file system without a block device may be shared.
     }
     try {
       note();
     } catch (IOException e) {
-      // A full disk must not keep us from a stop; this one knows of it all the same.
+      // A full disk must not prevent a stop. This operation still has the data in memory.
       LOG.warn("Cannot record the device of {}: {}", call.resource(), e.toString());
     }
     if (mount.isOf("ocfs2")) {
@@ -96,7 +96,7 @@ final class MountRemains {
     }
   }
 
-  /** Without the definition, what is not the whole of a file system is taken for one. */
+  /** The parameters may be missing, so any mount of a subdirectory is treated as a bind mount. */
   private boolean isBind(Mount mount) {
     return noted.contains(BIND)
         || FilesystemParameters.isBind(call)
@@ -104,9 +104,9 @@ final class MountRemains {
   }
 
   /**
-   * It is about to be taken out of sight, and the kernel may be busy with it afterwards.
+   * Records a mount before a lazy unmount, after which the kernel may still write to it.
    *
-   * @throws IOException if that cannot be noted; then it must stay in sight
+   * @throws IOException if it cannot be recorded; it must not be detached then
    */
   void detaching(Mount mount) throws IOException {
     if (!mount.readOnly()) {
@@ -120,15 +120,15 @@ final class MountRemains {
   }
 
   /**
-   * What is there yet, in words; empty if nothing is. Programs that made themselves a copy of all
-   * mounts are often gone in a moment.
+   * Describes a remnant; empty if there is none. A retry often helps, because many processes with a
+   * private copy of the mount table are short-lived.
    */
   Optional<String> find(Mounts mounts) throws IOException, InterruptedException {
     Optional<String> held = held(mounts);
     return held.isPresent() ? held : heartbeat(mounts);
   }
 
-  /** What may still write, or come to it, in words; empty if there is nothing. */
+  /** Describes a remnant that could still write to the device or server; empty if there is none. */
   Optional<String> held(Mounts mounts) throws IOException, InterruptedException {
     for (String word : noted) {
       Optional<String> held =
@@ -143,7 +143,7 @@ final class MountRemains {
         .map(who -> "a process that could not be killed may still mount the file system: " + who);
   }
 
-  /** A mount(8) that waits in the kernel outlives the daemon that began it. */
+  /** Finds a mount(8) that is blocked in the kernel, possibly from a previous daemon. */
   private Optional<String> mountingNow() throws IOException {
     String directory = call.parameter(FilesystemParameters.DIRECTORY).orElse("");
     return FilesystemParameters.isShared(call)
@@ -160,7 +160,7 @@ final class MountRemains {
       Path line = proc.resolve(process.pid() + "/cmdline");
       return List.of(Files.readString(line).split("\0", -1));
     } catch (IOException e) {
-      return List.of(); // It has ended meanwhile.
+      return List.of(); // The process has exited.
     }
   }
 
@@ -207,8 +207,8 @@ final class MountRemains {
   }
 
   /**
-   * Mounts elsewhere on this node that keep it from being stopped. Only of the device that the
-   * definition names: whatever else was found in its place may be the system's own.
+   * Other mounts on this node that prevent the stop. Includes only the configured device, because
+   * any other device found on the mount point may belong to the operating system.
    */
   List<Mount> copies(Mounts mounts) throws InterruptedException {
     Optional<String> device = call.parameter("device").filter(d -> !noted.contains(BIND));
@@ -223,7 +223,7 @@ final class MountRemains {
         .toList();
   }
 
-  /** Who uses it though it is out of sight, as after {@code umount --lazy}. */
+  /** The processes that use a detached mount, for example after {@code umount --lazy}. */
   MountUsers users(Mounts mounts) {
     long last =
         noted.stream()
@@ -239,11 +239,11 @@ final class MountRemains {
     return MountUsers.outOfSight(proc, mounts, last, devices);
   }
 
-  /** A region that is left keeps the device in use, and this node beating on it. */
+  /** Stops a leftover OCFS2 heartbeat region, which keeps writing to the device. */
   private Optional<String> heartbeat(Mounts mounts) throws IOException, InterruptedException {
     for (Map.Entry<String, String> device : beating.entrySet()) {
       List<String> regions = new O2cbKernel(system).localRegionsOf(device.getValue());
-      // Another mount of it needs the region.
+      // Keep the region if another mount of the device needs it.
       if (!regions.isEmpty() && mounts.ofDevice(device.getKey()).isEmpty()) {
         new ToolRun(call).change("ocfs2_hb_ctl", "-K", "-u", regions.getFirst());
         return Optional.of(

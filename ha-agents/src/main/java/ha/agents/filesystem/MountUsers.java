@@ -16,14 +16,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Who keeps a mount busy. Open files are told by the mount's number, which no other mount has;
- * directories and programs by their paths, since asking the file system itself could hang.
+ * Finds the processes that keep a mount busy. Open files are matched by the unique mount ID.
+ * Directories and executables are matched by path, because accessing the file system could hang.
  *
- * @param devices numbers of the file system's device
- * @param seen whether the mount is among those that this process sees
+ * @param devices the device numbers of the file system
+ * @param seen whether the mount is in this process's mount table
  */
 record MountUsers(Path proc, Mounts mounts, long mount, Set<String> devices, boolean seen) {
-  /** Variables by which processes of resources are recognised; the first two are of our agents. */
+  /** The environment variables that identify the resource to which a process belongs. */
   private static final List<String> OWNERS = List.of("HA_RESOURCE=", "OCF_RESOURCE_INSTANCE=");
 
   private static final List<String> PLACES = List.of("cwd", "root", "exe");
@@ -32,15 +32,15 @@ record MountUsers(Path proc, Mounts mounts, long mount, Set<String> devices, boo
     this(proc, mounts, mount.id(), Set.of(mount.device()), true);
   }
 
-  /** Of a mount that was detached while it was in use, and of whose file system there is none. */
+  /** For a mount that was detached while in use, and whose file system has no other mount. */
   static MountUsers outOfSight(Path proc, Mounts mounts, long mount, Set<String> devices) {
     return new MountUsers(proc, mounts, mount, devices, false);
   }
 
   /**
-   * One of them.
+   * A process that uses the mount.
    *
-   * @param sparedBecause why it must not be ended, or empty if it may be
+   * @param sparedBecause why it must not be killed, or empty if it may be
    */
   record User(ProcessView process, Optional<String> sparedBecause) {
     @Override
@@ -50,11 +50,11 @@ record MountUsers(Path proc, Mounts mounts, long mount, Set<String> devices, boo
   }
 
   /**
-   * All of them, as seen for {@code resource}.
+   * Lists the processes, on behalf of {@code resource}.
    *
-   * @param force whether the next thing to be tried is to switch this node off: then those of other
-   *     resources are not spared
-   * @throws IOException if the processes cannot be seen
+   * @param force whether fencing is the only remaining alternative. Processes of other resources
+   *     are not spared then.
+   * @throws IOException if processes cannot be listed
    */
   List<User> find(ResourceId resource, boolean force) throws IOException {
     List<User> found = new ArrayList<>();
@@ -102,7 +102,7 @@ record MountUsers(Path proc, Mounts mounts, long mount, Set<String> devices, boo
     return Optional.empty();
   }
 
-  /** The same path means something else to a process with mounts of its own, as in a container. */
+  /** Paths are compared only in our mount namespace, because they differ in a container. */
   private boolean uses(Path process) {
     if (!seen) {
       return (hasOpen(process) && !lists(process)) || standsOnDevice(process) || hasMapped(process);
@@ -113,7 +113,7 @@ record MountUsers(Path proc, Mounts mounts, long mount, Set<String> devices, boo
     return hasOpen(process) || (sameMounts && (leadsHere(process) || hasMapped(process)));
   }
 
-  /** The number of a mount that is gone may be given to another. */
+  /** True if the process has a mount with this ID. IDs are reused after an unmount. */
   private boolean lists(Path process) {
     try {
       return Mounts.seenBy(process).all().stream().anyMatch(m -> m.id() == mount);
@@ -123,8 +123,8 @@ record MountUsers(Path proc, Mounts mounts, long mount, Set<String> devices, boo
   }
 
   /**
-   * What a path of a detached mount begins with is lost, so the file system has to be asked; but
-   * never one over the network, which may not answer.
+   * Paths in a detached mount lose their prefix, so the file system must be queried for the device.
+   * Network file systems are skipped, because they may hang.
    */
   private boolean standsOnDevice(Path process) {
     return PLACES.stream()
@@ -155,14 +155,14 @@ record MountUsers(Path proc, Mounts mounts, long mount, Set<String> devices, boo
         }
       }
     } catch (IOException | java.nio.file.DirectoryIteratorException e) {
-      // It ended meanwhile.
+      // The process has exited.
       return false;
     }
     return false;
   }
 
   private boolean isOurs(Path file) {
-    // One may have been closed meanwhile, and others still be open.
+    // This descriptor may have been closed meanwhile, while others are still open.
     return OptionalFiles.text(file)
         .orElse("")
         .lines()

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What is mounted now. */
+/** A snapshot of a mount table. */
 record Mounts(List<Mount> all) {
   /**
-   * Those that a process sees.
+   * Reads the mounts of a process.
    *
    * @throws IOException if they cannot be read
    */
@@ -29,12 +29,12 @@ record Mounts(List<Mount> all) {
     return new Mounts(List.copyOf(found));
   }
 
-  /** The one that is seen at a place: of several the last, which hides the others. */
+  /** The visible mount on a mount point. The last mount hides the earlier ones. */
   Optional<Mount> at(Path point) {
     return all.stream().filter(m -> m.point().equals(point)).reduce((earlier, later) -> later);
   }
 
-  /** The one that a path leads into. */
+  /** The mount that contains a path. */
   Optional<Mount> of(Path path) {
     return all.stream()
         .filter(m -> path.startsWith(m.point()))
@@ -42,7 +42,7 @@ record Mounts(List<Mount> all) {
             other.point().getNameCount() >= one.point().getNameCount() ? other : one);
   }
 
-  /** Those below a place. */
+  /** The mounts below a directory. */
   List<Mount> below(Path point) {
     return all.stream()
         .filter(m -> m.point().startsWith(point) && !m.point().equals(point))
@@ -54,14 +54,14 @@ record Mounts(List<Mount> all) {
     return all.stream().filter(m -> m.device().equals(device)).toList();
   }
 
-  /** All mounts of what lies on a block device, see {@link Mount#tree}. */
+  /** All mounts with this {@link Mount#tree}. */
   List<Mount> ofTree(String tree) {
     return all.stream().filter(m -> m.tree().filter(tree::equals).isPresent()).toList();
   }
 
   /**
-   * What has to be unmounted before {@code mount} can be: the last that was mounted on it, or on
-   * what is mounted on it, and so on; itself if there is nothing.
+   * The first mount to unmount in order to free {@code mount}: its latest child, recursively, or
+   * {@code mount} itself if it has no children.
    */
   Mount leaf(Mount mount) {
     return all.stream()
@@ -72,8 +72,8 @@ record Mounts(List<Mount> all) {
   }
 
   /**
-   * Processes that still see a file system which this one no longer sees, one for each of their
-   * mount namespaces, such as those of containers.
+   * One process for each mount namespace in which the file system is still mounted, such as that of
+   * a container.
    */
   static List<Long> elsewhere(Path proc, String tree) throws IOException {
     Set<String> looked = new HashSet<>();
@@ -96,7 +96,7 @@ record Mounts(List<Mount> all) {
     try {
       return !seenBy(process).ofTree(tree).isEmpty();
     } catch (IOException e) {
-      // It ended meanwhile, or is a kernel thread or a zombie without mounts.
+      // The process has exited, or is a kernel thread or a zombie without mounts.
       return false;
     }
   }

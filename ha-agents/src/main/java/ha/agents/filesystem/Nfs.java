@@ -20,14 +20,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * NFS: a server that is not there lets mount(8) and umount(8) wait without end, so it is asked
- * first, and what was detached counts as stopped only when the kernel has let go of it.
+ * Checks for NFS. An unreachable server blocks mount(8) and umount(8) indefinitely, so the
+ * connection is tested first. A detached mount is stopped only when the kernel has released it.
  */
 final class Nfs {
   private static final int PORT = 2049;
   private static final Duration ONE_TRY = Duration.ofSeconds(3);
 
-  /** Left for saying why, before the deadline. */
+  /** Time reserved for reporting the failure before the deadline. */
   private static final Duration RESERVED = Duration.ofSeconds(1);
 
   private static final Pattern DEVICE = Pattern.compile("(?:\\[([^\\]]+)\\]|([^:]+)):(.+)");
@@ -39,8 +39,8 @@ final class Nfs {
   }
 
   /**
-   * Where the server listens; empty where that cannot be told, as with UDP, several servers, or
-   * version 3, whose port is asked for first.
+   * The server's TCP address. Empty if it is unknown, as with UDP, several servers, or version 3,
+   * which looks up its port first.
    */
   static Optional<InetSocketAddress> server(String device, List<String> options) {
     Matcher parts = DEVICE.matcher(device);
@@ -65,7 +65,7 @@ final class Nfs {
         .findFirst();
   }
 
-  /** Whether it can be mounted; waits for the server as long as there is time. */
+  /** Checks the prerequisites for the mount, and waits for the server until the deadline. */
   static AgentResult mountable(AgentCall call, FilesystemParameters p, Path system)
       throws InterruptedException {
     String helper = "mount." + p.type();
@@ -99,7 +99,7 @@ final class Nfs {
     }
   }
 
-  /** Connects once; empty if that succeeds. Finding the address may hang, so it is left behind. */
+  /** Connects once, and returns the error if any. Uses a thread, because name lookups can hang. */
   private static Optional<String> knock(InetSocketAddress server, Duration left)
       throws InterruptedException {
     Duration patience = Durations.min(left, ONE_TRY);
@@ -125,10 +125,10 @@ final class Nfs {
   }
 
   /**
-   * Whether the kernel still holds what was mounted, and may write to it yet. Of what it does not
-   * list nothing is known.
+   * True if the kernel still has the file system, and may write to it. Also true if the kernel's
+   * list is unavailable.
    *
-   * @param device number of the file system, {@code 0:45}
+   * @param device the device number of the file system, such as {@code 0:45}
    */
   static boolean isHeld(String device, Path proc) {
     for (String list : List.of("fs/nfsfs/volumes", "net/nfsfs/volumes")) {

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * OCFS2: which cluster a file system was made for is written on its disk, and the kernel mounts it
- * only in that one.
+ * Checks for OCFS2. The superblock names the cluster for which the file system was created, and the
+ * kernel mounts it only in that cluster.
  */
 final class Ocfs2 {
   private static final String SIGNATURE = "OCFSV2";
@@ -24,7 +24,7 @@ final class Ocfs2 {
   private static final int LAST = 2 * 4096;
   private static final int LENGTH = 512;
 
-  /** Offsets from the superblock's beginning, measured on what mkfs.ocfs2 1.8 writes. */
+  /** Offsets within the superblock, measured on the output of mkfs.ocfs2 1.8. */
   private static final int INCOMPATIBLE = 0xe0;
 
   private static final int BLOCK_BITS = 0xf8;
@@ -32,7 +32,7 @@ final class Ocfs2 {
   private static final int CLUSTER = 0x168;
   private static final int NAME_LENGTH = 16;
 
-  /** Bits of the features that a kernel must know. */
+  /** Incompatible feature flags. */
   private static final int LOCAL = 0x8;
 
   private static final int OTHER_STACK = 0x80;
@@ -41,10 +41,10 @@ final class Ocfs2 {
   private Ocfs2() {}
 
   /**
-   * What the disk says.
+   * The cluster settings from the superblock.
    *
-   * @param local it was made for one machine and needs no cluster
-   * @param cluster that it was made for, where it says so
+   * @param local whether the file system is for a single host, and needs no cluster
+   * @param cluster the cluster name, if recorded
    */
   record Volume(boolean local, String stack, Optional<String> cluster) {}
 
@@ -73,7 +73,7 @@ final class Ocfs2 {
         Optional.of(cluster).filter(c -> !c.isEmpty()));
   }
 
-  /** Whether all is there that {@code device} needs to be mounted. */
+  /** Checks the prerequisites for mounting {@code device}. */
   static AgentResult mountable(AgentCall call, String device, Path system)
       throws InterruptedException {
     Seen<DiskHead> head = DiskHead.read(call, device, FIRST, LAST + LENGTH - FIRST);

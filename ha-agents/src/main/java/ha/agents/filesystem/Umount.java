@@ -11,38 +11,38 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs umount(8) on one directory. Of a network file system each try has a time of its own: a
- * server that is gone is waited for without end.
+ * Runs umount(8) on one directory. For a network file system, each attempt has its own timeout,
+ * because an unreachable server blocks it indefinitely.
  */
 record Umount(AgentCall call, Path directory) {
   private static final int BUSY_EXIT = 32;
 
-  /** Of the whole time, what one try over the network may take. */
+  /** The operation's timeout is divided by this to get the timeout of one network attempt. */
   private static final int TRY_SHARE = 6;
 
   private static final Duration LONGEST_TRY = Duration.ofSeconds(10);
 
-  /** Neither looks at the directory nor asks the server to take note. */
+  /** Options that avoid accessing the directory and notifying the server. */
   private static final List<String> BLINDLY = List.of("--no-canonicalize", "--internal-only");
 
-  /** As usual. */
+  /** A normal unmount. */
   UmountResult plainly() throws InterruptedException {
     return run(List.of(), call.deadline(), false);
   }
 
-  /** As usual, for one try's time. */
+  /** A normal unmount, limited to the timeout of one attempt. */
   UmountResult overNetwork() throws InterruptedException {
     return run(List.of(), endOfTry(), true);
   }
 
-  /** Ends what waits for the server; what was not written there yet is lost. */
+  /** Aborts pending requests. Data that has not reached the server is lost. */
   UmountResult byForce() throws InterruptedException {
     List<String> options = new ArrayList<>(BLINDLY);
     options.add("--force");
     return run(options, endOfTry(), true);
   }
 
-  /** Takes it out of sight; the kernel lets go of it when nobody uses it any more. */
+  /** A lazy unmount. The kernel releases the file system when it is no longer in use. */
   UmountResult outOfSight() throws InterruptedException {
     List<String> options = new ArrayList<>(BLINDLY);
     options.addAll(List.of("--force", "--lazy"));
@@ -54,9 +54,9 @@ record Umount(AgentCall call, Path directory) {
   }
 
   /**
-   * One try.
+   * Makes one attempt.
    *
-   * @param oneOfMany whether another way may lead on where this one does not
+   * @param oneOfMany whether another method can be tried if this one fails
    */
   private UmountResult run(List<String> options, MonoTime until, boolean oneOfMany)
       throws InterruptedException {

@@ -2,18 +2,18 @@ package ha.agents.filesystem;
 
 import ha.agents.AgentResult;
 
-/** One try to unmount. */
+/** The result of one unmount attempt. */
 sealed interface UmountResult {
-  /** It is not mounted there any more. */
+  /** The file system is no longer mounted on the directory. */
   record Done() implements UmountResult {}
 
   /**
-   * It may succeed later.
+   * A later attempt may succeed.
    *
-   * @param why in words, empty if its users are the reason
+   * @param why the reason; empty if processes are using the mount
    */
   record Busy(String why) implements UmountResult {}
 
-  /** It will not succeed. */
+  /** A permanent failure. */
   record Failed(AgentResult why) implements UmountResult {}
 }

@@ -11,18 +11,18 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** Programs of resources that could not be killed: they wait in the kernel. Thread-safe. */
+/** Tracks each resource's processes that are blocked in the kernel. Thread-safe. */
 final class UnkillableProcesses {
   private final ProcFs processes;
 
-  /** In words that begin with number and name. */
+  /** Process descriptions, each starting with the PID and the name. */
   private final Map<ResourceId, List<String>> left = new ConcurrentHashMap<>();
 
   UnkillableProcesses(ProcFs processes) {
     this.processes = processes;
   }
 
-  /** Keeps in mind what a program has left, if anything. */
+  /** Records the processes that survived a timeout, if any. */
   void keep(ResourceId resource, CommandOutcome outcome) {
     if (outcome instanceof CommandOutcome.Expired expired && !expired.survivors().isEmpty()) {
       left.put(resource, expired.survivors());
@@ -30,9 +30,9 @@ final class UnkillableProcesses {
   }
 
   /**
-   * Those that still wait, in words; empty if there are none.
+   * Describes the processes that are still blocked; empty if there are none.
    *
-   * @throws IOException if the processes cannot be seen
+   * @throws IOException if processes cannot be listed
    */
   Optional<String> of(ResourceId resource) throws IOException {
     List<String> words = left.getOrDefault(resource, List.of());

@@ -14,11 +14,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Takes one directory's mounts away, and first, step by step, what keeps them busy.
+ * Unmounts a directory, and removes whatever keeps it busy in escalating steps.
  *
- * @param endUsers whether who keeps it busy is ended
- * @param force whether also what others have mounted on it is unmounted, and their processes are
- *     ended
+ * @param endUsers whether to kill the processes that use the mount
+ * @param force whether to also unmount nested mounts and kill the processes of other resources
  */
 record Unmounting(
     AgentCall call,
@@ -27,7 +26,7 @@ record Unmounting(
     Path directory,
     boolean endUsers,
     boolean force) {
-  /** Part of the time after which whoever was asked to end is killed. */
+  /** The timeout is divided by this to get the delay between SIGTERM and SIGKILL. */
   private static final int KILL_SHARE = 3;
 
   private static final Duration MOST_PATIENCE = Duration.ofSeconds(10);
@@ -46,7 +45,7 @@ record Unmounting(
         }
         Optional<Mount> next = next(mounts, mount);
         if (!call.remaining().isPositive()) {
-          // On a busy machine the first look may have taken all the time.
+          // On a busy host, the first check may have used up the timeout.
           return left.isPresent()
               ? AgentResult.failed(
                   "unmounted, but "
@@ -74,7 +73,7 @@ record Unmounting(
     }
   }
 
-  /** Of what is not mounted here any more. */
+  /** The processes that still use the file system after it was unmounted here. */
   private List<MountUsers.User> hiddenUsers(Mounts mounts) throws IOException {
     return leftovers.users(mounts).find(call.resource(), force);
   }
@@ -83,27 +82,25 @@ record Unmounting(
     return users.isEmpty() ? "" : "; used by " + MountRemains.words(users);
   }
 
-  /**
-   * The last attempt may be cut off by the deadline; who held it back is known from earlier ones.
-   */
+  /** If the last attempt timed out, adds the reason that earlier attempts found. */
   private static AgentResult withUsers(AgentResult why, String busy) {
     return why instanceof TimedOut timedOut && !busy.isEmpty()
         ? new TimedOut(timedOut.reason() + "; " + busy)
         : why;
   }
 
-  /** Whether there is time to wait for those who were asked to end. */
+  /** True during the grace period before SIGKILL. */
   private boolean patient() {
     Duration asking = call.share(KILL_SHARE, MOST_PATIENCE);
     return call.timeout().minus(call.remaining()).compareTo(asking) < 0;
   }
 
-  /** Whether nothing is left but what is done only in need. */
+  /** True if so little time remains that the last resort must be used. */
   private boolean pressed() {
     return call.remaining().compareTo(call.timeout().dividedBy(KILL_SHARE)) < 0;
   }
 
-  /** What is unmounted now; empty if nothing of it is in sight. */
+  /** The next mount to unmount; empty if none is visible. */
   private Optional<Mount> next(Mounts mounts, Optional<Mount> mount) throws InterruptedException {
     if (!force) {
       return mount;
@@ -112,7 +109,7 @@ record Unmounting(
         .map(m -> last(mounts, m));
   }
 
-  /** What lies on a mount, or on a file in it, has to go first. */
+  /** Nested mounts and mounted loop devices must be unmounted first. */
   private Mount last(Mounts mounts, Mount mount) {
     Mount leaf = mounts.leaf(mount);
     return new LoopsAndSwaps(call, system)
@@ -121,7 +118,7 @@ record Unmounting(
         .orElse(leaf);
   }
 
-  /** By force only where a server that is gone could be waited for without end. */
+  /** Forces only NFS unmounts, which an unreachable server could block indefinitely. */
   private UmountResult unmount(Mounts mounts, Mount mount)
       throws IOException, InterruptedException {
     Umount umount = new Umount(call, mount.point());
@@ -144,7 +141,7 @@ record Unmounting(
     return new MountUsers(system.resolve("proc"), mounts, mount).find(call.resource(), force);
   }
 
-  /** Asks those that may be ended to end, and soon does not ask any more. */
+  /** Sends SIGTERM to the processes that are not spared, or SIGKILL after the grace period. */
   private void end(List<MountUsers.User> users) {
     int signal = patient() ? Signals.TERM : Signals.KILL;
     users.stream()
@@ -152,7 +149,7 @@ record Unmounting(
         .forEach(user -> Signals.toProcess(user.process().pid(), signal));
   }
 
-  /** Signals those that may be ended; what keeps it busy, for people. */
+  /** Signals the processes that are not spared, and describes why the mount is busy. */
   private String busyWith(Mounts mounts, Mount mount, UmountResult.Busy attempt)
       throws IOException, InterruptedException {
     if (force) {

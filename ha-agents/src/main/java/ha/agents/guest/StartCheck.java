@@ -98,7 +98,7 @@ public final class StartCheck {
         : errors.stream().map(StartObstacle::rejected).toList();
   }
 
-  /** The same for a definition without {@linkplain VmDefinition#errors errors}. */
+  /** Checks a definition without {@linkplain VmDefinition#errors errors}. */
   public List<StartObstacle> obstacles(HypervisorType type, VmDefinition vm, boolean checkMemory)
       throws InterruptedException {
     List<StartObstacle> found = new ArrayList<>();

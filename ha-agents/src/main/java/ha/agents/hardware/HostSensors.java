@@ -15,7 +15,7 @@ import java.util.List;
  * of error counters. Call each method from one platform thread at a time.
  */
 public final class HostSensors {
-  /** For each method. Faulty components are kept first. */
+  /** The limit for each read method. Faulty components take priority. */
   private static final int MAX_READINGS = 64;
 
   private final KernelSensors kernel;

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
  * @param passed the disk's own assessment; empty if it has none
  * @param errors the sum of the error counters
  * @param unreadableSectors sectors that currently cannot be read
- * @param message smartctl's first message, for people
+ * @param message smartctl's first message, for display
  */
 record SmartReport(Optional<Boolean> passed, long errors, long unreadableSectors, String message) {
   private static final Pattern LEADING_NUMBER = Pattern.compile("\\d{1,15}");

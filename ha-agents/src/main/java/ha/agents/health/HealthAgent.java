@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Looks at the disks, the load and the memory of its node; runs as a clone. */
+/** Monitors the node's disk space, load and memory. Runs as a clone. */
 public final class HealthAgent implements ResourceAgent {
   private static final String DISK = "#health-disk";
   private static final String LOAD = "#health-load";
@@ -40,7 +40,7 @@ public final class HealthAgent implements ResourceAgent {
     this.proc = proc;
   }
 
-  /** The parameters, read. */
+  /** The parsed parameters. */
   private record Wanted(
       List<Path> disks,
       HealthColour.Limits free,
@@ -100,7 +100,7 @@ public final class HealthAgent implements ResourceAgent {
     ATTRIBUTES.forEach(name -> call.attributes().set(name, Optional.of(HealthColour.GREEN.word())));
   }
 
-  /** What this node cannot tell gets no attribute, rather than a good one. */
+  /** A value that cannot be measured gets no attribute, instead of being reported as green. */
   private AgentResult look(AgentCall call) {
     Wanted wanted = Wanted.of(call);
     SortedMap<String, Optional<HealthColour>> colours = new TreeMap<>();

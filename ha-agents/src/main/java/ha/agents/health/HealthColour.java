@@ -3,34 +3,34 @@ package ha.agents.health;
 import ha.agents.WrongParameter;
 import java.util.Locale;
 
-/** How a node is, in the words that the option {@code node-health-strategy} goes by. */
+/** A node's health, in the terms of the {@code node-health-strategy} option. */
 enum HealthColour {
   GREEN,
   YELLOW,
   RED;
 
-  /** Of a figure that is bad when it is high. */
+  /** Rates a measurement for which high values are bad. */
   static HealthColour above(double figure, Limits limits) {
     return figure >= limits.red() ? RED : figure >= limits.yellow() ? YELLOW : GREEN;
   }
 
-  /** Of a figure that is bad when it is low. */
+  /** Rates a measurement for which low values are bad. */
   static HealthColour below(double figure, Limits limits) {
     return figure < limits.red() ? RED : figure < limits.yellow() ? YELLOW : GREEN;
   }
 
-  /** As the attribute's value. */
+  /** The attribute value. */
   String word() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Where yellow and where red begins. */
+  /** The thresholds for yellow and red. */
   record Limits(double yellow, double red) {
     /**
      * Reads {@code 20%/10%} or {@code 4/8}.
      *
-     * @param rising whether red lies above yellow
-     * @throws WrongParameter if it is neither
+     * @param rising whether the red threshold is the higher one
+     * @throws WrongParameter if the text is invalid
      */
     static Limits parse(String parameter, String text, boolean rising) {
       String[] parts = text.replace("%", "").split("/", -1);
@@ -42,7 +42,7 @@ enum HealthColour {
           return new Limits(yellow, red);
         }
       } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-        // Told below, like limits in the wrong order.
+        // Reported below, like thresholds in the wrong order.
       }
       throw new WrongParameter(
           "parameter '"

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Asks hosts whether they are there; runs as a clone, so that every node knows its own answer. */
+/** Pings a list of hosts. Runs as a clone, so that each node measures its own connectivity. */
 public final class PingAgent implements ResourceAgent {
   private static final String HOST = "[A-Za-z0-9][A-Za-z0-9.:%_-]*|::1?";
   private static final String USUAL_ATTRIBUTE = "connectivity";
@@ -31,7 +31,7 @@ public final class PingAgent implements ResourceAgent {
     this.mark = new ActiveMark(settings, "ping");
   }
 
-  /** The parameters, read. */
+  /** The parsed parameters. */
   private record Wanted(List<String> hosts, String attribute, ParameterValues values) {
     static Wanted of(AgentCall call) {
       ParameterValues values = ParameterValues.of(METADATA, call);
@@ -50,7 +50,7 @@ public final class PingAgent implements ResourceAgent {
       return new Wanted(hosts, attribute, values);
     }
 
-    /** Sets the attribute for so many hosts that answer. */
+    /** Sets the attribute from the number of responding hosts. */
     void tell(AgentCall call, int there) {
       long worth = there * values.integer("multiplier");
       call.attributes().set(attribute, Optional.of(Long.toString(worth)));
@@ -65,7 +65,7 @@ public final class PingAgent implements ResourceAgent {
   @Override
   public AgentResult start(AgentCall call) throws InterruptedException {
     Wanted wanted = Wanted.of(call);
-    // Noted first: a start that fails has set the attribute, too, and only a stop removes it.
+    // Mark first: a failed start also sets the attribute, and only a stop removes it.
     AgentResult noted = mark.set(call);
     return noted instanceof AgentResult.Ok ? measure(call, wanted) : noted;
   }
@@ -103,7 +103,7 @@ public final class PingAgent implements ResourceAgent {
     wanted.tell(call, wanted.hosts().size());
   }
 
-  /** Asks all hosts at once. */
+  /** Pings all hosts in parallel. */
   private static AgentResult measure(AgentCall call, Wanted wanted) throws InterruptedException {
     List<AtomicReference<Optional<CommandOutcome>>> answers = new ArrayList<>();
     List<Thread> threads = new ArrayList<>();
@@ -161,7 +161,7 @@ public final class PingAgent implements ResourceAgent {
     for (int i = 0; i < answers.size(); i++) {
       String host = wanted.hosts().get(i);
       if (!(answers.get(i).orElse(null) instanceof CommandOutcome.Exited exited)) {
-        // Not asked is not silent: what was known before stays.
+        // A ping that did not run proves nothing, so keep the previous value.
         return answers
             .get(i)
             .map(o -> Tools.unfinished(call, question(wanted, host), o))

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Packets that tell neighbours where an address is now: gratuitous ARP (RFC 5227, section 3) and
- * unsolicited neighbour advertisements (RFC 4861, section 7.2.6).
+ * Packets that announce the new location of an IP address: gratuitous ARP (RFC 5227, section 3) and
+ * unsolicited neighbor advertisements (RFC 4861, section 7.2.6).
  */
 final class Announcement {
   static final int ARP_REQUEST = 1;
@@ -41,7 +41,7 @@ final class Announcement {
   private final byte[] hardware;
 
   /**
-   * @param hardware address of the interface that has it
+   * @param hardware the MAC address of the interface
    */
   Announcement(InetAddress address, byte[] hardware) {
     this.address = address;
@@ -60,7 +60,7 @@ final class Announcement {
     return address instanceof Inet4Address ? EVERYBODY.clone() : ALL_NODES.clone();
   }
 
-  /** What to send: some neighbours heed only requests, some only replies. */
+  /** For IPv4, both a request and a reply, because some neighbors accept only one of them. */
   List<byte[]> packets() {
     byte[] ours = address.getAddress();
     return address instanceof Inet4Address
@@ -166,7 +166,7 @@ final class Announcement {
         .array();
   }
 
-  /** Of RFC 4443, section 2.3: with the pseudo-header of RFC 8200, section 8.1. */
+  /** The ICMPv6 checksum (RFC 4443, section 2.3) with the pseudo-header (RFC 8200, section 8.1). */
   private static short checksum(byte[] from, byte[] to, byte[] message) {
     ByteBuffer all =
         ByteBuffer.allocate(IPV6_HEADER + message.length)

@@ -10,12 +10,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends announcements: the first at once, the others in the background. Thread-safe. */
+/** Sends announcements: the first immediately, the others in the background. Thread-safe. */
 final class Announcer {
   private static final Logger LOG = LoggerFactory.getLogger(Announcer.class);
   private static final Duration BETWEEN = Duration.ofMillis(300);
 
-  /** Series that go on, by address; a newer one or a stop ends an older one. */
+  /** The active series for each address. A new series or a stop cancels it. */
   private final Map<InetAddress, AtomicBoolean> underWay = new ConcurrentHashMap<>();
 
   private final Duration followUp;
@@ -28,7 +28,7 @@ final class Announcer {
     this.followUp = followUp;
   }
 
-  /** Announces once, and leaves a series that is under way alone. */
+  /** Announces once, without affecting an active series. */
   static void once(Announcement announcement, int interfaceIndex) throws IOException {
     try (PacketSocket socket = PacketSocket.open(announcement.protocol(), interfaceIndex)) {
       send(socket, announcement);
@@ -44,7 +44,7 @@ final class Announcer {
     end(announcement.address());
     AtomicBoolean wanted = new AtomicBoolean(true);
     underWay.put(announcement.address(), wanted);
-    // In the thread of the caller: there it is that the network is the right one.
+    // Open the socket on the caller's thread, which is in the right network namespace.
     PacketSocket socket = PacketSocket.open(announcement.protocol(), interfaceIndex);
     try {
       send(socket, announcement);
@@ -57,7 +57,7 @@ final class Announcer {
         .start(() -> repeat(socket, announcement, times - 1, wanted));
   }
 
-  /** Says no more of an address. */
+  /** Cancels the remaining announcements of an address. */
   void end(InetAddress address) {
     AtomicBoolean wanted = underWay.remove(address);
     if (wanted != null) {

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Asks whether somebody else has an IPv4 address, as RFC 5227, section 2.1, does it, in less time:
- * who takes an address over has made sure already that its last owner is off.
+ * Detects whether another host uses an IPv4 address (RFC 5227, section 2.1). It waits less than the
+ * RFC specifies, because the previous owner is already confirmed off before a takeover.
  */
 record ConflictDetection(MonoClock clock) {
   private static final int PROBES = 3;
@@ -23,10 +23,10 @@ record ConflictDetection(MonoClock clock) {
   private static final byte[] NOBODY = new byte[4];
 
   /**
-   * Asks for as long as {@code patience}; the hardware address of who has it, or empty if nobody
-   * answered.
+   * Probes for up to {@code patience}. Returns the MAC address of the host that has the address, or
+   * empty if none responds.
    *
-   * @throws IOException if it cannot be asked
+   * @throws IOException if the probe cannot be sent
    */
   Optional<String> holder(
       Inet4Address address, byte[] hardware, int interfaceIndex, Duration patience)
@@ -89,7 +89,7 @@ record ConflictDetection(MonoClock clock) {
     return Optional.empty();
   }
 
-  /** Who claims the address in this packet, or is about to, as we are. */
+  /** The sender's MAC address, if another host claims or probes for the address in this packet. */
   private static Optional<String> claim(byte[] arp, byte[] wanted, byte[] hardware) {
     if (arp.length < 28) {
       return Optional.empty();

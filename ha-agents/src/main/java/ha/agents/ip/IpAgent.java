@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes an address, tells the neighbours, gives it back. */
+/** Adds a virtual IP to an interface, announces it to the neighbors, and removes it. */
 public final class IpAgent implements ResourceAgent {
   private static final Logger LOG = LoggerFactory.getLogger(IpAgent.class);
   private static final Duration FOLLOW_UP = Duration.ofSeconds(5);
@@ -68,7 +68,7 @@ public final class IpAgent implements ResourceAgent {
     return added instanceof Ok ? finish(call, p, ip, place.link()) : added;
   }
 
-  /** Else the kernel drops all addresses of a network together with the one that came first. */
+  /** Without this setting, removing a primary address also removes the others in its subnet. */
   private static void keepNeighboursOf(IpLink link) {
     Path setting = Path.of("/proc/sys/net/ipv4/conf", link.called(), "promote_secondaries");
     try {
@@ -116,7 +116,7 @@ public final class IpAgent implements ResourceAgent {
         : AgentResult.OK;
   }
 
-  /** The address is there: waits until it can be used, sets the routes, tells everybody. */
+  /** After the address is added, waits until it is usable, sets the routes and announces it. */
   private AgentResult finish(AgentCall call, IpParameters p, IpTool ip, IpLink link)
       throws InterruptedException {
     AgentResult usable = awaitUsable(call, p, ip, link);
@@ -135,7 +135,7 @@ public final class IpAgent implements ResourceAgent {
         .orElse(AgentResult.OK);
   }
 
-  /** Until the kernel has made sure that no other machine has it (RFC 4862, section 5.4). */
+  /** Waits for the kernel's duplicate address detection (RFC 4862, section 5.4). */
   private static AgentResult awaitUsable(AgentCall call, IpParameters p, IpTool ip, IpLink link)
       throws InterruptedException {
     Pause pause = new Pause();
@@ -162,7 +162,7 @@ public final class IpAgent implements ResourceAgent {
     }
   }
 
-  /** Tells the neighbours; empty, or why that is not possible. */
+  /** Announces the address to the neighbors. Returns the error, if any. */
   private Optional<String> announce(AgentCall call, IpParameters p, IpTool ip, String name)
       throws InterruptedException {
     schedule.announced(call.resource(), call.term());
@@ -244,7 +244,7 @@ public final class IpAgent implements ResourceAgent {
     schedule.repeated(call.resource(), duplicate);
   }
 
-  /** How good it is as it stands; {@code holders} is not empty. */
+  /** Checks an address that is present. {@code holders} must not be empty. */
   private static AgentResult judge(IpParameters p, List<IpLink> holders) {
     List<String> names = holders.stream().map(IpLink::called).toList();
     String text = p.address().getHostAddress();
@@ -277,7 +277,7 @@ public final class IpAgent implements ResourceAgent {
     }
     for (IpLink link : holders) {
       for (IpRoute route : p.routes()) {
-        // One that is gone already is as good as removed; the address is what counts.
+        // Errors are ignored: the route may already be gone, and only the address matters.
         ip.change(route.words("del", p.address(), link.called()));
       }
       AgentResult removed = ip.change(removal(p, link));

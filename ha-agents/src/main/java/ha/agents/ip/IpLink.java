@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * An interface as {@code ip -json} shows it: {@code link show} without addresses, {@code address
  * show} without type and hardware address.
  *
- * @param held its addresses, those asked for
+ * @param held the addresses that match the query
  */
 record IpLink(
     @JsonProperty("ifindex") @Nullable Integer index,
@@ -59,7 +59,7 @@ record IpLink(
     return flags != null && flags.contains("LOWER_UP");
   }
 
-  /** Its hardware address; only Ethernet has one to which neighbours can be pointed. */
+  /** The MAC address. Empty for other link types than Ethernet, which get no announcements. */
   Optional<byte[]> hardware() {
     boolean ethernet = "ether".equals(type) && address != null;
     return ethernet && address != null && address.length() == 17

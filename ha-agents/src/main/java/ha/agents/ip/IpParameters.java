@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The parameters of an {@code ip}, read.
+ * The parsed parameters of an {@code ip}.
  *
- * @param announcements how often in all
- * @param duplicateCheck how long to ask for others that have the address; zero: not at all
+ * @param announcements the number of announcements in a series
+ * @param duplicateCheck how long to probe for a duplicate address; zero disables the check
  */
 record IpParameters(
     InetAddress address,
@@ -37,7 +37,7 @@ record IpParameters(
   /**
    * Reads a call's parameters.
    *
-   * @throws WrongParameter that says which one is wrong
+   * @throws WrongParameter if one is invalid
    */
   static IpParameters of(AgentCall call) {
     ParameterValues values = ParameterValues.of(METADATA, call);
@@ -62,8 +62,8 @@ record IpParameters(
   }
 
   /**
-   * Reads what a stop needs. The address alone is enough: nobody is to be fenced for what is wrong
-   * with the rest.
+   * Reads the parameters for a stop. Only the address must be valid, so that an error in another
+   * parameter does not get the node fenced.
    *
    * @throws WrongParameter if there is no address
    */
@@ -109,12 +109,12 @@ record IpParameters(
     return List.copyOf(routes);
   }
 
-  /** The family's option of ip(8). */
+  /** The ip(8) option for the address family. */
   static String family(InetAddress address) {
     return address instanceof Inet4Address ? "-4" : "-6";
   }
 
-  /** The address with the length that names it alone. */
+  /** The address with a host prefix, /32 or /128. */
   static String alone(InetAddress address) {
     return address.getHostAddress() + (address instanceof Inet4Address ? "/32" : "/128");
   }

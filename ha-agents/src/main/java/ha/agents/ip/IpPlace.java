@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Where an address goes: the interface, and how much of the address is its network. */
+/** The interface and prefix length for a virtual IP. */
 record IpPlace(IpLink link, int prefix) {
-  /** As the parameters say, or as the networks say that the interfaces are in. */
+  /** Uses the parameters, and derives missing values from the directly attached networks. */
   static Seen<IpPlace> of(IpParameters p, IpTool ip) throws InterruptedException {
     if (p.link().isPresent() && p.prefix().isPresent()) {
       return on(ip, p.link().get(), p.prefix().get());
@@ -44,7 +44,7 @@ record IpPlace(IpLink link, int prefix) {
                     AgentResult.invalid("this node has no interface '" + name + "'")));
   }
 
-  /** The words of ip(8) that add the address. */
+  /** The ip(8) arguments that add the address. */
   List<String> addition(IpParameters p) {
     List<String> words =
         new ArrayList<>(

@@ -38,7 +38,7 @@ record IpRoute(String destination, Optional<String> gateway) {
   }
 
   /**
-   * The words of ip(8) that change it.
+   * The ip(8) arguments that change the route.
    *
    * @param verb such as {@code replace}
    */

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Speaks ip(8) for one call, and reads what it answers. */
+/** Runs ip(8) for one operation, and parses its output. */
 record IpTool(AgentCall call) {
   /** A route as {@code ip -json} shows it. */
   record Route(
@@ -67,7 +67,7 @@ record IpTool(AgentCall call) {
     return at < 0 ? name : name.substring(0, at);
   }
 
-  /** The narrowest network with the address that an interface is in. */
+  /** The most specific directly attached network that contains the address. */
   Seen<Optional<Route>> network(InetAddress address) throws InterruptedException {
     String family = IpParameters.family(address);
     Comparator<Route> narrower = Comparator.comparing(route -> route.length().orElse(0));
@@ -75,7 +75,6 @@ record IpTool(AgentCall call) {
         .map(routes -> routes.stream().filter(Route::attached).max(narrower));
   }
 
-  /** Changes something. */
   AgentResult change(List<String> words) throws InterruptedException {
     Command command = command(words.toArray(String[]::new));
     return Tools.result(call, command, call.run(command));

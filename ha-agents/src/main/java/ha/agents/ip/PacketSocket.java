@@ -10,8 +10,8 @@ import java.nio.ByteOrder;
 import java.util.Optional;
 
 /**
- * A socket for whole packets of one protocol on one interface: packet(7), which Java has not. The
- * kernel writes the link's header; needs root or CAP_NET_RAW. Stays in the network namespace of the
+ * A packet(7) socket for one protocol on one interface. Java has no API for these. The kernel
+ * writes the link-layer header. Needs root or CAP_NET_RAW. Stays in the network namespace of the
  * thread that opened it. Not thread-safe.
  */
 final class PacketSocket implements AutoCloseable {
@@ -59,7 +59,7 @@ final class PacketSocket implements AutoCloseable {
   }
 
   /**
-   * Opens one that receives from now on.
+   * Opens a socket, which starts receiving immediately.
    *
    * @throws IOException if that is not permitted or there is no such interface
    */
@@ -142,13 +142,13 @@ final class PacketSocket implements AutoCloseable {
   @Override
   public void close() {
     if (closed) {
-      return; // The number may be somebody else's descriptor by now.
+      return; // The descriptor number may have been reused.
     }
     closed = true;
     try {
       call(CLOSE, descriptor);
     } catch (IOException e) {
-      // Closed it is; there is nothing in it that could be lost.
+      // The descriptor is closed anyway, and no data can be lost.
       return;
     } finally {
       arena.close();

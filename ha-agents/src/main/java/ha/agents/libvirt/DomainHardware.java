@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * The parts of a domain's XML that libvirt does not change by itself when it starts the domain.
  *
- * @param settings by a name for people
+ * @param settings keyed by display name
  * @param writableDisks the source of each disk that keeps the guest's data, by its target
  */
 record DomainHardware(Map<String, String> settings, Map<String, String> writableDisks) {
@@ -66,7 +66,7 @@ record DomainHardware(Map<String, String> settings, Map<String, String> writable
         .orElse("unnamed");
   }
 
-  /** A value that the domain was started with is no difference: its change is only pending. */
+  /** Ignores a value with which the domain was started, because its change is only pending. */
   List<String> differences(DomainHardware defined, DomainHardware started) {
     List<String> differences = new ArrayList<>();
     settings.forEach((name, value) -> {

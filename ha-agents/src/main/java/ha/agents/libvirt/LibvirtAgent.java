@@ -298,7 +298,7 @@ public final class LibvirtAgent implements ResourceAgent {
     }
   }
 
-  /** The domain as it was started; otherwise as its XML describes it; otherwise by name alone. */
+  /** Uses the record from the start, or else the XML, or else only the name. */
   private ManagedDomain domain(AgentCall call) {
     return rememberedDomain(call)
         .or(() -> xml(call).known().map(xml -> xml.domain(name(call))))

@@ -15,7 +15,8 @@ import javax.xml.stream.XMLStreamException;
 /**
  * Checks that the target of a migration can run a domain, before the domain is touched.
  *
- * @param xml of the running domain, in which libvirt has resolved the machine type and CPU model
+ * @param xml the XML of the running domain, in which libvirt has resolved the machine type and CPU
+ *     model
  * @param scratch a file that this check may write
  */
 record TargetCheck(Virsh source, Virsh target, DomainXml xml, Path scratch) {

@@ -15,9 +15,9 @@ import java.util.SortedMap;
 import java.util.UUID;
 
 /**
- * Programs by which scripts set attributes and promotion scores and ask for the cluster, as they do
- * under Pacemaker. They note what they were told in a file for each call; {@link ScriptChannel} is
- * at its other end.
+ * Replacements for the Pacemaker tools with which scripts set attributes and promotion scores, and
+ * query the cluster. They write their requests to one file for each operation, which {@link
+ * ScriptChannel} reads.
  */
 final class AttributeHelpers {
   private static final List<String> NAMES =
@@ -39,19 +39,19 @@ final class AttributeHelpers {
 
   AttributeHelpers(AgentSettings settings) {
     Path directory = settings.runDirectory().resolve("ocf");
-    // Not in the run directory: nothing may be run from /run where it is mounted as Debian does.
+    // Not in the run directory, because Debian mounts /run with noexec.
     programs = settings.logDirectory().resolveSibling("ocf-helpers").toAbsolutePath();
     journals = directory.resolve("journals");
     store = directory.resolve("attributes");
     cluster = settings.cluster();
   }
 
-  /** Where the programs are. */
+  /** The directory of the helper programs. */
   Path programs() {
     return programs;
   }
 
-  /** Writes the programs; those of an earlier version of ours are replaced. */
+  /** Writes the helper programs, and replaces those of an earlier version. */
   synchronized void install() throws IOException {
     if (installed) {
       return;
@@ -71,7 +71,7 @@ final class AttributeHelpers {
     installed = true;
   }
 
-  /** Where what one call's script says goes, with the variables that lead there. */
+  /** Opens the channel for one operation, and adds its paths to the script's environment. */
   ScriptChannel open(SortedMap<String, String> variables, AgentCall call) throws IOException {
     install();
     Path journal = journals.resolve(UUID.randomUUID().toString());

@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A picture of the cluster in the forms that the programs for scripts read and print. */
+/** Formats a cluster snapshot for the helper programs of OCF scripts. */
 record ClusterPictureText(ClusterPicture picture) {
-  /** Lines for the programs: what they search is at the beginning, the rest is the value. */
+  /** The helper programs' input. Each line has a lookup key, followed by the value. */
   String lines() {
     StringBuilder text = new StringBuilder();
     text.append("quorate ").append(picture.quorate() ? 1 : 0).append('\n');
@@ -36,8 +36,8 @@ record ClusterPictureText(ClusterPicture picture) {
   }
 
   /**
-   * What {@code crm_mon --output-as=xml} prints, as far as scripts look at it: nodes and resources,
-   * one to a line, attributes in the order of Pacemaker 2.1, since scripts compare lines.
+   * The nodes and resources as {@code crm_mon --output-as=xml} prints them. Scripts match on whole
+   * lines, so each element has its own line, with the attribute order of Pacemaker 2.1.
    */
   String xml() {
     List<String> lines = new ArrayList<>();

@@ -50,7 +50,7 @@ final class OcfAgent implements ResourceAgent {
     this.scripts = new OcfScripts(settings.ocfRoot());
   }
 
-  /** A description, and the file that it is of. */
+  /** Cached metadata, with the identity of the script file. */
   private record Known(
       Path path, FileTime changed, long size, AgentMetadata metadata, boolean reloadAgent) {
     boolean stillOf(Path otherPath, FileTime otherChanged, long otherSize) {
@@ -66,7 +66,7 @@ final class OcfAgent implements ResourceAgent {
     };
   }
 
-  /** Who comes while the script is being asked gets the same answer: hundreds do after a boot. */
+  /** Concurrent callers share one query, because there can be hundreds after a boot. */
   private AgentDescription describeOnce(Path script) {
     CompletableFuture<AgentDescription> own = new CompletableFuture<>();
     CompletableFuture<AgentDescription> former = asking.get();
@@ -81,7 +81,7 @@ final class OcfAgent implements ResourceAgent {
     } catch (InterruptedException e) {
       return interrupted();
     } finally {
-      own.cancel(false); // Nobody waits for ever, whatever was thrown.
+      own.cancel(false); // Releases the waiting callers after an exception.
     }
   }
 
@@ -131,7 +131,7 @@ final class OcfAgent implements ResourceAgent {
     };
   }
 
-  /** Of the scripts whose purpose is an attribute, as their descriptions have it. */
+  /** Predicts the documented attribute of the scripts whose purpose is to set one. */
   @Override
   public void forecast(AgentCall call) {
     switch (ref.toString()) {
@@ -211,7 +211,7 @@ final class OcfAgent implements ResourceAgent {
     return newWord ? "reload-agent" : operation.wireName();
   }
 
-  /** The last reason that a script gave, else its last line of output. */
+  /** The script's last exit reason, or else its last line of output. */
   private static String reason(String output) {
     String last = "";
     String reason = "";

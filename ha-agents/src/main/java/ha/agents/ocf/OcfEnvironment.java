@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The environment of a script: built from nothing but what is listed here, as section 4.4 of the
- * OCF resource agent API 1.1 and the scripts themselves ask for it.
+ * The environment of a script. Nothing is inherited. It has the variables of section 4.4 of the OCF
+ * resource agent API 1.1, and others that scripts expect.
  */
 final class OcfEnvironment {
   private static final String PARAMETER = "OCF_RESKEY_";
@@ -23,7 +23,7 @@ final class OcfEnvironment {
 
   private static final String CHECK_LEVEL = "OCF_CHECK_LEVEL";
 
-  /** Scripts choose the words for roles by this version of Pacemaker's feature set. */
+  /** Scripts use this Pacemaker feature set version to choose their role names. */
   private static final String FEATURE_SET = "3.19.0";
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
@@ -31,9 +31,9 @@ final class OcfEnvironment {
   private OcfEnvironment() {}
 
   /**
-   * What a script needs to describe itself.
+   * The environment for the {@code meta-data} action.
    *
-   * @param helpers programs that it finds before all others, such as {@code crm_attribute}
+   * @param helpers the directory of {@code crm_attribute} and similar tools; first in the path
    */
   static SortedMap<String, String> base(AgentRef agent, AgentSettings settings, Path helpers) {
     SortedMap<String, String> variables = new TreeMap<>();
@@ -53,12 +53,12 @@ final class OcfEnvironment {
     return variables;
   }
 
-  /** Name of a parameter that cannot be handed to a script, or empty if all can. */
+  /** A parameter name that is not a valid variable name, if there is one. */
   static Optional<String> unusable(Map<String, String> parameters) {
     return parameters.keySet().stream().filter(n -> !NAME.matcher(n).matches()).findFirst();
   }
 
-  /** What a script needs for a call. */
+  /** The environment for an operation. */
   static SortedMap<String, String> of(AgentCall call, AgentSettings settings, Path helpers) {
     SortedMap<String, String> variables = base(call.agent(), settings, helpers);
     variables.put("OCF_RESOURCE_INSTANCE", call.resource().value());
@@ -80,12 +80,12 @@ final class OcfEnvironment {
     return name.equals(CHECK_LEVEL) ? name : PARAMETER + name;
   }
 
-  /** Nobody is one space to scripts: pgsql compares with that. */
+  /** An empty list is passed as one space, which the pgsql script expects. */
   private static String spoken(String value) {
     return value.isEmpty() ? " " : value;
   }
 
-  /** Of a variable of the plan, written with or without the prefix. */
+  /** The environment name of a plan variable, which may already have the prefix. */
   private static String metaName(String name) {
     String bare = name.startsWith(PARAMETER) ? name.substring(PARAMETER.length()) : name;
     String plain = bare.startsWith("CRM_meta_") ? bare.substring("CRM_meta_".length()) : bare;

@@ -44,9 +44,9 @@ final class OcfMetadata {
   }
 
   /**
-   * Reads a whole description.
+   * Parses the metadata.
    *
-   * @throws XMLStreamException if it is not one
+   * @throws XMLStreamException if it is invalid
    */
   static AgentMetadata read(String xml) throws XMLStreamException {
     int start = xml.indexOf("<?xml");
@@ -94,7 +94,7 @@ final class OcfMetadata {
       case "parameter" -> parameters.add(parameter());
       case "action" -> action();
       default -> {
-        // Frames, and extensions that we do not know.
+        // Container elements and unknown extensions.
       }
     }
   }
@@ -140,7 +140,7 @@ final class OcfMetadata {
         longText);
   }
 
-  /** In a few words; many scripts only repeat the name there, and say more in the long text. */
+  /** Many scripts only repeat the name as the short text. The long text is used then. */
   private static String summary(String parameter, String shortText, String longText) {
     return letters(shortText).isEmpty() || letters(shortText).equals(letters(parameter))
         ? longText.replaceAll("\\s+", " ").replaceFirst("(?<=\\w\\.) .*", "")

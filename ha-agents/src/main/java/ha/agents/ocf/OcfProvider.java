@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Provides {@code ocf:PROVIDER:TYPE}. */
 public final class OcfProvider implements AgentProvider {
-  /** One for each run directory: scripts of all resources share what is known of attributes. */
+  /** One for each run directory, because all scripts share the attribute store. */
   private final Map<Path, AttributeHelpers> helpers = new ConcurrentHashMap<>();
 
   @Override

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The scripts on this node: {@code ROOT/resource.d/PROVIDER/TYPE}. A name leads to a file of
- * exactly that place, which nobody but its owner and root can change.
+ * Finds scripts at {@code ROOT/resource.d/PROVIDER/TYPE}. Rejects symbolic links, and files that
+ * fail the checks of {@link TrustedFile}.
  */
 record OcfScripts(Path root) {
   static final String STANDARD = "ocf";

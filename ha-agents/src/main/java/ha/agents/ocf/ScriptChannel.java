@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Between one running script and the cluster, by files beside its journal: what the script says is
- * handed on while it runs; when it asks ({@code .ask} appears), it is told how the cluster is.
+ * Connects a running script to the cluster through files. Forwards the attribute changes in the
+ * script's journal while it runs. When an {@code .ask} file appears, writes a cluster snapshot.
  */
 final class ScriptChannel {
   private static final Logger LOG = LoggerFactory.getLogger(ScriptChannel.class);
@@ -61,8 +61,8 @@ final class ScriptChannel {
   }
 
   /**
-   * Takes the rest, and removes the files; also of a call that was interrupted, as happens while
-   * its script cannot be killed.
+   * Forwards the remaining changes and deletes the files. Also works after an interrupt, which
+   * occurs if the script cannot be killed.
    */
   void close() throws InterruptedException {
     boolean interrupted = Thread.interrupted();
@@ -97,7 +97,7 @@ final class ScriptChannel {
     }
   }
 
-  /** Lines that are whole: the script may be writing the next. */
+  /** Reads only complete lines, because the script may still be writing. */
   private void takeNew() throws IOException {
     if (!Files.exists(journal)) {
       return;
@@ -140,7 +140,7 @@ final class ScriptChannel {
     }
   }
 
-  /** Of this node; by the leader where another node's script has changed it meanwhile. */
+  /** Sets a local attribute. Also asks the leader, if another node's script has changed it. */
   private void own(String name, Optional<String> value) {
     call.attributes().set(name, value);
     if (told.filter(t -> !t.attribute(call.node(), name).equals(value)).isPresent()) {

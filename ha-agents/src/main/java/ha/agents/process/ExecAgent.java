@@ -22,8 +22,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs three commands. These may lie on a file system that is mounted only where the resource is to
- * run: where they are missing it does not run, unless it was begun or seen on this node.
+ * Runs configured commands for start, stop and monitor. They may be on a file system that is
+ * mounted only on the active node. If they are missing, the resource is considered stopped, unless
+ * it was started or found running on this node.
  */
 public final class ExecAgent implements ResourceAgent {
   private final ActiveMark mark;
@@ -47,13 +48,13 @@ public final class ExecAgent implements ResourceAgent {
     return Settling.start(call, c -> look(c, p), c -> begin(c, p));
   }
 
-  /** Noted first: from then on something may run, whatever becomes of the commands. */
+  /** Sets the mark first, because even a failed start may leave processes running. */
   private AgentResult begin(AgentCall call, ExecParameters p) throws InterruptedException {
     return AgentResult.inOrder(
         () -> usable(p), () -> note(call, p), () -> run(call, p, p.start(), Operation.START));
   }
 
-  /** With the user's numbers: a stop must not fail because nobody can say who that is. */
+  /** Stores the user and group IDs in the mark, so that a stop needs no user lookup. */
   private AgentResult note(AgentCall call, ExecParameters p) throws InterruptedException {
     Optional<RunAs> runAs = p.context().user();
     Optional<String> user = runAs.isEmpty() ? Optional.empty() : runAs.get().numbers(call);
@@ -69,7 +70,7 @@ public final class ExecAgent implements ResourceAgent {
       if (mark.isSet(call)) {
         throw e;
       }
-      return mark.clear(call); // Nothing was begun, and the node is not to be fenced for them.
+      return mark.clear(call); // Nothing was started, so this must not cause fencing.
     }
     AgentResult stopped =
         Settling.stop(call, c -> look(c, p), c -> run(c, p, p.stop(), Operation.STOP));
@@ -80,7 +81,7 @@ public final class ExecAgent implements ResourceAgent {
   public AgentResult monitor(AgentCall call) throws InterruptedException {
     AgentResult seen = look(call, parameters(call));
     if (seen instanceof NotRunning && mark.isSet(call)) {
-      // Stopped by somebody else; its commands may vanish next.
+      // The resource was stopped externally, and its commands may disappear next.
       mark.clear(call);
     }
     return seen;
@@ -133,7 +134,7 @@ public final class ExecAgent implements ResourceAgent {
     Optional<Path> program = parameters.program(parameters.monitor());
     if (program.isEmpty()) {
       String missing = missing(parameters, parameters.monitor()).reason();
-      // "Not installed" would mean that it cannot run here, and it may.
+      // "Not installed" would imply that the resource cannot be running here, but it may be.
       return mark.isSet(call) ? AgentResult.failed(missing) : new NotRunning(missing);
     }
     Command command =
@@ -144,7 +145,7 @@ public final class ExecAgent implements ResourceAgent {
       return new NotRunning("");
     }
     if (!mark.isSet(call)) {
-      // Somebody else may have started it, and later it may be the commands that are missing.
+      // It may have been started externally. Record that, in case its commands disappear.
       note(call, parameters);
     }
     return Tools.result(call, command, outcome);

@@ -18,9 +18,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The parameters of an {@code exec}, read.
+ * The parsed parameters of an {@code exec}.
  *
- * @param stoppedExits exit codes by which {@code monitor} says that nothing runs
+ * @param stoppedExits the exit codes of {@code monitor} that mean "not running"
  */
 record ExecParameters(
     List<String> start,
@@ -34,8 +34,8 @@ record ExecParameters(
   /**
    * Reads a call's parameters.
    *
-   * @param noted the user's numbers, if they were noted when it was started
-   * @throws WrongParameter that says which one is wrong
+   * @param noted the user and group IDs, if they were stored at the start
+   * @throws WrongParameter if a parameter is invalid
    */
   static ExecParameters of(AgentCall call, Optional<String> noted) {
     ParameterValues values = ParameterValues.of(METADATA, call);
@@ -68,12 +68,12 @@ record ExecParameters(
     return exits;
   }
 
-  /** The file of a command's program, if that and the directory to run it in are there. */
+  /** The command's executable; empty if it or the working directory is missing. */
   Optional<Path> program(List<String> command) {
     return Files.isDirectory(context.directory()) ? context.program(command) : Optional.empty();
   }
 
-  /** What is run for {@code call}; {@code program} is the file of the command's program. */
+  /** Builds the command for an operation. {@code program} is the resolved executable. */
   Command command(List<String> command, Path program, AgentCall call, Operation operation) {
     Map<String, String> ours =
         Map.of(

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Notices the end of a process: at once where it is our child, within {@link #POLL} where an
- * earlier daemon started it.
+ * Detects the exit of a process. This is immediate for our own child, and takes up to {@link #POLL}
+ * if a previous daemon started it.
  */
 final class ExitWatch implements Watch {
   private static final Duration POLL = Duration.ofMillis(100);

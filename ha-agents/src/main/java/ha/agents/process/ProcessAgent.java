@@ -39,7 +39,7 @@ public final class ProcessAgent implements ResourceAgent {
   private static final Duration FIRST_POLL = Duration.ofMillis(10);
   private static final Duration LONGEST_POLL = Duration.ofMillis(200);
 
-  /** Part of a stop's time that is left for killing what did not end when asked. */
+  /** The stop timeout is divided by this to get the time that is reserved for SIGKILL. */
   private static final int KILL_SHARE = 4;
 
   private static final Duration MOST_FOR_KILL = Duration.ofSeconds(10);
@@ -50,7 +50,7 @@ public final class ProcessAgent implements ResourceAgent {
   private final Programs programs;
   private final ProcFs processes;
 
-  /** Programs that this daemon itself started: their exit codes can be had. */
+  /** The programs that this daemon started. Only their exit codes are available. */
   private final Map<ResourceId, Process> children = new ConcurrentHashMap<>();
 
   public ProcessAgent(AgentSettings settings, ProcFs processes) {
@@ -126,7 +126,7 @@ public final class ProcessAgent implements ResourceAgent {
     return log;
   }
 
-  /** Until the program serves, has ended, or the time is over; then it is killed. */
+  /** Waits until the program is ready or has exited. Kills it on timeout. */
   private AgentResult awaitReady(AgentCall call, ProcessParameters parameters, RunRecord record)
       throws InterruptedException {
     var alive = call.clock().now();
@@ -163,7 +163,7 @@ public final class ProcessAgent implements ResourceAgent {
             + left);
   }
 
-  /** Waits a little, and says how long to wait next time: looking at all processes is not free. */
+  /** Sleeps, and returns a longer interval, because scanning all processes is expensive. */
   private static Duration rest(Duration poll) throws InterruptedException {
     Thread.sleep(poll);
     return Durations.min(poll.multipliedBy(2), LONGEST_POLL);
@@ -182,7 +182,7 @@ public final class ProcessAgent implements ResourceAgent {
     }
   }
 
-  /** The program has ended though it was to run. */
+  /** The result for a program that exited unexpectedly. */
   private AgentResult ended(AgentCall call, String reason) {
     return AgentResult.failed(reason + exitCode(call.resource()) + lastWords(call));
   }
@@ -282,7 +282,7 @@ public final class ProcessAgent implements ResourceAgent {
     return reason.isEmpty() ? "" : reason + exitCode(call.resource()) + lastWords(call);
   }
 
-  /** The program lives; whether it serves says its own page, where one is named. */
+  /** Runs the readiness check of a running program, if one is configured. */
   private static AgentResult health(AgentCall call) {
     Optional<String> problem =
         ProcessParameters.ready(call).flatMap(r -> r.problem(call.remaining()));

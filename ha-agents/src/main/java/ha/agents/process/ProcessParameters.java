@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The parameters of a {@code process}, read.
+ * The parsed parameters of a {@code process}.
  *
- * @param command program and arguments as written
- * @param settle how long it has to stay alive to count as started, where nothing tells readiness
+ * @param command the program and its arguments, as configured
+ * @param settle how long the program must stay alive at the start, if it has no readiness check
  */
 record ProcessParameters(
     List<String> command,
@@ -31,7 +31,7 @@ record ProcessParameters(
   /**
    * Reads a call's parameters.
    *
-   * @throws WrongParameter that says which one is wrong
+   * @throws WrongParameter if one is invalid
    */
   static ProcessParameters of(AgentCall call) {
     ParameterValues values = ParameterValues.of(METADATA, call);
@@ -48,7 +48,7 @@ record ProcessParameters(
         values.duration("settle"));
   }
 
-  /** How to tell that the program serves. */
+  /** The configured readiness check. */
   static Optional<Readiness> ready(AgentCall call) {
     return ParameterValues.read("ready", () -> call.parameter("ready").map(Readiness::parse));
   }

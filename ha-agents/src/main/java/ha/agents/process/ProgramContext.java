@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** As whom, where and with which variables the programs of a resource run. */
+/** The user, working directory and environment of a resource's programs. */
 record ProgramContext(Optional<RunAs> user, Path directory, SortedMap<String, String> environment) {
   static ProgramContext of(Optional<RunAs> user, ParameterValues values) {
     String variables = values.text("environment").orElse("");
@@ -31,7 +31,7 @@ record ProgramContext(Optional<RunAs> user, Path directory, SortedMap<String, St
   }
 
   /**
-   * What is run for {@code command}, whose program is that file.
+   * Builds the command. {@code program} is the resolved executable.
    *
    * @param ours variables that the parameters cannot override
    */

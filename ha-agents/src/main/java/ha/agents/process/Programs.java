@@ -15,18 +15,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Tells whether a program runs, and finds everything that belongs to it.
+ * Determines whether a program is running, and finds all its processes.
  *
- * @param directory of their records, one file each, valid at every moment
+ * @param directory contains one record file for each program, which is replaced atomically
  */
 record Programs(Path directory, ProcFs processes) {
-  /** How a program stands. */
+  /** The state of a program. */
   sealed interface State {
     record Running(RunRecord record) implements State {}
 
     record Stopped(String reason) implements State {}
 
-    /** The program itself has ended, but not what it started. */
+    /** The program has exited, but some of its children are still running. */
     record Remains(RunRecord record, List<ProcessView> left) implements State {
       String sentence() {
         return "the program has exited, but "
@@ -36,7 +36,7 @@ record Programs(Path directory, ProcFs processes) {
       }
     }
 
-    /** It cannot be told. */
+    /** The state cannot be determined. */
     record Unclear(String reason) implements State {}
   }
 
@@ -96,7 +96,7 @@ record Programs(Path directory, ProcFs processes) {
         : new State.Remains(record, left);
   }
 
-  /** The daemon died between its intention to start and its note of the process. */
+  /** Finds the process if the daemon died before it could record the PID. */
   private State adopt(ResourceId resource, RunRecord record) throws IOException {
     List<ProcessView> marked = marked(record);
     for (ProcessView p : marked) {
@@ -112,10 +112,9 @@ record Programs(Path directory, ProcFs processes) {
   }
 
   /**
-   * All processes of a program that are alive: its session, their descendants, and whatever carries
-   * its mark.
+   * The live processes of a program: its session, their descendants, and all that have its mark.
    *
-   * @throws IOException if the processes cannot be seen
+   * @throws IOException if processes cannot be listed
    */
   List<ProcessView> members(RunRecord record) throws IOException {
     List<ProcessView> found = new ArrayList<>(marked(record));
@@ -129,7 +128,7 @@ record Programs(Path directory, ProcFs processes) {
     return List.copyOf(found);
   }
 
-  /** Whether the number now belongs to another process. */
+  /** True if the PID now belongs to another process. */
   private boolean reused(RunRecord record) {
     return processes.find(record.pid()) instanceof ProcFs.Found.There there
         && there.view().startTicks() != record.startTicks();
@@ -142,9 +141,9 @@ record Programs(Path directory, ProcFs processes) {
   }
 
   /**
-   * Signals all processes of a program and says which these were.
+   * Signals all processes of a program, and returns them.
    *
-   * @throws IOException if the processes cannot be seen
+   * @throws IOException if processes cannot be listed
    */
   List<ProcessView> signal(RunRecord record, int number) throws IOException {
     List<ProcessView> told = new ArrayList<>();

@@ -11,12 +11,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How to tell that a program serves. */
+/** A readiness check for a program. */
 sealed interface Readiness {
-  /** Longest single look; a service that needs longer does not serve. */
+  /** The maximum time for one check. A slower service is considered not ready. */
   Duration LONGEST_LOOK = Duration.ofSeconds(10);
 
-  /** Looks once, for {@code limit} at most; empty if it serves, else what is wrong. */
+  /** Checks once, within {@code limit}. Returns the problem, or empty if the program is ready. */
   Optional<String> problem(Duration limit);
 
   /**
@@ -60,7 +60,7 @@ sealed interface Readiness {
     return (int) Math.max(1, least.toMillis());
   }
 
-  /** A page answers with a status below 400. */
+  /** A URL returns a status below 400. */
   record Http(URI uri) implements Readiness {
     @Override
     public Optional<String> problem(Duration limit) {
@@ -98,7 +98,7 @@ sealed interface Readiness {
     }
   }
 
-  /** A file is there. */
+  /** A file exists. */
   record Exists(Path path) implements Readiness {
     @Override
     public Optional<String> problem(Duration limit) {

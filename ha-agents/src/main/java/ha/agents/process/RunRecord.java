@@ -4,19 +4,19 @@ import ha.agents.command.Signals;
 import java.util.Map;
 
 /**
- * What has to be known of a program to recognise and stop it, even without its definition.
+ * The data needed to identify and stop a program, even without its configuration.
  *
- * @param mark drawn for each start; the program and its children carry it in their environment
- * @param bootId of the machine when it was started
- * @param pid zero: about to be started
- * @param startTicks when the process began, in clock ticks since boot; with the number its identity
- * @param stopSignal to ask it to end
+ * @param mark a random value for each start, in the environment of the program and its children
+ * @param bootId the boot ID at the start
+ * @param pid zero if the program is about to start
+ * @param startTicks the start time in clock ticks since boot; detects a reused PID
+ * @param stopSignal the signal for a graceful stop
  */
 record RunRecord(String mark, String bootId, long pid, long startTicks, int stopSignal) {
   /** Variable of the environment that carries the mark. */
   static final String MARK = "HA_PROCESS_MARK";
 
-  /** Once it runs. */
+  /** A copy with the identity of the started process. */
   RunRecord running(long actualPid, long actualStart) {
     return new RunRecord(mark, bootId, actualPid, actualStart, stopSignal);
   }

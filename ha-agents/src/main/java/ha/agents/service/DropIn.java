@@ -6,14 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What a unit is told while the cluster runs it, until the next boot: systemd does not start it
- * again by itself, and at shutdown leaves it to the daemon, which removes this before it stops it.
+ * A runtime drop-in for a unit that the cluster runs. It disables automatic restarts, and makes
+ * systemd leave the unit to the daemon at shutdown. The daemon removes the drop-in before it stops
+ * the unit. A reboot also removes it.
  */
 record DropIn(Path directory) {
-  // The last name counts, wherever it lies (systemd.unit(5)): after what "systemctl edit" writes.
+  // Drop-ins apply in order of file name across all directories (systemd.unit(5)). This name sorts
+  // after the file that "systemctl edit" writes.
   private static final String FILE = "zzz-had.conf";
 
-  /** As daemons of format 1 called it; theirs stay until the next boot. */
+  /** The name that daemons of format 1 used. Their files remain until the next boot. */
   private static final String FORMER = "50-had.conf";
 
   private static final String TEXT =
@@ -29,7 +31,7 @@ record DropIn(Path directory) {
     return new DropIn(root.resolve(unit + ".d"));
   }
 
-  /** Whether anything had to be changed. */
+  /** Returns true if the file was created or changed. */
   boolean write() throws IOException {
     Path file = directory.resolve(FILE);
     if (Files.exists(file) && Files.readString(file).equals(TEXT)) {
@@ -40,7 +42,7 @@ record DropIn(Path directory) {
     return true;
   }
 
-  /** Whether anything had to be changed. */
+  /** Returns true if a file was deleted. */
   boolean remove() throws IOException {
     boolean ours = Files.deleteIfExists(directory.resolve(FILE));
     boolean was = Files.deleteIfExists(directory.resolve(FORMER)) || ours;
@@ -48,7 +50,7 @@ record DropIn(Path directory) {
       try {
         Files.deleteIfExists(directory);
       } catch (DirectoryNotEmptyException e) {
-        // Others have settings for the unit too.
+        // The unit has other drop-ins.
         return true;
       }
     }

@@ -31,8 +31,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * One init script. Exit codes are those of the Linux Standard Base 5.0, "Init Script Actions"; what
- * {@code status} says is what counts.
+ * One init script. Exit codes are those of the Linux Standard Base 5.0, "Init Script Actions". The
+ * {@code status} action determines the state.
  */
 record LsbAgent(AgentRef ref, Path script) implements ResourceAgent {
   @Override
@@ -101,7 +101,7 @@ record LsbAgent(AgentRef ref, Path script) implements ResourceAgent {
     String reason = said + Tools.said(exited.output());
     return switch (exited.code()) {
       case 0 -> AgentResult.OK;
-      // The OCF standard has taken these over.
+      // These codes have the same meaning in OCF.
       case 2, 3, 4, 5, 6 -> OcfCodes.result(exited.code(), reason);
       default -> AgentResult.failed(reason);
     };
@@ -143,7 +143,7 @@ record LsbAgent(AgentRef ref, Path script) implements ResourceAgent {
             + Shell.word(ref.type()));
   }
 
-  /** By a link of a run level in which services run, {@code /etc/rc3.d/S20NAME}. */
+  /** Checks for a start link in run levels 2 to 5, such as {@code /etc/rc3.d/S20NAME}. */
   private boolean startedAtBoot() {
     Pattern link = Pattern.compile("S\\d\\d" + Pattern.quote(ref.type()));
     return IntStream.rangeClosed(2, 5)

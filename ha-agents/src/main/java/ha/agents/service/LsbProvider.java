@@ -18,7 +18,6 @@ public final class LsbProvider implements AgentProvider {
 
   private final Path directory;
 
-  /** The usual directory. */
   public LsbProvider() {
     this(Path.of("/etc/init.d"));
   }

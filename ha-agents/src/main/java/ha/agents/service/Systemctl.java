@@ -10,11 +10,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How systemd is spoken to: by its own command, whose {@code show} is meant for programs.
+ * Builds {@code systemctl} commands. Queries use {@code show}, which is meant for parsing.
  *
- * @param program with what it needs to find its manager
- * @param environment added to the usual one
- * @param dropIns below it, settings that hold until the next boot are put beside units
+ * @param program the executable, with the options that select the service manager
+ * @param environment additional variables
+ * @param dropIns the directory for runtime drop-ins, which a reboot clears
  */
 record Systemctl(List<String> program, Map<String, String> environment, Path dropIns) {
   Systemctl {
@@ -25,7 +25,7 @@ record Systemctl(List<String> program, Map<String, String> environment, Path dro
     return new Systemctl(List.of("/usr/bin/systemctl"), Map.of(), Path.of("/run/systemd/system"));
   }
 
-  /** Whether the command is there and a manager of this boot has made its directory. */
+  /** True if systemctl is installed and systemd has created its runtime directory. */
   boolean present() {
     return Tools.find(program.getFirst()).isPresent() && dropIns.toFile().isDirectory();
   }
@@ -44,14 +44,14 @@ record Systemctl(List<String> program, Map<String, String> environment, Path dro
   }
 
   /**
-   * Stops it without regard to what else systemd is about to stop, and in which order. Units that
-   * would be stopped with it ({@code PartOf=}, {@code Requires=}) are not.
+   * Stops a unit without waiting for other stop jobs. Dependent units ({@code PartOf=}, {@code
+   * Requires=}) are not stopped.
    */
   Command stopAtOnce(String unit) {
     return command("--no-ask-password", "--job-mode=ignore-dependencies", "stop", "--", unit);
   }
 
-  /** The last lines that the unit's own processes wrote in that run of it. */
+  /** Prints the last journal lines of one invocation of a unit. */
   Command lastLines(String invocation) {
     List<String> words =
         List.of(

@@ -28,15 +28,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** One unit. Whether it runs is what systemd says of it, not how a command ended. */
+/** Manages one unit. The state comes from systemd, not from a command's exit code. */
 final class SystemdAgent implements ResourceAgent {
   private static final String DAEMON = "had.service";
   private static final Pattern WITH_TYPE =
       Pattern.compile(".*\\.(service|socket|mount|automount|swap|target|path|timer|slice|scope)");
 
   /**
-   * What systemctl says where systemd, or the bus to it, was replaced meanwhile or does not answer:
-   * nobody knows then what became of the order. Seen with 252, and in sd-bus.
+   * The errors of systemctl when systemd or D-Bus restarts or does not respond. The outcome of the
+   * request is unknown then. Taken from systemd 252 and from sd-bus.
    */
   private static final Pattern NO_ANSWER =
       Pattern.compile(
@@ -67,7 +67,7 @@ final class SystemdAgent implements ResourceAgent {
         List.of());
   }
 
-  /** What systemd says of a unit. */
+  /** Queries the state of a unit. */
   private Seen<UnitState> see(AgentCall call, String name) throws InterruptedException {
     return Tools.output(call, systemctl.show(name)).flatMap(output -> state(name, output));
   }
@@ -103,7 +103,7 @@ final class SystemdAgent implements ResourceAgent {
     }
   }
 
-  /** As it is at this moment: a unit that is about to start is stopped, not waited for. */
+  /** The current state, without waiting, so that a unit that is still starting gets stopped. */
   private AgentResult look(AgentCall call) throws InterruptedException {
     return see(call, unit).then(state -> result(call, state));
   }
@@ -123,7 +123,7 @@ final class SystemdAgent implements ResourceAgent {
     return new Unknown(unit + " is " + state.words());
   }
 
-  /** What systemctl says of a failure is where to read on; the cause is in the unit's own lines. */
+  /** The unit's last journal lines. They have the cause, which systemctl's message lacks. */
   private String lastWords(AgentCall call, UnitState state) throws InterruptedException {
     return state.invocation().isEmpty()
         ? ""
@@ -136,7 +136,7 @@ final class SystemdAgent implements ResourceAgent {
     return startable(call).then(state -> bringUp(call, state.outdated()));
   }
 
-  /** The unit, unless systemd cannot start it. */
+  /** The unit's state, or a failure if systemd cannot load it. */
   private Seen<UnitState> startable(AgentCall call) throws InterruptedException {
     return see(call, unit).flatMap(state -> state.up() ? new Seen.Known<>(state) : loaded(state));
   }
@@ -162,7 +162,7 @@ final class SystemdAgent implements ResourceAgent {
     return told instanceof Ok ? Settling.start(call, this::monitor, this::up) : told;
   }
 
-  /** A unit that has failed will not come up by being looked at again. */
+  /** Starts the unit, and fails immediately if it has failed, because polling would not help. */
   private AgentResult up(AgentCall call) throws InterruptedException {
     AgentResult started = act(call, "start");
     if (!(started instanceof Ok) && !(started instanceof Failed)) {
@@ -179,7 +179,7 @@ final class SystemdAgent implements ResourceAgent {
 
   @Override
   public AgentResult stop(AgentCall call) throws InterruptedException {
-    // Where that fails, the stop may succeed all the same.
+    // A failure is ignored, because the stop may still succeed.
     tell(call, DropIn.of(systemctl.dropIns(), unit)::remove);
     return Settling.stop(call, this::look, this::end);
   }
@@ -245,7 +245,7 @@ final class SystemdAgent implements ResourceAgent {
     return order(call, systemctl.act(verb, unit));
   }
 
-  /** An order that systemd did not answer may have been carried out, or not. */
+  /** Runs a command. If systemd did not respond, the result is unknown instead of failed. */
   private static AgentResult order(AgentCall call, Command command) throws InterruptedException {
     CommandOutcome outcome = call.run(command);
     AgentResult result = Tools.result(call, command, outcome);
@@ -254,7 +254,7 @@ final class SystemdAgent implements ResourceAgent {
         : result;
   }
 
-  /** Changes what the unit is told. */
+  /** Updates the drop-in, and returns true if it changed. */
   @FunctionalInterface
   private interface Change {
     boolean apply() throws IOException;

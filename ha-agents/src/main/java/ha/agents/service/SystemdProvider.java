@@ -17,7 +17,6 @@ public final class SystemdProvider implements AgentProvider {
 
   private final Systemctl systemctl;
 
-  /** This machine's. */
   public SystemdProvider() {
     this(Systemctl.system());
   }

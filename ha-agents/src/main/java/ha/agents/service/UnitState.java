@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What systemd says of a unit (org.freedesktop.systemd1(5), "Unit Objects").
+ * The state of a unit (org.freedesktop.systemd1(5), "Unit Objects").
  *
- * @param ordered whether somebody has ordered that it starts or stops, and that is under way
- * @param outdated its files have changed since systemd read them
- * @param after units that start before it, and stop after it
- * @param enablement whether links start it with others, and how lasting these are
- * @param wantedBy the others
- * @param invocation systemd's name for its latest run; empty if there was none
+ * @param ordered whether the unit has a pending job, such as a start or a stop
+ * @param outdated whether its files have changed since systemd read them
+ * @param after the units that start before it, and stop after it
+ * @param enablement the {@code UnitFileState}, such as {@code enabled}
+ * @param wantedBy the units that pull it in
+ * @param invocation the ID of its latest run; empty if it has never run
  */
 public record UnitState(
     String load,
@@ -32,7 +32,7 @@ public record UnitState(
     wantedBy = List.copyOf(wantedBy);
   }
 
-  /** Reads the output of {@code systemctl show}; empty if it is none. */
+  /** Parses the output of {@code systemctl show}; empty if it is malformed. */
   public static Optional<UnitState> parse(String output) {
     Map<String, String> values = new TreeMap<>();
     output
@@ -63,17 +63,17 @@ public record UnitState(
   }
 
   /**
-   * On its way from one state to another. One that is down and ordered to start is too: between the
-   * stop and the start of a restart, or at boot, before what it waits for is there.
+   * True during a state transition. This includes an inactive unit with a pending job, as in the
+   * middle of a restart, or while it waits for its dependencies at boot.
    */
   boolean changing() {
     return active.equals("activating") || active.equals("deactivating") || (down() && ordered);
   }
 
   /**
-   * Its main process has ended by itself. While others of its processes are left, or a command for
-   * its stop does not end, that takes as long as the unit's own timeouts, several in a row; one
-   * that systemd restarts by itself waits for that.
+   * True if the main process has exited unexpectedly. This state can last for several of the unit's
+   * timeouts if other processes remain or a stop command hangs. It also covers the wait for an
+   * automatic restart.
    */
   boolean dying() {
     return !ordered && (active.equals("deactivating") || sub.startsWith("auto-restart"));
@@ -83,18 +83,18 @@ public record UnitState(
     return active.equals("deactivating");
   }
 
-  /** Known to be down; in maintenance systemd tidies up after it. */
+  /** True if the unit is not running. In the state "maintenance", systemd is cleaning it up. */
   boolean down() {
     return active.equals("inactive") || active.equals("failed") || active.equals("maintenance");
   }
 
-  /** Whether something starts it at boot: for good, or by links that are made anew each time. */
+  /** True if the unit starts at boot, through permanent or generated links. */
   public boolean enabled() {
     return enablement.equals("enabled") || enablement.equals("enabled-runtime");
   }
 
   /**
-   * Services that start it by such links, as Debian's {@code postgresql} does with {@code
+   * Services that start it through generated links, as Debian's {@code postgresql} does with {@code
    * postgresql@15-main}.
    */
   public List<String> startedBy() {
@@ -103,7 +103,7 @@ public record UnitState(
         : List.of();
   }
 
-  /** For people: {@code failed (exit-code)}. */
+  /** The state for messages, such as {@code failed (exit-code)}. */
   String words() {
     String why = result.isEmpty() || result.equals("success") ? sub : result;
     String status = statusText.isEmpty() ? "" : ", status: " + statusText;

@@ -39,7 +39,7 @@ public final class MigrationWatch {
     this.cluster = cluster;
   }
 
-  /** For the target, whose own report is of an earlier migration. */
+  /** Removes the progress report. The target uses this for its report of an earlier migration. */
   public static void forget(AgentCall call) {
     call.attributes().set(MigrationProgress.attribute(call.resource()), Optional.empty());
   }

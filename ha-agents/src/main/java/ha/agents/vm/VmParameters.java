@@ -21,18 +21,18 @@ public final class VmParameters {
 
   private VmParameters() {}
 
-  /** The name that the domain is to have; needs no configuration. */
+  /** The expected domain name. Does not read the VM's definition. */
   public static Optional<String> name(AgentCall call) {
     String name = call.parameter(NAME).orElse(call.resource().base());
     return Optional.of(name).filter(n -> PLAIN.matcher(n).matches());
   }
 
-  /** Where a node takes migrations; empty if it is no plain host name or address. */
+  /** The migration address of a node; empty if it is not a plain host name or address. */
   public static Optional<String> host(AgentCall call, NodeName node) {
     return host(call.parameter(HOSTS), node);
   }
 
-  /** The same, from the value of the parameter {@link #HOSTS}. */
+  /** Looks up the migration address in a value of the parameter {@link #HOSTS}. */
   public static Optional<String> host(Optional<String> hosts, NodeName node) {
     String host = node.value();
     for (String word : hosts.orElse("").split("[,\\s]+", -1)) {
@@ -55,7 +55,6 @@ public final class VmParameters {
         + " definition";
   }
 
-  /** What is wrong with the parameters. */
   public static Optional<String> problem(AgentCall call, AgentMetadata metadata) {
     List<String> problems = new ArrayList<>(metadata.problems(call.parameters()));
     boolean file = call.parameter(CONFIG).isPresent();

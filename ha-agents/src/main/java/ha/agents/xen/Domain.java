@@ -4,13 +4,13 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * One domain of a hypervisor.
+ * One Xen domain.
  *
- * @param memoryMib that it was given
- * @param uuid in lower case, where the list tells it
- * @param name {@link #NAMELESS} where the tools have forgotten it
- * @param reason why it shut down: {@code poweroff}, {@code suspend} …; empty if it did not
- * @param resumable it is suspended, and nobody has begun to destroy it
+ * @param memoryMib the allocated memory
+ * @param uuid in lower case, if the list shows it
+ * @param name {@link #NAMELESS} if XenStore no longer has the name
+ * @param reason the shutdown reason, such as {@code poweroff} or {@code suspend}; otherwise empty
+ * @param resumable true if it is suspended and is not being destroyed
  */
 record Domain(
     String name,
@@ -21,37 +21,35 @@ record Domain(
     String reason,
     boolean resumable) {
   /**
-   * What {@code xl list} calls a domain that XenStore does not know. Destroying takes the name away
-   * first; the hypervisor keeps the domain for as long as somebody uses its memory, such as a
-   * request to a disk that is not done.
+   * The name that {@code xl list} shows for a domain without a XenStore entry. A destroy removes
+   * the name first. The hypervisor keeps the domain while its memory is in use, for example by a
+   * pending disk request.
    */
   static final String NAMELESS = "(null)";
 
-  /** What a migration calls the copy that is still being received. */
+  /** The name suffix of a domain that is still being received in a migration. */
   static final String INCOMING = "--incoming";
 
-  /** What a migration calls the copy that it has sent away. */
+  /** The name suffix of the source domain after it has been sent. */
   static final String SENT = "--migratedaway";
 
-  /** What a domain is at the moment. */
   enum State {
-    /** It runs, or waits for something. */
+    /** Running or blocked. */
     RUNNING,
-    /** It does nothing until somebody unpauses it. */
     PAUSED,
-    /** Its system has shut down; what is left of it is kept or being cleared. */
+    /** The guest has shut down, but the domain has not been removed yet. */
     SHUT_DOWN,
     CRASHED,
     /** It is being destroyed. */
     DYING;
 
-    /** For people. */
+    /** The name for messages. */
     String word() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
   }
 
-  /** Whether it is a half of a migration. */
+  /** True for the temporary source or target domain of a migration. */
   boolean isHalf() {
     return name.endsWith(INCOMING) || name.endsWith(SENT);
   }
@@ -70,7 +68,7 @@ record Domain(
     return state == State.RUNNING;
   }
 
-  /** "domain 7 'web' (UUID 50bc…), paused", for people. */
+  /** Describes the domain, such as "domain 7 'web' (UUID 50bc…), paused". */
   String sentence() {
     return "domain "
         + id

@@ -6,10 +6,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What has to be known of a domain's configuration (xl.cfg(5)); everything else is between it and
- * {@code xl}.
+ * The settings of an xl.cfg(5) file that the agent needs. Only {@code xl} reads the others.
  *
- * @param disks files and devices that its disks lie on
+ * @param disks the files and devices that back the domain's disks
  */
 record DomainConfig(
     Optional<String> name, Optional<String> uuid, Optional<Long> memoryMib, List<String> disks) {

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Destroys what is there of a domain, until the hypervisor has nothing of it any more: what has
- * lost its name may still have requests under way to its disks.
+ * Destroys a domain, and waits until the hypervisor has removed it completely. A domain that has
+ * lost its name may still have pending disk requests.
  *
- * @param helpers that are left though the domain is not among those given
+ * @param helpers finds the domain's leftover processes, given the current list of domains
  */
 record DomainDestroyer(
     AgentCall call,
@@ -24,10 +24,10 @@ record DomainDestroyer(
     Function<List<Domain>, List<Helper>> helpers) {
   private static final Duration POLL = Duration.ofMillis(500);
 
-  /** Of the time, the last part, in which helpers are killed that were asked to end. */
+  /** The timeout is divided by this to get the final period, in which helpers get SIGKILL. */
   private static final int KILL_SHARE = 8;
 
-  /** Success, or what is left of it when the time is over. */
+  /** Returns success, or describes what remains at the timeout. */
   AgentResult run() throws InterruptedException {
     String problem = "";
     while (true) {

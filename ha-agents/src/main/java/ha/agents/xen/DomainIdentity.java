@@ -7,19 +7,18 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What a resource's domain is told by.
+ * Identifies the domain of a resource.
  *
- * @param uuid where the configuration tells it: then a domain with this UUID is ours under whatever
- *     name, and one of our name with another UUID is not
- * @param met UUIDs of domains that were ours when they were last seen. Where the configuration has
- *     none, {@code xl} draws one, and it is all by which a domain is known that has lost its name
+ * @param uuid the configured UUID, which takes precedence over the name if present
+ * @param met the UUIDs of our domains when they were last seen. {@code xl} generates a UUID if none
+ *     is configured, and only the UUID identifies a domain that has lost its name.
  */
 record DomainIdentity(String name, Optional<String> uuid, Set<String> met) {
   DomainIdentity {
     met = Set.copyOf(met);
   }
 
-  /** The form in which it is remembered. */
+  /** The form that is stored in the run directory. */
   String line() {
     return name + uuid.map(u -> " " + u).orElse("");
   }
@@ -30,7 +29,7 @@ record DomainIdentity(String name, Optional<String> uuid, Set<String> met) {
         words[0], words.length > 1 ? Optional.of(words[1]) : Optional.<String>empty(), Set.of());
   }
 
-  /** The same, having met those of {@code domains} that are ours, and no others any more. */
+  /** A copy whose {@code met} has exactly the UUIDs of our domains in this list. */
   DomainIdentity meeting(List<Domain> domains) {
     return new DomainIdentity(
         name,
@@ -52,7 +51,7 @@ record DomainIdentity(String name, Optional<String> uuid, Set<String> met) {
             || domain.uuid().filter(met::contains).isPresent();
   }
 
-  /** Our domain, not a half of a migration; of several the one of our name. */
+  /** Finds our domain, except temporary migration domains. Prefers the one with our name. */
   Optional<Domain> in(List<Domain> domains) {
     List<Domain> ours = domains.stream().filter(d -> isOurs(d) && !d.isHalf()).toList();
     return ours.stream()
@@ -61,7 +60,7 @@ record DomainIdentity(String name, Optional<String> uuid, Set<String> met) {
         .or(() -> ours.stream().findFirst());
   }
 
-  /** Another domain that has our UUID besides ours, in words; empty if there is none. */
+  /** Describes a second domain with our UUID, if there is one. */
   Optional<String> copy(List<Domain> domains) {
     Optional<Domain> ours = in(domains);
     return domains.stream()
@@ -76,7 +75,7 @@ record DomainIdentity(String name, Optional<String> uuid, Set<String> met) {
                 + "; destroy the conflicting domain, and give it a UUID of its own");
   }
 
-  /** What a migration that did not end has left of our domain. */
+  /** Our temporary domains from an unfinished migration. */
   List<Domain> halves(List<Domain> domains) {
     return domains.stream().filter(d -> d.isHalf() && isHalfByName(d)).toList();
   }
@@ -85,7 +84,7 @@ record DomainIdentity(String name, Optional<String> uuid, Set<String> met) {
     return domain.name().equals(name + Domain.INCOMING) || domain.name().equals(name + Domain.SENT);
   }
 
-  /** A domain that is not ours and has our name, in words; empty if there is none. */
+  /** Describes a foreign domain with our name, if there is one. */
   Optional<String> clash(List<Domain> domains) {
     return domains.stream()
         .filter(d -> d.name().equals(name) && !isOurs(d))

@@ -17,15 +17,17 @@ final class DomainList {
               + "(?:\\s+([0-9A-Fa-f]{8}(?:-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}))?"
               + "(?:\\s+(\\S+).*)?\\s*");
 
-  /** What the libraries below xl complain of, between the lines: {@code libxl: error: …}. */
+  /** Library messages that can appear within the list, such as {@code libxl: error: …}. */
   private static final Pattern REMARK = Pattern.compile("[a-z_]+: .*");
 
-  /** In the order of their marks in the column State. */
+  /** Positions of the flags in the State column. */
   private static final int PAUSED = 2;
 
   private static final int SHUT_DOWN = 3;
 
-  /** Why it shut down: by a crash ({@code c}), its watchdog ({@code w}), suspended ({@code s}) … */
+  /**
+   * The shutdown reason, such as crash ({@code c}), watchdog ({@code w}) or suspend ({@code s}).
+   */
   private static final int WHY = 4;
 
   private static final int DYING = 5;
@@ -34,7 +36,7 @@ final class DomainList {
 
   private DomainList() {}
 
-  /** The domains; empty if the output is not such a list, whole. */
+  /** The domains; empty if the output is malformed or incomplete. */
   static Optional<List<Domain>> read(String output) {
     List<String> lines =
         output.lines().filter(l -> !l.isBlank()).dropWhile(DomainList::isRemark).toList();
@@ -50,12 +52,12 @@ final class DomainList {
         return Optional.empty();
       }
     }
-    // Whoever is asked runs in it; without it the list is cut.
+    // xl itself runs in Domain-0, so a list without it is truncated.
     boolean whole = domains.stream().anyMatch(d -> d.id() == 0);
     return whole ? Optional.of(List.copyOf(domains)) : Optional.empty();
   }
 
-  /** The first line that is none of such a list, for people; empty if something is missing. */
+  /** A message suffix with the first malformed line; empty if there is none. */
   static String strange(String output) {
     return output
         .lines()
@@ -74,7 +76,7 @@ final class DomainList {
     String name = matcher.group(1);
     String marks = matcher.group(5);
     State state = state(marks);
-    // xl pauses what it destroys before it takes the name away; "dying" comes at the end only.
+    // xl destroy pauses the domain and then removes its name. "dying" appears only at the end.
     boolean cleared = name.equals(Domain.NAMELESS) && state == State.PAUSED;
     String reason = reason(matcher.group(7));
     return new Domain(
@@ -87,7 +89,7 @@ final class DomainList {
         state == State.SHUT_DOWN && reason.equals(SUSPENDED) && marks.charAt(PAUSED) == '-');
   }
 
-  /** The code of Xen's {@code sched.h}, as a word where it is known. */
+  /** Translates a shutdown code from Xen's {@code sched.h}. */
   private static String reason(@Nullable String code) {
     return switch (code) {
       case null -> "";

@@ -12,15 +12,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The processes of this host that serve a domain, and may outlive it.
+ * Finds the host processes that belong to a domain and may outlive it.
  *
- * <p>{@code xl} watches it and creates it anew when its system reboots; in between there is no such
- * domain for two seconds and more. It is told by the log that it writes to: {@code xl-NAME.log},
- * after a migration {@code xl-NAME--incoming.log} (Xen 4.14 to 4.19, {@code xl create}).
+ * <p>An {@code xl} process watches the domain, and re-creates it when the guest reboots. The domain
+ * is then absent for two seconds or more. This process is identified by its log file: {@code
+ * xl-NAME.log}, or {@code xl-NAME--incoming.log} after a migration (Xen 4.14 to 4.19, {@code xl
+ * create}).
  *
- * <p>Its device model, QEMU, reads and writes disks for it, and is asked to end when the domain is
- * destroyed, but not waited for. It is told by its arguments {@code -xen-domid} and {@code -name}
- * (libxl_dm.c).
+ * <p>The device model, QEMU, performs disk I/O. A destroy signals it, but does not wait for it to
+ * exit. It is identified by its arguments {@code -xen-domid} and {@code -name} (libxl_dm.c).
  */
 final class DomainProcesses {
   private static final Pattern NUMBER = Pattern.compile("[0-9]+");
@@ -32,7 +32,7 @@ final class DomainProcesses {
 
   /**
    * @param system the root directory
-   * @param name of the domain
+   * @param name the domain name
    */
   DomainProcesses(Path system, String name) {
     this.processes = system.resolve("proc");
@@ -43,16 +43,16 @@ final class DomainProcesses {
   }
 
   /**
-   * One of them.
+   * A leftover process.
    *
-   * @param why it must not be left, for people
+   * @param why a message that explains why it must not keep running
    */
   record Helper(ProcessHandle process, String why) {}
 
   /**
-   * Those that are there though the domain is not.
+   * The processes that still run although the domain is gone.
    *
-   * @param domains all that the hypervisor has; somebody else's of the same name has its own
+   * @param domains all domains, to exclude the processes of a foreign domain with the same name
    */
   List<Helper> left(List<Domain> domains) {
     boolean taken = domains.stream().anyMatch(d -> d.name().equals(name));
@@ -75,7 +75,7 @@ final class DomainProcesses {
         }
       }
     } catch (IOException | DirectoryIteratorException e) {
-      // Without /proc nothing of this is known; what xl lists has to do.
+      // Without /proc, rely on the output of xl list alone.
       return List.of();
     }
     return found;
@@ -93,7 +93,7 @@ final class DomainProcesses {
     return watcher.isPresent();
   }
 
-  /** Programs that it starts write to the same log, so the name counts as well. */
+  /** Also checks the process name, because the children of xl write to the same log. */
   private boolean watches(Path process) {
     return OptionalFiles.anyText(process.resolve("comm")).orElse("").strip().equals("xl")
         && OptionalFiles.target(process.resolve("fd/1"))

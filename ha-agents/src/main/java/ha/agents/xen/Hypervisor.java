@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** {@code xl} on this host, or on another one by ssh, for one call. */
+/** Runs {@code xl} for one operation, locally or on another host over SSH. */
 final class Hypervisor {
   private static final Duration LOOK = Duration.ofSeconds(15);
   private static final Duration LEAST_CONNECT = Duration.ofSeconds(5);
@@ -26,7 +26,7 @@ final class Hypervisor {
   /** A host that is busy with a migration of ten minutes may take a minute to answer. */
   private static final int CONNECT_SHARE = 10;
 
-  /** What ssh ends with when it failed itself (ssh(1)). */
+  /** The exit code for an error of ssh itself (ssh(1)). */
   private static final int SSH_FAILED = 255;
 
   /** Xen's libraries log "LIBRARY: error: FILE:LINE:FUNCTION: MESSAGE". */
@@ -51,7 +51,7 @@ final class Hypervisor {
     return new Hypervisor(call, List.of(), "here");
   }
 
-  /** ssh that asks for nothing: whoever waits for a password would wait until the deadline. */
+  /** Uses batch mode, because a password prompt would block until the deadline. */
   private static List<String> ssh(Duration connect) {
     return List.of("ssh", "-o", "BatchMode=yes", "-o", "ConnectTimeout=" + connect.toSeconds());
   }
@@ -62,9 +62,9 @@ final class Hypervisor {
   }
 
   /**
-   * Another host's.
+   * The hypervisor of another host.
    *
-   * @param host a plain name or address: it is given to ssh as it is
+   * @param host a plain name or address, which is passed to ssh unchanged
    */
   static Hypervisor at(AgentCall call, String host) {
     List<String> prefix = new ArrayList<>(ssh(connectTimeout(call)));
@@ -72,7 +72,7 @@ final class Hypervisor {
     return new Hypervisor(call, prefix, "on " + host);
   }
 
-  /** What was asked so far, and how long each took: {@code xl list -v on bob 5.0 s, ...}. */
+  /** The queries so far, with their durations: {@code xl list -v on bob 5.0 s, ...}. */
   String steps() {
     return String.join(", ", steps);
   }
@@ -98,7 +98,7 @@ final class Hypervisor {
             : "");
   }
 
-  /** What domains the host has. */
+  /** Lists the host's domains. */
   Seen<List<Domain>> look() throws InterruptedException {
     return switch (ask("xl", "list", "-v")) {
       case Answer.Lost lost when lost.result() instanceof Failed failed -> unknown(failed.reason());
@@ -125,7 +125,7 @@ final class Hypervisor {
         .written();
   }
 
-  /** {@code xl info}; empty if it cannot be had. */
+  /** The fields of {@code xl info}; empty if the command fails. */
   Map<String, String> info() throws InterruptedException {
     Map<String, String> info = new TreeMap<>();
     for (String line : ask("xl", "info").written().orElse("").lines().toList()) {
@@ -137,9 +137,9 @@ final class Hypervisor {
     return info;
   }
 
-  /** Whether a file or device is there; empty if that cannot be told. */
+  /** Whether a file or device exists; empty if the check fails. */
   Optional<Boolean> has(String path) throws InterruptedException {
-    // The other side's ssh hands it to a shell.
+    // sshd passes the command to a shell, so the path must be quoted.
     String word = prefix.isEmpty() ? path : "'" + path.replace("'", "'\\''") + "'";
     Answer answer = ask("test", "-e", word);
     return answer instanceof Answer.Exited exited && exited.code() <= 1
@@ -147,7 +147,7 @@ final class Hypervisor {
         : Optional.empty();
   }
 
-  /** Changes something by {@code xl}. */
+  /** Runs an {@code xl} command that makes a change. */
   AgentResult change(String... arguments) throws InterruptedException {
     List<String> words = command("xl");
     words.addAll(List.of(arguments));
@@ -170,7 +170,7 @@ final class Hypervisor {
     return errors.isEmpty() ? answer : new Answer.Exited(code, String.join("\n", errors));
   }
 
-  /** Sends a domain to another host; success is what {@code xl} says. */
+  /** Migrates a domain to another host. The result reflects only the exit code of {@code xl}. */
   AgentResult migrate(int id, String host, MonoTime deadline) throws InterruptedException {
     List<String> words =
         List.of("xl", "migrate", "-s", String.join(" ", ssh(connect)), Integer.toString(id), host);

@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * How much memory a domain needs, as an attribute of the node: where the definitions do not say it,
- * this is what counts when a place for it is chosen.
+ * Publishes a domain's memory size as a node attribute. Placement uses it if the configuration sets
+ * no utilization.
  */
 final class MemoryUtilization {
-  /** Before the resource's name; the value is in bytes. */
+  /** The attribute prefix, followed by the resource name. The value is in bytes. */
   private static final String ATTRIBUTE = "utilization-memory-";
 
   private static final long MEBIBYTE = 1L << 20;
@@ -23,22 +23,22 @@ final class MemoryUtilization {
     this.remembered = new ResourceNotes(directory);
   }
 
-  /** Its configuration was read. */
+  /** Publishes and stores the configured size. */
   void configured(AgentCall call, DomainConfig config) {
     tell(call, config.memoryMib());
     if (config.memoryMib().isPresent()) {
       try {
         remembered.put(call.resource(), Long.toString(config.memoryMib().get()));
       } catch (IOException e) {
-        // What the domain was given is nearly as good.
+        // The fallback, the running domain's size, is nearly as accurate.
         return;
       }
     }
   }
 
   /**
-   * It runs. Its configuration is not read again: it may lie on a file system that is at pause, and
-   * the domain is well all the same.
+   * Publishes the size of a running domain. Does not read its configuration again, because that
+   * file system may be blocked while the domain is healthy.
    */
   void runs(AgentCall call, Domain domain) {
     tell(
@@ -50,7 +50,7 @@ final class MemoryUtilization {
             .or(() -> Optional.of(domain.memoryMib())));
   }
 
-  /** It is here no more. What it needs elsewhere is still so. */
+  /** Deletes the stored size. The attribute stays, because it is still valid for other nodes. */
   void forget(ResourceId resource) throws IOException {
     remembered.forget(resource);
   }

@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One live migration, seen from the source. Whatever {@code xl} says of it, both hosts are looked
- * at afterwards; the copy here is resumed only when there is certainly none at the target.
+ * One live migration, run on the source. Both hosts are checked afterward, whatever {@code xl}
+ * reports. The local domain is resumed only if the target certainly has no copy.
  */
 final class Migration {
   private static final int RESERVED_SHARE = 5;
   private static final Duration MOST_RESERVED = Duration.ofSeconds(20);
 
-  /** How long the target may take to let a copy run, or give it up, once it was told to. */
+  /** How long the target may take to start or discard its copy after it got permission to run. */
   private static final Duration DECIDING = Duration.ofSeconds(5);
 
   private static final Duration POLL = Duration.ofMillis(500);
@@ -75,7 +75,7 @@ final class Migration {
     return settle(said.reason());
   }
 
-  /** What became of it; {@code words} are those of a failed {@code xl}. */
+  /** Determines the outcome. {@code words} is the error message of {@code xl}, if it failed. */
   private AgentResult settle(String words) throws InterruptedException {
     if (!(here.look() instanceof Seen.Known(List<Domain> ours))) {
       return new Unknown(
@@ -92,7 +92,7 @@ final class Migration {
         if (arrived.isPresent()) {
           yield arrived(arrived.get(), stayed, sent);
         }
-        // Destroyed now, it may have run and written until then: the one here knows nothing of it.
+        // The target's copy could write before we destroy it, making the local one stale.
         yield told && !waiting.isEmpty()
             ? targetUnclear(stayed, words, new TimedOut(waiting.getFirst().sentence()))
             : stayed(stayed, sent, words);
@@ -101,10 +101,11 @@ final class Migration {
   }
 
   /**
-   * What the target has. Here {@code xl} renames the domain just before it gives the target leave
-   * to let its copy run: from then on a half that is seen there may run in the next moment.
+   * Lists the target's domains, and waits briefly if it is about to start its copy. {@code xl}
+   * renames the local domain just before it permits that start. From then on, an incoming domain on
+   * the target can run at any moment.
    *
-   * @param told whether that was so
+   * @param told whether the local domain has been renamed
    */
   private Seen<List<Domain>> decided(boolean told) throws InterruptedException {
     MonoTime end = call.clock().now().plus(DECIDING);
@@ -163,7 +164,7 @@ final class Migration {
     return AgentResult.OK;
   }
 
-  /** The target has none. */
+  /** Handles a domain that did not arrive on the target. */
   private AgentResult stayed(Optional<Domain> stayed, List<Domain> sent, String words)
       throws InterruptedException {
     AgentResult left = new DomainDestroyer(call, there, identity, all -> List.of()).run();
@@ -196,10 +197,10 @@ final class Migration {
     String id = Integer.toString(kept.id());
     AgentResult said = kept.isHalf() ? here.change("rename", id, identity.name()) : AgentResult.OK;
     if (said instanceof Ok) {
-      // Xen has it since 4.20; unpausing does nothing to what is suspended.
+      // "xl resume" exists since Xen 4.20. "unpause" has no effect on a suspended domain.
       said = here.change(kept.resumable() ? "resume" : "unpause", id);
     }
-    // xl says that it succeeded, whatever came of it.
+    // xl reports success regardless of the outcome, so check the state.
     while (said instanceof Ok) {
       if (here.look() instanceof Seen.Known(List<Domain> ours)
           && identity.in(ours).filter(Domain::mayRun).isPresent()) {

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Whether a host can take a domain, asked before the domain is touched: nothing there has its name
- * or UUID, there is memory for it, its disks are there, and the hypervisor is not an older one.
+ * Checks the target before a migration touches the domain. The name and UUID must be unused there,
+ * memory and disks must be available, and its hypervisor must not be older.
  */
 record MigrationPrecheck(Hypervisor source, Hypervisor target, String host) {
-  /** Everything that stands against it; empty if nothing does. */
+  /** Empty if nothing prevents the migration. */
   List<String> problems(
       Domain domain, DomainIdentity identity, List<String> disks, boolean checkMemory)
       throws InterruptedException {
@@ -57,7 +57,7 @@ record MigrationPrecheck(Hypervisor source, Hypervisor target, String host) {
                 + " MiB");
   }
 
-  /** Xen takes domains from older hypervisors, not from newer ones. */
+  /** Xen accepts migrations from older hypervisors, but not from newer ones. */
   private Optional<String> version(Map<String, String> ours, Map<String, String> theirs) {
     Optional<Long> here = version(ours);
     Optional<Long> there = version(theirs);

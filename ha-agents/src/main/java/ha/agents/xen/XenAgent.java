@@ -43,7 +43,7 @@ public final class XenAgent implements ResourceAgent {
   private static final AgentMetadata METADATA = AgentTable.of("xen");
   private static final Duration POLL = Duration.ofMillis(500);
 
-  /** How long a domain may be between two states, such as after its system has rebooted. */
+  /** The time allowed for a state transition, such as a guest reboot. */
   private static final Duration PASSING = Duration.ofSeconds(8);
 
   private final Path system;
@@ -51,7 +51,7 @@ public final class XenAgent implements ResourceAgent {
   private final DomainChanges changes;
   private final ResumePermit permit;
 
-  /** Who was started: the file that tells the UUID may be changed or away by the time of a stop. */
+  /** The identities of started domains. Their files may be changed or missing at the stop. */
   private final ResourceNotes remembered;
 
   /** UUIDs of the domains that were ours, while the hypervisor has them. */
@@ -144,9 +144,8 @@ public final class XenAgent implements ResourceAgent {
   }
 
   /**
-   * What a migration has left here. Who probes has to know of it: it may yet be let run. A
-   * recurring monitor does not count it, since until a machine has arrived, it is not expected
-   * here.
+   * Finds a temporary migration domain. A probe must report it, because it may still start running.
+   * A recurring monitor ignores it, because the VM is not expected here until it has arrived.
    */
   private static Optional<Domain> half(
       AgentCall call, DomainIdentity identity, List<Domain> domains) {
@@ -155,7 +154,7 @@ public final class XenAgent implements ResourceAgent {
         .findFirst();
   }
 
-  /** What domains there are once ours, if its system reboots, is there again. */
+  /** Lists the domains. If our guest is rebooting, first waits until its domain reappears. */
   private Seen<List<Domain>> look(AgentCall call, Hypervisor xen, DomainIdentity identity)
       throws InterruptedException {
     DomainProcesses helpers = new DomainProcesses(system, identity.name());
@@ -174,7 +173,7 @@ public final class XenAgent implements ResourceAgent {
     }
   }
 
-  /** Notes which domains are ours, while they can be told by their name. */
+  /** Records the UUIDs of our domains while they can still be identified by name. */
   private DomainIdentity meet(AgentCall call, DomainIdentity identity, List<Domain> domains) {
     DomainIdentity now = identity.meeting(domains);
     try {
@@ -184,13 +183,13 @@ public final class XenAgent implements ResourceAgent {
         met.put(call.resource(), String.join(" ", new TreeSet<>(now.met())));
       }
     } catch (IOException e) {
-      // A full disk must not keep us from a stop; this one knows of them all the same.
+      // A full disk must not prevent a stop. This operation still has the UUIDs in memory.
       LOG.warn("Cannot record the domains of {}: {}", call.resource(), e.toString());
     }
     return now;
   }
 
-  /** Where somebody else has its name it cannot be started: a probe says so before it is tried. */
+  /** The result if our domain is absent. A probe reports a name clash, which would fail a start. */
   private AgentResult absent(AgentCall call, DomainIdentity identity, List<Domain> domains) {
     Optional<String> clash = identity.clash(domains);
     if (remembered.of(call.resource()).isPresent() && call.interval().isZero()) {
@@ -205,7 +204,7 @@ public final class XenAgent implements ResourceAgent {
         : new NotRunning(clash.orElse(""));
   }
 
-  /** Whether there can be domains at all. */
+  /** True if this host runs under Xen. */
   private boolean isXen() {
     return Files.exists(system.resolve("dev/xen/privcmd"))
         || Files.exists(system.resolve("proc/xen/capabilities"))
@@ -216,7 +215,7 @@ public final class XenAgent implements ResourceAgent {
     try {
       return Files.exists(type) && Files.readString(type).strip().equals("xen");
     } catch (IOException e) {
-      // It is there, so something is; xl will tell.
+      // The file exists, so there is a hypervisor. Let xl decide.
       return true;
     }
   }
@@ -345,7 +344,7 @@ public final class XenAgent implements ResourceAgent {
         () -> shutdown, () -> clear(call, xen, known), () -> forget(call), () -> shutdown);
   }
 
-  /** Destroys what is there of our domain; success if nothing is left. */
+  /** Destroys our domain, and succeeds when no part of it remains. */
   private AgentResult clear(AgentCall call, Hypervisor xen, DomainIdentity identity)
       throws InterruptedException {
     return new DomainDestroyer(
@@ -450,7 +449,7 @@ public final class XenAgent implements ResourceAgent {
     return named(call).map(i -> new DomainIdentity(i.name(), i.uuid(), known));
   }
 
-  /** As it was started; else as the parameters say, with the UUID if the configuration is there. */
+  /** The identity recorded at the start, or else the one from the parameters and the xl file. */
   private Optional<DomainIdentity> named(AgentCall call) {
     Optional<DomainIdentity> started = remembered.of(call.resource()).map(DomainIdentity::ofLine);
     if (started.isPresent()) {
