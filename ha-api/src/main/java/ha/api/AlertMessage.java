@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The body of a webhook request, and the source of an email.
  *
- * @param text the complete message for people, in several lines
+ * @param text the complete human-readable message, in several lines
  * @param subject the services that are down and the most serious alert, in one line
  * @param sender the node that created the message
  * @param test whether it comes from {@code hactl alerts test}

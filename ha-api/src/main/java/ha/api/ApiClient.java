@@ -19,9 +19,9 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * Asks the daemon on this machine.
+ * A client for the local daemon.
  *
- * <p>One connection a request, so that there is no state to go stale. Thread-safe.
+ * <p>Each request uses a new connection, so no state can become stale. Thread-safe.
  */
 public final class ApiClient {
   private static final int LARGEST_ANSWER = 64 << 20;
@@ -32,14 +32,14 @@ public final class ApiClient {
   /**
    * Uses {@code socket}; opens nothing yet.
    *
-   * @param deadline for one request from connecting to the last byte of the answer
+   * @param deadline the timeout of one request, from connecting to the last byte of the response
    */
   public ApiClient(Path socket, Duration deadline) {
     this.socket = socket;
     this.deadline = deadline;
   }
 
-  /** Asks, and waits for the answer. */
+  /** Sends a request, and waits for the response. */
   public <Q extends Record, A> Reply<A> call(Endpoint<Q, A> endpoint, Q request) {
     return call(endpoint, request, Duration.ZERO);
   }
@@ -57,9 +57,7 @@ public final class ApiClient {
     }
   }
 
-  /**
-   * Writes a request only when somebody is there to read it, since the first one takes its time.
-   */
+  /** Serializes the request only after connecting, because the first serialization is slow. */
   private HttpAnswer exchange(Supplier<byte[]> request, Duration limit)
       throws IOException, Refusal {
     long end = System.nanoTime() + limit.toNanos();

@@ -28,27 +28,27 @@ public record ApiError(
     fixes = List.copyOf(fixes);
   }
 
-  /** What sort of failure; decides the HTTP status and the exit code of {@code hactl}. */
+  /** The category of an error. It determines the HTTP status and the exit code of {@code hactl}. */
   public enum Kind {
     /** The request cannot be understood. */
     USAGE(400, 2),
-    /** A browser has no session; said by the console only. */
+    /** The browser has no session. Only the console returns this. */
     NO_SESSION(401, 1),
     /** The caller may not do this. */
     DENIED(403, 1),
     /** No such node, resource, device or revision. */
     NOT_FOUND(404, 2),
-    /** Somebody else changed it meanwhile. */
+    /** A concurrent change conflicts with the request. */
     CONFLICT(409, 1),
     /** Refused because it could harm data or a running service. */
     REFUSED(412, 5),
-    /** The definitions hold errors. */
+    /** The configuration has errors. */
     INVALID(422, 1),
-    /** A bug, or a disk that does not take data. */
+    /** A bug, or a failed disk write. */
     INTERNAL(500, 1),
     /** No quorum or no leader: nothing can be changed now. */
     NO_QUORUM(503, 4),
-    /** The daemon cannot be talked to; said by the client only. */
+    /** The daemon cannot be reached. Only the client creates this. */
     UNREACHABLE(502, 4),
     /** Accepted, but not finished in time. */
     TIMED_OUT(504, 1);

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what came from the other side: JSON of the right type in which nothing is missing. */
+/** Parses received JSON, and checks that no required field is missing. */
 public final class ApiJson {
-  /** Accessors, found once for each record: every heartbeat is read here. */
+  /** The accessors of each record type. Cached, because every heartbeat is parsed here. */
   private static final ClassValue<List<Method>> CAN_BE_MISSING =
       new ClassValue<>() {
         @Override
@@ -44,7 +44,7 @@ public final class ApiJson {
     return value;
   }
 
-  /** Path of the first component that is null, or empty; put together only if there is one. */
+  /** The path of the first null component, or empty. The path is built only if one is found. */
   private static String missing(@Nullable Object value) {
     return switch (value) {
       case null -> ".";

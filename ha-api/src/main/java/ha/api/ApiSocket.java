@@ -10,7 +10,7 @@ import java.util.Optional;
 import jdk.net.ExtendedSocketOptions;
 import jdk.net.UnixDomainPrincipal;
 
-/** Where the daemon's socket is, and who is at the other end of it. */
+/** Locates the daemon's socket, and checks the credentials of its peer. */
 public final class ApiSocket {
   /** Where {@code had} listens unless told otherwise. */
   public static final Path DEFAULT = Path.of("/run/had/api.sock");
@@ -21,12 +21,12 @@ public final class ApiSocket {
   /** Longest path that Linux takes for a Unix socket, in bytes (unix(7), less the final zero). */
   public static final int LONGEST_PATH = 107;
 
-  /** Header of a request, with the user who became root by sudo(8) to send it. */
+  /** The request header with the name of the user who ran sudo(8). */
   public static final String LOGIN = "Had-Login";
 
   private ApiSocket() {}
 
-  /** The socket to use: as given, else by {@link #VARIABLE}, else {@link #DEFAULT}. */
+  /** The given socket, or else the one in {@link #VARIABLE}, or else {@link #DEFAULT}. */
   public static Path locate(Optional<Path> given, Map<String, String> environment) {
     String variable = environment.getOrDefault(VARIABLE, "");
     return given.orElseGet(() -> variable.isEmpty() ? DEFAULT : Path.of(variable));
@@ -40,7 +40,7 @@ public final class ApiSocket {
   /** Whether the other end runs as root or as the user of this process. */
   public static boolean peerIsTrusted(SocketChannel channel) throws IOException {
     UserPrincipal peer = peer(channel).user();
-    // Not a process of root's: others may not be allowed to see those.
+    // Identify root as the owner of /proc, because root's processes may be hidden from us.
     return peer.equals(Files.getOwner(Path.of("/proc")))
         || peer.equals(Files.getOwner(Path.of("/proc/self/status")));
   }

@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What new definitions say and would cause. With errors among the findings nothing is applied,
- * whatever was asked.
+ * The result of checking or applying a configuration. Nothing is applied if the findings include an
+ * error.
  *
- * @param base revision in force before; 0: none
- * @param diff unified, from {@code base} to the new text; empty: no difference
- * @param plan what the cluster does about it
- * @param revision the new one; absent with a dry run, errors or no difference
- * @param cursor where to watch from, if something was committed
+ * @param base the previous revision, or 0 if there was none
+ * @param diff a unified diff from {@code base} to the new text; empty if nothing changes
+ * @param plan the resulting cluster actions
+ * @param revision the new revision; absent for a dry run, after errors, or if nothing changes
+ * @param cursor the position from which to follow the progress, if a change was committed
  * @param vms the VMs that jobs will create or change
  * @param omittedVms the file is refused unless {@link ApplyRequest#removeVms} also names these
  */
@@ -51,7 +51,7 @@ public record ApplyAnswer(
     omittedVms = List.copyOf(omittedVms);
   }
 
-  /** The same with further findings, and the plan that knows of them. */
+  /** A copy with additional findings, and with a plan that takes them into account. */
   public ApplyAnswer with(List<Finding> moreFindings, PlanSummary knowing) {
     return new ApplyAnswer(
         base,
@@ -64,7 +64,7 @@ public record ApplyAnswer(
         omittedVms);
   }
 
-  /** Whether the definitions can be applied. */
+  /** True if the configuration has no errors. */
   public boolean valid() {
     return findings.stream().noneMatch(f -> f.severity() == Finding.Severity.ERROR);
   }

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * New definitions.
+ * A request to apply a configuration.
  *
- * @param file name for positions in findings and reasons
+ * @param file the file name to show in source positions
  * @param yaml the whole file
- * @param dryRun check, compare and plan only
- * @param base revision that the caller looked at; refused with {@link ApiError.Kind#CONFLICT} if
- *     another is in force; absent: any
- * @param reason why, in the operator's words
+ * @param dryRun true to only check, compare and plan
+ * @param base the expected current revision; a mismatch gives {@link ApiError.Kind#CONFLICT}.
+ *     Absent to skip this check.
+ * @param reason the reason that the user gave
  * @param removeVms the VMs of the section {@code vms} that the file may omit
  */
 public record ApplyRequest(

@@ -6,16 +6,16 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * One call in the audit.
+ * One request in the audit log.
  *
- * @param at when it was answered (UTC)
- * @param node that was asked
- * @param user {@code anna(root)} behind sudo; empty: nobody who is known
- * @param browser its address, if the call came through the console and not through the socket
- * @param role that the user had then
- * @param what was asked for; holds no secret
- * @param reason that the user gave, or empty
- * @param detail why it was not done, or empty
+ * @param at the time of the response (UTC)
+ * @param node the node that received the request
+ * @param user the caller, such as {@code anna(root)} with sudo; empty if unknown
+ * @param browser the client address, if the request came through the console
+ * @param role the user's role at that time
+ * @param what describes the request; contains no secret
+ * @param reason the reason that the user gave, or empty
+ * @param detail why the request was not executed, or empty
  */
 public record AuditEntry(
     Instant at,
@@ -28,12 +28,11 @@ public record AuditEntry(
     Result result,
     String detail) {
 
-  /** What came of a call. */
   public enum Result {
     ALLOWED,
     /** The caller may not do this. */
     REFUSED,
-    /** The caller may, but the cluster did not do it, or did not answer. */
+    /** The request was permitted, but it failed or got no response. */
     FAILED
   }
 }

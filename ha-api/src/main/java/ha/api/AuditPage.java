@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Who has changed something through one node's doors, or has tried to.
+ * The changes that were made or attempted through one node's socket or console.
  *
- * @param entries the oldest first
- * @param more there are older ones
+ * @param entries oldest first
+ * @param more true if there are older entries
  */
 public record AuditPage(List<AuditEntry> entries, boolean more) {
-  /** So many where no limit is asked for. */
+  /** The default limit. */
   public static final int USUAL_LIMIT = 200;
 
   public AuditPage {
     entries = List.copyOf(entries);
   }
 
-  /** The newest of {@code all}, which are in any order; one at least. */
+  /** The latest entries of {@code all}, which may be unsorted. The minimum limit is 1. */
   public static AuditPage newest(Stream<AuditEntry> all, int limit) {
     List<AuditEntry> sorted = all.sorted(Comparator.comparing(AuditEntry::at)).toList();
     int older = Math.max(0, sorted.size() - Math.max(1, limit));

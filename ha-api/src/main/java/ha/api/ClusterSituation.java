@@ -5,12 +5,11 @@ import ha.model.snapshot.Snapshot;
 import java.time.Instant;
 
 /**
- * All that the next decision is made from; with the same release the same plan follows from it
- * anywhere.
+ * The complete input of the scheduler. The same release computes the same plan from it on any host.
  *
- * @param at moment of the decision (UTC)
- * @param revision of the definitions; 0: none was applied yet
- * @param definitions with what operators ordered laid over them
+ * @param at the time of the decision (UTC)
+ * @param revision the configuration revision, or 0 if none was applied yet
+ * @param definitions the configuration with the overrides applied
  */
 public record ClusterSituation(
     Instant at, long revision, Definitions definitions, Snapshot snapshot) {}

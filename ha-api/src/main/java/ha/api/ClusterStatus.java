@@ -15,20 +15,19 @@ import java.util.stream.Stream;
  * The cluster at one moment, as the answering node knows it.
  *
  * @param at clock of the answering node (UTC); ages are counted from here
- * @param cluster its name
+ * @param cluster the cluster name
  * @param answeredBy the node that answers: the leader, where there is one, and not the node that
  *     was asked
- * @param leader who decides; absent: nobody, or unknown
- * @param revision of the definitions in force; 0: none yet
- * @param lastChange the newest change of the definitions
- * @param maintenance nothing is done to anything
- * @param settled nothing is in flight and nothing remains to be done
- * @param witnesses those of the nodes that only vote, and hold nothing
- * @param resources top level, in the order of the definitions
- * @param overrides operators' orders in force; {@link ha.model.ledger.OperatorOverride#expires}
- *     says until when
+ * @param leader absent if there is none or it is unknown
+ * @param revision the current configuration revision, or 0 if there is none
+ * @param lastChange the latest configuration change
+ * @param maintenance whether the whole cluster is in maintenance mode
+ * @param settled true if no action is running or pending
+ * @param witnesses the nodes that only vote
+ * @param resources the top-level resources, in configuration order
+ * @param overrides the active overrides; see {@link ha.model.ledger.OperatorOverride#expires}
  * @param problems most serious first
- * @param detection absent without definitions, and from older daemons
+ * @param detection absent without a configuration, and from older daemons
  * @param down the services that should run and do not; empty from older daemons
  * @param failover absent without a leader, in a one-node cluster, and just after a leader election
  */
@@ -60,7 +59,7 @@ public record ClusterStatus(
     down = List.copyOf(down);
   }
 
-  /** As an older daemon reports it. */
+  /** A status without the fields that older daemons do not report. */
   public ClusterStatus(
       Instant at,
       String cluster,
@@ -121,31 +120,30 @@ public record ClusterStatus(
     return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
   }
 
-  /** The problems that are more than warnings. */
   public List<StatusProblem> errors() {
     return problems.stream().filter(problem -> problem.severity() == Severity.ERROR).toList();
   }
 
   /**
-   * Votes and what they are good for.
+   * The state of the quorum.
    *
-   * @param held the answering node is in a partition that may act
-   * @param votes of the nodes in agreement with the answering node
-   * @param needed to have quorum
-   * @param total of all nodes
-   * @param reason why or why not, one sentence
+   * @param held whether the answering node is in a partition with quorum
+   * @param votes the votes in the answering node's partition
+   * @param needed the votes required for quorum
+   * @param total the votes of all nodes
+   * @param reason one sentence that explains the state
    */
   public record QuorumStatus(
       boolean held, int votes, int needed, int total, String reason, Optional<Waiting> waiting) {}
 
   /**
-   * What is missing for quorum.
+   * Describes a wait for quorum.
    *
-   * @param nodes that are waited for
+   * @param nodes the missing nodes
    * @param since when the wait began (UTC)
    * @param text what is waited for, one sentence
    * @param wayOut how to end the wait if the nodes do not appear
-   * @param problem the same with its code and typed fixes; absent from older daemons
+   * @param problem the same information with its code and typed fixes; absent from older daemons
    */
   public record Waiting(
       List<NodeName> nodes,
@@ -157,7 +155,7 @@ public record ClusterStatus(
       nodes = List.copyOf(nodes);
     }
 
-    /** As an older daemon reports it. */
+    /** Omits {@code problem}, which older daemons do not report. */
     public Waiting(List<NodeName> nodes, Instant since, String text, String wayOut) {
       this(nodes, since, text, wayOut, Optional.empty());
     }
@@ -201,6 +199,6 @@ public record ClusterStatus(
     }
   }
 
-  /** Who changed the definitions last. */
+  /** The latest configuration change. */
   public record LastChange(Instant at, String author, String reason) {}
 }

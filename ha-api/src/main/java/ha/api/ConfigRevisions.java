@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The revisions that are kept, newest first.
  *
- * @param current the one in force; 0: none
+ * @param current the active revision, or 0 if there is none
  */
 public record ConfigRevisions(long current, List<ConfigRevision> revisions) {
   public ConfigRevisions {

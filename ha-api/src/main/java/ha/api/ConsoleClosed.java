@@ -3,9 +3,9 @@ package ha.api;
 import ha.model.NodeName;
 
 /**
- * All links and sessions of a node's console have ended.
+ * Confirms that all login links and sessions of a node's console were revoked.
  *
- * @param sessions how many there were
- * @param listening the port is open all the same, for the node's configuration says so
+ * @param sessions the number of closed sessions
+ * @param listening true if the port stays open because the node's configuration enables it
  */
 public record ConsoleClosed(NodeName node, int sessions, boolean listening) {}

@@ -6,13 +6,13 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A way into the console, for whoever asked.
+ * A console login link for the caller.
  *
- * @param link {@code https://HOST:PORT/#TOKEN}; a secret, and good once
- * @param byAddress the same link with each address of the node, where {@code HOST} is only the name
- *     of its machine, which a browser may not know
- * @param expires when it is no good any more (UTC)
- * @param fingerprint SHA-256 of the certificate, as browsers show it
+ * @param link {@code https://HOST:PORT/#TOKEN}; secret, and valid for one login
+ * @param byAddress the link with each of the node's IP addresses, if {@code HOST} is only a host
+ *     name that a browser may be unable to resolve
+ * @param expires the expiration time (UTC)
+ * @param fingerprint the SHA-256 hash of the certificate, as browsers show it
  */
 public record ConsoleLink(
     String link,

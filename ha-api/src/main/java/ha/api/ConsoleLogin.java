@@ -1,8 +1,8 @@
 package ha.api;
 
 /**
- * What a browser sends to the console for a session.
+ * A browser's login request.
  *
- * @param token what follows {@code #} in a {@link ConsoleLink}
+ * @param token the part after {@code #} in a {@link ConsoleLink}
  */
 public record ConsoleLogin(String token) {}

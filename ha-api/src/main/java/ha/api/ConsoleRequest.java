@@ -3,9 +3,9 @@ package ha.api;
 import java.util.Optional;
 
 /**
- * Asks for a way into the console of the asked node.
+ * Requests a console login link for the local node.
  *
- * @param reachedAt address in figures at which the caller has reached this machine, as by ssh; a
- *     browser of theirs probably does so as well
+ * @param reachedAt the IP address at which the caller reached this host, for example over SSH. The
+ *     caller's browser can probably reach it too.
  */
 public record ConsoleRequest(Optional<String> reachedAt) {}

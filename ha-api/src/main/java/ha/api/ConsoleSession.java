@@ -3,8 +3,8 @@ package ha.api;
 import ha.model.NodeName;
 
 /**
- * Whom a browser's session stands for, and where.
+ * The user, node and cluster of a browser session.
  *
- * @param role at this moment, as the definitions spell it
+ * @param role the user's current role, spelled as in the configuration
  */
 public record ConsoleSession(String user, String role, NodeName node, String cluster) {}

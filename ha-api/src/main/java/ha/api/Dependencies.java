@@ -13,9 +13,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * What stands on what: the constraints between resources as pairs, with tags and sets taken apart.
+ * The constraints between resources as pairs, with tags and sets expanded.
  *
- * @param more there are more pairs than anybody could look at; these are the first
+ * @param more true if the list was truncated
  */
 public record Dependencies(List<Dependency> dependencies, boolean more) {
   public Dependencies {
@@ -57,11 +57,11 @@ public record Dependencies(List<Dependency> dependencies, boolean more) {
   }
 
   /**
-   * One resource goes by another.
+   * A constraint between two resources.
    *
-   * @param mandatory else it is a wish
-   * @param text the same as a sentence
-   * @param position of the constraint
+   * @param mandatory false for a preference
+   * @param text describes the constraint in one sentence
+   * @param position the constraint's position in the configuration
    */
   public record Dependency(
       ResourceId resource,
@@ -71,7 +71,6 @@ public record Dependencies(List<Dependency> dependencies, boolean more) {
       String text,
       SourcePosition position) {}
 
-  /** How it goes by the other. */
   public enum Kind {
     AFTER,
     TOGETHER,

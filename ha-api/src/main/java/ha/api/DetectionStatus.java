@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * After which silence a node is lost, and why.
+ * The failure detection timeout, and the reason for its value.
  *
- * @param least that the cluster may choose; equal to {@code most} where the definitions fix it
- * @param reason one sentence, without a moment
- * @param cause the silence for whose sake it is as long as it is
- * @param proposal what to write, because a silence was nearly as long as {@code most}, or longer
- * @param silences all that are remembered, oldest first
+ * @param least the minimum timeout; equal to {@code most} if the timeout is fixed
+ * @param reason one sentence, without a timestamp
+ * @param cause the heartbeat gap that caused the current value
+ * @param proposal a suggested setting, if a gap approached or exceeded {@code most}
+ * @param silences the recorded heartbeat gaps, oldest first
  */
 public record DetectionStatus(
     Duration inForce,

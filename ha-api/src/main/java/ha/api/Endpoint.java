@@ -3,14 +3,13 @@ package ha.api;
 import ha.model.definition.AccessRole;
 
 /**
- * One thing that can be asked for.
+ * One API endpoint.
  *
- * @param path from the root, without variables
- * @param request record that is sent: as JSON with POST, as query parameters with GET
- * @param answer record that comes back with status 200; any other status comes with {@link
- *     ApiError}
- * @param role what somebody must be who is not root
- * @param reach by which doors it can be called, whatever the role
+ * @param path an absolute path, without variables
+ * @param request the request type, sent as JSON for POST and as query parameters for GET
+ * @param answer the response type for status 200; any other status has an {@link ApiError}
+ * @param role the role that a user other than root needs
+ * @param reach the listeners that accept the request, regardless of the role
  * @param purpose one line for the documentation
  */
 public record Endpoint<Q extends Record, A>(
@@ -22,16 +21,16 @@ public record Endpoint<Q extends Record, A>(
     Reach reach,
     String purpose) {
 
-  /** GET asks, POST may change something. */
+  /** GET is read-only, and POST may make changes. */
   public enum Method {
     GET,
     POST
   }
 
-  /** Where a call may come in. */
+  /** The listeners that accept a request. */
   public enum Reach {
     ANY_DOOR,
-    /** Not through the console: it carries a secret, or is for daemons and agents. */
+    /** Not available in the console, because it carries a secret or is for daemons and agents. */
     SOCKET_ONLY
   }
 }

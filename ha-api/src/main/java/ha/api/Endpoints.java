@@ -27,7 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Every endpoint there is: the contract of both sides. */
+/** All API endpoints. The client and the server share these declarations. */
 public final class Endpoints {
   private static final List<Endpoint<?, ?>> DECLARED = new ArrayList<>();
 
@@ -120,7 +120,7 @@ public final class Endpoints {
           SOCKET_ONLY,
           "check a node for missing prerequisites of resources, such as a program or a user");
 
-  /** The node stands in the URL, {@code ?node=bob}. */
+  /** The node is named in the URL, {@code ?node=bob}. */
   public static final Endpoint<Queries.OfNode, Here> RESTART_DAEMON =
       post(
           "/v1/restart-daemon",
@@ -130,7 +130,7 @@ public final class Endpoints {
           ANY_DOOR,
           "restart a node's daemon while its resources keep running; requires maintenance mode");
 
-  /** The node stands in the URL, {@code ?node=bob}. */
+  /** The node is named in the URL, {@code ?node=bob}. */
   public static final Endpoint<SecretRequest, NodeSecrets> NODE_SECRETS =
       post(
           "/v1/node-secrets",
@@ -182,7 +182,7 @@ public final class Endpoints {
           VIEWER,
           "a node's alert recipients, queued alerts and latest delivery results");
 
-  /** The node stands in the URL, {@code ?node=bob}. */
+  /** The node is named in the URL, {@code ?node=bob}. */
   public static final Endpoint<AlertTest, NodeAlerts> TEST_ALERTS =
       post(
           "/v1/node-alerts/test",
@@ -192,7 +192,7 @@ public final class Endpoints {
           ANY_DOOR,
           "send a test alert from a node; returns the delivery results");
 
-  /** The node stands in the URL, {@code ?node=bob}. */
+  /** The node is named in the URL, {@code ?node=bob}. */
   public static final Endpoint<Mailboxes, Mailboxes> SHARE_ALERTS =
       post(
           "/v1/node-alerts/share",
@@ -202,7 +202,7 @@ public final class Endpoints {
           SOCKET_ONLY,
           "exchange the lists of sent and queued alerts; used between daemons");
 
-  /** The node stands in the URL, {@code ?node=bob}. */
+  /** The node is named in the URL, {@code ?node=bob}. */
   public static final Endpoint<AlertRelay, Here> RELAY_ALERTS =
       post(
           "/v1/node-alerts/relay",
@@ -365,7 +365,7 @@ public final class Endpoints {
           ADMIN,
           "a node's audit log: changes and denied requests");
 
-  /** Not through the console, or a session would never end. */
+  /** Not available in the console, where a session could otherwise renew itself forever. */
   public static final Endpoint<ConsoleRequest, ConsoleLink> CONSOLE =
       post(
           "/v1/console",
@@ -384,7 +384,7 @@ public final class Endpoints {
           SOCKET_ONLY,
           "close the node's web console, and end all its login links and sessions");
 
-  /** All of them, in the order of the documentation. Stands last: it copies what is above. */
+  /** All endpoints in documentation order. Must be declared last, because it copies the list. */
   public static final List<Endpoint<?, ?>> ALL = List.copyOf(DECLARED);
 
   private Endpoints() {}
@@ -394,7 +394,7 @@ public final class Endpoints {
     return get(path, Queries.All.class, answer, role, purpose);
   }
 
-  /** What only asks may come by any door. */
+  /** Read-only endpoints are available on every listener. */
   private static <Q extends Record, A> Endpoint<Q, A> get(
       String path, Class<Q> query, Class<A> answer, AccessRole role, String purpose) {
     return declare(new Endpoint<>(GET, path, query, answer, role, ANY_DOOR, purpose));
@@ -410,7 +410,7 @@ public final class Endpoints {
     return endpoint;
   }
 
-  /** Whether a request line is one that whoever has any role may send, as often as they like. */
+  /** True if the endpoint needs only the viewer role. */
   public static boolean isForViewers(String method, String path) {
     return find(method, path).filter(endpoint -> endpoint.role() == VIEWER).isPresent();
   }

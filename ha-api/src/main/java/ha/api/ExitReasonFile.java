@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Why a daemon could not go on, in a file beside its socket: for whoever finds nobody there. Gone
- * once a daemon runs.
+ * A file next to the socket that records why the daemon exited. Clients read it if they cannot
+ * connect. The next daemon deletes it.
  */
 public final class ExitReasonFile {
   private ExitReasonFile() {}
@@ -17,21 +17,21 @@ public final class ExitReasonFile {
     return socket.resolveSibling("why-ended");
   }
 
-  /** Leaves the first line of {@code why} behind; without that place the log has to do. */
+  /** Writes the first line of {@code why}. If that fails, only the log has the reason. */
   public static void tell(Path socket, String why) {
     try {
       Files.writeString(file(socket), why.lines().findFirst().orElse(""));
     } catch (IOException e) {
-      // There may be no directory yet, or no room in it.
+      // The directory may be missing or full.
     }
   }
 
-  /** A daemon runs. */
+  /** Deletes the file when a daemon has started. */
   public static void forget(Path socket) {
     try {
       Files.deleteIfExists(file(socket));
     } catch (IOException e) {
-      // It is only read where no daemon answers.
+      // Harmless, because the file is read only if no daemon responds.
     }
   }
 

@@ -6,14 +6,14 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Why a resource or a node is as it is: from the reasons recorded when it was decided.
+ * Explains the state of a resource or node with the reasons that the scheduler recorded.
  *
- * @param subject what was asked about
- * @param at moment of the decision (UTC)
- * @param revision of the definitions it was made with
- * @param answers for people: one for each resource that the name means, or one for a node
- * @param decisions behind them, with every score; one for each instance, none for a node
- * @param lately what happened to it lately, the oldest first
+ * @param subject the name in the request
+ * @param at the time of the decision (UTC)
+ * @param revision the configuration revision used for the decision
+ * @param answers the human-readable explanation of each matching resource, or of the node
+ * @param decisions the decision and all scores for each instance; empty for a node
+ * @param lately the subject's recent events, oldest first
  */
 public record Explanation(
     String subject,
@@ -29,9 +29,9 @@ public record Explanation(
   }
 
   /**
-   * Something that happened.
+   * A past event.
    *
-   * @param text what, and why
+   * @param text describes the event and its cause
    */
   public record Event(Instant at, String text) {}
 }

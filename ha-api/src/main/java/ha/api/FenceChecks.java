@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Whether a node could be fenced: every device, as every other member found it.
+ * The results of checking each fence device of a node from each other member.
  *
- * @param warnings about devices that work, but not safely with the current configuration
+ * @param warnings problems of devices that work, but not safely with the current configuration
  */
 public record FenceChecks(NodeName node, List<Check> checks, List<StatusProblem> warnings) {
   public FenceChecks {
@@ -21,14 +21,14 @@ public record FenceChecks(NodeName node, List<Check> checks, List<StatusProblem>
   }
 
   /**
-   * One device, asked by one member.
+   * The check of one device by one member.
    *
-   * @param level from 1
-   * @param agent of the device
-   * @param by the member that asks
-   * @param at when it asked last (UTC)
-   * @param detail what it found; holds no secret
-   * @param identity absent in the answer of an older daemon
+   * @param level the fencing level, starting at 1
+   * @param agent the device's agent
+   * @param by the member that ran the check
+   * @param at the time of the last check (UTC)
+   * @param detail describes the result; contains no secret
+   * @param identity absent in the response of an older daemon
    */
   public record Check(
       int level,
@@ -45,7 +45,7 @@ public record FenceChecks(NodeName node, List<Check> checks, List<StatusProblem>
     }
   }
 
-  /** The members for which no level works as a whole: were they left, they could not fence. */
+  /** The members that could not fence the node, because no level has only working devices. */
   public List<NodeName> unableToFence() {
     TreeMap<NodeName, TreeMap<Integer, Boolean>> levels = new TreeMap<>();
     for (Check check : checks) {

@@ -5,10 +5,10 @@ import ha.model.NodeName;
 import java.util.List;
 
 /**
- * Gives all nodes another password of a fence device.
+ * Changes the password of a fence device on all nodes.
  *
- * @param atDevice the device itself is to take it, too; else it has it already
- * @param without nodes that are away and are not waited for
+ * @param atDevice true to also change it on the device; false if the device already has it
+ * @param without offline nodes that are skipped
  */
 public record FencePasswordChange(
     DeviceId device, String password, boolean atDevice, List<NodeName> without) {

@@ -5,7 +5,7 @@ import ha.model.NodeName;
 import java.util.List;
 
 /**
- * What became of a fence device's password on each node.
+ * The result of a fence password change on each node.
  *
  * @param skipped nodes that keep the former password, because the cluster has no quorum
  */
@@ -16,11 +16,11 @@ public record FencePasswordChanged(DeviceId device, List<OnNode> nodes, List<Nod
   }
 
   /**
-   * On one node.
+   * The result on one node.
    *
-   * @param works the node has logged in with it, and has forgotten the former one; else it has
-   *     both, and will keep the one that lets it in
-   * @param detail what the device said, or why it could not be asked
+   * @param works true if the node has logged in with the new password and deleted the old one.
+   *     Otherwise it has both, and will keep the one that works.
+   * @param detail the device's response, or why it could not be queried
    */
   public record OnNode(NodeName node, boolean works, String detail) {}
 }

@@ -1,11 +1,10 @@
 package ha.api;
 
 /**
- * What a device or a lock manager that has lost its peer may do.
+ * The response to a {@link FencePeerRequest}.
  *
- * @param epoch of the declaration that the peer's replica is behind, to ask again with; 0 for a
- *     lock manager
- * @param text why, one sentence
+ * @param epoch the epoch of the peer's outdated mark, for polling; 0 for a lock manager
+ * @param text the reason, in one sentence
  */
 public record FencePeerAnswer(Word word, long epoch, String text) {
 
@@ -15,7 +14,7 @@ public record FencePeerAnswer(Word word, long epoch, String text) {
     WAIT,
     /** Its replica cannot be promoted any more. */
     OUTDATED,
-    /** It is a member, and says that no lock manager runs there: it holds no locks. */
+    /** The peer is a member and reports that it runs no lock manager, so it holds no locks. */
     UNLOCKED,
     /** Its node is off. */
     OFF

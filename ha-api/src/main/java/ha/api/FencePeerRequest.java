@@ -6,16 +6,16 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A replicating device or a lock manager that has lost its peer, and holds everything back, asks
- * whether it may go on. The node that is asked is the one where it runs.
+ * Asks whether a replicated device or a lock manager may resume I/O after losing its peer. It is
+ * sent to the daemon on the same node.
  *
- * @param device the device's own name for the resource, such as {@code r0}; absent: the lock
- *     manager, which loses a node as a whole
- * @param peer the node that it lost
- * @param epoch of a device only; absent: the peer's replica is to be declared behind; else that of
- *     an earlier answer, to learn what has become of it
- * @param asking for how long it has been asking since it lost the peer this time, for only who asks
- *     can tell one loss from the next; absent: an older version asks, which gets no grace
+ * @param device the storage layer's name of the resource, such as {@code r0}; absent for the lock
+ *     manager, which loses a whole node
+ * @param peer the lost node
+ * @param epoch for devices only. Absent to mark the peer's replica as outdated, or the epoch of an
+ *     earlier response to poll its status.
+ * @param asking how long the caller has been asking about this loss. Only the caller can
+ *     distinguish consecutive losses. Older versions omit it, and get no grace period.
  * @param cause present if an agent only marks the replica on {@code peer}, which may be its own
  *     node. Such a request never fences a node, and its answer does not allow suspended writes.
  */

@@ -3,8 +3,8 @@ package ha.api;
 import ha.model.NodeName;
 
 /**
- * What the asked daemon says of itself; never passed on to another node.
+ * Identifies the daemon that received the request, which is never forwarded.
  *
- * @param node its name: whatever the caller does to this machine, it does to this node
+ * @param node the name of the node on the caller's host
  */
 public record Here(NodeName node) {}

@@ -17,7 +17,7 @@ public record HistoryPage(List<HistoryEvent> events, boolean more) {
     events = List.copyOf(events);
   }
 
-  /** The newest of {@code all}, which are the oldest first; one at least. */
+  /** The latest events of {@code all}, which is sorted oldest first. The minimum limit is 1. */
   public static HistoryPage newest(List<HistoryEvent> all, int limit) {
     int older = Math.max(0, all.size() - Math.max(1, limit));
     return new HistoryPage(all.subList(older, all.size()), older > 0);

@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
- * An answer as its bytes come in, HTTP/1.1 (RFC 9112): with a length, in chunks, or until the
- * connection ends.
+ * An incremental parser for an HTTP/1.1 response (RFC 9112). The body has a fixed length, is
+ * chunked, or ends with the connection.
  */
 final class HttpAnswer {
   private static final int LONGEST_HEAD = 64 << 10;
@@ -33,7 +33,7 @@ final class HttpAnswer {
   private long expected = -1;
   private boolean chunked;
 
-  /** Of at most {@code largest} bytes. */
+  /** Accepts a body of at most {@code largest} bytes. */
   HttpAnswer(int largest) {
     this.largest = largest;
   }
@@ -50,7 +50,7 @@ final class HttpAnswer {
     return body.toByteArray();
   }
 
-  /** Takes all of {@code in}; {@code ended}: nothing comes after it. */
+  /** Consumes {@code in}. {@code ended} is true at the end of the stream. */
   void take(ByteBuffer in, boolean ended) throws IOException {
     while (in.hasRemaining() && !complete()) {
       switch (part) {

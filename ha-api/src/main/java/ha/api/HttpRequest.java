@@ -4,7 +4,7 @@ import ha.model.json.Json;
 import ha.model.json.QuickJson;
 import java.nio.charset.StandardCharsets;
 
-/** Requests as bytes, HTTP/1.1 (RFC 9112). */
+/** Serializes HTTP/1.1 requests (RFC 9112). */
 final class HttpRequest {
   private HttpRequest() {}
 
@@ -18,7 +18,7 @@ final class HttpRequest {
       case POST -> {
         byte[] body = QuickJson.bytes(request).orElseGet(() -> Json.bytes(request));
         String about = "Content-Type: application/json\r\nContent-Length: " + body.length + "\r\n";
-        // By the URL a daemon knows for which node a call is, whatever it holds.
+        // The node is in the URL, so that a daemon can route the request without parsing it.
         String target =
             request instanceof Queries.ForNode one
                 ? endpoint.path() + "?" + QueryString.of(new Queries.OfNode(one.node()))
@@ -32,7 +32,7 @@ final class HttpRequest {
     };
   }
 
-  /** Who became root to run this: history names people. */
+  /** The header with the user who ran sudo, so that the history can name that user. */
   private static String login() {
     String login = System.getenv().getOrDefault("SUDO_USER", "");
     boolean plain = login.matches("[A-Za-z0-9_.@-]{1,64}");

@@ -3,8 +3,8 @@ package ha.api;
 import ha.model.NodeName;
 
 /**
- * A person's word that a node has this key of its own from now on.
+ * An administrator's request to accept a new key for a node.
  *
- * @param key its public half, as {@link NodeKeyList#key} of that node
+ * @param key the public key, as in {@link NodeKeyList#key} on that node
  */
 public record KeyAcceptance(NodeName node, String key) {}

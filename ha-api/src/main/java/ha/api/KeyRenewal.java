@@ -4,9 +4,9 @@ import ha.model.NodeName;
 import java.util.List;
 
 /**
- * Gives all nodes another key of the cluster.
+ * A request to rotate the cluster key.
  *
- * @param without nodes that are away and are not waited for; they are shut out until they get it
+ * @param without offline nodes to skip; they cannot rejoin until they have the new key
  */
 public record KeyRenewal(List<NodeName> without) {
   public KeyRenewal {

@@ -4,10 +4,10 @@ import ha.model.NodeName;
 import java.util.List;
 
 /**
- * All nodes that take part have another key, and accept no other.
+ * The result of a key rotation. The participating nodes accept only the new key.
  *
- * @param key its name
- * @param without nodes that have not got it
+ * @param key the name of the new key
+ * @param without the nodes that did not receive it
  */
 public record KeyRenewed(String key, List<NodeName> nodes, List<NodeName> without) {
   public KeyRenewed {

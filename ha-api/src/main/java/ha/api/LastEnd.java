@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a node, or its daemon, ended last.
+ * Why a node last rebooted, or its daemon last stopped.
  *
- * @param at when, as exactly as it is known: of {@link Cause#UNKNOWN} the last sign of life
+ * @param at the best known time; for {@link Cause#UNKNOWN}, the last recorded activity
  * @param verdict one sentence
- * @param known what the verdict rests on, oldest first
+ * @param known the evidence, oldest first
  */
 public record LastEnd(
     NodeName node, Cause cause, Optional<Instant> at, String verdict, List<Known> known) {
@@ -27,23 +27,22 @@ public record LastEnd(
     public static final String CLUSTER_LOG = "ledger";
   }
 
-  /** Why it ended. */
   public enum Cause {
-    /** It never ended since anything is remembered. */
+    /** No stop or reboot is recorded. */
     NONE,
-    /** It was shut down in an orderly way. */
+    /** A clean shutdown. */
     ORDERLY,
-    /** The others, or a person, switched it off. */
+    /** The cluster or an administrator powered the node off. */
     FENCED,
-    /** Its own watchdog reset it. */
+    /** The node's watchdog reset it. */
     WATCHDOG,
-    /** The daemon ended because of a bug; the machine went on. */
+    /** The daemon exited because of a bug. The host kept running. */
     BUG,
-    /** The daemon was killed; the machine went on. */
+    /** The daemon was killed. The host kept running. */
     KILLED,
-    /** It is gone, and whether it is off is not known. */
+    /** The node is unreachable, and is not confirmed off. */
     LOST,
-    /** Nothing is on record: power or kernel. */
+    /** No cause is recorded, which suggests a power loss or a kernel crash. */
     UNKNOWN
   }
 }

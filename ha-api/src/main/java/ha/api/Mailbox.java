@@ -29,7 +29,7 @@ public record Mailbox(
     List<Alert> pending, SortedMap<String, Mark> done, SortedMap<String, Said> told, long dropped) {
   public static final Mailbox EMPTY = new Mailbox(List.of(), new TreeMap<>(), new TreeMap<>(), 0);
 
-  /** Of pending alerts; and of sources and problems that are remembered. */
+  /** The maximum number of pending alerts, of tracked sources, and of tracked problems. */
   public static final int MOST = 500;
 
   /** How far the clock of a witness may be ahead. */
@@ -46,14 +46,14 @@ public record Mailbox(
     told = FixedMap.copyOf(told);
   }
 
-  /** How far a source is done, and when that alert was found. */
+  /** The number and creation time of a source's latest finished alert. */
   public record Mark(long number, Instant at) {
     private Mark later(Mark other) {
       return other.number > number ? other : this;
     }
   }
 
-  /** The {@code count}th word about a problem: the clocks of nodes do not tell which is later. */
+  /** The latest alert about a problem. {@code count} orders alerts, because clocks can differ. */
   public record Said(long count, Alert alert) {
     private Said later(Said other) {
       int order =
@@ -64,30 +64,30 @@ public record Mailbox(
     }
   }
 
-  /** With these to be told as well, unless they were already. */
+  /** Queues the alerts that are not already queued or finished. */
   public Mailbox with(List<Alert> alerts) {
     List<Alert> all = undone(Stream.concat(pending.stream(), alerts.stream()), done);
     return new Mailbox(fitting(all), done, told, dropped + Math.max(0, all.size() - MOST));
   }
 
-  /** With the last word about a problem, which is to be told. */
+  /** Queues an alert, and records it as the latest state of its problem. */
   public Mailbox saying(Alert alert) {
     SortedMap<String, Said> all = new TreeMap<>(told);
     all.merge(alert.about(), new Said(1, alert), (last, _) -> new Said(last.count + 1, alert));
     return new Mailbox(pending, done, remembered(all), dropped).with(List.of(alert));
   }
 
-  /** Problems that were told and are not over. */
+  /** The reported problems that are not resolved. */
   public List<Alert> open() {
     return told.values().stream().map(Said::alert).filter(alert -> !alert.over()).toList();
   }
 
-  /** Without those of them that are here. */
+  /** Removes delivered alerts from the queue. */
   public Mailbox delivered(Collection<Alert> alerts) {
     return without(alerts::contains, 0);
   }
 
-  /** Without those, which will never be delivered. */
+  /** Removes the matching alerts from the queue, and counts them as dropped. */
   public Mailbox givenUp(Predicate<Alert> which) {
     return without(which, pending.stream().filter(which).count());
   }
@@ -104,7 +104,6 @@ public record Mailbox(
         dropped + lost);
   }
 
-  /** What this one and the other know together. */
   public Mailbox merged(Mailbox other) {
     SortedMap<String, Mark> marks = new TreeMap<>(done);
     other.done.forEach((source, mark) -> marks.merge(source, mark, Mark::later));
@@ -118,8 +117,9 @@ public record Mailbox(
   }
 
   /**
-   * What of it a witness is believed, which may be stolen: the problems that it found itself. They
-   * have no details, which would become variables of an agent, and times that can be reckoned with.
+   * Filters a mailbox from a witness, which may be compromised. Keeps only the problems that the
+   * witness itself found. They must have plausible times, and no details, because details become
+   * environment variables of an alert agent.
    */
   public Mailbox ofWitness(NodeName witness, Instant now) {
     Predicate<String> own = source -> source.startsWith(witness + " ");
@@ -153,7 +153,7 @@ public record Mailbox(
         .toList();
   }
 
-  /** Of too many the least serious go, the oldest first. */
+  /** If there are too many alerts, drops the least severe ones, oldest first. */
   private static List<Alert> fitting(List<Alert> alerts) {
     return alerts.stream()
         .sorted(Comparator.comparing(Alert::kind).thenComparing(OLDEST_FIRST.reversed()))
@@ -162,7 +162,7 @@ public record Mailbox(
         .toList();
   }
 
-  /** What is over is remembered, too: a node that was away still holds it for open. */
+  /** Also keeps resolved problems, because a node that was offline still considers them open. */
   private static SortedMap<String, Said> remembered(SortedMap<String, Said> words) {
     return newest(
         words,

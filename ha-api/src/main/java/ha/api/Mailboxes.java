@@ -14,26 +14,24 @@ public record Mailboxes(SortedMap<String, Mailbox> byName) {
     byName = FixedMap.copyOf(byName);
   }
 
-  /** That of one recipient. */
   public Mailbox of(String name) {
     return byName.getOrDefault(name, Mailbox.EMPTY);
   }
 
-  /** The same, with one of them changed. */
+  /** A copy in which one mailbox is changed. */
   public Mailboxes with(String name, UnaryOperator<Mailbox> change) {
     SortedMap<String, Mailbox> all = new TreeMap<>(byName);
     all.put(name, change.apply(of(name)));
     return new Mailboxes(all);
   }
 
-  /** What these and the others know together. */
   public Mailboxes merged(Mailboxes others) {
     SortedMap<String, Mailbox> all = new TreeMap<>(byName);
     others.byName.forEach((name, box) -> all.merge(name, box, Mailbox::merged));
     return new Mailboxes(all);
   }
 
-  /** Those of these recipients. */
+  /** Keeps only the mailboxes of these recipients. */
   public Mailboxes only(Set<String> names) {
     SortedMap<String, Mailbox> all = new TreeMap<>(byName);
     all.keySet().retainAll(names);

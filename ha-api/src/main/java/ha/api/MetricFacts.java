@@ -17,22 +17,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What metrics tell beside the {@link ClusterStatus}: what the asked node has on record, sees of
- * the others and did itself. Never passed on to another node.
+ * The data that metrics need in addition to the {@link ClusterStatus}. It is the local node's own
+ * view, so the request is never forwarded.
  *
- * @param at clock of the node (UTC)
- * @param cluster its name
- * @param quorum as this node sees it
- * @param votes of the nodes that agree with this one
- * @param addresses the node's own, one a link
- * @param links to the other nodes, as this node sees them
- * @param fencing whether lost nodes are fenced
- * @param attributes of the nodes, by the definitions and by agents
- * @param thresholds number of failures after which each resource leaves a node
- * @param fenceChecks whether each node could be fenced, as every other member found last
- * @param fenceDisks paths of the shared disks over which nodes are fenced
- * @param alerts of each recipient the nodes whose last attempt to reach it failed
- * @param availability of each service over the last 30 days
+ * @param at the node's clock (UTC)
+ * @param cluster the cluster name
+ * @param votes the votes of each node in this node's partition
+ * @param addresses this node's address on each link
+ * @param links the links to the other nodes
+ * @param fencing whether fencing is enabled
+ * @param attributes the node attributes from the configuration and from agents
+ * @param thresholds the number of failures after which each resource leaves a node
+ * @param fenceChecks the latest fence device checks for each node
+ * @param fenceDisks the paths of the shared disks that are used for fencing
+ * @param alerts for each recipient, the nodes whose last delivery attempt failed
+ * @param availability the availability of each service over the last 30 days
  */
 public record MetricFacts(
     NodeName node,
@@ -105,11 +104,11 @@ public record MetricFacts(
   }
 
   /**
-   * How much a resource wants a node.
+   * A location constraint.
    *
-   * @param constraint its name in the definitions
-   * @param node absent: those for which a rule holds
-   * @param resource a name, or the regular expression for several
+   * @param constraint the constraint's name
+   * @param node absent if a rule selects the nodes
+   * @param resource a resource name or a regular expression
    */
   public record NodePreference(
       String constraint,
@@ -118,15 +117,15 @@ public record MetricFacts(
       Optional<Role> role,
       Score score) {}
 
-  /** How long the newest run of an operation took on this node. */
+  /** How long the latest run of an operation took on this node. */
   public record RunTime(ResourceId resource, String operation, Duration took) {}
 
   /**
-   * What was counted since this daemon began.
+   * Counters since the start of this daemon.
    *
-   * @param history lines of the history, by kind
-   * @param decisions plans that were made
-   * @param deciding how long that took in all
+   * @param history the number of history events, by kind
+   * @param decisions the number of computed plans
+   * @param deciding the total time spent computing plans
    */
   public record Counts(SortedMap<String, Long> history, long decisions, Duration deciding) {
     public static final Counts NONE = new Counts(new TreeMap<>(), 0, Duration.ZERO);

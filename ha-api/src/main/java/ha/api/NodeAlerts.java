@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How alerts stand on one node.
+ * The alert delivery status of one node.
  *
- * @param at its clock (UTC)
- * @param sends it sends for the cluster at present
+ * @param at the node's clock (UTC)
+ * @param sends whether this node currently sends the cluster's alerts
  */
 public record NodeAlerts(NodeName node, Instant at, boolean sends, List<Recipient> recipients) {
   public NodeAlerts {
@@ -20,12 +20,12 @@ public record NodeAlerts(NodeName node, Instant at, boolean sends, List<Recipien
   /**
    * One recipient.
    *
-   * @param channel how it is reached, for people; no secret
-   * @param pending alerts that this node is to deliver
-   * @param open problems that it was told and that are not over
-   * @param dropped alerts that were given up
-   * @param delivered when this node last reached it, since its daemon began (UTC)
-   * @param failure why the last attempt from this node failed; absent if it did not
+   * @param channel describes the delivery method; contains no secret
+   * @param pending the number of alerts that this node has queued
+   * @param open the number of reported problems that are not resolved
+   * @param dropped the number of alerts whose delivery was abandoned
+   * @param delivered this daemon's last successful delivery (UTC)
+   * @param failure the error of this node's last attempt, if it failed
    */
   public record Recipient(
       String name,

@@ -5,7 +5,7 @@ import ha.model.NodeName;
 import java.util.SortedMap;
 
 /**
- * What agents say of the nodes that they run on.
+ * The node attributes that agents have set.
  *
  * @param nodes names and values of each node's transient attributes
  */

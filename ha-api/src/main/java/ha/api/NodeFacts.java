@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * What only a node itself knows of itself, for those who look for a cause.
+ * Diagnostic data that only the node itself has.
  *
- * @param at wall clock of the node
- * @param facts of program, Java, machine and state directory, by name
- * @param log the newest lines of the daemon's log, the oldest first
- * @param blackBox all lines of the black box, the oldest first
+ * @param at the node's wall clock
+ * @param facts named properties of the daemon, Java, the host and the state directory
+ * @param log the latest lines of the daemon's log, oldest first
+ * @param blackBox all lines of the black box, oldest first
  */
 public record NodeFacts(
     NodeName node,

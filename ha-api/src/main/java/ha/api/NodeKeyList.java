@@ -5,10 +5,10 @@ import ha.model.NodeName;
 import java.util.SortedMap;
 
 /**
- * The public halves of the nodes' own keys, as one node knows them. They are no secret.
+ * The public keys of the nodes, as one node knows them. They are not secret.
  *
- * @param key of {@code node} itself
- * @param known the keys without which it does not hear these nodes
+ * @param key the key of {@code node} itself
+ * @param known the key that each other node must present to be accepted
  */
 public record NodeKeyList(NodeName node, String key, SortedMap<NodeName, String> known) {
   public NodeKeyList {

@@ -6,17 +6,17 @@ import ha.model.vm.StartObstacle;
 import java.util.List;
 import java.util.Optional;
 
-/** What a node lacks of {@link NodeNeeds}, as far as its agents could tell in a short time. */
+/** The {@link NodeNeeds prerequisites} that a quick check found missing on a node. */
 public record NodeLacks(NodeName node, List<Lack> lacks) {
   public NodeLacks {
     lacks = List.copyOf(lacks);
   }
 
   /**
-   * One thing that is not as a resource needs it.
+   * One missing prerequisite.
    *
-   * @param prevents whether the resource cannot run there; else it can, but likely not for long
-   * @param text what the agent says, for people
+   * @param prevents true if the resource cannot run there; false for a warning
+   * @param text the agent's message
    * @param obstacle present if the host check of a VM has found it
    */
   public record Lack(

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 
-/** What resources need on a node: how their agents would be called there. */
+/** The resources whose prerequisites a node should check, with their agents' input. */
 public record NodeNeeds(List<Need> needs) {
   public NodeNeeds {
     needs = List.copyOf(needs);
@@ -23,7 +23,7 @@ public record NodeNeeds(List<Need> needs) {
   /**
    * One resource.
    *
-   * @param parameters for the agent, rules evaluated
+   * @param parameters the agent's parameters, with rules evaluated
    * @param environment further variables for the agent
    */
   public record Need(

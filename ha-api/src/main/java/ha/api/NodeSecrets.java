@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a node stands in the change of a secret; holds none.
+ * A node's response to one step of a secret change. It contains no secret.
  *
- * @param letterbox what a secret is sealed with that is sent to this daemon
- * @param keys names of the cluster's keys that it accepts, the one that it seals with first; empty
- *     where the step was about something else
- * @param trial what a fence device said, if it was asked
+ * @param letterbox the key for encrypting secrets to this daemon
+ * @param keys the names of the accepted cluster keys, starting with the one used for sending; empty
+ *     if the step was not about keys
+ * @param trial the result from a fence device, if the step contacted one
  */
 public record NodeSecrets(
     NodeName node, String letterbox, List<String> keys, Optional<Trial> trial) {
@@ -19,10 +19,10 @@ public record NodeSecrets(
   }
 
   /**
-   * What a fence device said.
+   * The result of a request to a fence device.
    *
-   * @param unknown it may have done what it was asked, or not
-   * @param detail for people; holds no secret
+   * @param unknown true if it is unknown whether the device executed the request
+   * @param detail a message without secrets
    */
   public record Trial(boolean works, boolean unknown, String detail) {}
 }

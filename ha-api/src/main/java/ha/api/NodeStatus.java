@@ -16,15 +16,15 @@ import java.util.TreeMap;
 /**
  * One node.
  *
- * @param since when it came to stand so (UTC)
- * @param incarnation its latest known life; {@link Incarnation#UNKNOWN} if never seen
- * @param detail why it stands so, or empty
- * @param standby nothing is to run there
- * @param maintenance nothing is done to what runs there
- * @param pending what is being done to the node itself
- * @param keeps what goes on running there although its daemon has left
- * @param version of its daemon; empty while that is not heard
- * @param installed version that is installed there, if it is another one than runs
+ * @param since when it entered this state (UTC)
+ * @param incarnation its latest known incarnation; {@link Incarnation#UNKNOWN} if never seen
+ * @param detail the reason for the state, or empty
+ * @param standby whether the node must run no resources
+ * @param maintenance whether the node is in maintenance mode
+ * @param pending the action in progress on the node itself
+ * @param keeps the resources that keep running although its daemon has left
+ * @param version the daemon's version; empty while the node is offline
+ * @param installed the installed version, if it differs from the running one
  * @param attributes set by the configuration and by agents; empty from older daemons
  * @param booting true if the node was powered on after a fence and has not rejoined yet; absent
  *     from older daemons
@@ -54,7 +54,7 @@ public record NodeStatus(
     attributes = FixedMap.copyOf(attributes);
   }
 
-  /** As an older daemon reports it. */
+  /** A status without the fields that older daemons do not report. */
   public NodeStatus(
       NodeName name,
       Standing standing,
@@ -93,12 +93,12 @@ public record NodeStatus(
    *
    * @param number from 0, the same on every node
    * @param since last change (UTC)
-   * @param port at which the node is to be reached there (UDP)
-   * @param oneWay the one direction in which datagrams get through, of a link that is down
-   * @param longestPacket bytes of the longest IP packet that reaches the node; absent if all do
-   *     that are ever sent
-   * @param lostPercent share of what is sent to the node that gets lost; absent if it does no harm
-   * @param otherKey if a node's own key is not the one that is known; the same on all links
+   * @param port the node's UDP port on this link
+   * @param oneWay the direction that still works, if the link is down
+   * @param longestPacket the size in bytes of the largest IP packet that reaches the node; absent
+   *     if all sizes in use arrive
+   * @param lostPercent the packet loss toward the node; absent if it is harmless
+   * @param otherKey present if a node key differs from the accepted one; the same on all links
    * @param duplicate the node, at either end of the link, that recently ran on two hosts
    */
   public record LinkStatus(
@@ -114,31 +114,31 @@ public record NodeStatus(
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<NodeName> duplicate) {}
 
   /**
-   * Somebody has the cluster's key, and is not heard because its own is not the known one.
+   * A sender that has the cluster key, but is ignored because its node key is not the accepted one.
    *
-   * @param key its public half; absent if it shows none, as an older daemon does
-   * @param at the address that it sends from; of {@link KeyOwner#THIS_NODE} the name
+   * @param key its public key; absent if it sends none, like an older daemon
+   * @param at the sender's address, or the name for {@link KeyOwner#THIS_NODE}
    */
   public record OtherKey(KeyOwner owner, Optional<String> key, String at) {}
 
-  /** Whose key is not the known one. */
+  /** The owner of a mismatched key. */
   public enum KeyOwner {
-    /** Of somebody who gives that node's name while it is silent: it may be set up anew. */
+    /** The sender uses the name of an offline node, which may have been reinstalled. */
     THAT_NODE,
-    /** Of somebody who gives that node's name while it is heard itself. */
+    /** The sender uses the name of a node that is online with its accepted key. */
     IMPOSTOR,
-    /** Of the answering node; that node knows it by another. */
+    /** The answering node, for which the other node has accepted a different key. */
     THIS_NODE
   }
 
-  /** A direction. */
+  /** The working direction of a one-way link. */
   public enum OneWay {
-    /** The node's datagrams arrive, those to it do not. */
+    /** Packets from the node arrive, but packets to it do not. */
     ONLY_FROM_IT,
     ONLY_TO_IT
   }
 
-  /** Whether a link carries datagrams, as far as is known both ways. */
+  /** Whether a link carries packets in both directions, as far as is known. */
   public enum LinkState {
     UP,
     DOWN,
@@ -149,8 +149,8 @@ public record NodeStatus(
   /**
    * A device that can fence the node.
    *
-   * @param checked last time somebody looked whether it works (UTC)
-   * @param detail what came of the check, or empty
+   * @param checked the time of the last check (UTC)
+   * @param detail the result of the check, or empty
    * @param identity absent in the answer of an older daemon
    */
   public record FenceDeviceStatus(
@@ -160,7 +160,7 @@ public record NodeStatus(
       Optional<Instant> checked,
       String detail,
       Optional<FenceIdentity> identity) {
-    /** As an older daemon reports it. */
+    /** Omits {@code identity}, which older daemons do not report. */
     public FenceDeviceStatus(
         DeviceId id, String agent, CheckState state, Optional<Instant> checked, String detail) {
       this(id, agent, state, checked, detail, Optional.empty());
@@ -172,7 +172,7 @@ public record NodeStatus(
     }
   }
 
-  /** Result of a check that harms nothing. */
+  /** The result of a nondisruptive device check. */
   public enum CheckState {
     UNCHECKED,
     OK,
@@ -180,9 +180,9 @@ public record NodeStatus(
   }
 
   /**
-   * Something under way.
+   * An action in progress.
    *
-   * @param text {@code "being fenced by bob-bmc"}
+   * @param text such as {@code "being fenced by bob-bmc"}
    */
   public record Pending(String text, Instant since) {}
 }

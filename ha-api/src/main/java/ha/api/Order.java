@@ -11,37 +11,37 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an operator wants done. Who ordered it is known from the socket's peer, never from the
- * request.
+ * An administrator's request. The author comes from the socket's peer credentials, never from the
+ * request itself.
  */
 public sealed interface Order {
-  /** Why, in the operator's words; may be empty where nothing is lost by the order. */
+  /** The reason that the user gave. It may be empty unless the request is destructive. */
   String reason();
 
   /**
-   * Moves a resource: live where it can, else stopped and started. An operation, not a constraint:
-   * it ends when the resource has arrived, or at the deadline, and leaves nothing behind.
+   * Moves a resource by live migration if possible, otherwise by stop and start. The request
+   * expires when the resource has arrived or at the deadline, and leaves no constraint.
    *
-   * @param to absent: wherever is best but here
-   * @param within deadline; absent: the cluster's default
+   * @param to the target; absent for the best other node
+   * @param within the time limit; absent for the cluster's default
    */
   record MigrateOrder(
       ResourceId resource, Optional<NodeName> to, Optional<Duration> within, String reason)
       implements Order {}
 
   /**
-   * Moves everything off a node, or lets it take part again.
+   * Puts a node in standby, which moves all resources off it, or takes it out of standby.
    *
-   * @param until ends by itself then (UTC)
+   * @param until the expiration time (UTC)
    */
   record StandbyOrder(NodeName node, boolean on, Optional<Instant> until, String reason)
       implements Order {}
 
   /**
-   * Hands off, or hands on again: the cluster, one node, or one resource. At most one of {@code
-   * node} and {@code resource}.
+   * Turns maintenance mode on or off for the cluster, one node or one resource. At most one of
+   * {@code node} and {@code resource} is present.
    *
-   * @param until ends by itself then (UTC)
+   * @param until the expiration time (UTC)
    */
   record MaintenanceOrder(
       Optional<NodeName> node,
@@ -52,10 +52,10 @@ public sealed interface Order {
       implements Order {}
 
   /**
-   * Starts, stops or demotes a resource. Where the definitions already ask for {@code role}, an
-   * earlier order is lifted and no new one is kept.
+   * Starts, stops or demotes a resource. If the configuration already specifies {@code role}, any
+   * earlier override is removed, and no new one is stored.
    *
-   * @param until ends by itself then (UTC)
+   * @param until the expiration time (UTC)
    * @param force true to power a VM off without a shutdown
    * @param discardOverlay true to start a VM although its disk is older than an overlay
    */
@@ -72,7 +72,7 @@ public sealed interface Order {
     }
   }
 
-  /** Stops a resource, and what depends on it, and starts them again. */
+  /** Restarts a resource and its dependents. */
   record RestartOrder(ResourceId resource, String reason) implements Order {}
 
   /**
@@ -81,22 +81,22 @@ public sealed interface Order {
    */
   record ShutdownOrder(Duration deadline, boolean powerOff, String reason) implements Order {}
 
-  /** Forgets failures and looks afresh; neither given: all of them. */
+  /** Clears failures and probes again. Without a resource or node, it clears all failures. */
   record CleanupOrder(Optional<ResourceId> resource, Optional<NodeName> node, String reason)
       implements Order {}
 
   /**
-   * Says whether this site holds a ticket.
+   * Sets the state of a ticket at this site.
    *
-   * @param ticket as constraints name it
-   * @param until ends by itself then (UTC): the ticket is not held any more
+   * @param ticket the name that constraints use
+   * @param until the time at which this site loses the ticket (UTC)
    */
   record TicketOrder(String ticket, State state, Optional<Instant> until, String reason)
       implements Order {
-    /** What is to be. */
+    /** The requested state. */
     public enum State {
       GRANTED,
-      /** Held, but what needs it is not to run for now. */
+      /** Granted, but the resources that need the ticket must not run. */
       STANDBY,
       REVOKED
     }
@@ -128,22 +128,22 @@ public sealed interface Order {
     }
   }
 
-  /** Has every other member ask the node's fence devices whether they would fence; harmless. */
+  /** Makes every other member check the node's fence devices, without fencing it. */
   record FenceTestOrder(NodeName node, String reason) implements Order {}
 
   /** An administrator states that the node's fence devices are correct despite a suspicion. */
   record FenceClearOrder(NodeName node, String reason) implements Order {}
 
-  /** A person's word that the replica of a resource on a node is not behind after all. */
+  /** An administrator states that a node's replica is current despite its outdated mark. */
   record ReplicaCurrentOrder(ResourceId resource, NodeName node, String reason) implements Order {}
 
-  /** A person's word that a lost node is off. What it held is taken over on that word. */
+  /** An administrator states that a lost node is off. Its resources are then recovered. */
   record FenceConfirmOrder(NodeName node, String reason) implements Order {}
 
   /**
    * Lets the answering node lead without quorum.
    *
-   * @param off the nodes that a person vouches to be off: every one that is waited for, by name
+   * @param off the nodes that the administrator confirms as off; must list every missing node
    */
   record LeadAloneOrder(List<NodeName> off, String reason) implements Order {
     public LeadAloneOrder {

@@ -1,10 +1,10 @@
 package ha.api;
 
 /**
- * An order is on record and survives; it is not carried out yet.
+ * Confirms that a request is committed. It has not been executed yet.
  *
- * @param cursor where to watch from ({@link Queries.OfProgress#since}); a page that says settled
- *     after it means that the order has been carried out as far as it can be
- * @param text what was accepted, one sentence
+ * @param cursor the position for {@link Queries.OfProgress#since}. A later page that is settled
+ *     means that the request has been executed as far as possible.
+ * @param text describes the accepted request in one sentence
  */
 public record OrderAccepted(String cursor, String text) {}

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a change would cause, for people.
+ * A human-readable preview of a change.
  *
  * @param steps in an order in which they may happen; empty: nothing changes
- * @param downtime estimate for each resource that will not answer for a while, longest first
+ * @param downtime estimate for each resource that will be interrupted, longest first
  * @param risks what may go wrong or be lost, most serious first; empty: none known
  * @param failures resources that are predicted not to run, each with the reason; empty: none
  * @param warnings node failures that the services would no longer survive; they need no
@@ -49,19 +49,19 @@ public record PlanSummary(
     this(steps, downtime, risks, List.of());
   }
 
-  /** The same with further predicted failures. */
+  /** A copy with additional predicted failures. */
   public PlanSummary withFailures(List<String> more) {
     return new PlanSummary(
         steps, downtime, risks, Stream.concat(failures.stream(), more.stream()).toList(), warnings);
   }
 
-  /** The same with further risks, before the others. */
+  /** A copy with additional risks at the start of the list. */
   public PlanSummary with(List<String> more) {
     return new PlanSummary(
         steps, downtime, Stream.concat(more.stream(), risks.stream()).toList(), failures, warnings);
   }
 
-  /** The same without risks that are told as findings already. */
+  /** A copy without the risks that these findings already report. */
   public PlanSummary without(List<Finding> told) {
     List<String> messages = told.stream().map(Finding::message).toList();
     return new PlanSummary(
@@ -73,7 +73,7 @@ public record PlanSummary(
   }
 
   /**
-   * One thing that will be done.
+   * One planned action.
    *
    * @param action a verb: {@code start}, {@code stop}, {@code move}, {@code migrate}, {@code fence}
    * @param subject the resource or node it is done to
@@ -86,6 +86,6 @@ public record PlanSummary(
       Optional<NodeName> to,
       String reason) {}
 
-  /** How long a resource is not available, as far as its history tells; zero if it does not. */
+  /** The expected downtime of a resource, estimated from its history; zero if unknown. */
   public record Downtime(ResourceId resource, Duration estimate) {}
 }

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** What this program is. */
+/** The product's version. */
 public final class Product {
   private static final String VERSION = read();
 

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What happened after a cursor.
+ * The progress events after a cursor.
  *
- * @param cursor to go on from
- * @param gap some events before these are not known any more, or another node leads now
- * @param settled everything up to {@code cursor} is applied, nothing is in flight and the plan is
- *     empty
+ * @param cursor the position for the next request
+ * @param gap true if earlier events are no longer available, or the leader has changed
+ * @param settled true if all changes up to {@code cursor} are applied, no action is running and the
+ *     plan is empty
  * @param busy the resources with a planned or running operation; absent if the cluster has settled,
  *     while a plan is computed or a node is fenced, and from older daemons
  */
@@ -45,7 +45,6 @@ public record ProgressPage(
       String text,
       String detail) {}
 
-  /** What sort of event. */
   public enum Kind {
     NOTE,
     BEGAN,

@@ -6,48 +6,48 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What GET requests ask with; each component is a query parameter of the same name. */
+/** The parameters of GET requests. Each record component is a query parameter. */
 public final class Queries {
   private Queries() {}
 
-  /** Asks for all there is. */
+  /** A query without parameters. */
   public record All() {}
 
   /** Asks about one node. */
   public record OfNode(NodeName node) implements ForNode {}
 
-  /** What is posted for one node. */
+  /** A request that is addressed to one node. */
   public interface ForNode {
     NodeName node();
   }
 
   /**
-   * Asks for one revision of the definitions.
+   * Asks for one configuration revision.
    *
-   * @param revision absent: the one in force
+   * @param revision absent for the current one
    */
   public record OfRevision(Optional<Long> revision) {}
 
   /**
-   * Asks why a resource is where it is, or a node as it is.
+   * Asks for an explanation of a resource's placement or a node's state.
    *
    * @param resource a resource, group, clone, bundle or instance, or a node
-   * @param on of a resource, only the verdicts on this node
+   * @param on limits a resource's explanation to this node
    */
   public record OfResource(ResourceId resource, Optional<NodeName> on) {}
 
   /**
    * Asks for a part of the history.
    *
-   * @param since not older (UTC)
-   * @param limit the newest this many; absent: 500
+   * @param since the earliest time (UTC)
+   * @param limit the number of latest events to return (default: 500)
    */
   public record OfHistory(
       Optional<ResourceId> resource,
       Optional<NodeName> node,
       Optional<Instant> since,
       Optional<Integer> limit) {
-    /** All that is kept. */
+    /** The entire retained history. */
     public static final OfHistory WHOLE =
         new OfHistory(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(100_000));
   }
@@ -61,19 +61,19 @@ public final class Queries {
   public record OfOutages(Optional<ResourceId> service, Optional<Instant> since) {}
 
   /**
-   * Asks for a part of one node's audit.
+   * Asks for a part of one node's audit log.
    *
-   * @param since not older (UTC)
-   * @param limit the newest this many; absent: 200
+   * @param since the earliest time (UTC)
+   * @param limit the number of latest entries to return (default: 200)
    */
   public record OfAudit(NodeName node, Optional<Instant> since, Optional<Integer> limit) {}
 
   /**
-   * Asks for what happened after a point.
+   * Asks for the progress events after a cursor.
    *
-   * @param since cursor of an earlier answer; absent: from now on
-   * @param patience the answer is held back until there is something new, {@link
-   *     ProgressPage#settled} changed or this time is over; absent: not at all, at most 30 s
+   * @param since the cursor of an earlier response; absent to start now
+   * @param patience how long to wait for a new event or a change of {@link ProgressPage#settled},
+   *     at most 30 s; absent to return immediately
    */
   public record OfProgress(Optional<String> since, Optional<Duration> patience) {}
 }

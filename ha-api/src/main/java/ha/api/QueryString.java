@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Records of {@link Queries} as the part of a URL after the question mark, and back. */
+/** Converts between the records of {@link Queries} and URL query strings. */
 public final class QueryString {
   private QueryString() {}
 

@@ -3,7 +3,7 @@ package ha.api;
 import ha.model.message.Coded;
 import ha.model.message.Fix;
 
-/** Carries why something is not done to the one who asked for it. */
+/** Aborts a request with an {@link ApiError} for the caller. */
 public final class Refusal extends Exception {
   private static final long serialVersionUID = 1L;
   private final transient ApiError error;

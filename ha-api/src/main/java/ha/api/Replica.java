@@ -16,12 +16,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One side of a replicated volume, as the agent on its node says it in the attribute {@code
- * drbd-NAME}.
+ * One replica of a volume, as its agent reports it in the attribute {@code drbd-NAME}.
  *
- * @param peers how this side sees each other one
+ * @param peers this replica's view of the others
  * @param current generation of the data, empty if unknown
- * @param bitmap generation since which changes are noted for the peer; empty if none are
+ * @param bitmap generation since which changes are tracked for the peer; empty if none are
  * @param resync present during a resynchronization
  * @param stalled where requests hang, such as "disk" or "peer"; empty if none do
  * @param marked the cluster has recorded that this replica may lack writes
@@ -83,20 +82,19 @@ public record Replica(
     }
   }
 
-  /** The way to another side. */
+  /** The connection to another replica. */
   public record Peer(String name, String connection, String role, String disk) {
-    /** Whether data goes there and comes from there. */
     public boolean isConnected() {
       return connection.equals("Connected");
     }
 
-    /** Whether it does not come back by itself, after a split brain or by hand. */
+    /** True if StandAlone, after a split brain or a manual disconnect. DRBD will not reconnect. */
     public boolean isGivenUp() {
       return connection.equals("StandAlone");
     }
   }
 
-  /** All sides of all volumes, by the cluster's name of the resource. */
+  /** The replicas of all volumes, by resource name. */
   public static SortedMap<String, List<Replica>> all(NodeAttributes attributes) {
     return parseAll(attributes, words -> words);
   }
@@ -238,12 +236,11 @@ public record Replica(
     return stalled.equals("disk");
   }
 
-  /** Whether it may be written. */
   public boolean isPrimary() {
     return role.equals("Primary");
   }
 
-  /** Whether it knows that another one was written on without it; DRBD does not promote it. */
+  /** True if DRBD has marked a disk as Outdated, and therefore refuses to promote it. */
   public boolean isOutdated() {
     return anyDiskIs("Outdated");
   }
@@ -254,8 +251,8 @@ public record Replica(
   }
 
   /**
-   * Whether two sides were written apart from each other: their data is of different generations,
-   * each notes changes for the other, and they have given the connection up.
+   * Detects a split brain: two replicas have different data generations, each tracks changes for
+   * the other, and their connection is StandAlone.
    */
   public static Optional<String> splitBrain(List<Replica> sides) {
     for (Replica a : sides) {

@@ -133,7 +133,7 @@ public interface ReplicaProblems {
     }
   }
 
-  /** No replica may have every acknowledged write. */
+  /** It is possible that no replica has every acknowledged write. */
   record WritesLost(ResourceId resource) implements ProblemKind {
     @Override
     public String text() {

@@ -4,7 +4,7 @@ import ha.model.NodeName;
 import java.util.List;
 import java.util.Optional;
 
-/** Where the data of each replicated volume is whole, and so which node can be done without. */
+/** The up-to-date replicas of each volume, which show whether a node can be taken offline. */
 public record ReplicatedVolumes(List<Volume> volumes) {
   public ReplicatedVolumes {
     volumes = List.copyOf(volumes);
@@ -13,8 +13,8 @@ public record ReplicatedVolumes(List<Volume> volumes) {
   /**
    * One volume.
    *
-   * @param nodes that have told of a replica
-   * @param current those of them that are members and have all of the data
+   * @param nodes the nodes that report a replica
+   * @param current the members whose replica is up to date
    * @param inSync whether all replicas are also connected and writable; absent from older daemons
    */
   public record Volume(

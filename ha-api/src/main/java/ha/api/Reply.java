@@ -2,21 +2,19 @@ package ha.api;
 
 import java.util.Optional;
 
-/** What came of a request. */
+/** The response to a request, or its error. */
 public sealed interface Reply<A> {
-  /** The answer, if it was done. */
+  /** The response, if the request succeeded. */
   default Optional<A> done() {
     return this instanceof Done<A> done ? Optional.of(done.answer()) : Optional.empty();
   }
 
-  /** Why not, if it was not. */
+  /** The error, if the request failed. */
   default Optional<ApiError> failure() {
     return this instanceof Failed<A> failed ? Optional.of(failed.error()) : Optional.empty();
   }
 
-  /** It was answered. */
   record Done<A>(A answer) implements Reply<A> {}
 
-  /** It was not done. */
   record Failed<A>(ApiError error) implements Reply<A> {}
 }

@@ -11,15 +11,15 @@ import java.util.Map;
 
 /** The bounds of every request. The daemon decodes queries and bodies only through this class. */
 public final class RequestLimits {
-  /** Bytes of a body that a viewer may send. Also the limit for the request line. */
+  /** The maximum body size for a viewer. Also the limit for the request line. */
   public static final int SMALL_BYTES = 16 << 10;
 
-  /** Bytes of any body. The longest configuration file fits, encoded as JSON. */
+  /** The maximum size of any body. The longest configuration file fits, encoded as JSON. */
   public static final int LARGE_BYTES = 2 * Bounds.CONFIGURATION.characters();
 
   private static final int USUAL_BYTES = 64 << 10;
 
-  /** A value of two bytes becomes an object that is many times larger. */
+  /** Limits memory use, because a two-byte JSON value becomes a much larger object. */
   private static final int MAX_VALUES = 1_000_000;
 
   private static final List<Endpoint<?, ?>> LARGE =

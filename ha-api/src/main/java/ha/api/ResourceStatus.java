@@ -17,13 +17,13 @@ import java.util.stream.Stream;
  * One resource of the tree.
  *
  * @param agent as written, {@code ocf:heartbeat:IPaddr2}; empty for groups and clones of groups
- * @param targetRole what it is to be; {@link Role#STOPPED} if it was stopped on purpose
+ * @param targetRole the desired role; {@link Role#STOPPED} if it was stopped on purpose
  * @param managed whether the cluster may start and stop it
- * @param blocked why the cluster does nothing although something should be done; empty: it is not
- * @param instances where it is; of a primitive one (two while it migrates), of a clone one for each
- *     copy; none for groups, whose members have them
- * @param failures counted and not yet expired
- * @param timeouts of its monitors that were no failures, counted until cleanup
+ * @param blocked why a necessary action cannot run; empty if the resource is not blocked
+ * @param instances one for a primitive (two during a migration), one for each clone instance, and
+ *     none for a group
+ * @param failures the failures that have not expired
+ * @param timeouts the tolerated monitor timeouts since the last cleanup
  * @param children members of a group, or the group inside a clone
  * @param vm present if the agent runs a virtual machine
  */
@@ -88,29 +88,27 @@ public record ResourceStatus(
    */
   public record VmStatus(Optional<Duration> lastMigrationPause) {}
 
-  /** This resource and all that it holds, parents before children. */
+  /** This resource and its descendants, parents before children. */
   public List<ResourceStatus> all() {
     return Stream.concat(Stream.of(this), children.stream().flatMap(c -> c.all().stream()))
         .toList();
   }
 
-  /** What sort of resource. */
   public enum Kind {
     PRIMITIVE,
     GROUP,
     CLONE,
     PROMOTABLE_CLONE;
 
-    /** Whether it has copies. */
     public boolean isClone() {
       return this == CLONE || this == PROMOTABLE_CLONE;
     }
   }
 
   /**
-   * One copy on one node.
+   * One instance on one node.
    *
-   * @param node absent if it is stopped everywhere, or nobody leads
+   * @param node absent if it is stopped everywhere, or there is no leader
    * @param running the operation in flight
    * @param caveat present if the state alone would be misleading
    */
@@ -138,15 +136,15 @@ public record ResourceStatus(
     NOT_MONITORED
   }
 
-  /** What an instance is as far as is known. */
+  /** The last known state of an instance. */
   public enum State {
     STOPPED,
     STARTED,
     UNPROMOTED,
     PROMOTED,
-    /** Found broken, or its stop failed; it may still do something. */
+    /** The instance or its stop has failed. It may still be active. */
     FAILED,
-    /** Nobody can tell; never the same as stopped. */
+    /** The state cannot be determined. This must never be treated as stopped. */
     UNKNOWN;
 
     /** Whether it runs for certain, and has not failed. */
@@ -163,10 +161,9 @@ public record ResourceStatus(
    *
    * @param operation {@code start}, {@code migrate_to} …
    * @param since when it began (UTC)
-   * @param deadline when it will be given up (UTC); absent where only the agent says how long it
-   *     may take
-   * @param target of a migration
-   * @param progress of a migration, if the agent reports it
+   * @param deadline when it times out (UTC); absent if the agent determines the timeout
+   * @param target the target of a migration
+   * @param progress the progress of a migration, if the agent reports it
    */
   public record InFlight(
       String operation,
@@ -176,13 +173,13 @@ public record ResourceStatus(
       Optional<MigrationProgress> progress) {}
 
   /**
-   * Failures of one operation on one node.
+   * The failures of one operation on one node.
    *
-   * @param limit from this count on the resource leaves the node; INFINITY: never for this reason
-   * @param last when it failed last (UTC)
-   * @param expires when they are forgotten by themselves (UTC); absent: only by cleanup
-   * @param exitCode of the last, as OCF numbers
-   * @param reason the agent's words
+   * @param limit the count at which the resource leaves the node; INFINITY for no limit
+   * @param last the time of the last failure (UTC)
+   * @param expires when the failures expire (UTC); absent if only a cleanup clears them
+   * @param exitCode the OCF exit code of the last failure
+   * @param reason the agent's message
    */
   public record Failure(
       ResourceId resource,

@@ -3,41 +3,41 @@ package ha.api;
 import ha.model.DeviceId;
 
 /**
- * What one node does while the cluster changes a secret. A {@code letter} holds a secret that only
- * the daemon can read whose {@link NodeSecrets#letterbox} it was sealed for.
+ * One node's step in a cluster-wide change of a secret. A {@code letter} is a secret that is
+ * encrypted with the recipient's {@link NodeSecrets#letterbox}, so only that daemon can read it.
  */
 public sealed interface SecretStep {
-  /** Tell where a letter can be sent. */
+  /** Return the key for encrypting letters. */
   record Look() implements SecretStep {}
 
-  /** Tell which keys of the cluster are accepted; refused where they cannot be changed. */
+  /** List the accepted cluster keys. Refused if this node cannot change them. */
   record LookAtKeys() implements SecretStep {}
 
-  /** Accept another key of the cluster as well. */
+  /** Accept an additional cluster key. */
   record AcceptKey(String letter) implements SecretStep {}
 
-  /** Seal with the key that was accepted last. */
+  /** Start encrypting with the newly accepted key. */
   record SealWithKey(String key) implements SecretStep {}
 
-  /** Forget all keys but this one. */
+  /** Delete all other keys. */
   record KeepOnlyKey(String key) implements SecretStep {}
 
   /**
-   * Keep the next password of a fence device beside the one in use.
+   * Store a new password of a fence device in addition to the current one.
    *
-   * @param alone refuse if the file is another device's, too
+   * @param alone refuse if another device shares the password file
    */
   record ProposePassword(DeviceId device, String letter, boolean alone) implements SecretStep {}
 
-  /** Log in to the device with the next password, and do nothing there. */
+  /** Test the login to the device with the new password. */
   record TryPassword(DeviceId device) implements SecretStep {}
 
-  /** Log in with the one in use, and have the device itself take the next. */
+  /** Log in with the current password, and set the new one on the device. */
   record ChangeAtDevice(DeviceId device) implements SecretStep {}
 
-  /** Use the next password from now on. */
+  /** Use the new password from now on. */
   record TakePassword(DeviceId device) implements SecretStep {}
 
-  /** Forget the next password. */
+  /** Delete the new password. */
   record DropPassword(DeviceId device) implements SecretStep {}
 }

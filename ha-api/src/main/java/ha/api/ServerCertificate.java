@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
-/** A private key with its certificate, and those that vouch for that. */
+/** A private key with its certificate chain. */
 public final class ServerCertificate {
   private static final String ALIAS = "server";
   private static final String KEY = "PRIVATE KEY";
@@ -45,10 +45,10 @@ public final class ServerCertificate {
   }
 
   /**
-   * Makes one that nobody else vouches for; takes a second or two. Java's own {@code keytool} does
-   * it, for no other part of Java signs certificates. Its password goes by a file.
+   * Creates a self-signed certificate, which takes a second or two. Runs {@code keytool}, because
+   * Java has no API for signing certificates. The keystore password is passed in a file.
    *
-   * @param name of letters, digits, blanks and {@code ._-}
+   * @param name may contain letters, digits, spaces and {@code ._-}
    */
   public static ServerCertificate create(String name, Duration life) throws IOException {
     Path directory =
@@ -79,7 +79,7 @@ public final class ServerCertificate {
     List<String> command =
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-            "-J-XX:TieredStopAtLevel=1", // It lives for a second.
+            "-J-XX:TieredStopAtLevel=1", // Cheapest for a short-lived JVM.
             "-J-XX:+UseSerialGC",
             "-genkeypair",
             "-alias",
@@ -115,9 +115,9 @@ public final class ServerCertificate {
   }
 
   /**
-   * Reads PEM: the server's certificate before those that vouch for it, and its key anywhere.
+   * Parses PEM text. The server's certificate must precede its issuers. The key may be anywhere.
    *
-   * @throws IOException that says what is wrong and what to do, but not where
+   * @throws IOException with the problem and a fix, but without the file name
    */
   public static ServerCertificate read(String pem) throws IOException {
     try {
@@ -149,7 +149,9 @@ public final class ServerCertificate {
         .toList();
   }
 
-  /** With another key every browser would fail, and none would say why. */
+  /**
+   * Verifies that the key matches, because browsers would otherwise fail without a useful error.
+   */
   private static PrivateKey keyOf(X509Certificate certificate, byte[] encoded) throws IOException {
     String kind = certificate.getPublicKey().getAlgorithm();
     if (!kind.equals("EC") && !kind.equals("RSA")) {
@@ -174,7 +176,7 @@ public final class ServerCertificate {
     throw other;
   }
 
-  /** All of it as {@link #read} takes it; a secret. */
+  /** The key and the chain in PEM format. The result is secret. */
   public String pem() {
     StringBuilder text = new StringBuilder(part(KEY, key.getEncoded()));
     chain.forEach(certificate -> text.append(part(CERTIFICATE, encoded(certificate))));
@@ -186,7 +188,7 @@ public final class ServerCertificate {
     return "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n";
   }
 
-  /** The server's own. */
+  /** The leaf certificate. */
   public X509Certificate certificate() {
     return chain.getFirst();
   }
@@ -209,7 +211,7 @@ public final class ServerCertificate {
     }
   }
 
-  /** By which a certificate is known: its SHA-256. */
+  /** The SHA-256 fingerprint of a certificate. */
   public static byte[] fingerprint(Certificate certificate) {
     return Sha256.of(encoded(certificate));
   }

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A {@link ClusterSituation} as programs see it: each field of the answer by its name, whatever the
- * parts are that we keep them in.
+ * The public JSON shape of a {@link ClusterSituation}. It declares each field explicitly,
+ * independent of the internal record structure.
  */
 public record SituationAnswer(
     Instant at, long revision, Definitions definitions, Cluster snapshot) {
@@ -25,7 +25,7 @@ public record SituationAnswer(
   public record Cluster(
       boolean quorate, SortedMap<NodeName, Node> nodes, SortedMap<String, TicketState> tickets) {}
 
-  /** What is known of a node. */
+  /** The state of a node. */
   public record Node(
       NodeName name,
       Standing standing,

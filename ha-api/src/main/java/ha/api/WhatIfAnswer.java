@@ -5,11 +5,11 @@ import ha.model.ResourceId;
 import java.util.List;
 
 /**
- * What would have come of the death of nodes once the cluster has done what it can by itself.
+ * The predicted state after a loss of nodes, once automatic recovery has finished.
  *
- * @param quorum those that are left may act
- * @param fenced nodes that are switched off before anything is taken over from them
- * @param resources every resource that has an agent, with all its copies
+ * @param quorum whether the remaining nodes have quorum
+ * @param fenced the nodes that are fenced before their resources are recovered
+ * @param resources every primitive resource, with all its instances
  * @param summary one sentence
  */
 public record WhatIfAnswer(
@@ -20,10 +20,10 @@ public record WhatIfAnswer(
   }
 
   /**
-   * What becomes of one resource.
+   * The prediction for one resource.
    *
-   * @param from where it runs now
-   * @param to where it runs then
+   * @param from the nodes on which it runs now
+   * @param to the nodes on which it would run
    * @param why empty if nothing changes
    */
   public record ResourceFate(
@@ -36,15 +36,15 @@ public record WhatIfAnswer(
 
   /** From the mildest to the worst. */
   public enum Fate {
-    /** It is not touched; also one that does not run now. */
+    /** The resource is not affected. This includes one that is already stopped. */
     STAYS,
-    /** It runs on other nodes than now. */
+    /** The resource moves to other nodes. */
     MOVES,
-    /** It is stopped and started where it is. */
+    /** The resource restarts on the same node. */
     RESTARTS,
-    /** Some of its copies are left. */
+    /** Only some of its instances remain. */
     FEWER,
-    /** It runs nowhere. */
+    /** The resource stays down. */
     DOWN
   }
 }

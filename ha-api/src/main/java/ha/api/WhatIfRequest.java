@@ -3,7 +3,7 @@ package ha.api;
 import ha.model.NodeName;
 import java.util.List;
 
-/** Asks what would happen if these nodes died now, all at once. */
+/** Asks what would happen if these nodes failed simultaneously. */
 public record WhatIfRequest(List<NodeName> lost) {
   public WhatIfRequest {
     lost = List.copyOf(lost);

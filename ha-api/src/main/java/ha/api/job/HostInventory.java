@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What a node has and what is in use there, for the preflight checks of a job.
+ * A node's storage, programs and ports, for the preflight checks of a job.
  *
  * @param hostName as DRBD sees it ({@code uname -n})
  * @param addresses the node's IP address on each cluster link
- * @param missingPrograms of those that any job could need; the DRBD kernel module counts as {@code
- *     drbd}
+ * @param missingPrograms the missing programs that a job could need; the DRBD kernel module counts
+ *     as {@code drbd}
  * @param deviceNames the entries of {@code /dev} that start with {@code ha}, which a new volume
  *     group cannot use
  * @param drbdResources the names in use in the DRBD configuration or in the kernel
@@ -50,7 +50,7 @@ public record HostInventory(
     openDevices = FixedMap.copyOf(openDevices);
   }
 
-  /** What to inspect in addition to the usual. The node is named in the URL. */
+  /** Additional items to inspect. The node is named in the URL. */
   public record InventoryQuery(
       Optional<String> disk, Optional<String> mountPoint, Optional<VmHost.VmQuery> vm) {}
 

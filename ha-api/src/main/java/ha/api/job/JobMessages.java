@@ -72,7 +72,7 @@ public interface JobMessages {
     }
   }
 
-  /** What a node tells the leader about its part of a step. */
+  /** A node's report to the leader about its part of a step. */
   record StepReport(Job.StepId step, StepOutcome outcome) {}
 
   /** The state of a step on one node. */
@@ -92,7 +92,7 @@ public interface JobMessages {
   /** The leader's answer to a {@link StepReport}. */
   record StepReply(StepVerdict verdict) {}
 
-  /** What the reporting node does next. */
+  /** The reporting node's next action. */
   enum StepVerdict {
     PROCEED,
     ASK_AGAIN,

@@ -50,7 +50,7 @@ public record VmHost(
    *
    * @param hypervisor absent: Xen in a dom0, otherwise KVM
    * @param cpuModel the model that the user requested
-   * @param images those of the new disks, by disk
+   * @param images the images of the new disks, by disk
    * @param xenType absent: {@code hvm} with an ISO, otherwise {@code pvh}
    * @param vmRecord if present, the node reports only whether it could start this VM
    */
@@ -104,7 +104,7 @@ public record VmHost(
    * @param cpuModels the named CPU models that can run here; empty for Xen
    * @param guestBytes the memory of the running VMs
    * @param cpuFeatures the optional CPU features that a guest can get here
-   * @param hostUuid by which libvirt tells the hosts of a migration apart
+   * @param hostUuid libvirt's host identifier, which must differ between migration hosts
    */
   public record HypervisorFacts(
       List<String> domains,

@@ -7,7 +7,7 @@ import ha.api.NodeStatus.LinkState;
 import ha.api.NodeStatus.LinkStatus;
 import ha.model.NodeName;
 
-/** What a node knows of itself, its links and the fence devices. */
+/** Metrics for the local daemon, its links and the fence devices. */
 final class DaemonMetrics {
   private static final double PERCENT = 100;
 

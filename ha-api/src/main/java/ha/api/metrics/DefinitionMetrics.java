@@ -9,7 +9,7 @@ import ha.model.NodeName;
 import ha.model.Score;
 import java.util.Locale;
 
-/** What is defined, and what is said of nodes, by the names of ha_cluster_exporter. */
+/** Metrics for the configuration and node attributes, named as in ha_cluster_exporter. */
 final class DefinitionMetrics {
   private DefinitionMetrics() {}
 
@@ -58,7 +58,7 @@ final class DefinitionMetrics {
         preference.role().map(role -> role.name().toLowerCase(Locale.ROOT)).orElse(""));
   }
 
-  /** As this node found it. */
+  /** Uses only this node's own checks. */
   private static boolean isHealthy(DeviceId device, MetricFacts facts) {
     return facts.fenceChecks().stream()
         .flatMap(node -> node.checks().stream())

@@ -6,7 +6,7 @@ import ha.model.key.Spelling;
 import java.time.Duration;
 import java.util.Comparator;
 
-/** The detection that is in force, what it stems from, and what is proposed. */
+/** Metrics for the failure detection timeout, its cause and the proposed value. */
 final class DetectionMetrics {
   private DetectionMetrics() {}
 

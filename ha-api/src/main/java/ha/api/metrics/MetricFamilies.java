@@ -25,7 +25,7 @@ final class MetricFamilies {
     return family;
   }
 
-  /** As Prometheus counts time. */
+  /** Unix time in seconds, as Prometheus expects. */
   static double seconds(Instant moment) {
     return moment.toEpochMilli() / MILLIS_PER_SECOND;
   }

@@ -12,11 +12,10 @@ final class MetricFamily {
   private final String help;
   private final Map<String, Double> samples = new TreeMap<>();
 
-  /** What the value of a metric does. */
   enum Type {
     /** Rises and falls. */
     GAUGE,
-    /** Only rises, until the daemon begins anew. */
+    /** Only increases, until the daemon restarts. */
     COUNTER
   }
 
@@ -30,9 +29,9 @@ final class MetricFamily {
   }
 
   /**
-   * Adds a sample. Of several with the same labels the greatest counts.
+   * Adds a sample. For duplicate labels, the highest value wins.
    *
-   * @param labels a name and a value in turn
+   * @param labels alternating names and values
    */
   void add(double value, String... labels) {
     StringBuilder all = new StringBuilder();
@@ -51,7 +50,7 @@ final class MetricFamily {
     add(value ? 1 : 0, labels);
   }
 
-  /** Nothing, if there are no samples. */
+  /** Writes nothing if there are no samples. */
   void writeTo(StringBuilder text) {
     if (samples.isEmpty()) {
       return;

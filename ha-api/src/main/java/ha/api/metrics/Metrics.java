@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** The metrics of a node as text. */
 public final class Metrics {
-  /** What {@link #text} is, for HTTP. */
+  /** The HTTP content type of {@link #text}. */
   public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
   private Metrics() {}
@@ -16,8 +16,8 @@ public final class Metrics {
   /**
    * All metrics, in the text format of Prometheus.
    *
-   * @param status absent if nobody told it in time; what is made from it is left out then
-   * @param took how long the answers took
+   * @param status absent if the query failed or timed out; its metrics are omitted then
+   * @param took the duration of the queries
    */
   public static String text(Optional<ClusterStatus> status, MetricFacts facts, Duration took) {
     MetricFamilies families = new MetricFamilies();

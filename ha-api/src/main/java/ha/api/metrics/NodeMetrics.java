@@ -5,7 +5,7 @@ import ha.api.NodeStatus;
 import ha.model.snapshot.Standing;
 import java.util.Optional;
 
-/** How nodes stand, and what holds for all of them, by the names of ha_cluster_exporter. */
+/** Metrics for node states and cluster-wide settings, named as in ha_cluster_exporter. */
 final class NodeMetrics {
   private NodeMetrics() {}
 
@@ -33,7 +33,7 @@ final class NodeMetrics {
     boolean leads = status.leader().equals(Optional.of(node.name()));
     status(nodes, node, "online", member || leaving);
     status(nodes, node, "standby", node.standby());
-    status(nodes, node, "standby_onfail", false); // Such a node is in standby like any other.
+    status(nodes, node, "standby_onfail", false); // Reported as ordinary standby.
     status(nodes, node, "maintenance", node.maintenance());
     status(nodes, node, "pending", standing == Standing.JOINING);
     status(nodes, node, "unclean", lost);

@@ -4,7 +4,7 @@ import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.MetricFacts;
 import ha.api.NodeStatus.LinkState;
 
-/** Votes and links of the node that is asked, by the names of ha_cluster_exporter. */
+/** Metrics for this node's quorum and links, named as in ha_cluster_exporter. */
 final class QuorumMetrics {
   private QuorumMetrics() {}
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** DRBD's replicas on the node that is asked, by the names of ha_cluster_exporter. */
+/** Metrics for this node's DRBD replicas, named as in ha_cluster_exporter. */
 final class ReplicaMetrics {
   private ReplicaMetrics() {}
 
@@ -94,7 +94,7 @@ final class ReplicaMetrics {
     }
   }
 
-  /** State by volume; alike ones are told as one. */
+  /** The disk state by volume. If all are equal, the agent reports only one, shown as volume 0. */
   private static Map<String, String> disks(String written) {
     Map<String, String> disks = new LinkedHashMap<>();
     for (String one : written.toLowerCase(Locale.ROOT).split(",", -1)) {

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Where resources are and how they do, by the names of ha_cluster_exporter. */
+/** Metrics for the location and state of resources, named as in ha_cluster_exporter. */
 final class ResourceMetrics {
   private final ClusterStatus status;
   private final MetricFacts facts;
@@ -50,8 +50,8 @@ final class ResourceMetrics {
   }
 
   /**
-   * @param group that holds it, or empty
-   * @param clone as {@code group}
+   * @param group the enclosing group, or empty
+   * @param clone the enclosing clone, or empty
    */
   private void resource(ResourceStatus resource, String group, String clone) {
     String id = resource.id().value();
@@ -112,7 +112,7 @@ final class ResourceMetrics {
       ""
     };
     status(labels, "active", one.state().runs() || failed);
-    status(labels, "orphaned", false); // What is not defined is not in the status.
+    status(labels, "orphaned", false); // The status lists only configured resources.
     status(labels, "blocked", !resource.blocked().isEmpty());
     status(labels, "failed", failed);
     status(labels, "failure_ignored", false);
@@ -123,7 +123,7 @@ final class ResourceMetrics {
     resources.add(is, labels);
   }
 
-  /** What failed may run all the same. */
+  /** A failed instance may still be running. */
   private static String role(State state) {
     return switch (state) {
       case STOPPED -> "stopped";

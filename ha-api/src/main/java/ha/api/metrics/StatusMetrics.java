@@ -9,7 +9,7 @@ import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.plan.Problem.Severity;
 import java.util.Locale;
 
-/** What the status says beyond what ha_cluster_exporter has names for. */
+/** Status metrics that have no equivalent in ha_cluster_exporter. */
 final class StatusMetrics {
   private StatusMetrics() {}
 
