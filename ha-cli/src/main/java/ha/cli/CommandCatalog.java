@@ -4,7 +4,7 @@ import java.util.List;
 
 /** The commands that come with {@code hactl}. */
 public interface CommandCatalog {
-  /** Their names in the order of the help. */
+  /** The command names, in the order in which the help lists them. */
   List<String> names();
 
   /** Other names of a command. */

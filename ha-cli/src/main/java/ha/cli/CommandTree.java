@@ -14,7 +14,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Puts commands on the command line: only the one that is meant, so that it starts fast. */
+/** Registers only the requested subcommand if possible, to keep startup fast. */
 final class CommandTree {
   private static final Set<String> OPTIONS_WITH_VALUE = Set.of("--socket", "-o", "--output");
   private static final Set<String> VERSION = Set.of("--version", "-V");
@@ -23,14 +23,14 @@ final class CommandTree {
 
   static void register(CommandLine root, Context context, List<String> arguments) {
     addCommands(root, context, arguments);
-    // Afterwards: picocli hands them to the commands that are there by then.
+    // This must come last, because picocli passes converters only to existing subcommands.
     root.registerConverter(NodeName.class, converter(NodeName::new))
         .registerConverter(ResourceId.class, converter(ResourceId::new))
         .registerConverter(DeviceId.class, converter(DeviceId::new))
         .registerConverter(Duration.class, converter(Times::parse));
   }
 
-  /** Has picocli tell why a word was refused, in the words of who refused it. */
+  /** Makes picocli show the parser's own error message for an invalid argument. */
   private static <T> ITypeConverter<T> converter(Function<String, T> read) {
     return word -> {
       try {
@@ -58,13 +58,13 @@ final class CommandTree {
     for (HactlCommand command : ServiceLoader.load(HactlCommand.class)) {
       List<String> names = command.names();
       CommandLine line = new CommandLine(command.create(context));
-      line.getCommandSpec().mixinStandardHelpOptions(false); // it inherits them
+      line.getCommandSpec().mixinStandardHelpOptions(false); // These options are inherited.
       root.addSubcommand(
           names.getFirst(), line, names.subList(1, names.size()).toArray(String[]::new));
     }
   }
 
-  /** Named here, because a ServiceLoader opens each jar of the class path: 20 ms of each start. */
+  /** Loaded by name, because a ServiceLoader opens every jar, which adds 20 ms to each start. */
   private static CommandCatalog builtIn() {
     try {
       Class<?> catalog = Class.forName("ha.cli.command.BuiltInCommands");

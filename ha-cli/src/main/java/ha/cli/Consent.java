@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Asks before something is done.
+ * Asks the user for confirmation.
  *
- * @param given beforehand, by {@code --yes}
+ * @param given true if {@code --yes} was passed
  */
 public record Consent(Context context, boolean given) {
-  /** Whether somebody is there to answer. */
+  /** True in an interactive session without JSON output. */
   public boolean canAsk() {
     return context.surroundings().inputIsTerminal()
         && context.surroundings().outputIsTerminal()
@@ -21,9 +21,9 @@ public record Consent(Context context, boolean given) {
   }
 
   /**
-   * Shows {@code consequences} and asks, unless told not to.
+   * Shows {@code consequences} and asks, unless {@code --yes} was passed.
    *
-   * @throws CommandFailure if the answer is no, or nobody can be asked
+   * @throws CommandFailure if the answer is no, or the session is not interactive
    */
   public void ask(List<String> consequences, String question) {
     ask(page -> consequences.forEach(c -> page.add(Line.WARNING, c)), question);

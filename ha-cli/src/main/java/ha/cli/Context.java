@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What a command works with: streams, environment, terminal, and the options all commands take. */
+/** The streams, environment, terminal and global options of a command. */
 public record Context(
     InputStream in,
     PrintStream out,
@@ -31,19 +31,18 @@ public record Context(
     GlobalOptions options) {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** With the above as long as the daemon works on an answer. */
+  /** Added to {@link #PATIENCE}, this matches the daemon's own time limit for a request. */
   private static final Duration PLANNING = Duration.ofSeconds(50);
 
   public Context {
     environment = Map.copyOf(environment);
   }
 
-  /** The time by this machine. */
   public Instant now() {
     return surroundings.clock().instant();
   }
 
-  /** Of the local times that are read and shown; takes a while the first time. */
+  /** The time zone for input and output. The first call is slow. */
   public ZoneId zone() {
     return surroundings.zone().get();
   }
@@ -54,9 +53,9 @@ public record Context(
   }
 
   /**
-   * How long the daemon may take to answer: {@code $HACTL_ANSWER}, else 10 s.
+   * The response timeout: {@code $HACTL_ANSWER}, or 10 s by default.
    *
-   * @throws CommandFailure if that is no duration
+   * @throws CommandFailure if the variable is not a duration
    */
   public Duration patience() {
     String given = environment.getOrDefault("HACTL_ANSWER", "");
@@ -73,7 +72,7 @@ public record Context(
                 Fix.advice("use a value such as 30s, or unset the variable")));
   }
 
-  /** What a plan for thousands of resources may take beyond that, unless the time was given. */
+  /** Extra time for planning thousands of resources. Zero if the user has set the timeout. */
   public Duration grace() {
     return environment.getOrDefault("HACTL_ANSWER", "").isEmpty() ? PLANNING : Duration.ZERO;
   }
@@ -110,7 +109,7 @@ public record Context(
     mentionManual(text);
   }
 
-  /** Says on the error output where the manual is, if {@code text} refers to it. */
+  /** Prints the manual's location to standard error, if {@code text} refers to the manual. */
   public void mentionManual(String text) {
     ManualLocation.note(text).ifPresent(err::println);
   }

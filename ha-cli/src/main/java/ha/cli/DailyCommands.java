@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 
 /**
- * What is typed every day, run once against answers that a daemon once gave. {@code bin/hactl}
- * makes its start-up cache from that, which so holds what reads and shows an answer, whether or not
- * a daemon runs at that moment; and no order reaches a cluster.
+ * Runs the most common commands against recorded responses. {@code bin/hactl} uses this run to
+ * build its startup cache. The cache thus covers response parsing and output even if no daemon is
+ * running, and no request reaches a real cluster.
  */
 public final class DailyCommands {
   private static final List<String> LINES =
@@ -35,7 +35,7 @@ public final class DailyCommands {
   private DailyCommands() {}
 
   /**
-   * Runs them, and ends in the ordinary way, at which the JVM writes the cache.
+   * Runs the commands and exits normally, so that the JVM writes the cache.
    *
    * @param arguments options with which each is run a second time
    */
@@ -43,7 +43,7 @@ public final class DailyCommands {
     run(List.of(arguments), Hactl::runAsProcess);
   }
 
-  /** Their exit codes. */
+  /** Returns the exit codes of the commands. */
   static List<Integer> run(List<String> options, ToIntFunction<List<String>> hactl)
       throws IOException {
     Path directory = Files.createTempDirectory("hactl-");
@@ -72,11 +72,11 @@ public final class DailyCommands {
     while (true) {
       try (SocketChannel client = daemon.accept()) {
         ByteBuffer request = ByteBuffer.allocate(LONGEST_REQUEST);
-        client.read(request); // It is written at once.
+        client.read(request); // The client sends it in one write.
         String path = new String(request.array(), StandardCharsets.UTF_8).split("[ ?]", 3)[1];
         answer(path.substring(path.lastIndexOf('/') + 1)).writeTo(Channels.newOutputStream(client));
       } catch (IOException e) {
-        return; // Closed. Or the command says what it has missed.
+        return; // The socket was closed, or the command reports the missing response.
       }
     }
   }

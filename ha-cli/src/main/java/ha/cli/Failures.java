@@ -52,7 +52,7 @@ record Failures(Context context) {
     return ExitCode.USAGE;
   }
 
-  /** Of a command that takes one of something, and was given several. */
+  /** The error for a command that takes one argument but was given several. */
   private static Optional<ApiError> tooMany(List<String> more, CommandSpec command) {
     List<PositionalParamSpec> taken = command.positionalParameters();
     return taken.size() == 1
@@ -74,8 +74,8 @@ record Failures(Context context) {
   }
 
   /**
-   * People write {@code migrate web bob}, as other tools have it. Only options that say where are
-   * offered: whose data to keep, say, is not to be guessed.
+   * Suggests a fix for {@code migrate web bob}, the syntax of other tools. Offers only location
+   * options, because a risky choice, such as which node's data to keep, must not be guessed.
    */
   private static String instead(String second, CommandSpec command) {
     String name = command.qualifiedName();

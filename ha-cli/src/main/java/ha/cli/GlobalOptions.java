@@ -43,7 +43,7 @@ final class GlobalOptions {
           .scopeType(ScopeType.INHERIT)
           .build();
 
-  /** How answers are printed. */
+  /** The output format. */
   enum Output {
     TEXT,
     WIDE,
@@ -63,12 +63,12 @@ final class GlobalOptions {
     return socket.getValue();
   }
 
-  /** The format; text where what was written is none. */
+  /** The output format; text if the option's value is not a format name. */
   Output output() {
     return format().orElse(Output.TEXT);
   }
 
-  /** The format, if what was written is one. */
+  /** Empty if the option's value is not a format name. */
   Optional<Output> format() {
     String written = written();
     return Arrays.stream(Output.values())
@@ -76,7 +76,7 @@ final class GlobalOptions {
         .findFirst();
   }
 
-  /** What was written. */
+  /** The raw value of {@code --output}. */
   String written() {
     return output.getValue();
   }

@@ -24,7 +24,7 @@ import picocli.CommandLine.ScopeType;
 public final class Hactl {
   private static final Set<String> FILE_WRITERS = Set.of("import", "report");
 
-  /** picocli writes no narrower help. */
+  /** The minimum help width that picocli accepts. */
   private static final int LEAST_WIDTH = 55;
 
   private Hactl() {}
@@ -32,7 +32,7 @@ public final class Hactl {
   /** Runs one command and exits with its {@link ExitCode}. */
   public static void main(String[] arguments) {
     int code = runAsProcess(List.of(arguments));
-    // All is done, closed and flushed. System.exit would look for a logger in all jars: 15 ms.
+    // All output is flushed. System.exit would spend 15 ms searching the jars for a logger.
     Runtime.getRuntime().halt(code);
   }
 
@@ -45,7 +45,7 @@ public final class Hactl {
     return run(arguments, System.in, out, err, environment, Surroundings.ofProcess(environment));
   }
 
-  /** Runs one command away from any terminal and returns its {@link ExitCode}. */
+  /** Runs one command without a terminal and returns its {@link ExitCode}. */
   public static int run(
       List<String> arguments,
       InputStream in,
@@ -92,7 +92,7 @@ public final class Hactl {
     return code;
   }
 
-  /** All commands, for who describes them; none can be run. */
+  /** The tree of all commands, for documentation and completion. They cannot be run. */
   public static CommandSpec commands() {
     GlobalOptions options = new GlobalOptions();
     PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
@@ -109,7 +109,7 @@ public final class Hactl {
     return line.getCommandSpec();
   }
 
-  /** What all commands have in common is inherited from here. */
+  /** The root command, whose options and exit codes all subcommands inherit. */
   private static CommandSpec spec(GlobalOptions options) {
     CommandSpec spec = CommandSpec.create().name("hactl").scopeType(ScopeType.INHERIT);
     Map<String, String> exitCodes = new LinkedHashMap<>();
@@ -129,7 +129,7 @@ public final class Hactl {
     return spec;
   }
 
-  /** What only help and the version need is found out only when they are asked for. */
+  /** Determines the version and the terminal width only if they will be used. */
   private static void prepareHelp(ParseResult parsed, Surroundings surroundings) {
     for (CommandLine line : parsed.asCommandLineList()) {
       CommandSpec spec = line.getCommandSpec();
@@ -152,7 +152,7 @@ public final class Hactl {
     checkFormat(options, parsed);
   }
 
-  /** What some commands write is a file; everywhere else {@code --output} is a format. */
+  /** {@code --output} is a file name for commands that write a file, and otherwise a format. */
   private static void checkFormat(GlobalOptions options, ParseResult parsed) {
     boolean file =
         parsed.hasSubcommand() && FILE_WRITERS.contains(parsed.subcommand().commandSpec().name());

@@ -9,9 +9,9 @@ public interface HactlCommand {
   List<String> names();
 
   /**
-   * The command: an object of a class annotated with picocli's {@code @Command}, whose call gives
-   * an {@link ExitCode}. Made when it is needed, once for each run. It inherits {@code --help} and
-   * {@code --version}, with all its subcommands.
+   * Creates the command on demand, once for each run. The object must have picocli's
+   * {@code @Command} annotation and return an {@link ExitCode}. It and its subcommands inherit
+   * {@code --help} and {@code --version}.
    */
   Callable<Integer> create(Context context);
 }

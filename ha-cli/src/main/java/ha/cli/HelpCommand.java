@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code hactl help}; picocli's own has an option -h, which all commands inherit already. */
+/** {@code hactl help}. picocli's own help command would clash with the inherited -h option. */
 @Command(name = "help", helpCommand = true, description = "Show the help for a command.")
 final class HelpCommand implements Callable<Integer> {
   @Parameters(
@@ -28,7 +28,7 @@ final class HelpCommand implements Callable<Integer> {
     CommandLine line = spec.root().commandLine();
     for (String name : names) {
       if (line.getSubcommands().isEmpty()) {
-        break; // Arguments of the command, as in import pacemaker.
+        break; // The remaining words are arguments, as in "import pacemaker".
       }
       CommandLine named = line.getSubcommands().get(name);
       if (named == null) {

@@ -19,9 +19,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A conversation with the daemon. */
+/** Sends a command's requests to the daemon. */
 public final class Session {
-  /** Whole files are read for them, plans are made, or all nodes have something to do. */
+  /** Slow endpoints, which parse whole files, compute plans or involve all nodes. */
   private static final List<Endpoint<?, ?>> LONG_ONES =
       List.of(
           Endpoints.APPLY,
@@ -44,12 +44,12 @@ public final class Session {
   }
 
   /**
-   * Asks.
+   * Sends a request.
    *
-   * @throws CommandFailure if it was not done
+   * @throws CommandFailure if it fails
    */
   public <Q extends Record, A> A ask(Endpoint<Q, A> endpoint, Q request) {
-    // Neither equality of records nor a switch over types: each would take 5 ms of every command.
+    // Avoids record equality and pattern switches, which would each add 5 ms to every command.
     boolean takesLong = LONG_ONES.stream().anyMatch(one -> one.path().equals(endpoint.path()));
     Reply<A> reply = client.call(endpoint, request, takesLong ? grace : Duration.ZERO);
     if (reply instanceof Reply.Failed<A> failed) {
@@ -58,46 +58,46 @@ public final class Session {
     return ((Reply.Done<A>) reply).answer();
   }
 
-  /** As {@link #ask(Endpoint, Record)}, for all there is. */
+  /** As {@link #ask(Endpoint, Record)}, without parameters. */
   public <A> A ask(Endpoint<Queries.All, A> endpoint) {
     return ask(endpoint, new Queries.All());
   }
 
-  /** Asks for all there is, and leaves failures to the caller. */
+  /** As {@link #attempt(Endpoint, Record)}, without parameters. */
   public <A> Reply<A> attempt(Endpoint<Queries.All, A> endpoint) {
     return attempt(endpoint, new Queries.All());
   }
 
-  /** Asks, and leaves failures to the caller. */
+  /** Sends a request, and returns a failure instead of throwing it. */
   public <Q extends Record, A> Reply<A> attempt(Endpoint<Q, A> endpoint, Q request) {
     return client.call(endpoint, request);
   }
 
-  /** Asks, with {@code grace} more time than usual, and leaves failures to the caller. */
+  /** As {@link #attempt(Endpoint, Record)}, with the timeout extended by {@code grace}. */
   public <Q extends Record, A> Reply<A> attempt(
       Endpoint<Q, A> endpoint, Q request, Duration grace) {
     return client.call(endpoint, request, grace);
   }
 
-  /** Has an order recorded. */
+  /** Submits an order, and returns when it is committed. */
   public OrderAccepted order(Order order) {
     return ask(Endpoints.ORDER, new OrderRequest(order));
   }
 
-  /** The revision of that number, else the one in force. */
+  /** The given configuration revision, or the current one. */
   public Revision revision(Optional<Long> number) {
     return ask(Endpoints.CONFIG, new Queries.OfRevision(number));
   }
 
-  /** The node whose daemon is talked to: this machine. */
+  /** The name of the local node. */
   public NodeName here() {
     return ask(Endpoints.HERE).node();
   }
 
   /**
-   * The definitions in force.
+   * The current configuration.
    *
-   * @throws CommandFailure if there are none that can be read
+   * @throws CommandFailure if it is missing or invalid
    */
   public Definitions definitions() {
     String yaml = revision(Optional.empty()).yaml();
@@ -110,7 +110,6 @@ public final class Session {
                 Fix.hactl("config", "show")));
   }
 
-  /** The cluster at this moment. */
   public ClusterStatus status() {
     return ask(Endpoints.STATUS);
   }

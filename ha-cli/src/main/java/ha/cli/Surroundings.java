@@ -12,14 +12,12 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
- * What a command is run in, apart from its streams and environment.
+ * The terminal, time zone and clock of a command.
  *
- * @param inputIsTerminal somebody can be asked
- * @param outputIsTerminal somebody looks on
- * @param width columns of the terminal, asked anew each time
- * @param height lines of the terminal, asked anew each time; 0 if nobody can tell
- * @param zone of the local times that are read and shown; asked only by who has one, because Java
- *     looks through all jars of the class path for it
+ * @param width queries the terminal's current number of columns
+ * @param height queries the terminal's current number of lines; 0 if unknown
+ * @param zone the time zone for input and output. It is lazy, because Java searches all jars to
+ *     load it.
  */
 public record Surroundings(
     boolean inputIsTerminal,
@@ -31,7 +29,7 @@ public record Surroundings(
   private static final int USUAL_WIDTH = 80;
   private static final int PIPE_WIDTH = 120;
 
-  /** Those of this process. Linux: where its file descriptors lead. */
+  /** The surroundings of this process. Terminals are detected through {@code /proc/self/fd}. */
   static Surroundings ofProcess(Map<String, String> environment) {
     boolean outputIsTerminal = leadsToTerminal(1);
     return new Surroundings(

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 /** {@code hactl version}. */
 @Command(name = "version", description = "Print the versions of hactl and Java.")
 public record VersionCommand(Context context) implements Callable<Integer> {
-  /** What is printed with {@code -o json}. */
+  /** The JSON output. */
   record Version(String version, String java) {}
 
   @Override

@@ -48,7 +48,7 @@ import ha.cli.situation.SimulateCommand;
 import ha.policy.actions.Cleanup;
 import java.util.List;
 
-/** The commands that come with {@code hactl}; each is made only when it is meant. */
+/** The built-in commands of {@code hactl}. Each is created on demand. */
 public final class BuiltInCommands implements CommandCatalog {
   private static final List<String> NAMES =
       List.of(

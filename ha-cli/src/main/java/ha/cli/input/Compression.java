@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 
-/** How a file is packed. Pacemaker keeps the inputs of its decisions as bzip2. */
+/** A compression format. Pacemaker stores its scheduler inputs as bzip2. */
 enum Compression {
   GZIP("gzip", "\u001F\u008B"),
   BZIP2("bzip2", "BZh"),
   XZ("xz", "\u00FD7zXZ"),
   ZSTD("zstd", "(\u00B5/\u00FD");
 
-  /** What {@code env} exits with if there is no such program. */
+  /** The exit code of {@code env} if the program is not found. */
   private static final int MISSING = 127;
 
   private final String program;
@@ -30,17 +30,17 @@ enum Compression {
     this.start = start;
   }
 
-  /** How this is packed; empty: not at all. */
+  /** Detects the format; empty if the content is not compressed. */
   static Optional<Compression> of(byte[] content) {
     String start = new String(content, 0, Math.min(content.length, 8), ISO_8859_1);
     return Arrays.stream(values()).filter(p -> start.startsWith(p.start)).findFirst();
   }
 
   /**
-   * Unpacks: gzip here, all others by their own program.
+   * Decompresses gzip in this process, and other formats with their own programs.
    *
-   * @param most so many bytes are enough
-   * @throws IOException that says why, if it is damaged or there is no such program
+   * @param most the maximum number of bytes to return
+   * @throws IOException if the data is damaged or the program is missing
    */
   byte[] unpack(byte[] packed, int most, Context context) throws IOException {
     if (this == GZIP) {
@@ -72,7 +72,7 @@ enum Compression {
     try (OutputStream in = process.getOutputStream()) {
       in.write(packed);
     } catch (IOException e) {
-      // It ended before it had read all; its exit code says whether that is a fault.
+      // The program exited early. Its exit code shows whether that is an error.
     }
   }
 

@@ -12,24 +12,24 @@ import ha.model.system.TextFile.NotText;
 import ha.pacemaker.cib.FileFormat;
 
 /**
- * A file of definitions as the user named it.
+ * A configuration file from the command line.
  *
- * @param label for positions: the path, or {@code <stdin>} for {@code -}
+ * @param label the name in source positions: the path, or {@code <stdin>} for {@code -}
  */
 public record DefinitionsFile(String label, String text) {
   private static final int LARGEST_MIB = 16;
 
   /**
-   * Reads it.
+   * Reads a cluster configuration.
    *
-   * @throws CommandFailure if it cannot be read, is no text, is larger than 16 MiB, or is
-   *     recognized as something else
+   * @throws CommandFailure if it cannot be read, is not text, is larger than 16 MiB, or is
+   *     recognized as another format
    */
   public static DefinitionsFile read(String name, Context context) {
     return read(name, context, FileFormat.DEFINITIONS);
   }
 
-  /** As {@link #read(String, Context)}, of whatever is checked. */
+  /** As {@link #read(String, Context)}, but also accepts a node's configuration file. */
   public static DefinitionsFile readAny(String name, Context context) {
     return read(name, context, FileFormat.DEFINITIONS, FileFormat.NODE_CONFIG);
   }

@@ -32,8 +32,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What this machine knows of fence devices: their parameters, as far as their agents are installed,
- * and their secret files, as far as they are here.
+ * Checks the parameters and secret files of fence devices. Agents and files that are missing on
+ * this host are skipped.
  */
 final class FenceFindings {
 
@@ -60,9 +60,9 @@ final class FenceFindings {
   }
 
   /**
-   * Looks.
+   * Runs all checks.
    *
-   * @param directory that file names in the definitions start from
+   * @param directory the base directory of relative file names
    */
   static List<Finding> of(Definitions definitions, Path directory) {
     FenceFindings findings = new FenceFindings(definitions, directory);
@@ -97,7 +97,7 @@ final class FenceFindings {
         FenceDeviceDefinition.BUILT_IN.contains(device.agent())
             || (AgentPrograms.isAgent(device.agent())
                 && UnreliableFenceAgent.refused(device.agent())
-                    .isEmpty() // Said already, wherever it is installed.
+                    .isEmpty() // A refused agent is reported elsewhere.
                 && programs.find(device.agent()).isPresent());
     if (known && factories.build(device, directory) instanceof DeviceBuild.Rejected rejected) {
       for (String problem : rejected.problems()) {
@@ -131,7 +131,7 @@ final class FenceFindings {
             "chmod 600 " + Shell.word(file));
       }
     } catch (IOException | UnsupportedOperationException e) {
-      // It need not be on the machine where the definitions are written.
+      // The file need not exist on the host where the configuration is edited.
       return;
     }
   }
@@ -141,7 +141,7 @@ final class FenceFindings {
     found.add(new Finding(code, Severity.WARNING, device.position(), message, expected, fix));
   }
 
-  /** With its cord pulled a server's controller says nothing, and silence is not off. */
+  /** A BMC without power does not respond, so it cannot confirm that its server is off. */
   private void node(NodeDefinition node) {
     List<String> agents =
         FenceTopology.levels(definitions, node.name()).stream()

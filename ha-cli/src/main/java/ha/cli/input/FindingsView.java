@@ -15,9 +15,9 @@ public final class FindingsView {
   private FindingsView() {}
 
   /**
-   * Puts them on {@code page}.
+   * Prints the findings.
    *
-   * @param text of the file
+   * @param text the content of the file
    */
   public static void onto(Page page, List<Finding> findings, String text) {
     List<String> lines = text.lines().toList();

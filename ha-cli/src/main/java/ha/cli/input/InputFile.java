@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** A file that the user named, or {@code -} for the input; unpacked if it was packed. */
+/** A file from the command line, or standard input for {@code -}. Decompressed if necessary. */
 public final class InputFile {
   private static final int MEBIBYTE = 1 << 20;
 
@@ -33,12 +33,12 @@ public final class InputFile {
   }
 
   /**
-   * Reads it.
+   * Reads the file.
    *
-   * @param expected what it is to be, for messages
-   * @param most MiB that it may have, unpacked
-   * @param formats one of which it is, if that can be told
-   * @throws CommandFailure if it cannot be read, is larger, or is something else
+   * @param expected describes the expected content, for messages
+   * @param most the maximum uncompressed size in MiB
+   * @param formats the accepted formats; an unrecognized format is also accepted
+   * @throws CommandFailure if it cannot be read, is too large, or has another format
    */
   public static InputFile read(
       String name, String expected, int most, Context context, FileFormat... formats) {
@@ -106,12 +106,10 @@ public final class InputFile {
     return label;
   }
 
-  /** What is in it. */
   public byte[] content() {
     return content;
   }
 
-  /** The same as text. */
   public String text() {
     return TextFile.readAny(content);
   }

@@ -23,11 +23,11 @@ import java.util.ServiceLoader;
 import java.util.Set;
 
 /**
- * Checks definitions without a daemon, against the agents of this machine. Where theirs are on
- * other machines only, as far as that goes. The file that is local to a node is checked as well.
+ * Checks a cluster configuration or a node's configuration file without a daemon. Parameters are
+ * checked only for the agents that this host has.
  *
- * @param findings what is wrong; empty: nothing
- * @param definitions where they can be used
+ * @param findings the errors and warnings
+ * @param definitions the parsed cluster configuration, if it is usable
  */
 public record OfflineCheck(List<Finding> findings, Optional<Definitions> definitions) {
   private static final Path OWN = Path.of(NodeConfig.USUAL_FILE);
@@ -37,7 +37,6 @@ public record OfflineCheck(List<Finding> findings, Optional<Definitions> definit
           FindingCode.CONFIG_MISSING_PARAMETER.code(),
           FindingCode.FENCE_DEVICE_INVALID.code());
 
-  /** Checks {@code file}. */
   public static OfflineCheck of(DefinitionsFile file) {
     if (FileFormat.of(file.text()).equals(Optional.of(FileFormat.NODE_CONFIG))) {
       return new OfflineCheck(
@@ -84,13 +83,13 @@ public record OfflineCheck(List<Finding> findings, Optional<Definitions> definit
         .toList();
   }
 
-  /** A node's file that lies elsewhere may well be meant for another machine. */
+  /** The local host name, but only for the standard path. Other files may be for another host. */
   private static Optional<HostName> machine(DefinitionsFile file) {
     boolean own = Path.of(file.label()).toAbsolutePath().normalize().equals(OWN);
     return own ? HostName.read() : Optional.empty();
   }
 
-  /** Where names of files in the definitions start from. */
+  /** The base directory of relative file names in the configuration. */
   private static Path directory(DefinitionsFile file) {
     return file.label().startsWith("<")
         ? Path.of("").toAbsolutePath()

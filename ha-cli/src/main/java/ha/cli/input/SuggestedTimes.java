@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How long operations of scripts may take where definitions leave it to the scripts. */
+/** Shows the timeouts that OCF scripts suggest for operations without a configured timeout. */
 public final class SuggestedTimes {
   private static final List<Operation> SHOWN =
       List.of(
@@ -33,9 +33,9 @@ public final class SuggestedTimes {
   private SuggestedTimes() {}
 
   /**
-   * Puts them on {@code page}; nothing where all is defined.
+   * Prints the timeouts, unless all are configured.
    *
-   * @param agents of this machine, whose scripts may be other ones than those of the nodes
+   * @param agents this host's agents, whose scripts may differ from those on the nodes
    */
   public static void onto(Page page, Definitions definitions, Agents agents) {
     if (definesTimeout(definitions.operationDefaults())) {

@@ -24,8 +24,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Asks for all that a report holds. Each question has a deadline of its own; what is not answered
- * is left out, and said.
+ * Collects the data for a report. Each query has its own timeout. Failed queries are skipped and
+ * listed in the report.
  */
 final class ReportCollector {
   private static final Queries.All ALL = new Queries.All();
@@ -40,10 +40,10 @@ final class ReportCollector {
   }
 
   /**
-   * What was found.
+   * The collected data.
    *
-   * @param texts by the names of their files, without secrets
-   * @param missing what was asked for in vain, and why
+   * @param texts the contents by file name, with secrets masked
+   * @param missing the failed queries, with their errors
    */
   record Found(SortedMap<String, String> texts, List<String> missing) {}
 
@@ -75,7 +75,7 @@ final class ReportCollector {
         .ifPresent(known -> known.revisions().forEach(r -> learn(r.number())));
   }
 
-  /** Logs may repeat what was taken out of the definitions since. */
+  /** Learns the secrets of an old revision, because they may still appear in logs. */
   private void learn(long revision) {
     Queries.OfRevision query = new Queries.OfRevision(Optional.of(revision));
     session
@@ -122,7 +122,7 @@ final class ReportCollector {
     return lines.isEmpty() ? "" : String.join("\n", lines) + "\n";
   }
 
-  /** Names are the users'; in an archive they must not climb out of their directory. */
+  /** Sanitizes a user-chosen name, so that it cannot escape its directory in the archive. */
   private static String fileName(String name) {
     String safe = name.replaceAll("[^A-Za-z0-9._-]", "_").replaceFirst("^\\.+", "_");
     return safe.length() > 60 ? safe.substring(0, 60) : safe;

@@ -38,7 +38,7 @@ public record ReportCommand(Context context) implements Callable<Integer> {
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** What is printed with {@code -o json}. */
+  /** The JSON output. */
   record Written(String file, List<String> texts, List<String> missing) {}
 
   @Override

@@ -24,8 +24,8 @@ final class TarGz {
   /**
    * Writes a file that only its owner can read.
    *
-   * @param directory that all texts lie in; ASCII, at most 155 characters
-   * @param texts by their names within the directory, of 100 bytes at most
+   * @param directory the top directory in the archive; ASCII, at most 155 characters
+   * @param texts the contents by relative file name; names have at most 100 bytes
    * @throws java.nio.file.FileAlreadyExistsException if there is such a file
    */
   static void write(Path file, String directory, SortedMap<String, String> texts, Instant at)

@@ -17,8 +17,8 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * What stands in a YAML text under a key that is called like a secret, however it is written; and
- * the URLs of alerts, for those of chat systems let in whoever knows them.
+ * Finds the secrets in a YAML text: values of keys with secret names, in any YAML style, and alert
+ * URLs, because the webhook URL of a chat system is a credential.
  */
 final class YamlSecrets {
   private final String text;
@@ -73,7 +73,7 @@ final class YamlSecrets {
         SecretParameters.learn(masking, scalar.getValue());
         passed(scalar.getValue());
       }
-      default -> {} // of no meaning here
+      default -> {} // Other events are ignored.
     }
   }
 
@@ -82,7 +82,7 @@ final class YamlSecrets {
     return level != null && !level.atKey && (level.secret || level.nextIsSecret);
   }
 
-  /** After a key comes its value; after an option in a list of arguments, too. */
+  /** Tracks whether a secret comes next, after a key or after an option in an argument list. */
   private void passed(String value) {
     Level level = levels.peek();
     if (level == null) {

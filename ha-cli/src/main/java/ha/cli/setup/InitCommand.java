@@ -47,7 +47,6 @@ public final class InitCommand implements Callable<Integer> {
 
   @Mixin private final SetupOptions options = new SetupOptions();
 
-  /** For one run. */
   public InitCommand(Context context) {
     this.context = context;
     this.dialogue = new TerminalDialogue(context);
@@ -110,7 +109,7 @@ public final class InitCommand implements Callable<Integer> {
     };
   }
 
-  /** Waits at the door until a server has become a node; says which. */
+  /** Listens until a server has joined, and returns its name. */
   private Optional<String> letIn(
       SetupQuestions questions, FutureNode machine, HostFacts here, ClusterYaml cluster)
       throws SetupFailure {

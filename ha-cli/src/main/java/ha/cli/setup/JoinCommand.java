@@ -36,7 +36,6 @@ public final class JoinCommand implements Callable<Integer> {
               + " This is safer, because other local users can see arguments.")
   private String code = FROM_INPUT;
 
-  /** For one run. */
   public JoinCommand(Context context) {
     this.context = context;
   }

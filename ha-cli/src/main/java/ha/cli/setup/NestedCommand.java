@@ -17,7 +17,7 @@ final class NestedCommand {
     return run(context, words, context.in(), context.surroundings());
   }
 
-  /** With {@code input} instead of what is typed. */
+  /** Runs the command with {@code input} as its standard input. */
   static int run(Context context, List<String> words, String input) {
     Surroundings usual = context.surroundings();
     return run(

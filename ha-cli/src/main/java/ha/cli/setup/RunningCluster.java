@@ -29,12 +29,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The definitions in force, changed as by {@code hactl apply}, with its preview. */
+/** The configuration of a running cluster. Changes go through {@code hactl apply}. */
 record RunningCluster(Context context, Session session) implements ClusterYaml {
   /**
-   * That of this machine's daemon; empty if none runs.
+   * The configuration of the local daemon; empty if no daemon is running.
    *
-   * @throws SetupFailure if it runs without definitions, and so keeps the set-up from its port
+   * @throws SetupFailure if the daemon has no configuration yet, and blocks the setup's port
    */
   static Optional<ClusterYaml> here(Context context) throws SetupFailure {
     Session session = new Session(context);
@@ -53,7 +53,7 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
     return Optional.of(new RunningCluster(context, session));
   }
 
-  /** What {@code hactl init} does on a node of these, of which some may be {@code away}. */
+  /** Describes what {@code hactl init} adds to this cluster. {@code away} are its offline nodes. */
   static String letsIn(Collection<NodeName> nodes, Collection<NodeName> away) {
     if (away.isEmpty()) {
       return letsIn(nodes);
@@ -72,7 +72,7 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
     };
   }
 
-  /** The nodes that have taken part, and do not now. */
+  /** The nodes that have been members and are now offline. */
   static List<NodeName> away(ClusterStatus status) {
     return status.nodes().stream()
         .filter(node ->
@@ -114,7 +114,10 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
     }
   }
 
-  /** One that is lost may still run something, and the new server would be switched off for it. */
+  /**
+   * A lost node cannot be replaced: it may still run resources, and its fence would hit the new
+   * one.
+   */
   @Override
   public List<PreflightIssue> against(String node) {
     return session.status().nodes().stream()
@@ -146,7 +149,8 @@ record RunningCluster(Context context, Session session) implements ClusterYaml {
   @Override
   public SortedMap<NodeName, String> keys() {
     Reply<NodeKeyList> reply = session.attempt(Endpoints.NODE_KEYS);
-    // A daemon that is too old to be asked has none. Any other would not hear the new node.
+    // A daemon without this endpoint has no node keys. Any other error is fatal, because the daemon
+    // would reject the new node.
     if (reply instanceof Reply.Failed<NodeKeyList>(ApiError error)
         && error.kind() != ApiError.Kind.NOT_FOUND) {
       throw new CommandFailure(error);

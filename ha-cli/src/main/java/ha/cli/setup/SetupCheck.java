@@ -16,12 +16,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/** Shows that the cluster is whole, and that its nodes can fence each other. */
+/** Verifies that the new cluster is healthy, and that its nodes can fence each other. */
 record SetupCheck(Context context, SetupQuestions questions) {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
 
-  /** Has each side look whether it could switch the other off, and offers to do it. */
+  /** Tests the fence devices of both nodes, and offers a real power cycle. */
   int of(String here, String joined) throws SetupFailure {
     int proven =
         Math.max(
@@ -39,7 +39,7 @@ record SetupCheck(Context context, SetupQuestions questions) {
         : ExitCode.OK;
   }
 
-  /** What nodes must know that only their BMCs can switch off. */
+  /** The warning for a cluster whose fence devices all lose power with their servers. */
   static List<String> limit(Definitions definitions, String node) {
     if (!definitions.fenceDevices().values().stream()
         .allMatch(d -> d.has(DeviceTrait.SHARES_POWER))) {
@@ -58,7 +58,7 @@ record SetupCheck(Context context, SetupQuestions questions) {
     NestedCommand.run(context, List.of("fence", "password", joined + "-bmc"), password);
   }
 
-  /** Waits until all nodes are members and all that is to run does. */
+  /** Waits until all nodes are members and the cluster has settled. */
   void awaitWhole() throws SetupFailure {
     Session session = new Session(context);
     long end = System.nanoTime() + PATIENCE.toNanos();

@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What {@code hactl init} and {@code hactl join} have in common. */
+/** The options that {@code hactl init} and {@code hactl join} share. */
 final class SetupOptions {
   @Option(
       names = "--answers",
@@ -52,7 +52,7 @@ final class SetupOptions {
     }
   }
 
-  /** What this machine is; says what speaks against it. */
+  /** Runs the preflight checks of this host, prints their issues, and returns the host's facts. */
   static HostFacts look(FutureNode machine, Dialogue dialogue) throws SetupFailure {
     HostPreflight survey = machine.survey();
     survey.concerns().forEach(dialogue::concern);

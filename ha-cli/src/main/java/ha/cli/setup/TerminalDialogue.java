@@ -38,7 +38,7 @@ record TerminalDialogue(Context context) implements Dialogue {
 
   @Override
   public void command(String line) {
-    // As it is, on a line of its own, never broken: it is copied, or cut out by a script.
+    // Never wrap the command, because users copy it and scripts extract it.
     context.print(context.page().gap().exactly(Line.of(Tone.COMMAND, line)));
   }
 

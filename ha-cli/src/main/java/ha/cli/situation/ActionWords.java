@@ -5,7 +5,7 @@ import ha.model.NodeName;
 import ha.model.plan.PlannedAction;
 import java.util.Optional;
 
-/** Actions in words. */
+/** Describes planned actions. */
 final class ActionWords {
   private ActionWords() {}
 
@@ -50,7 +50,7 @@ final class ActionWords {
     };
   }
 
-  /** The node it is done to or on. */
+  /** The node that the action runs on or affects. */
   static Optional<NodeName> node(PlannedAction action) {
     return switch (action) {
       case PlannedAction.Operation op -> Optional.of(op.node());
@@ -63,12 +63,11 @@ final class ActionWords {
     };
   }
 
-  /** Whether it only looks what is there. */
   static boolean isProbe(PlannedAction.Operation op) {
     return op.operation().equals("monitor") && op.interval().isZero();
   }
 
-  /** Whether it only begins to watch, or ends that. */
+  /** True if the action only starts or cancels a recurring monitor. */
   static boolean isWatching(PlannedAction action) {
     return action instanceof PlannedAction.CancelRecurring
         || (action instanceof PlannedAction.Operation op

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.SortedSet;
 
 /**
- * Takes for good what nobody can know yet, and says so. Of definitions alone nothing runs; if
- * something is to happen to such a cluster, all ran well before.
+ * Fills in unknown state with optimistic assumptions, and lists them. With only a configuration, no
+ * resource is running. If events are simulated, all resources ran normally before them.
  */
 final class Assumptions {
   private final SituationFacts facts;
@@ -43,7 +43,7 @@ final class Assumptions {
     return new SimulatedPlan(then, plan, sentences(then.snapshot()));
   }
 
-  /** What is said to fail somewhere has run there. */
+  /** The settled state. A resource with a simulated monitor failure must run on that node. */
   private Snapshot ranWell(Snapshot start, List<Injection> injections) {
     List<Injection> there = new ArrayList<>();
     for (Injection injection : injections) {
@@ -54,7 +54,7 @@ final class Assumptions {
     return facts.imagined(ahead.settled(start), there);
   }
 
-  /** Whether it is no event, but says how something is all the time. */
+  /** True if the injection describes a permanent condition rather than an event. */
   private static boolean saysMore(Injection injection) {
     return injection instanceof Injection.Attribute || injection instanceof Injection.Suitable;
   }

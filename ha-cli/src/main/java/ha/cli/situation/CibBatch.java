@@ -14,25 +14,25 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Reads many situations of Pacemaker, puts what is imagined into them, and has them decided. */
+/** Reads many Pacemaker CIB files, applies the simulated events, and computes a plan for each. */
 final class CibBatch {
-  /** So many results for each core may wait for those before them. */
+  /** The number of results for each CPU that may be computed ahead of the output. */
   private static final int AHEAD = 4;
 
   private final List<Injection> injections;
   private final SituationFiles files;
 
-  /** With the same things imagined in each. */
+  /** The same injections apply to every file. */
   CibBatch(List<Injection> injections, SituationFiles files) {
     this.injections = List.copyOf(injections);
     this.files = files;
   }
 
   /**
-   * Decides for each file, on all cores, and hands the results on in the order of the files.
+   * Computes the plans in parallel, and prints them in the order of the files.
    *
-   * @param output renders on many threads at a time, and prints on the caller's
-   * @return whether all could be read
+   * @param output renders on the worker threads, and prints on the caller's thread
+   * @return whether all files could be read
    */
   boolean ofCibs(List<Path> files, PlanPrinter output) {
     int cores = Runtime.getRuntime().availableProcessors();
@@ -69,7 +69,7 @@ final class CibBatch {
     try {
       return new Rendered(situation instanceof SimulatedPlan, output.render(situation));
     } catch (RuntimeException e) {
-      // As below: one that cannot be shown must not take the others with it.
+      // A rendering bug in one file must not abort the others.
       String bug = file + ": this is a bug in hactl: " + e;
       return new Rendered(
           false, output.render(new SimulatedCase.Unreadable(situation.name(), bug)));
@@ -100,7 +100,7 @@ final class CibBatch {
     } catch (CommandFailure e) {
       return new SimulatedCase.Unreadable(name, said(e.error()));
     } catch (RuntimeException | StackOverflowError e) {
-      // One situation that the engine stumbles over must not take the others with it.
+      // A scheduler bug in one file must not abort the others.
       return new SimulatedCase.Unreadable(
           name, file + ": this is a bug in the policy engine: " + e);
     }

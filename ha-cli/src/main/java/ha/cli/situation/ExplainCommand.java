@@ -63,7 +63,6 @@ public final class ExplainCommand implements Callable<Integer> {
           .description("Output format: text (default) or json.")
           .build();
 
-  /** How it is shown. */
   enum Format {
     TEXT,
     JSON;
@@ -74,7 +73,6 @@ public final class ExplainCommand implements Callable<Integer> {
     }
   }
 
-  /** For one run. */
   public ExplainCommand(Context context) {
     this.context = context;
   }

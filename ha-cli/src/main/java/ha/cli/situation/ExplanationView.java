@@ -24,9 +24,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Answers for people: the sentence first, what decided it, each node, what happened lately.
+ * Prints an explanation: the summary, the deciding reasons, each node, and recent events.
  *
- * @param everything also each score
+ * @param everything whether to also print all scores
  */
 record ExplanationView(Explanation explanation, ZoneId zone, boolean everything) {
   private static final int LABEL = 6;
@@ -70,7 +70,7 @@ record ExplanationView(Explanation explanation, ZoneId zone, boolean everything)
     };
   }
 
-  /** One reason, and beneath it what would change it. */
+  /** Prints one reason, followed by its suggested fixes. */
   private static void cause(Page page, String indent, Line first, Cause cause) {
     Line start = Line.of(indent).plus(first);
     Line text = Line.of(cause.text());
@@ -101,7 +101,7 @@ record ExplanationView(Explanation explanation, ZoneId zone, boolean everything)
 
   // ---- places --------------------------------------------------------------------------------
 
-  /** Nodes of which the same is said. */
+  /** Groups the nodes that have the same verdict and causes. */
   private record Same(Verdict verdict, List<Cause> causes) {}
 
   private static void places(Page page, Answer answer) {

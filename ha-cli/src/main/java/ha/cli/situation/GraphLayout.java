@@ -5,8 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Where the boxes of a graph are drawn: in columns by depth, in each so that few lines cross. A
- * line over several columns has a place in each of them (Sugiyama, Tagawa and Toda, 1981).
+ * A layered graph layout (Sugiyama, Tagawa and Toda, 1981). Actions are placed in columns by depth,
+ * and ordered to reduce edge crossings. A long edge has a dummy vertex in each column that it
+ * passes. A "place" is an action or a dummy vertex.
  */
 final class GraphLayout {
   private static final int SWEEPS = 8;
@@ -19,7 +20,6 @@ final class GraphLayout {
   private final List<Integer> columnOf = new ArrayList<>();
   private int[] row = new int[0];
 
-  /** Of a plan's graph. */
   GraphLayout(PlanGraph graph) {
     this.graph = graph;
     place();
@@ -32,28 +32,26 @@ final class GraphLayout {
     }
   }
 
-  /** Number of columns. */
   int columns() {
     return columns.size();
   }
 
-  /** Most places in one column. */
+  /** The number of places in the largest column. */
   int rows() {
     return columns.stream().mapToInt(List::size).max().orElse(0);
   }
 
-  /** Column of an action or of a place of a line. */
   int column(int place) {
     return columnOf.get(place);
   }
 
-  /** Row of an action or of a place of a line, in a column that is centred. */
+  /** The row of a place, with each column centered vertically. */
   double row(int place) {
     int size = columns.get(column(place)).size();
     return row[place] + (rows() - size) / 2.0;
   }
 
-  /** For each line the places it passes, beginning and ending with actions. */
+  /** The places along each edge. The first and the last are actions. */
   List<List<Integer>> paths() {
     return paths;
   }
@@ -104,7 +102,7 @@ final class GraphLayout {
     }
   }
 
-  /** Each place at the middle of what it is joined to. */
+  /** Sorts a column by the average row of each place's neighbors. */
   private void order(List<Integer> column, List<List<Integer>> joined) {
     double[] middle = new double[row.length];
     for (int place : column) {

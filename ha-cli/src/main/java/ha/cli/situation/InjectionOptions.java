@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Options that imagine something. */
+/** The options that inject simulated events. */
 final class InjectionOptions {
   private static final Pattern FAILURE =
       Pattern.compile(
@@ -75,7 +75,6 @@ final class InjectionOptions {
         .build();
   }
 
-  /** Makes these options of a command. */
   void addTo(CommandSpec spec) {
     spec.addOption(down)
         .addOption(up)
@@ -88,9 +87,9 @@ final class InjectionOptions {
   }
 
   /**
-   * What is to be imagined, nodes first.
+   * The simulated events, with node events first.
    *
-   * @throws CommandFailure if one of them cannot be understood
+   * @throws CommandFailure if an option is invalid
    */
   List<Injection> parsed() {
     List<Injection> injections = new ArrayList<>();

@@ -7,12 +7,9 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 
-/**
- * What is done and what waits for what, without the points at which nothing is done and without
- * waits that follow from others.
- */
+/** The dependency graph of a plan's actions, without milestones and redundant transitive edges. */
 final class PlanGraph {
-  /** Beyond that, waits that follow from others are kept: finding them takes time squared. */
+  /** Larger plans keep their transitive edges, because the reduction takes quadratic time. */
   private static final int REDUCED_UP_TO = 20_000;
 
   private final List<PlannedAction> actions = new ArrayList<>();
@@ -55,22 +52,22 @@ final class PlanGraph {
     return new PlanGraph(plan);
   }
 
-  /** Everything that is done; each after all that it waits for. */
+  /** All actions, in topological order. */
   List<PlannedAction> actions() {
     return actions;
   }
 
-  /** Actions at which waits go round in a circle: a bug in the plan; these waits are left out. */
+  /** The actions at which an ordering cycle was broken. A cycle is a bug in the plan. */
   List<PlannedAction> circles() {
     return circles;
   }
 
-  /** What the action with this index waits for, in ascending order; not to be changed. */
+  /** The direct predecessors of an action, in ascending order. Do not modify the array. */
   int[] before(int index) {
     return before.get(index);
   }
 
-  /** How many others are in a row before it. */
+  /** The length of the longest chain of predecessors. */
   int depth(int index) {
     return depth[index];
   }
@@ -86,7 +83,7 @@ final class PlanGraph {
     }
     int[] order = new int[size];
     BitSet done = new BitSet(size);
-    int next = 0; // nothing that is less is ready
+    int next = 0; // No lower index is ready.
     for (int placed = 0; placed < size; placed++) {
       next = ready.nextSetBit(next);
       if (next < 0) {
@@ -108,9 +105,9 @@ final class PlanGraph {
     return order;
   }
 
-  /** Fills {@link #actions} and {@link #before}: the direct waits, through points of no action. */
+  /** Fills {@link #actions} and {@link #before}, and replaces milestones by direct edges. */
   private void contract(Plan plan, int[] order, int[][] predecessors) {
-    int[][] direct = new int[order.length][]; // nothing where waits go round in a circle
+    int[][] direct = new int[order.length][]; // Edges that close a cycle are dropped.
     Arrays.fill(direct, SortedUnion.NONE);
     boolean reduce = order.length <= REDUCED_UP_TO;
     Reduction reduction = new Reduction(order.length);
@@ -127,9 +124,9 @@ final class PlanGraph {
     }
   }
 
-  /** Leaves out waits that follow from others. */
+  /** Removes transitive edges. */
   private final class Reduction {
-    /** At which search an action was reached last. */
+    /** For each action, the number of the last search that reached it. */
     private final int[] reached;
 
     private int searches;
@@ -155,7 +152,7 @@ final class PlanGraph {
       return Arrays.copyOfRange(kept, first, kept.length);
     }
 
-    /** Marks what is waited for by way of {@code from}, as far back as {@code least}. */
+    /** Marks the ancestors of {@code from} whose index is at least {@code least}. */
     private void search(int from, int least) {
       int size = 0;
       open[size++] = from;

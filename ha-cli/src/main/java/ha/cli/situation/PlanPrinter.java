@@ -7,13 +7,13 @@ import ha.cli.text.Tone;
 import ha.pacemaker.report.CorpusJson;
 import java.util.function.Consumer;
 
-/** Shows situations in the format that was asked for. */
+/** Prints simulation results in the requested format. */
 record PlanPrinter(Context context, SimulateCommand.Format format) {
   void print(byte[] text) {
-    context.out().writeBytes(text); // at once, not in the pieces of an encoder
+    context.out().writeBytes(text); // One write, without an encoder's small chunks.
   }
 
-  /** The situation as it is to be printed; thread-safe. */
+  /** Renders a result. Thread-safe. */
   byte[] render(SimulatedCase situation) {
     return switch (situation) {
       case SimulatedPlan decided ->

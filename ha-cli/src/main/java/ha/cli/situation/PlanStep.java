@@ -11,12 +11,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of what would be done; probes of one node that wait for the same are one step.
+ * One line of a printed plan. Probes of one node with the same predecessors form one step.
  *
- * @param number from 1
- * @param node where it is done; empty if nowhere in particular
- * @param after numbers of the steps that must have ended, in words; empty where there are none
- * @param action the first, where it stands for several
+ * @param number starts at 1
+ * @param node the node on which it runs, or empty
+ * @param after a text with the numbers of the preceding steps, or empty
+ * @param action the first action of the step
  */
 record PlanStep(int number, String node, String what, String after, PlannedAction action) {
   /** How many actions are not shown as steps. */
@@ -24,10 +24,10 @@ record PlanStep(int number, String node, String what, String after, PlannedActio
     return everything ? 0 : (int) plan.actions().stream().filter(ActionWords::isWatching).count();
   }
 
-  /** The steps, each after all that it waits for. */
+  /** The steps in topological order. */
   static List<PlanStep> of(PlanGraph graph, boolean everything) {
     int size = graph.actions().size();
-    int[] numbers = new int[size]; // of the step that shows the action, 0 where none does
+    int[] numbers = new int[size]; // Each action's step number, or 0 if it is hidden.
     int[] firsts = new int[size];
     int[] sizes = new int[size + 1];
     Map<ProbeGroup, Integer> groups = new HashMap<>();
@@ -63,7 +63,7 @@ record PlanStep(int number, String node, String what, String after, PlannedActio
     return steps;
   }
 
-  /** Probes that are one step: those of one node that wait for the same. */
+  /** Groups the probes of one node that have the same predecessors. */
   private static final class ProbeGroup {
     private final NodeName node;
     private final int[] before;

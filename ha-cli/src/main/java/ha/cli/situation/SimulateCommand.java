@@ -36,7 +36,6 @@ public final class SimulateCommand implements Callable<Integer> {
                   + " simulated events and without secrets.")
           .build();
 
-  /** How a plan is shown. */
   enum Format {
     TEXT,
     JSON,
@@ -49,7 +48,6 @@ public final class SimulateCommand implements Callable<Integer> {
     }
   }
 
-  /** For one run. */
   public SimulateCommand(Context context) {
     this.context = context;
   }

@@ -1,10 +1,10 @@
 package ha.cli.situation;
 
-/** What a file came to. */
+/** The result of simulating one input. */
 sealed interface SimulatedCase permits SimulatedPlan, SimulatedCase.Unreadable {
-  /** What the situation is called. */
+  /** The name of the input. */
   String name();
 
-  /** The file could not be read, or does not fit what is imagined. */
+  /** The file could not be read, or does not match the simulated events. */
   record Unreadable(String name, String error) implements SimulatedCase {}
 }

@@ -9,10 +9,10 @@ import ha.policy.whatif.Injection;
 import java.util.List;
 
 /**
- * What would be done in a situation.
+ * The plan that a simulation has computed.
  *
- * @param facts with all that is imagined
- * @param assumptions what nobody knows and was taken to be so, one sentence each
+ * @param facts the input, with the simulated events applied
+ * @param assumptions one sentence for each assumption about unknown state
  */
 record SimulatedPlan(SituationFacts facts, Plan plan, List<String> assumptions)
     implements SimulatedCase {
@@ -26,9 +26,9 @@ record SimulatedPlan(SituationFacts facts, Plan plan, List<String> assumptions)
   }
 
   /**
-   * Decides for a situation with something imagined.
+   * Applies the simulated events, and computes the plan.
    *
-   * @throws CommandFailure if that speaks of something that is not there
+   * @throws CommandFailure if an event refers to an unknown name
    */
   static SimulatedPlan of(SituationFacts facts, List<Injection> injections) {
     return switch (facts.origin()) {

@@ -19,14 +19,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a decision can be made from.
+ * The input of a simulation.
  *
- * @param name what the situation is called: a file's name without its ending, or the cluster's
- * @param at moment as of which to decide (UTC)
- * @param revision of the definitions; 0 where there are no revisions
- * @param witnesses nodes that only vote, of which the definitions here say nothing
- * @param origin whether more has to be assumed than it says
- * @param notes about the file, worth a look
+ * @param name the file name without its extension, or the cluster name
+ * @param at the simulated time (UTC)
+ * @param revision the configuration revision, or 0 if there is none
+ * @param witnesses the witness nodes, which {@code definitions} omits
+ * @param origin determines which assumptions are needed
+ * @param notes warnings about the file
  */
 public record SituationFacts(
     String name,
@@ -41,17 +41,17 @@ public record SituationFacts(
     notes = List.copyOf(notes);
   }
 
-  /** Where a situation comes from. */
+  /** The source of the input. */
   public enum Origin {
-    /** Definitions alone, of a cluster that is still to be started. */
+    /** Only a configuration, of a cluster that has not started yet. */
     DEFINITIONS,
-    /** A cluster of ours. */
+    /** The live or saved state of one of our clusters. */
     CLUSTER,
-    /** One of Pacemaker's; decided as that would, from what its file says and nothing more. */
+    /** A Pacemaker CIB. As in Pacemaker, only the file is used, without assumptions. */
     PACEMAKER
   }
 
-  /** As the daemon has them. */
+  /** Converts the daemon's representation. */
   static SituationFacts of(String name, ClusterSituation situation, Optional<Instant> date) {
     return new SituationFacts(
         name,
@@ -64,20 +64,19 @@ public record SituationFacts(
         List.of());
   }
 
-  /** As the daemon would give them. */
+  /** Converts to the daemon's representation. */
   public ClusterSituation situation() {
     return new ClusterSituation(at, revision, definitions, snapshot);
   }
 
-  /** The same with another snapshot. */
   SituationFacts with(Snapshot other) {
     return new SituationFacts(name, definitions, other, at, revision, witnesses, origin, notes);
   }
 
   /**
-   * A snapshot with something imagined.
+   * Applies simulated events to a snapshot.
    *
-   * @throws CommandFailure if that speaks of something that is not there
+   * @throws CommandFailure if an event refers to an unknown name
    */
   Snapshot imagined(Snapshot before, List<Injection> injections) {
     WhatIf.Outcome imagined = WhatIf.apply(definitions, before, at, injections);

@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Reads situations from files. */
+/** Reads simulation inputs from files. */
 final class SituationFiles {
   private static final int LARGEST_MIB = 512;
   private static final String SAVED =
@@ -44,10 +44,8 @@ final class SituationFiles {
   private final Context context;
 
   /**
-   * A reader.
-   *
-   * @param date as of when to decide, if the user named it; else the file's moment, or now
-   * @param context whose clock and time zone count where a file names none
+   * @param date the simulated time; defaults to the time in the file, or to the current time
+   * @param context provides the default clock and time zone
    */
   SituationFiles(Optional<Instant> date, Context context) {
     this.date = date;
@@ -55,7 +53,7 @@ final class SituationFiles {
     this.context = context;
   }
 
-  /** What a file's situation is called. */
+  /** The display name of an input file. */
   static String name(Path file) {
     String name = String.valueOf(file.getFileName());
     return name.equals("-")
@@ -64,7 +62,7 @@ final class SituationFiles {
   }
 
   /**
-   * One of Pacemaker's: configuration and status.
+   * Reads a Pacemaker configuration and its status.
    *
    * @throws CommandFailure if it cannot be read
    */
@@ -80,7 +78,7 @@ final class SituationFiles {
     try {
       Cib cib = CibReader.read(read.label(), read.content(), context.surroundings().zone());
       Instant at = date.or(cib::executionDate).orElse(now);
-      // What crm configure show prints has no state.
+      // The output of "crm configure show" has no status.
       boolean stateless = FileFormat.of(read.content()).equals(Optional.of(FileFormat.CRM_SHELL));
       return new SituationFacts(
           name(file),
@@ -99,7 +97,7 @@ final class SituationFiles {
   }
 
   /**
-   * Definitions of ours in a state; without one all nodes are up and nothing runs.
+   * Reads a configuration and an optional state. By default, all nodes are online and idle.
    *
    * @throws CommandFailure if a file cannot be read
    */
@@ -135,9 +133,9 @@ final class SituationFiles {
   }
 
   /**
-   * A saved situation, with its own definitions.
+   * Reads a saved state that includes its configuration.
    *
-   * @throws CommandFailure if it cannot be read, or holds a state without definitions
+   * @throws CommandFailure if it cannot be read, or has no configuration
    */
   SituationFacts ofSaved(Path file) {
     ClusterSituation whole =
@@ -152,7 +150,7 @@ final class SituationFiles {
     return SituationFacts.of(name(file), whole, date);
   }
 
-  /** A state, or more than that. */
+  /** A saved state. {@code whole} is present if the file also has the configuration. */
   private record Saved(Snapshot snapshot, Optional<ClusterSituation> whole) {
     /** If {@code next} removes resources, the saved configuration determines how they stop. */
     Snapshot snapshotFor(Definitions next) {

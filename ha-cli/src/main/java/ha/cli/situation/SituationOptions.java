@@ -17,7 +17,7 @@ import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Options that say where a situation comes from. Without any, it is that of the cluster. */
+/** The options that select the simulation input. The default is the live cluster. */
 final class SituationOptions {
   private final OptionSpec cibs =
       OptionSpec.builder("--cib")
@@ -51,12 +51,11 @@ final class SituationOptions {
           .description("Plan as of this time (default: the time in the file, otherwise now).")
           .build();
 
-  /** Makes these options of a command. */
   void addTo(CommandSpec spec) {
     spec.addOption(cibs).addOption(file).addOption(snapshot).addOption(date);
   }
 
-  /** Whether neither a file nor a moment is named: what the daemon has decided is the answer. */
+  /** True if no file or time was given, so the daemon's own decision can be used. */
   boolean isLive() {
     return cibs.getValue() == null
         && file.getValue() == null
@@ -65,9 +64,9 @@ final class SituationOptions {
   }
 
   /**
-   * Situations of Pacemaker; none if something else is named.
+   * The CIB files, if any.
    *
-   * @throws CommandFailure if both are
+   * @throws CommandFailure if another input option is also set
    */
   List<Path> cibs() {
     List<Path> named = cibs.getValue();
@@ -83,13 +82,13 @@ final class SituationOptions {
     return List.copyOf(named);
   }
 
-  /** Reads files as of the moment that was named. */
+  /** A file reader that uses the requested simulation time. */
   SituationFiles files(Context context) {
     return new SituationFiles(moment(), context);
   }
 
   /**
-   * The situation that is named, or that of the cluster.
+   * Reads the selected input, or the state of the live cluster.
    *
    * @throws CommandFailure if it cannot be read, or several are named
    */

@@ -25,9 +25,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A situation for people: problems, what changes and why, the steps in order, how it ends.
+ * Prints a simulation: problems, changes with their reasons, ordered steps, and the final state.
  *
- * @param everything also each probe and recurring monitor by itself
+ * @param everything whether to list each probe and recurring monitor
  */
 record SituationView(SimulatedPlan situation, boolean everything) {
   void onto(Page page) {

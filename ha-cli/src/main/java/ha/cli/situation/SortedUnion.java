@@ -2,13 +2,13 @@ package ha.cli.situation;
 
 import java.util.BitSet;
 
-/** Puts ascending rows of numbers together. Not thread-safe. */
+/** Computes unions of sorted integer arrays. Not thread-safe. */
 final class SortedUnion {
   static final int[] NONE = {};
 
   private final BitSet members = new BitSet();
 
-  /** What the rows with these indices hold, ascending and each once; not to be changed. */
+  /** The sorted union of the selected rows. Do not modify the result, which may be one of them. */
   int[] of(int[] indices, int[][] rows) {
     int size = 0;
     int[] longest = NONE;

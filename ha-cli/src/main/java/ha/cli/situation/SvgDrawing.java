@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/** A plan as a drawing: time from left to right, a colour for each node, reasons as tooltips. */
+/** A plan as a drawing: time from left to right, a color for each node, reasons as tooltips. */
 final class SvgDrawing {
   private static final int LARGEST = 600;
   private static final int BOX = 26;
@@ -16,7 +16,7 @@ final class SvgDrawing {
   private static final int TOP = 56;
   private static final double LETTER = 6.6;
 
-  /** Hues that are told apart also by those who see red and green alike. */
+  /** Colors that remain distinct for people with red-green color blindness. */
   private static final List<String> COLOURS =
       List.of(
           "#d6e6f5", "#fde3c8", "#d9efdc", "#ecdcf0", "#fff4c2", "#dfe3ea", "#f6d9de", "#d2efee");
@@ -49,7 +49,7 @@ final class SvgDrawing {
     }
   }
 
-  /** The drawing, or a sentence in one where it would be too large to be looked at. */
+  /** The SVG of a plan. It has only a notice if the plan is too large to draw. */
   static String of(SimulatedPlan situation) {
     PlanGraph graph = PlanGraph.of(situation.plan());
     if (graph.actions().size() > LARGEST) {
@@ -149,7 +149,7 @@ final class SvgDrawing {
         escaped(label(index)));
   }
 
-  /** A curve from box to box, level where it passes a column. */
+  /** Draws an edge as a curve that is horizontal where it passes a column. */
   private void path(List<Integer> places) {
     List<double[]> points = new ArrayList<>();
     int first = places.getFirst();
@@ -178,7 +178,7 @@ final class SvgDrawing {
     out.append(filled(pattern, values)).append('\n');
   }
 
-  /** The pattern with a value at each {@code {}}; numbers to a tenth. */
+  /** Substitutes a value for each {@code {}}. Numbers are rounded to one decimal place. */
   private static String filled(String pattern, Object... values) {
     StringBuilder text = new StringBuilder();
     int from = 0;

@@ -45,7 +45,7 @@ record FailuresView(ClusterStatus status, Supplier<ZoneId> zone) {
     table.onto(page, 2);
   }
 
-  /** What the same failure on several nodes has in common. */
+  /** Groups identical failures on different nodes. */
   private record Alike(
       ResourceId resource, String operation, Score count, String reason, boolean expires) {
     static Alike of(Failure f) {
@@ -68,7 +68,7 @@ record FailuresView(ClusterStatus status, Supplier<ZoneId> zone) {
     return Line.of(reached ? Tone.BAD : Tone.WARNING, failure.count() + " of " + failure.limit());
   }
 
-  /** Among the problems, while the resource is nowhere; it is not taken away from another node. */
+  /** The retry time from the resource's problem. Only a resource that runs nowhere is retried. */
   private Optional<Instant> retryAt(Failure failure) {
     return status.problems().stream()
         .filter(p -> p.node().isEmpty() || p.node().equals(Optional.of(failure.node())))

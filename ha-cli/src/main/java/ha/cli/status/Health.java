@@ -8,14 +8,14 @@ import ha.model.Role;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** How a resource is, at one glance; the later the worse. */
+/** A summary of a resource's state, from best to worst. */
 enum Health {
   /** Stopped, as it should be. */
   OFF(Tone.FAINT, "○"),
   WELL(Tone.GOOD, "●"),
-  /** Something is being done to it. */
+  /** An operation is in progress. */
   BUSY(Tone.WARNING, "◐"),
-  /** Nobody can tell, or it has failed before. */
+  /** The state is unknown. */
   DOUBTFUL(Tone.WARNING, "▲"),
   BAD(Tone.BAD, "✖");
 

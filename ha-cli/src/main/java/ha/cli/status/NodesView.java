@@ -211,7 +211,7 @@ record NodesView(ClusterStatus status, boolean wide) {
         " · ", List.of(pending, goesOn, version(node), Line.of(Tone.FAINT, node.detail())));
   }
 
-  /** Of the daemon, while another one is installed, or not all are the same. */
+  /** The daemon's version, if another one is installed or the nodes' versions differ. */
   private Line version(NodeStatus node) {
     if (node.installed().isPresent() && node.version().isPresent()) {
       return Line.of(

@@ -63,7 +63,7 @@ public record ProblemsView(ClusterStatus status, Supplier<ZoneId> zone) {
     wayOut(page, problem);
   }
 
-  /** Puts on {@code page} what happens next by itself, and what to do. */
+  /** Prints the cluster's next automatic step and the suggested fix. */
   private void wayOut(Page page, StatusProblem problem) {
     if (!problem.next().isEmpty()) {
       Line next = Line.of(problem.next());

@@ -30,7 +30,7 @@ final class ResourcesView {
 
   private final Table table;
 
-  /** Leaves out what is not active if {@code part}. */
+  /** Omits inactive resources if {@code part} is true. */
   ResourcesView(ClusterStatus status, boolean part, boolean wide) {
     this.status = status;
     this.part = part;
@@ -63,10 +63,10 @@ final class ResourcesView {
   }
 
   /**
-   * Adds a resource and what it holds.
+   * Adds a resource and its children.
    *
    * @param branch drawn before its own line
-   * @param trunk drawn before the lines of what it holds
+   * @param trunk drawn before the lines of its children
    */
   private void add(ResourceStatus resource, String branch, String trunk) {
     Health health = Health.of(resource);
@@ -99,7 +99,7 @@ final class ResourcesView {
         Line.EMPTY);
   }
 
-  /** Copies get lines of their own where one line cannot tell the tale. */
+  /** The clone instances that need their own rows, because a summary would hide details. */
   private List<Instance> instanceRows(ResourceStatus resource) {
     boolean calm =
         resource.instances().stream()
@@ -151,7 +151,7 @@ final class ResourcesView {
     return Line.of(Tone.FAINT, "clone on ").plus(Phrases.list(nodes));
   }
 
-  /** What is active on no node that is known: stopped, rightly or not, or nobody can tell. */
+  /** The state of a resource without a known node: stopped, unexpectedly down, or unknown. */
   private Line nowhere(ResourceStatus resource) {
     boolean wanted = resource.targetRole() != Role.STOPPED;
     return StatusLookup.instances(resource).stream()
@@ -237,7 +237,7 @@ final class ResourcesView {
         : state(instance);
   }
 
-  /** What is stopped, rightly or not. */
+  /** Highlights a stopped resource if it should be running. */
   private static Line stopped(boolean wanted) {
     return wanted ? Line.of(Tone.BAD, "not running") : Line.of(Tone.FAINT, "stopped");
   }

@@ -16,19 +16,16 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds things in a status. */
+/** Queries on a {@link ClusterStatus}. */
 public final class StatusLookup {
   private StatusLookup() {}
 
-  /**
-   * The resource of that name, wherever in the tree; an instance's name finds its clone, and so
-   * does the name of what is cloned.
-   */
+  /** Finds a resource anywhere in the tree. An instance or a cloned resource finds its clone. */
   public static Optional<ResourceStatus> resource(ClusterStatus status, ResourceId id) {
     return status.resource(id);
   }
 
-  /** Every instance of the resource and of what it holds. */
+  /** Every instance of the resource and of its descendants. */
   public static List<Instance> instances(ResourceStatus resource) {
     return Stream.concat(
             resource.instances().stream(),
@@ -36,12 +33,12 @@ public final class StatusLookup {
         .toList();
   }
 
-  /** Nodes on which it is active, or may be as far as anybody can tell. */
+  /** The nodes on which the resource is active or may be active. */
   public static SortedSet<NodeName> activeOn(ResourceStatus resource) {
     return nodes(resource, state -> state != State.STOPPED);
   }
 
-  /** Resources that should run, or go on running, and do not; of groups their members. */
+  /** The managed resources that are down, failed or blocked. Lists group members, not groups. */
   public static SortedSet<ResourceId> down(ClusterStatus status) {
     return status.allResources().stream()
         .filter(r -> r.children().isEmpty() && r.managed() && Health.of(r) == Health.BAD)

@@ -3,11 +3,11 @@ package ha.cli.text;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One line of toned text, free of control characters. Immutable. */
+/** One line of styled text, free of control characters. Immutable. */
 public record Line(List<Span> spans) {
   public static final Line EMPTY = new Line(List.of());
 
-  // Marks before what is told.
+  // Status marks that precede a message.
   public static final Line GOOD = of(Tone.GOOD, "✔ ");
   public static final Line WARNING = of(Tone.WARNING, "▲ ");
   public static final Line BAD = of(Tone.BAD, "✖ ");
@@ -79,7 +79,7 @@ public record Line(List<Span> spans) {
   /** Columns it takes. */
   public int width() {
     int width = 0;
-    for (int i = 0; i < spans.size(); i++) { // asked for each cell of a table
+    for (int i = 0; i < spans.size(); i++) { // Called for every table cell.
       width += spans.get(i).width();
     }
     return width;

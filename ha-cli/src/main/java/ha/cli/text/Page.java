@@ -5,7 +5,7 @@ import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lines that go to a terminal of some width, put together from the top. */
+/** A sequence of output lines for a terminal of a given width. */
 public final class Page {
   private static final int USUAL_LENGTH = 64;
 
@@ -41,34 +41,34 @@ public final class Page {
     return add(Line.of(text));
   }
 
-  /** Adds plain text that begins with {@code mark}, the broken-off rest indented as far. */
+  /** Adds plain text after {@code mark}, with a hanging indent. */
   public Page add(Line mark, String text) {
     return add(mark, Line.of(text));
   }
 
-  /** Adds a remark in the background. */
+  /** Adds a dimmed remark. */
   public Page remark(String text) {
     return add(Line.of(Tone.FAINT, text));
   }
 
-  /** Adds what belongs to the line above, after a short label; nothing if it is empty. */
+  /** Adds a labeled detail of the previous line, unless the text is empty. */
   public Page detail(String label, Line text) {
     return text.isEmpty()
         ? this
         : add(Line.of(Tone.FAINT, "  " + label + " ".repeat(10 - label.length())), text);
   }
 
-  /** Adds a line that begins with {@code first}, the broken-off rest with {@code rest}. */
+  /** Adds a line with the prefix {@code first}. Continuation lines start with {@code rest}. */
   public Page add(String first, String rest, Line line) {
     return add(Line.of(first), Line.of(rest), line);
   }
 
-  /** Adds a line that begins with {@code first}, the broken-off rest indented as far. */
+  /** Adds a line with the prefix {@code first}, and a hanging indent. */
   public Page add(Line first, Line line) {
     return add(first, Line.of(" ".repeat(first.width())), line);
   }
 
-  /** Adds a line that begins with {@code first}, the broken-off rest with {@code rest}. */
+  /** Adds a line with the prefix {@code first}. Continuation lines start with {@code rest}. */
   public Page add(Line first, Line rest, Line line) {
     Line start = first;
     for (Line part : line.wrapped(width - Math.max(first.width(), rest.width()))) {
@@ -78,7 +78,7 @@ public final class Page {
     return this;
   }
 
-  /** Adds text as it is: broken into lines at its own line ends, never elsewhere. */
+  /** Adds text with its own line breaks, without wrapping. */
   public Page verbatim(String text) {
     text.lines().map(Line::of).forEach(lines::add);
     return this;
@@ -95,7 +95,7 @@ public final class Page {
     return gap().add(Line.of(Tone.STRONG, text));
   }
 
-  /** The page as text, each line ended. */
+  /** The page as text, with a newline after each line. */
   public String text() {
     StringBuilder text = new StringBuilder(lines.size() * USUAL_LENGTH);
     for (Line line : lines) {
@@ -105,7 +105,7 @@ public final class Page {
     return text.toString();
   }
 
-  /** The same as {@link #text} in an encoding, without ever holding a long page twice. */
+  /** Like {@link #text}, but encodes line by line to avoid a second copy of a long page. */
   public byte[] encoded(Charset encoding) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(lines.size() * USUAL_LENGTH);
     StringBuilder text = new StringBuilder();

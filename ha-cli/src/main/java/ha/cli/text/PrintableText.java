@@ -1,14 +1,14 @@
 package ha.cli.text;
 
-/** Text without anything that a terminal would act upon. */
+/** Removes characters that a terminal would interpret as commands. */
 final class PrintableText {
   private static final char REPLACEMENT = '\uFFFD';
 
   private PrintableText() {}
 
   /**
-   * {@code text} with control and format characters (also those that turn the direction of writing)
-   * replaced, and runs of line ends and tabs made a space.
+   * Replaces control and format characters, including bidirectional overrides. Each run of line
+   * breaks and tabs becomes one space.
    */
   static String of(String text) {
     if (isPrintableAscii(text)) {
@@ -22,7 +22,7 @@ final class PrintableText {
     return plain.toString();
   }
 
-  /** Nearly every text is that, and each of its characters takes one column. */
+  /** The fast path for most text, in which each character takes one column. */
   private static boolean isPrintableAscii(String text) {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);

@@ -4,19 +4,19 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What the terminal can show.
+ * The terminal's capabilities.
  *
- * @param colour ANSI colours
- * @param unicode more than ASCII
+ * @param colour whether it supports ANSI colors
+ * @param unicode whether it supports characters beyond ASCII
  */
 public record Style(boolean colour, boolean unicode) {
   private static final String FROM = "●○◐◌✔✖▲├└│─→·…—“”’−";
   private static final String TO = "*o~.+x!|`|->-~-\"\"'-";
 
   /**
-   * As the environment asks: {@code NO_COLOR} (no-color.org) and {@code CLICOLOR=0} switch colours
-   * off, {@code CLICOLOR_FORCE} on, else they follow {@code terminal}; the locale says whether it
-   * is UTF-8.
+   * Derives the style from the environment. {@code NO_COLOR} (no-color.org) and {@code CLICOLOR=0}
+   * disable colors, and {@code CLICOLOR_FORCE} enables them. Otherwise they depend on {@code
+   * terminal}. The locale determines the support for UTF-8.
    */
   public static Style of(Map<String, String> environment, boolean terminal) {
     return new Style(colour(environment, terminal), utf8(environment));
@@ -46,7 +46,7 @@ public record Style(boolean colour, boolean unicode) {
     return false;
   }
 
-  /** Appends a line as the terminal is to get it, without a line end. */
+  /** Appends a line with its escape sequences, without a newline. */
   void show(Line line, StringBuilder shown) {
     int start = shown.length();
     for (int i = 0; i < line.spans().size(); i++) {
@@ -67,7 +67,7 @@ public record Style(boolean colour, boolean unicode) {
     shown.setLength(end);
   }
 
-  /** One column for one column, so that tables stay straight. */
+  /** Replaces each character by one ASCII character, so that tables stay aligned. */
   private static String ascii(String text) {
     StringBuilder ascii = new StringBuilder(text.length());
     text.codePoints()

@@ -8,12 +8,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Columns that are as wide as they need to be. Where the page is too narrow, the last is broken
- * between words or, with little room, put below the others; if that is not enough, the columns that
- * are worth least go.
+ * A table whose columns fit their content. If the page is too narrow, the last column is wrapped or
+ * moved below the others. If that is not enough, the columns with the lowest priority are dropped.
  */
 public final class Table {
-  /** The worth of a column that never goes. */
+  /** The priority of a column that is never dropped. */
   public static final int KEEP = Integer.MAX_VALUE;
 
   private static final int BETWEEN = 2;
@@ -41,14 +40,14 @@ public final class Table {
   /**
    * An empty table.
    *
-   * @param worth of each column; 0 goes first, {@link #KEEP} never
+   * @param worth the priority of each column; 0 is dropped first, and {@link #KEEP} never
    */
   public Table(Integer... worth) {
     this.worth = List.of(worth);
     this.widths = new int[worth.length];
   }
 
-  /** An empty table none of whose columns goes. */
+  /** An empty table whose columns are never dropped. */
   public static Table of(int columns) {
     return new Table(Collections.nCopies(columns, KEEP).toArray(Integer[]::new));
   }
@@ -126,7 +125,7 @@ public final class Table {
     return kept;
   }
 
-  /** Columns that the page must have; a last column that never goes can be put below. */
+  /** The minimum page width. A last column that is always kept can move to its own line. */
   private int needed(List<Integer> columns) {
     int all = columns.stream().mapToInt(c -> widths[c] + BETWEEN).sum() - BETWEEN;
     int last = columns.getLast();

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Times and durations for people. */
+/** Formats times and durations, and parses durations. */
 public final class Times {
   private static final DateTimeFormatter MOMENT =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS", Locale.ROOT);
@@ -81,7 +81,7 @@ public final class Times {
   /**
    * Reads {@code 90s}, {@code 5min}, {@code 2h30m}, {@code 1d}, {@code 250ms}.
    *
-   * @throws IllegalArgumentException that says what is allowed
+   * @throws IllegalArgumentException if the text is not a duration
    */
   public static Duration parse(String text) {
     List<Optional<Duration>> parts =

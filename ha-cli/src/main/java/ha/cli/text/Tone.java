@@ -1,6 +1,6 @@
 package ha.cli.text;
 
-/** What a piece of text means; the colour follows from it. */
+/** The meaning of a piece of text, which determines its color. */
 public enum Tone {
   PLAIN(""),
   FAINT("2"),

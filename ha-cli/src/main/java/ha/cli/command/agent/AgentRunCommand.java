@@ -147,7 +147,7 @@ public final class AgentRunCommand implements Callable<Integer> {
                 Fix.hactl("check", read.label())));
   }
 
-  /** The cluster must keep its hands off what is changed by hand. */
+  /** A manual change requires that the cluster is not managing the resource. */
   private void permit(Primitive resource, Operation wanted, Optional<ClusterStatus> status) {
     Optional<ResourceStatus> known = status.flatMap(s -> StatusLookup.resource(s, resource.id()));
     if (known.filter(ResourceStatus::managed).isPresent()) {
@@ -181,7 +181,7 @@ public final class AgentRunCommand implements Callable<Integer> {
     }
   }
 
-  /** As the daemon reads them, which finds their files beside its definitions. */
+  /** Reads secret files relative to the configuration file, as the daemon does. */
   private AgentCall withSecrets(AgentCall call, ResourceAgent agent) {
     Path definitions = Path.of(file == null ? "/etc/had/cluster.yaml" : file);
     try {

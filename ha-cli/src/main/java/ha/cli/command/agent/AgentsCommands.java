@@ -239,7 +239,7 @@ public record AgentsCommands(Context context) {
         description = "Do not ask for confirmation.")
     private boolean yes;
 
-    /** What came of one check, as JSON. */
+    /** The result of one check, as JSON. */
     record Outcome(String check, String violation) {}
 
     @Override

@@ -4,14 +4,14 @@ import ha.agents.AgentTable;
 import ha.model.key.Keys;
 import java.util.Iterator;
 
-/** What shells complete where an agent is asked for, or what it is told. */
+/** Shell completion candidates for agent names and parameters. */
 final class BuiltInAgents implements Iterable<String> {
   @Override
   public Iterator<String> iterator() {
     return AgentTable.tables().keySet().iterator();
   }
 
-  /** The beginnings of {@code NAME=VALUE}. */
+  /** Completes the {@code NAME=} part of a parameter. */
   static final class Parameters implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {

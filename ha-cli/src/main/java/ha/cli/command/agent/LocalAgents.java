@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Where the agents of this machine are, as options. */
+/** The options that locate this host's agents. */
 final class LocalAgents {
   @Option(
       names = "--plugins",
@@ -37,12 +37,12 @@ final class LocalAgents {
       description = "The daemon's state directory (default: /var/lib/had).")
   private Path stateDirectory = Path.of("/var/lib/had");
 
-  /** All of them, with the daemon's own notes of what runs. */
+  /** All agents, sharing the daemon's run directory. */
   Agents all() {
     return of(runDirectory.resolve("agents"), stateDirectory.resolve("log"));
   }
 
-  /** All of them, knowing nothing of what the daemon runs. */
+  /** All agents, isolated from the daemon in a scratch directory. */
   Agents apart(Path scratch) {
     return of(scratch.resolve("run"), scratch.resolve("log"));
   }
@@ -76,7 +76,7 @@ final class LocalAgents {
   /**
    * Reads an agent's name.
    *
-   * @throws CommandFailure if it is none
+   * @throws CommandFailure if it is invalid
    */
   static AgentRef name(String text) {
     try {

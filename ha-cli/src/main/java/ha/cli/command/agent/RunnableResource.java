@@ -12,17 +12,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A resource and the parameters that its agent is given by hand.
+ * A resource with the parameters for a manual run of its agent.
  *
- * @param left what had to be left out, for people
+ * @param left a warning about ignored parameters
  */
 record RunnableResource(
     Primitive primitive, SortedMap<String, String> parameters, Optional<String> left) {
-  /** One of them with what it inherits. */
+  /** A primitive with its own and its inherited parameter sets. */
   private record Found(Primitive primitive, List<AttributeSet> sets) {}
 
   /**
-   * Finds it by its name, or the name of one of its copies.
+   * Finds a resource by its name or an instance name.
    *
    * @throws CommandFailure if there is none
    */
@@ -46,7 +46,7 @@ record RunnableResource(
     return resolved(found);
   }
 
-  /** Rules depend on the cluster's state, which a command by hand knows nothing of. */
+  /** Skips parameter sets with rules, because a manual run cannot evaluate them. */
   private static RunnableResource resolved(Found found) {
     SortedMap<String, String> parameters = new TreeMap<>();
     List<String> left = new ArrayList<>();

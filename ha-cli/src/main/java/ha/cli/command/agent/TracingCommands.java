@@ -8,8 +8,8 @@ import ha.model.MonoTime;
 import java.io.PrintStream;
 
 /**
- * Runs programs, and prints which, how each ended and what it wrote. Environments, in which secrets
- * are passed, are not printed.
+ * Prints each command with its output and exit status. Omits the environment, which may contain
+ * secrets.
  */
 record TracingCommands(Commands commands, PrintStream out) implements Commands {
   @Override

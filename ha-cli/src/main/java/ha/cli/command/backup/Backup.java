@@ -29,16 +29,16 @@ import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's backup: a ZIP archive, which every system can look into.
+ * One node's backup. It is a ZIP archive, so that it can be inspected on any system.
  *
- * @param about what it is of
- * @param files everything else, by name
+ * @param about the metadata
+ * @param files the other entries, by name
  */
 public record Backup(About about, SortedMap<String, byte[]> files) {
-  /** Before the paths of the node's own files. */
+  /** The archive prefix of the node's own files. */
   static final String OWN = "files";
 
-  /** The definitions in force. */
+  /** The entry with the current configuration. */
   public static final String DEFINITIONS = "definitions.yaml";
 
   private static final String ABOUT = "backup.json";
@@ -47,10 +47,10 @@ public record Backup(About about, SortedMap<String, byte[]> files) {
   private static final String TOO_LARGE = "contains more than the maximum of 256 MiB";
 
   /**
-   * What a backup is of.
+   * The metadata of a backup.
    *
-   * @param clusterFile where it looks for definitions to begin with
-   * @param ledger where it keeps the record
+   * @param clusterFile the path of the node's initial cluster configuration
+   * @param ledger the directory of the node's replicated log
    */
   public record About(
       String cluster,

@@ -125,10 +125,10 @@ public final class BackupCommand implements Callable<Integer> {
     }
   }
 
-  /** What is printed with {@code -o json}. */
+  /** The JSON output. */
   record Written(String file, List<String> files) {}
 
-  /** All that lies beside the configuration, and the key wherever it is. */
+  /** Adds the node's configuration directory, and the key file, which may be elsewhere. */
   private void ownFiles(NodeConfig node) throws IOException {
     List<Path> others = List.of(plain(node.stateDirectory()), plain(node.runDirectory()));
     try (Stream<Path> all = Files.walk(plain(config).resolveSibling(".").normalize())) {

@@ -15,8 +15,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * What bash, and zsh by its {@code bashcompinit}, complete: a table of the commands, written here,
- * and the function of {@code completion.bash} that reads it.
+ * Generates the completion script for bash, which zsh uses through {@code bashcompinit}. It inserts
+ * a table of the commands into the function in {@code completion.bash}.
  */
 final class BashCompletion {
   private BashCompletion() {}
@@ -62,7 +62,7 @@ final class BashCompletion {
     return option.arity().max() == 0 ? "" : "=" + kinds(option);
   }
 
-  /** Words that may stand there, and in capitals what is known only when it is asked for. */
+  /** The candidates for an argument. Uppercase placeholders are resolved at completion time. */
   private static String kinds(ArgSpec argument) {
     String label = argument.paramLabel();
     return label.contains("|") || argument.completionCandidates() == null

@@ -57,7 +57,7 @@ public final class CompletionCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  /** One a line, after the word that stands for it in the help of commands. */
+  /** One name on each line, prefixed with its placeholder, NODE or RESOURCE. */
   private static String names(ClusterStatus status) {
     StringBuilder lines = new StringBuilder();
     SimilarNames.nodes(status).forEach(name -> lines.append("NODE ").append(name).append('\n'));

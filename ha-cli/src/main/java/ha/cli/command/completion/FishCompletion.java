@@ -54,12 +54,12 @@ final class FishCompletion {
     }
     String words = words(option);
     if (option.arity().max() > 0) {
-      text.append(words.isEmpty() ? " -r" : " -x"); // Else files are offered as well.
+      text.append(words.isEmpty() ? " -r" : " -x"); // Otherwise fish also offers file names.
     }
     return text.append(words).append(" -d ").append(quoted(first(option.description()))).toString();
   }
 
-  /** What may stand there: known words, or names that the running cluster is asked for. */
+  /** The candidates for an argument: fixed words, or names from the running cluster. */
   private static String words(ArgSpec argument) {
     if (argument.completionCandidates() != null) {
       return " -a " + quoted(String.join(" ", argument.completionCandidates()));

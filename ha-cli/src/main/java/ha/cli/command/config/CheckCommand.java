@@ -66,7 +66,7 @@ public final class CheckCommand implements Callable<Integer> {
     return hasErrors(findings) ? ExitCode.FAILED : ExitCode.OK;
   }
 
-  /** What it would say if this were applied; nothing where there is none, or it is another one. */
+  /** The findings of a dry run on the local cluster; empty if the request fails. */
   private List<Finding> ofCluster(DefinitionsFile file) {
     ApplyRequest request = new ApplyRequest(file.label(), file.text(), true, Optional.empty(), "");
     return new Session(context)

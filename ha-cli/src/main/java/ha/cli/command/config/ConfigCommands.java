@@ -57,7 +57,7 @@ public record ConfigCommands(Context context) {
       } else if (context.surroundings().outputIsTerminal()) {
         context.print(context.page().verbatim(found.yaml()));
       } else {
-        // A file that is edited and applied again: each letter counts, whatever the locale.
+        // Write exact UTF-8 in any locale, because the output may be edited and applied again.
         context.out().writeBytes(found.yaml().getBytes(StandardCharsets.UTF_8));
       }
       return ExitCode.OK;

@@ -4,7 +4,7 @@ import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Tone;
 
-/** A unified diff, with what comes and what goes toned. */
+/** Prints a unified diff in color. */
 public final class DiffView {
   private DiffView() {}
 

@@ -64,7 +64,7 @@ public final class ImportCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print the report as JSON.")
   private boolean json;
 
-  /** Whose configuration it is. */
+  /** The software whose configuration is imported. */
   private enum Tool {
     PACEMAKER("Pacemaker", "the output of cibadmin --query"),
     HEARTBEAT("Heartbeat", "haresources"),

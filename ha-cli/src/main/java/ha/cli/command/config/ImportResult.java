@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Where an import goes: the definitions to a file or the output, and a report beside them.
+ * Writes an imported configuration to a file or standard output, and prints a report.
  *
  * @param json whether the report is printed as JSON
  */
@@ -38,9 +38,9 @@ record ImportResult(Context context, boolean json) {
   /**
    * Imports, writes and reports.
    *
-   * @param from the tool and file that the definitions are from
-   * @param importing throws an {@link IllegalArgumentException} that says where and why, if the
-   *     file cannot be read
+   * @param from the source tool and file
+   * @param importing throws an {@link IllegalArgumentException} with the position and the cause, if
+   *     the file cannot be read
    */
   int show(String from, Supplier<Imported> importing) {
     Imported imported = imported(importing);
@@ -69,7 +69,7 @@ record ImportResult(Context context, boolean json) {
     }
   }
 
-  /** What {@code --json} prints. */
+  /** The JSON output. */
   record Report(List<ImportNote> notes, List<Finding> findings) {}
 
   private static String heading(String from) {

@@ -89,7 +89,9 @@ public final class MaintenanceCommand implements Callable<Integer> {
     };
   }
 
-  /** The definitions may say maintenance as well, and that for a greater part of the cluster. */
+  /**
+   * Checks that maintenance has ended. The configuration or a broader override may still set it.
+   */
   private static Verdict handsOn(ClusterStatus status, Target target, String what) {
     boolean off =
         status.maintenance()
@@ -108,7 +110,7 @@ public final class MaintenanceCommand implements Callable<Integer> {
         : new Verdict(true, what + " is no longer in maintenance mode");
   }
 
-  /** What the name means. */
+  /** The node or resource that the argument refers to. */
   private record Target(Optional<NodeName> node, Optional<ResourceId> resource) {
     static final Target CLUSTER = new Target(Optional.empty(), Optional.empty());
   }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The orders that start and stop a resource, or let it be tried again. */
+/** The commands that start, stop, restart and clean up resources. */
 public record ResourceCommands(Context context) {
   /** {@code hactl start}. */
   @Command(name = "start", description = "Start a resource that an administrator has stopped.")

@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** The orders that free a node, and let it take part again. */
+/** {@code hactl standby} and {@code hactl unstandby}. */
 public record StandbyCommands(Context context) {
   /** {@code hactl standby}. */
   @Command(

@@ -117,7 +117,7 @@ public final class TicketCommands implements Callable<Integer> {
         });
   }
 
-  /** What the ticket should have ended: whoever grants it elsewhere next must know. */
+  /** The resources that still use the ticket. The user must know before granting it elsewhere. */
   private static Stream<String> active(ClusterStatus status, ResourceSet set) {
     boolean promoted = set.role().equals(Optional.of(Role.PROMOTED));
     return set.members().stream()

@@ -23,11 +23,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code hactl drbd fence-peer}: what DRBD's handler asks, for people, and for machines on which
- * the handler finds no smaller client. Asked while the device holds its writes back. Says {@code
- * outdated} when the peer's replica cannot be promoted any more, {@code off} when its node is off;
- * anything else is a failure, and the writes go on waiting. Without a device it asks for the lock
- * manager of a cluster file system, which {@code unlocked} frees as well.
+ * {@code hactl drbd fence-peer}: sends the request of DRBD's fence-peer handler. It is for manual
+ * use, and for hosts on which the handler finds no lighter client. It runs while I/O is suspended.
+ *
+ * <p>Prints {@code outdated} when the peer's replica can no longer be promoted, or {@code off} when
+ * its node is off. Any other result is a failure, and I/O stays suspended. Without a device, it
+ * asks on behalf of a lock manager, which may also continue after {@code unlocked}.
  */
 @Command(
     name = "fence-peer",
@@ -91,7 +92,7 @@ public final class DrbdFencePeerCommand implements Callable<Integer> {
         Thread.sleep(POLL);
       }
       if (device.isPresent() && drbdadm.isConnected(device.get(), peer)) {
-        // To ask again could have a peer fenced that has come back.
+        // Another request could fence a peer that has reconnected.
         throw new CommandFailure(
             Kind.REFUSED,
             RequestError.FENCE_PEER_REFUSED,

@@ -32,8 +32,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code hactl drbd resolve}: a person's decision whose data counts. Run on each of the two nodes:
- * each does its own half.
+ * {@code hactl drbd resolve}: the administrator chooses which replica's data to keep. It is run on
+ * both nodes, and each does its own part.
  */
 @Command(
     name = "resolve",
@@ -147,8 +147,8 @@ public final class DrbdResolveCommand implements Callable<Integer> {
     Drbdadm drbdadm = new Drbdadm(context);
     connect(drbdadm, device);
     if (outdated) {
-      // To DRBD it is the older one, hence by force. The cluster wants it promoted from now on, so
-      // it is not demoted again: that would happen under the file system.
+      // Force is needed because DRBD considers this replica older. Do not demote it afterward: the
+      // cluster now wants it promoted, and may already have mounted it.
       demand("primary", drbdadm.run("primary", "--force", device));
     }
     context.print(
@@ -179,7 +179,7 @@ public final class DrbdResolveCommand implements Callable<Integer> {
     }
   }
 
-  /** Where this side had not given up, the other half has connected both, or will. */
+  /** Connects only if this side is StandAlone. Otherwise the command on the peer does it. */
   private static void connect(Drbdadm drbdadm, String device) throws InterruptedException {
     if (hasGivenUp(drbdadm, device)) {
       int code = drbdadm.run("connect", device);

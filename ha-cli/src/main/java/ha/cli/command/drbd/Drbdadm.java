@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /** DRBD's tool {@code drbdadm}, on this node. */
 final class Drbdadm {
-  /** What DRBD calls a connection that stands; 8.4 has more words for it than 9. */
+  /** The states of an established connection. DRBD 8.4 has more of them than DRBD 9. */
   private static final Pattern CONNECTED =
       Pattern.compile("Connected|.*Sync.*|WFBitMap.|Verify.|Ahead|Behind");
 
@@ -25,7 +25,7 @@ final class Drbdadm {
     this.environment = context.environment();
   }
 
-  /** Runs a command, with its output where ours goes; how it ended. */
+  /** Runs a command with inherited output, and returns its exit code. */
   int run(String... arguments) throws InterruptedException {
     try {
       return tool(List.of("env"), arguments).inheritIO().start().waitFor();
@@ -39,12 +39,12 @@ final class Drbdadm {
   }
 
   /**
-   * How each connection is; empty if that cannot be told.
+   * The state of each connection; empty if the query fails.
    *
    * @param which a resource, or {@code RESOURCE:PEER} for one connection of DRBD 9
    */
   List<String> connections(String which) {
-    // DRBD may be holding writes back until this is answered.
+    // Use a timeout, because DRBD's I/O may stay suspended until we return.
     ProcessBuilder tool =
         tool(List.of("timeout", "5"), "cstate", which)
             .redirectError(ProcessBuilder.Redirect.DISCARD);
@@ -57,7 +57,7 @@ final class Drbdadm {
     }
   }
 
-  /** Whether a resource is connected to a node, however its other connections are. */
+  /** True if a resource is connected to this peer, regardless of its other connections. */
   boolean isConnected(String resource, NodeName peer) {
     List<String> states = connections(resource + ":" + peer);
     if (states.isEmpty()) {
@@ -67,7 +67,7 @@ final class Drbdadm {
     return !states.isEmpty() && states.stream().allMatch(s -> CONNECTED.matcher(s).matches());
   }
 
-  /** Begun by another program, which looks for it on the path that this command was given. */
+  /** Runs drbdadm through a wrapper program, which searches the PATH of the given environment. */
   private ProcessBuilder tool(List<String> by, String... arguments) {
     List<String> command = new ArrayList<>(by);
     command.add("drbdadm");

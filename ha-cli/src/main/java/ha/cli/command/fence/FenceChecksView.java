@@ -25,7 +25,7 @@ import java.util.Optional;
 /** The output of {@code hactl fence test}. */
 record FenceChecksView(FenceChecks checks) {
 
-  /** Prints the result of the test that switches nothing. */
+  /** Prints the result of a test without a power cycle. */
   void onto(Page page) {
     headline(page);
     Table table = Table.of(4);

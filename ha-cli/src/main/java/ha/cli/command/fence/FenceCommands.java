@@ -52,7 +52,7 @@ public record FenceCommands(Context context) {
         new FenceDiskCommands(context).group());
   }
 
-  /** {@code " in 1.8 s"}; empty while it is under way, and where only its end is on record. */
+  /** For example {@code " in 1.8 s"}. Empty if the fence is in progress or has no duration. */
   static String took(FenceRecord fencing) {
     return fencing
         .ended()
@@ -157,8 +157,8 @@ public record FenceCommands(Context context) {
     }
 
     /**
-     * The cluster as soon as it is led. The word may be all that a node waited for to lead; if it
-     * was not, nothing would ever settle, and the cluster is given as it is after a while.
+     * Waits briefly for a leader, and returns the status. The confirmation may be enough for an
+     * election. If it is not, the cluster would never settle, so the wait is limited.
      */
     private ClusterStatus onceLed(Session session) throws InterruptedException {
       Duration patience = Durations.min(options.timeout(), TO_LEAD);

@@ -112,10 +112,10 @@ record FenceDiskCommands(Context context) {
     @Parameters(paramLabel = "DEVICE", description = "The disk.")
     private Path device = Path.of("/");
 
-    /** What is printed as JSON. */
+    /** The JSON output. */
     private record Listing(DiskHeader header, List<Slot> slots) {}
 
-    /** One node's. */
+    /** The slot of one node. */
     private record Slot(DiskMessage message, Optional<DiskPresence> watchedBy) {}
 
     @Override

@@ -86,7 +86,7 @@ final class FenceTestCommand implements Callable<Integer> {
     return switchOffAndOn(runner, checks);
   }
 
-  /** Has the devices asked, and waits until all members have told what they found. */
+  /** Requests a device check, and waits until all members have reported their results. */
   private FenceChecks asked(RequestRunner runner) {
     FenceChecks before = checks(runner);
     if (before.checks().isEmpty()) {

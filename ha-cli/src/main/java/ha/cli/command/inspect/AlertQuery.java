@@ -24,14 +24,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What all nodes say of alerts.
+ * The alert status of all nodes.
  *
- * @param silent members that did not answer, and why
- * @param absent nodes that were not asked, because they take no part
+ * @param silent the members that did not respond, with the error
+ * @param absent the nodes that were not queried because they are offline
  */
 record AlertQuery(
     List<NodeAlerts> nodes, SortedMap<NodeName, String> silent, List<NodeName> absent) {
-  /** Asks all members at once; fails as this node's answer does. */
+  /** Queries all members in parallel. Fails if the query of the local node fails. */
   static <Q extends Record> AlertQuery of(
       Context context,
       Endpoint<Q, NodeAlerts> endpoint,

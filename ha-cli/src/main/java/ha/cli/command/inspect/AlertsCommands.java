@@ -25,7 +25,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Who is told when something happens, and whether that works. */
+/** The commands that show and test alert delivery. */
 public record AlertsCommands(Context context) {
   public CommandLine group() {
     return new CommandLine(new Show()).addSubcommand(new Test());

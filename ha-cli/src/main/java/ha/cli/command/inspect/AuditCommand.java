@@ -51,9 +51,9 @@ public final class AuditCommand implements Callable<Integer> {
   private int limit = AuditPage.USUAL_LIMIT;
 
   /**
-   * What all nodes have written down.
+   * The merged audit logs of all nodes.
    *
-   * @param missing nodes whose part is not among it, each with the reason
+   * @param missing the nodes whose log could not be read, with the reason
    */
   private record Gathered(
       List<AuditEntry> entries, boolean more, SortedMap<NodeName, String> missing) {}

@@ -50,7 +50,7 @@ public final class ConsoleCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  /** As ssh(1) tells it: address and port of the client, then of the server. */
+  /** SSH_CONNECTION has the client's address and port, followed by the server's (ssh(1)). */
   private Optional<String> reachedAt() {
     return Arrays.stream(context.environment().getOrDefault("SSH_CONNECTION", "").split(" "))
         .skip(2)

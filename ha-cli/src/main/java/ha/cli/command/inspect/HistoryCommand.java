@@ -67,7 +67,7 @@ public final class HistoryCommand implements Callable<Integer> {
         until == null
             ? session.ask(Endpoints.HISTORY, query(session, from, Optional.ofNullable(limit)))
             : upTo(end(until, from), query(session, from, Optional.of(Integer.MAX_VALUE)), session);
-    // Scripts know an event that they have seen before by comparing it whole.
+    // Omit the severity, because scripts recognize known events by comparing all fields.
     List<HistoryEvent> plain = history.events().stream().map(HistoryEvent::withoutGravity).toList();
     context.show(new HistoryPage(plain, history.more()), page -> show(page, history));
     return ExitCode.OK;
@@ -109,13 +109,13 @@ public final class HistoryCommand implements Callable<Integer> {
     page.add(when, text);
   }
 
-  /** Of a night: {@code --since 22:00 --until 06:00}, also while it lasts. */
+  /** Supports overnight ranges, such as {@code --since 22:00 --until 06:00}, even before 06:00. */
   private Instant end(String text, Optional<Instant> from) {
     Instant end = TimeArguments.back(text, context);
     return from.filter(end::isBefore).isPresent() ? TimeArguments.ahead(text, context) : end;
   }
 
-  /** The daemon keeps the newest of what it is asked for, so the limit counts from the end here. */
+  /** Applies the end time and then the limit locally, because the daemon has no end time filter. */
   private HistoryPage upTo(Instant end, Queries.OfHistory query, Session session) {
     List<HistoryEvent> events =
         session.ask(Endpoints.HISTORY, query).events().stream()

@@ -109,7 +109,7 @@ public final class StatusCommand implements Callable<Integer> {
     return page;
   }
 
-  /** Until interrupted, or nobody reads any more. */
+  /** Refreshes the status until the thread is interrupted or the output is closed. */
   private int watch(Session session) {
     Optional<String> cursor = Optional.empty();
     String shown = "";
@@ -145,13 +145,13 @@ public final class StatusCommand implements Callable<Integer> {
     };
   }
 
-  /** What is at the top is what matters: the problems must not scroll out of sight. */
+  /** Truncates the output to the screen, so that the problems at the top stay visible. */
   private static String fitting(String picture, int height) {
     List<String> lines = picture.lines().toList();
     if (height < 3 || lines.size() < height) {
       return picture;
     }
-    int kept = height - 2; // The cursor stands below the last one.
+    int kept = height - 2; // Leaves room for the notice and the cursor.
     return String.join("\n", lines.subList(0, kept))
         + "\n… "
         + (lines.size() - kept)
@@ -164,7 +164,7 @@ public final class StatusCommand implements Callable<Integer> {
       context.out().print(picture + (context.json() ? "" : "\n"));
     } else {
       picture = fitting(picture, context.surroundings().height().getAsInt());
-      // Home, each line cleared to its end, the rest of the screen cleared: no flicker (ECMA-48).
+      // Overwrite from the top, and clear the remainders. This avoids flicker (ECMA-48).
       context.out().print("\u001B[H" + picture.replace("\n", "\u001B[K\n") + "\u001B[J");
     }
     context.out().flush();

@@ -18,9 +18,9 @@ public final class CommandGroup implements Runnable {
   }
 
   /**
-   * The group as a command that holds {@code commands}.
+   * Creates a group of subcommands.
    *
-   * @param hint what is said when none of them is named
+   * @param hint the error message if no subcommand is given
    */
   public static CommandLine of(String name, String description, String hint, Object... commands) {
     CommandLine line = new CommandLine(new CommandGroup(hint));

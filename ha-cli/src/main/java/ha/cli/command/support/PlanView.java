@@ -11,7 +11,7 @@ import ha.cli.text.Tone;
 import ha.model.NodeName;
 import java.util.List;
 
-/** What a change would cause. */
+/** Prints the preview of a change. */
 public final class PlanView {
   private PlanView() {}
 

@@ -34,17 +34,17 @@ record Progress(Context context, Session session) {
   /**
    * Waits, and shows each event as it becomes known.
    *
-   * @param cursor from where on
-   * @param limit how long at most
+   * @param cursor the starting position
+   * @param limit the maximum time to wait
    * @param result ends the wait before the whole cluster has settled
    * @return false if the limit was reached
-   * @throws CommandFailure if the daemon refuses to tell
+   * @throws CommandFailure if the daemon rejects the query
    */
   boolean awaitSettled(String cursor, Duration limit, Optional<ResourceResult> result) {
     Map<ResourceId, MigrationProgress> shown = new HashMap<>();
     long end = System.nanoTime() + limit.toNanos();
     String since = cursor;
-    Duration longest = Duration.ZERO; // There may be nothing to wait for, and no news ever.
+    Duration longest = Duration.ZERO; // The cluster may have settled already.
     while (true) {
       Duration left = Duration.ofNanos(end - System.nanoTime());
       if (left.isNegative() || Thread.currentThread().isInterrupted()) {

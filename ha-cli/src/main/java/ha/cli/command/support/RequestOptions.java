@@ -5,7 +5,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Options of every command that changes something; in code, for those that must start at once. */
+/** The options of every command that makes a change. Built without annotations for speed. */
 public final class RequestOptions {
   private final OptionSpec yes =
       OptionSpec.builder("-y", "--yes")
@@ -38,7 +38,7 @@ public final class RequestOptions {
   private final CommandSpec all =
       CommandSpec.create().addOption(yes).addOption(reason).addOption(noWait).addOption(timeout);
 
-  /** For a command that is described in code; the others make this a {@link Mixin}. */
+  /** For a command without annotations. The others use this class as a {@link Mixin}. */
   public void addTo(CommandSpec command) {
     all.options().forEach(command::addOption);
   }
@@ -59,7 +59,7 @@ public final class RequestOptions {
     return value(timeout, Duration.class);
   }
 
-  /** Also for a command that does not offer them: picocli sets nothing that it does not parse. */
+  /** Falls back to the default, because picocli does not set options that a command lacks. */
   private static <T> T value(OptionSpec option, Class<T> type) {
     Object given = option.getValue();
     return type.cast(given == null ? option.initialValue() : given);

@@ -7,11 +7,11 @@ import ha.cli.text.Line;
 import java.util.List;
 
 /**
- * What came of a command that changes something, as {@code -o json} prints it.
+ * The JSON output of a command that makes a change.
  *
- * @param ok it is as it was wanted, or (without waiting) accepted
- * @param settled the request has a result; false after a timeout, or without waiting
- * @param problems that are left
+ * @param ok true if the request succeeded, or was accepted without waiting
+ * @param settled true if the request has a result; false after a timeout, or without waiting
+ * @param problems the remaining problems
  */
 public record RequestOutcome(
     boolean ok, boolean settled, String text, String cursor, List<StatusProblem> problems) {

@@ -10,7 +10,7 @@ import ha.model.message.Fix;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Names that users mistype. */
+/** Errors for unknown names, with suggestions. */
 public final class SimilarNames {
   private SimilarNames() {}
 

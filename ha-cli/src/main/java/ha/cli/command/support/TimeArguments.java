@@ -15,7 +15,7 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 
 /**
- * Moments as people write them: an ISO 8601 time ({@code 2026-01-02T14:00}, local unless it names a
+ * Parses a time argument: an ISO 8601 time ({@code 2026-01-02T14:00}, local unless it names a
  * zone), a time of day ({@code 14:00}, {@code 14:00:30}), or a duration from now ({@code 2h}).
  */
 public final class TimeArguments {
@@ -25,18 +25,18 @@ public final class TimeArguments {
   private TimeArguments() {}
 
   /**
-   * The next such time of day, or so long from now.
+   * A future time: the next occurrence of a time of day, or a duration from now.
    *
-   * @throws CommandFailure if it is no time
+   * @throws CommandFailure if the text is invalid
    */
   public static Instant ahead(String text, Context context) {
     return read(text, context.now(), context.zone(), AHEAD);
   }
 
   /**
-   * The last such time of day, or so long ago.
+   * A past time: the last occurrence of a time of day, or a duration before now.
    *
-   * @throws CommandFailure if it is no time
+   * @throws CommandFailure if the text is invalid
    */
   public static Instant back(String text, Context context) {
     return read(text, context.now(), context.zone(), BACK);

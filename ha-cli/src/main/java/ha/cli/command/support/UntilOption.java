@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Option of the commands whose orders can end by themselves. */
+/** The {@code --until} option, for overrides that can expire. */
 public final class UntilOption {
   @Option(
       names = "--until",
@@ -25,9 +25,9 @@ public final class UntilOption {
   }
 
   /**
-   * When the order ends, if that was said.
+   * The expiration time, if one was given.
    *
-   * @throws CommandFailure if that is past: the order would end before anything came of it
+   * @throws CommandFailure if it is in the past, so the override would have no effect
    */
   public Optional<Instant> moment(Context context) {
     if (text == null) {

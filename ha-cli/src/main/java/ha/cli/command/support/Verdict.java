@@ -21,10 +21,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Whether the cluster is as a command wanted it.
+ * Whether the cluster has reached the state that a command requested.
  *
- * @param text how it is, one sentence
- * @param causes the problems that keep it from being so, where they are known
+ * @param text describes the actual state in one sentence
+ * @param causes the problems that prevented the requested state, if known
  */
 public record Verdict(boolean ok, String text, List<StatusProblem> causes) {
   public Verdict {
@@ -41,12 +41,12 @@ public record Verdict(boolean ok, String text, List<StatusProblem> causes) {
       new Verdict(
           false, "the cluster no longer has a leader, so the state of the resources is unknown");
 
-  /** Looks at the cluster once it has settled. */
+  /** Checks the cluster after it has settled. */
   public interface Test {
     Verdict of(ClusterStatus status);
   }
 
-  /** Nothing to look at beyond having settled. */
+  /** Succeeds as soon as the cluster has settled. */
   public static Test settled(String text) {
     return status -> new Verdict(true, text);
   }
@@ -56,7 +56,7 @@ public record Verdict(boolean ok, String text, List<StatusProblem> causes) {
     return status -> about(resource, status, !running(status, resource).isEmpty());
   }
 
-  /** The resource runs, and the order to restart it has been carried out. */
+  /** The resource runs, and the restart request has been carried out. */
   public static Test restarted(ResourceId resource) {
     return status -> {
       String key = new OperatorOverride.Restart(resource, Optional.empty()).key();
@@ -182,7 +182,7 @@ public record Verdict(boolean ok, String text, List<StatusProblem> causes) {
     };
   }
 
-  /** That life of the node is over: it is off, or has begun another one since. */
+  /** That incarnation of the node has ended: the node is fenced, or has a newer incarnation. */
   public static Test fenced(NodeName node, Incarnation life) {
     return status -> {
       boolean over =
@@ -247,7 +247,7 @@ public record Verdict(boolean ok, String text, List<StatusProblem> causes) {
         false, how + handsOff(status, resource).map(mode -> ": " + mode).orElse(""), why);
   }
 
-  /** The maintenance for which nothing is done to the resource. */
+  /** Describes the maintenance mode that applies to the resource, if any. */
   private static Optional<String> handsOff(ClusterStatus status, ResourceId resource) {
     if (status.maintenance()) {
       return Optional.of("the cluster is in maintenance mode");

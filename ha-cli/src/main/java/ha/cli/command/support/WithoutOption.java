@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** {@code --without}, of what all nodes have to take part in. */
+/** The {@code --without} option, for changes that normally need all nodes. */
 public final class WithoutOption {
   @Option(
       names = "--without",

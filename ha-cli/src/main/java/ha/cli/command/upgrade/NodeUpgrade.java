@@ -37,16 +37,16 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /**
- * Restarts the daemon of one node after the other, each in a maintenance of its own, and looks that
- * nothing came to harm. The daemon that is talked to may be the one that restarts.
+ * Restarts the daemons one at a time, each under node maintenance, and checks that no resource was
+ * affected. The restarted daemon may be the one to which this client connects.
  */
 final class NodeUpgrade {
-  /** After that a node whose daemon is not back counts as lost, and is fenced. */
+  /** The maintenance expires after this time. A node that has not returned is then fenced. */
   private static final Duration LONGEST_ABSENCE = Duration.ofMinutes(15);
 
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
 
-  /** What a daemon says that begins, ends, or has just lost its leader. */
+  /** Temporary errors of a daemon that is starting, is stopping or has just lost its leader. */
   private static final Set<Kind> PASSING =
       EnumSet.of(Kind.UNREACHABLE, Kind.NO_QUORUM, Kind.TIMED_OUT, Kind.CONFLICT);
 
@@ -57,7 +57,7 @@ final class NodeUpgrade {
   private ClusterStatus last;
 
   /**
-   * @param status of the cluster before anything was done; what is wrong by then is no doubt later
+   * @param status the initial status. Errors that already exist in it do not stop the upgrade.
    */
   NodeUpgrade(Context context, Session session, Duration timeout, ClusterStatus status) {
     this.context = context;
@@ -101,12 +101,12 @@ final class NodeUpgrade {
         ApiError.of(Kind.REFUSED, CommandError.UPGRADE_NOT_SAFE, message, Fix.advice(remedy)));
   }
 
-  /** Whether it was defined, and has never been there; without a vote it is not missed. */
+  /** True if the node is configured but has never joined. It is not needed if it has no vote. */
   private static boolean isAwaited(NodeStatus node) {
     return node.incarnation().equals(Incarnation.UNKNOWN);
   }
 
-  /** Ends what a call that was broken off has left behind. */
+  /** Ends the node maintenance that an interrupted upgrade left behind. */
   void tidy() {
     for (NodeStatus node : last.nodes()) {
       if (node.standing() == Standing.MEMBER && isOurs(node.name())) {
@@ -115,7 +115,7 @@ final class NodeUpgrade {
     }
   }
 
-  /** Whether the node is in a maintenance that such a call has begun. */
+  /** True if an upgrade has put the node in maintenance mode. */
   private boolean isOurs(NodeName node) {
     return last.overrides().stream()
         .anyMatch(fact ->
@@ -125,9 +125,9 @@ final class NodeUpgrade {
   }
 
   /**
-   * Has the node take over its installed version.
+   * Restarts the node's daemon with the installed version.
    *
-   * @throws CommandFailure at the first doubt; says what is left to do
+   * @throws CommandFailure at the first problem, with instructions for the user
    */
   void upgrade(OutdatedNode outdated) {
     NodeName node = outdated.node();
@@ -246,7 +246,7 @@ final class NodeUpgrade {
     return runs;
   }
 
-  // ---- what is asked of the cluster ------------------------------------------------------------
+  // ---- requests to the cluster -----------------------------------------------------------------
 
   private void handsOff(NodeName node, boolean on, String why) {
     Order order =
@@ -259,7 +259,7 @@ final class NodeUpgrade {
     insist(Endpoints.ORDER, new OrderRequest(order)).ifPresent(NodeUpgrade::stop);
   }
 
-  /** Why it is not restarted; empty if it may be. */
+  /** Requests the restart. Returns the refusal, or empty if the restart may be in progress. */
   private Optional<ApiError> restart(OutdatedNode outdated) {
     if (!outdated.obeys()) {
       context
@@ -272,18 +272,18 @@ final class NodeUpgrade {
     }
     Queries.OfNode node = new Queries.OfNode(outdated.node());
     Reply<Here> reply = session.attempt(Endpoints.RESTART_DAEMON, node);
-    // It hears of its maintenance a moment after the leader.
+    // The node learns of its maintenance mode slightly later than the leader.
     for (int i = 0;
         i < 20 && reply.failure().filter(e -> e.kind() == Kind.CONFLICT).isPresent();
         i++) {
       LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
       reply = session.attempt(Endpoints.RESTART_DAEMON, node);
     }
-    // The answer may be lost with the daemon that gave it.
+    // The response can be lost when the daemon exits.
     return reply.failure().filter(e -> e.kind() == Kind.CONFLICT || !PASSING.contains(e.kind()));
   }
 
-  /** Asks until it is done, or something else than the moment is against it. */
+  /** Sends a request, and retries temporary errors until the timeout. */
   private <Q extends Record> Optional<ApiError> insist(Endpoint<Q, ?> endpoint, Q request) {
     long end = System.nanoTime() + timeout.toNanos();
     while (true) {
@@ -296,7 +296,7 @@ final class NodeUpgrade {
     }
   }
 
-  /** Looks until the cluster is so; false if it is not in time. */
+  /** Polls the status until it matches. Returns false on timeout. */
   private boolean await(Predicate<ClusterStatus> wanted) {
     long end = System.nanoTime() + timeout.toNanos();
     while (System.nanoTime() < end && !Thread.currentThread().isInterrupted()) {

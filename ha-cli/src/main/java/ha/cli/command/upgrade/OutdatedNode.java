@@ -18,13 +18,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A node whose daemon is not of the version that is installed there.
+ * A node whose running daemon differs from the installed version.
  *
- * @param running its version; empty from one that is too old to say it
- * @param obeys whether the daemon knows how to restart itself
+ * @param running the running version; empty if the daemon is too old to report it
+ * @param obeys whether the daemon can restart itself
  */
 record OutdatedNode(NodeName node, String running, String installed, boolean obeys) {
-  /** Those of the cluster, the leader last. Each member is asked, for it knows best. */
+  /** Queries each member for its versions, and returns the outdated ones, with the leader last. */
   static List<OutdatedNode> in(ClusterStatus status, Session session) {
     return status.nodes().stream()
         .filter(node -> node.standing() == Standing.MEMBER)
@@ -47,7 +47,7 @@ record OutdatedNode(NodeName node, String running, String installed, boolean obe
           case Reply.Failed<NodeFacts>(ApiError error) -> throw new CommandFailure(error);
         };
     String running = facts.getOrDefault("version", node.version().orElse(""));
-    // An older daemon does not look; what is installed here is likely so there.
+    // An older daemon does not report the installed version, so assume that it matches ours.
     return new OutdatedNode(
         node.name(),
         running,

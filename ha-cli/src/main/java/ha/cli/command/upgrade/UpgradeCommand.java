@@ -54,9 +54,9 @@ public final class UpgradeCommand implements Callable<Integer> {
   }
 
   /**
-   * What {@code -o json} prints.
+   * The JSON output.
    *
-   * @param done whether {@code nodes} were upgraded; else they are only to be
+   * @param done whether {@code nodes} were upgraded; false for a dry run
    */
   record Outcome(boolean done, List<OutdatedNode> nodes) {
     Outcome {
