@@ -37,9 +37,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Lets a server in that has come with the code, and makes a node of it. */
+/** Adds a server that has presented the join code to the cluster. */
 public final class Admission {
-  /** A person is at work on the other side. */
+  /** The timeout for a response that needs user input on the other server. */
   private static final Duration PERSON = Duration.ofMinutes(30);
 
   private static final Duration WORK = Duration.ofMinutes(3);
@@ -54,7 +54,7 @@ public final class Admission {
   private final JoinConnection connection;
   private final BothTerminals terminals;
 
-  /** For one applicant of {@code machine}, which is as {@code here} says. */
+  /** Handles one joining server. {@code here} has the facts of the local {@code machine}. */
   public Admission(
       SetupQuestions questions,
       FutureNode machine,
@@ -72,9 +72,7 @@ public final class Admission {
     this.terminals = new BothTerminals(questions, connection);
   }
 
-  /**
-   * Asks whether it may come in. It is greeted before, so that both sides can be answered at once.
-   */
+  /** Asks the user to accept the server. Greets it first, so both sides can prompt in parallel. */
   public boolean welcome(String from) throws SetupFailure {
     Optional<PreflightIssue> against = against();
     if (against.isPresent()) {
@@ -106,7 +104,7 @@ public final class Admission {
         : place + ": adding the new server replaces the previous server's key";
   }
 
-  /** What nobody needs to answer a question for. */
+  /** A reason to refuse the server before any question is asked. */
   private Optional<PreflightIssue> against() throws SetupFailure {
     return there.name().equals(here.name()) && there.addresses().equals(here.addresses())
         ? Optional.of(
@@ -117,7 +115,7 @@ public final class Admission {
         : PreflightIssue.refusal(cluster.against(there.name()));
   }
 
-  /** Makes a node of it; the daemons run on both when this returns. */
+  /** Adds the server as a node. The daemons run on both servers when this returns. */
   public void admit() throws SetupFailure {
     // This server may have been corrected since the previous attempt.
     here = machine.survey().facts();
@@ -343,7 +341,7 @@ public final class Admission {
     files.add(FirstServer.nodeFile(there.name()));
     files.add(new SetupFile(FirstServer.DEFINITIONS, text));
     done(new Keep(files));
-    // Before the name is defined, so that nobody else can be the first to come with it.
+    // Accept the key before the node is configured, so that no other host can claim its name.
     KnownKeys known = KnownKeys.NONE;
     for (var node : cluster.keys().entrySet()) {
       known = known.with(node.getKey(), new NodeKey(node.getValue()));

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Asks how this machine's own BMC is reached. */
+/** Asks for the address and the credentials of this host's BMC. */
 final class BmcQuestions {
   private final SetupQuestions questions;
   private BmcAccess last;
@@ -19,9 +19,9 @@ final class BmcQuestions {
   }
 
   /**
-   * Asks by {@code questions}; proposes what the machine's files say, or else what was found.
+   * Takes the defaults from this host's existing configuration, or else from the detected BMC.
    *
-   * @param account to propose if they say nothing
+   * @param account the default account if none is configured
    */
   static BmcQuestions of(
       SetupQuestions questions, FutureNode machine, HostFacts here, String account)
@@ -41,7 +41,7 @@ final class BmcQuestions {
     return new BmcQuestions(questions, new BmcAccess(known.address(), known.account(), password));
   }
 
-  /** The answers; the former ones are proposed when it is called again. */
+  /** Asks the questions. A repeated call offers the previous answers as defaults. */
   BmcAccess ask() throws SetupFailure {
     String address = questions.ask("bmc-address", last.address(), BmcQuestions::needed);
     String account = questions.ask("bmc-account", last.account(), answer -> "");

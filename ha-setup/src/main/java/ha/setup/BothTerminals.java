@@ -5,9 +5,9 @@ import ha.setup.preflight.PreflightIssue;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells both sides what was found, and has it looked at again until it is mended. */
+/** Shows check results on both servers, and repeats a failed check until the cause is fixed. */
 record BothTerminals(SetupQuestions questions, JoinConnection connection) {
-  /** Something that is looked at. */
+  /** A repeatable check. */
   interface Check {
     List<PreflightIssue> now() throws SetupFailure;
   }
@@ -36,10 +36,10 @@ record BothTerminals(SetupQuestions questions, JoinConnection connection) {
   }
 
   /**
-   * Looks, and says what came of it.
+   * Runs a check, and shows its result.
    *
-   * @param well what to say if there is nothing to say
-   * @throws SetupFailure if something must be mended first, and nobody does
+   * @param well the message to show if there is no issue
+   * @throws SetupFailure if a blocking issue is not fixed
    */
   void check(String well, Check check) throws SetupFailure {
     while (true) {

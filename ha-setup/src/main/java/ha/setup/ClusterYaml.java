@@ -6,30 +6,29 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The text of the definitions that a server is added to. */
+/** The configuration to which a server is added. */
 public interface ClusterYaml {
-  /** As it is. */
   String read() throws SetupFailure;
 
-  /** Puts another text in its place. */
+  /** Replaces the configuration text. */
   void write(String text, String why) throws SetupFailure;
 
-  /** What speaks against making a server of that name a node. */
+  /** The reasons against adding a node with this name. */
   List<PreflightIssue> against(String node) throws SetupFailure;
 
-  /** Whether a daemon holds them already, and so has the links' port. */
+  /** True if a daemon already runs this configuration, and therefore uses the cluster port. */
   boolean inForce();
 
-  /** Whether a server of that name has been a node, and is away. */
+  /** True if a node with this name has been a member and is now offline. */
   default boolean misses(String node) {
     return false;
   }
 
-  /** The keys with which its nodes prove their names; none before they rely on them. */
+  /** The public node keys; empty if the cluster does not use node keys yet. */
   default SortedMap<NodeName, String> keys() {
     return new TreeMap<>();
   }
 
-  /** Has the nodes know one more by its key; only called if they know {@link #keys}. */
+  /** Makes the nodes accept a new node's key. Called only if {@link #keys} is not empty. */
   default void accept(String node, String key) {}
 }

@@ -8,15 +8,15 @@ import ha.setup.preflight.SetupCode;
 import java.time.Duration;
 import java.time.InstantSource;
 
-/** Has systemd start the daemon, now and at each boot. */
+/** Enables and starts the daemon's systemd unit. */
 record DaemonStart(Commands commands, InstantSource clock) {
-  /** The unit gives the daemon two minutes. */
+  /** Longer than the unit's start timeout of two minutes. */
   private static final Duration PATIENCE = Duration.ofSeconds(150);
 
   /**
-   * Returns once it runs.
+   * Returns when the daemon is running.
    *
-   * @throws SetupFailure with the daemon's own last words; systemctl knows only that it ended
+   * @throws SetupFailure with the daemon's last log line, because systemctl does not know the cause
    */
   void run() throws SetupFailure {
     String since = "--since=@" + clock.instant().getEpochSecond();
@@ -28,11 +28,11 @@ record DaemonStart(Commands commands, InstantSource clock) {
           "start the daemon manually by running 'had'");
     }
     if (!(started instanceof CommandOutcome.Exited exited) || exited.code() != 0) {
-      // By the process, for what systemd says about the unit is in the unit's log, too.
+      // Match only the unit's processes. The option -u would include systemd's own messages.
       String own =
           run("journalctl", "_SYSTEMD_UNIT=had.service", since, "-n", "1", "-o", "cat", "-q")
               .output();
-      // Systemd would try on, and have it start in the middle of the next attempt.
+      // Otherwise systemd would keep retrying, and start the daemon during the next attempt.
       run("systemctl", "disable", "--now", "had");
       String cause = own.isBlank() ? started.output() : own;
       throw new SetupFailure(

@@ -2,21 +2,21 @@ package ha.setup;
 
 import ha.setup.preflight.PreflightIssue;
 
-/** Whoever sits at the terminal, or nobody. */
+/** The interaction with the user. There may be no terminal. */
 public interface Dialogue {
-  /** Says something that is neither good nor bad. */
+  /** Prints a neutral message. */
   void say(String text);
 
-  /** Says that something is well. */
+  /** Prints a success message. */
   void well(String text);
 
-  /** Says what is not. */
+  /** Prints an issue. */
   void concern(PreflightIssue concern);
 
-  /** A line to be typed as it is, by a person or a script. */
+  /** Prints a command that a user or script must copy exactly. */
   void command(String line);
 
-  /** Whether somebody can be asked. */
+  /** True in an interactive session. */
   boolean canAsk();
 
   /** Asks for a line; empty where only Enter was pressed. */

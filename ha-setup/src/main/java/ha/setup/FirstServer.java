@@ -19,16 +19,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/**
- * Makes the first server of a cluster ready for the second: its key, its files, the definitions.
- */
+/** Creates the cluster key, the node's files and the initial configuration on the first server. */
 public record FirstServer(SetupQuestions questions, FutureNode machine, HostFacts here) {
-  /** Holds the definitions to begin with, beside {@code had.yaml}. */
+  /** The initial cluster configuration, in the directory of {@code had.yaml}. */
   public static final String DEFINITIONS = "cluster.yaml";
 
   /**
-   * Asks and writes; what was answered before is proposed again. The definitions come last: with
-   * them all is there.
+   * Asks the questions, with earlier answers as defaults, and writes the files. The configuration
+   * is written last, so its presence means that the other files exist.
    */
   public void prepare() throws SetupFailure {
     Optional<String> before = machine.read(DEFINITIONS);
@@ -48,7 +46,7 @@ public record FirstServer(SetupQuestions questions, FutureNode machine, HostFact
     return definitions(cluster, links, bmc, service(new FirstService("", List.of())).text());
   }
 
-  /** Only the answers are changed in the text, for somebody may have written more into it. */
+  /** Changes only the answered values, because the user may have edited the file. */
   private String again(String text) throws SetupFailure {
     Definitions known = Admission.read(text);
     var own = known.nodes().get(new NodeName(here.name()));
@@ -123,7 +121,7 @@ public record FirstServer(SetupQuestions questions, FutureNode machine, HostFact
         : wrong;
   }
 
-  /** A script may make the address's network, or install the unit, afterwards. */
+  /** With an answer file this only warns, because a script may add the network or unit later. */
   private String typed(String objection) {
     if (questions.prepared()) {
       questions.dialogue().concern(PreflightIssue.warns(SetupCode.ANSWER_INVALID, objection, ""));
@@ -136,17 +134,17 @@ public record FirstServer(SetupQuestions questions, FutureNode machine, HostFact
     return new SetupFile("had.yaml", "node: " + node + "\n");
   }
 
-  /** Where the password of a node's BMC lies. */
+  /** The path of a node's BMC password file. */
   static String secretOf(String node) {
     return "secrets/" + node + "-bmc";
   }
 
-  /** What a node's definition says. */
+  /** The YAML of a node entry. */
   static String node(String name, List<String> links) {
     return "{links: [" + String.join(", ", links) + "], fence: [" + name + "-bmc]}";
   }
 
-  /** What its fence device's says. */
+  /** The YAML of a node's fence device. */
   static String device(String name, BmcAccess bmc) {
     return "{agent: ipmi, address: "
         + YamlEdit.value(bmc.address())

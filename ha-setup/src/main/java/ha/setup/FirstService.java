@@ -11,17 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What is to be kept running first.
+ * The first service of a new cluster.
  *
- * @param address with its network, or empty
- * @param units of systemd
+ * @param address the virtual IP with its prefix length, or empty
+ * @param units the systemd units
  */
 record FirstService(String address, List<String> units) {
   FirstService {
     units = List.copyOf(units);
   }
 
-  /** What definitions say of it. */
+  /** Extracts the service from a configuration. */
   static FirstService in(Definitions definitions) {
     String address = "";
     List<String> units = new ArrayList<>();
@@ -37,7 +37,7 @@ record FirstService(String address, List<String> units) {
     return new FirstService(address, units);
   }
 
-  /** The section of the file; empty if there is nothing. */
+  /** The YAML of the resources; empty if there are none. */
   String text() {
     List<String> lines = new ArrayList<>();
     if (!address.isEmpty()) {

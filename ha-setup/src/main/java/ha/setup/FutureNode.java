@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The machine that is to become a node. */
+/** The host that is being set up as a node. */
 public interface FutureNode {
-  /** As it is. */
+  /** Runs the host's preflight checks. */
   HostPreflight survey();
 
   /** Lines that report what this server has and lacks for running VMs. */
@@ -22,7 +22,7 @@ public interface FutureNode {
   /** The content of a file beside {@code had.yaml}, if it is there. */
   Optional<String> read(String name) throws SetupFailure;
 
-  /** Keeps a file there, for its owner only; another one in its place is kept as {@code …old}. */
+  /** Writes a private file beside {@code had.yaml}. A previous one is saved as {@code …old}. */
   void keep(SetupFile file) throws SetupFailure;
 
   /** Gives a file its earlier content again; without one, deletes the file. */
@@ -31,30 +31,30 @@ public interface FutureNode {
   /** Makes the cluster's key unless there is one. */
   void makeKey() throws SetupFailure;
 
-  /** Will know the other nodes by these keys; makes its own unless it has one, and shows it. */
+  /** Stores the other nodes' keys. Returns this node's public key, and creates it if necessary. */
   NodeKey introduce(KnownKeys others) throws SetupFailure;
 
-  /** Listens on its links. */
+  /** Opens the sockets for a link test. */
   Links listen(String node, List<String> own, int port, String token);
 
-  /** Whether it could fence another machine; the password lies in a file beside the others. */
+  /** Tests whether this host could fence another one. The password file must already exist. */
   List<PreflightIssue> tryBmc(TryBmc trial);
 
   /** The fingerprint of a BMC's certificate; empty if the BMC does not offer HTTPS. */
   Optional<String> bmcCertificate(String address, int port);
 
-  /** Who else manages here what the cluster is to manage. */
+  /** Finds other software on this host that manages the cluster's resources. */
   List<PreflightIssue> managers(Definitions definitions);
 
-  /** Whether systemd knows such a unit here; also if it cannot be asked. */
+  /** True if systemd has this unit, or cannot be queried. */
   boolean hasUnit(String unit);
 
   /** Starts the daemon, now and at each boot. */
   void startDaemon() throws SetupFailure;
 
-  /** Its links while they are tried. */
+  /** An open link test. */
   interface Links extends AutoCloseable {
-    /** Sends to those addresses and hears what comes. */
+    /** Sends test packets to the peers, and returns what was received. */
     LinkTrial.Heard run(List<String> peers, Duration limit);
 
     @Override

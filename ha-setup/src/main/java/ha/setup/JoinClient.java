@@ -19,18 +19,18 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 
 /**
- * The applicant's side of a door.
+ * The joining server's side of the connection.
  *
- * @param host what it said about itself
+ * @param host the listening server's description of itself
  */
 record JoinClient(Known host, JoinConnection connection) {
   private static final Duration CONNECT = Duration.ofSeconds(4);
   private static final Duration ANSWER = Duration.ofSeconds(20);
 
   /**
-   * Goes to the door that the code names, makes sure that it is that one, and says the secret.
+   * Connects to the server in the join code, verifies its certificate, and sends the secret.
    *
-   * @throws IllegalArgumentException if the code is none; the message is for people
+   * @throws IllegalArgumentException with a message for the user if the code is invalid
    */
   static JoinClient knock(String code, HostFacts facts) throws SetupFailure {
     JoinCode known = JoinCode.parse(code);

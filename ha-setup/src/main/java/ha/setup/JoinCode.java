@@ -14,13 +14,12 @@ import java.util.Locale;
 import java.util.zip.CRC32;
 
 /**
- * What a person carries from one server to the other: where the door is, how to know that it is the
- * right one, and what opens it. Written with small letters and digits only, so that a double click
- * selects all of it and no shell minds.
+ * The code that the user copies from {@code hactl init} to {@code hactl join}. It has only
+ * lowercase letters and digits, so a double click selects it, and it needs no shell quoting.
  *
- * @param addresses of the door, the best first; at most {@value #MOST_ADDRESSES}
- * @param fingerprint of its certificate: the first 128 bits of SHA-256, hexadecimal
- * @param secret 128 random bits, hexadecimal
+ * @param addresses the listener's addresses, best first; at most {@value #MOST_ADDRESSES}
+ * @param fingerprint the first 128 bits of the SHA-256 hash of its certificate, in hexadecimal
+ * @param secret 128 random bits, in hexadecimal
  */
 record JoinCode(List<InetAddress> addresses, int port, String fingerprint, String secret) {
   static final int SECRET_BYTES = 16;
@@ -44,9 +43,9 @@ record JoinCode(List<InetAddress> addresses, int port, String fingerprint, Strin
   }
 
   /**
-   * Reads what was typed.
+   * Parses a code.
    *
-   * @throws IllegalArgumentException if it is not whole; the message is for people
+   * @throws IllegalArgumentException with a message for the user if the code is invalid
    */
   static JoinCode parse(String text) {
     byte[] all = digits(text);
@@ -93,13 +92,13 @@ record JoinCode(List<InetAddress> addresses, int port, String fingerprint, Strin
     return (short) crc.getValue();
   }
 
-  /** Tells where the door is, and nothing that opens it. */
+  /** Omits the secret. */
   @Override
   public String toString() {
     return "JoinCode[" + addresses + ":" + port + "]";
   }
 
-  /** By which a code knows a certificate: the first 128 bits of its SHA-256. */
+  /** The first 128 bits of a certificate's SHA-256 hash. */
   static String fingerprint(X509Certificate certificate) {
     return HexFormat.of().formatHex(ServerCertificate.fingerprint(certificate), 0, SECRET_BYTES);
   }

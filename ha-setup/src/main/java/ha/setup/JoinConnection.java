@@ -14,11 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.Predicate;
 
-/** Both ends of a conversation through the door: one JSON value a line. For one thread. */
+/** Either end of a join connection. Each message is one line of JSON. Not thread-safe. */
 public final class JoinConnection implements AutoCloseable {
   private static final int LONGEST = 16 * 1024 * 1024;
 
-  /** Bytes that are read from a peer that has not presented the secret. */
+  /** The maximum number of bytes to read from a peer that has not presented the secret. */
   static final int MAX_BEFORE_SECRET = 64 << 10;
 
   private static final String AGAIN =
@@ -35,7 +35,7 @@ public final class JoinConnection implements AutoCloseable {
     this.out = socket.getOutputStream();
   }
 
-  /** Says something. */
+  /** Sends a message. */
   public void say(JoinMessage message) throws SetupFailure {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     line.writeBytes(Json.text(new Envelope(message)).getBytes(StandardCharsets.UTF_8));
@@ -48,7 +48,7 @@ public final class JoinConnection implements AutoCloseable {
     }
   }
 
-  /** Waits for what the other says. */
+  /** Waits for the next message. */
   public JoinMessage hear(Duration limit) throws SetupFailure {
     return receive(limit, _ -> true);
   }
@@ -99,7 +99,7 @@ public final class JoinConnection implements AutoCloseable {
     return type.cast(heard);
   }
 
-  /** Says something and waits for the answer. */
+  /** Sends a message, and waits for the response. */
   public <A extends JoinMessage> A ask(JoinMessage question, Class<A> type, Duration limit)
       throws SetupFailure {
     say(question);
@@ -129,10 +129,10 @@ public final class JoinConnection implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException e) {
-      // It is of no use any more either way.
+      // The connection is no longer needed.
     }
   }
 
-  /** Tells the messages apart in JSON. */
+  /** Adds the message's type tag to the JSON. */
   private record Envelope(JoinMessage message) {}
 }

@@ -31,9 +31,9 @@ import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets servers in that know the code, one at a time, for a limited time. A wrong secret costs the
- * connection, and a few of them close the door. TLS 1.3 only: who learns the code later cannot read
- * what was said.
+ * Accepts servers that present the join code, one at a time and for a limited time. A wrong secret
+ * closes the connection, and several wrong secrets close the listener. Only TLS 1.3 is allowed, so
+ * a code that leaks later cannot decrypt recorded traffic.
  */
 public final class JoinListener implements AutoCloseable {
   private static final int MOST_WRONG = 5;
@@ -71,10 +71,10 @@ public final class JoinListener implements AutoCloseable {
   }
 
   /**
-   * Opens one.
+   * Opens a listener.
    *
-   * @param addresses of this machine, by which the other can reach it; it listens only on these
-   * @param port TCP; 0: any
+   * @param addresses the only local addresses to listen on
+   * @param port the TCP port, or 0 for any
    */
   public static JoinListener open(List<InetAddress> addresses, int port, Duration life)
       throws IOException {
@@ -122,12 +122,12 @@ public final class JoinListener implements AutoCloseable {
     return listeners;
   }
 
-  /** What opens it, for {@code hactl join}. */
+  /** The code for {@code hactl join}. */
   public String code() {
     return code.text();
   }
 
-  /** Waits for the next server that knows the code; empty once the door is closed. */
+  /** Waits for the next server that knows the code; empty once the listener is closed. */
   public Optional<JoinRequest> next() throws InterruptedException {
     while (!closed && System.nanoTime() < end) {
       JoinRequest applicant = applicants.poll(1, TimeUnit.SECONDS);
@@ -139,7 +139,7 @@ public final class JoinListener implements AutoCloseable {
     return Optional.empty();
   }
 
-  /** Whether it was closed because somebody guessed. */
+  /** True if too many wrong secrets have closed the listener. */
   public boolean guessed() {
     return wrong.get() >= MOST_WRONG;
   }
@@ -154,9 +154,9 @@ public final class JoinListener implements AutoCloseable {
           visitor.close();
         }
       } catch (SocketException e) {
-        close(); // By whoever opened it, as a rule.
+        close(); // Normally, the owner has closed the listener.
       } catch (IOException e) {
-        // That visitor has gone already.
+        // The client has already disconnected.
       }
     }
   }

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the server that lets in (the host) and the one that comes (the applicant) say to each other.
- * The applicant begins; once it is known, the host asks and the applicant does.
+ * The messages between the listening server (the host) and the joining server (the applicant). The
+ * applicant authenticates first. After that, the host sends requests and the applicant responds.
  */
 public sealed interface JoinMessage {
-  /** Applicant: who it is, and the secret, which it says only to the right certificate. */
+  /** Applicant: its facts and the secret. Sent only after the certificate has been verified. */
   record Knock(String secret, HostFacts facts) implements JoinMessage {
     @Override
     public String toString() {
@@ -22,48 +22,48 @@ public sealed interface JoinMessage {
   }
 
   /**
-   * Host: come in; a person is being asked whether you may.
+   * Host: the secret is correct, and the user is being asked to accept the applicant.
    *
-   * @param account on the host's BMC
+   * @param account the account name on the host's BMC
    */
   record Known(String cluster, HostFacts facts, String account) implements JoinMessage {}
 
-  /** Either: no, and why. */
+  /** Either side: aborts the join, with a reason. */
   record Refused(String why, String remedy) implements JoinMessage {}
 
   /**
-   * Host: how is your BMC reached?
+   * Host: requests the applicant's BMC address and credentials.
    *
-   * @param complaint about the last answer; empty at first
+   * @param complaint the problem with the previous answer; empty at first
    */
   record AskBmc(String complaint) implements JoinMessage {}
 
-  /** Applicant: so. */
+  /** Applicant: the response to {@link AskBmc}. */
   record BmcTold(BmcAccess bmc) implements JoinMessage {}
 
-  /** Host: what time is it? */
+  /** Host: requests the applicant's current time. */
   record AskTime() implements JoinMessage {}
 
-  /** Applicant: this. */
+  /** Applicant: the response to {@link AskTime}. */
   record TimeTold(Instant time) implements JoinMessage {}
 
-  /** Host: listen on your {@code own} addresses for mine. */
+  /** Host: open the link test sockets on the addresses in {@code own}. */
   record ListenOnLinks(List<String> own, List<String> peers, int port, String token)
       implements JoinMessage {}
 
-  /** Applicant: I do. */
+  /** Applicant: the link test sockets are open. */
   record Listening() implements JoinMessage {}
 
-  /** Host: begin to send, as I do. */
+  /** Host: start sending test packets. */
   record SendOnLinks() implements JoinMessage {}
 
-  /** Applicant: this came. */
+  /** Applicant: the result of the link test. */
   record LinksHeard(LinkTrial.Heard heard) implements JoinMessage {}
 
-  /** Host: keep these files. */
+  /** Host: store these files. */
   record Keep(List<SetupFile> files) implements JoinMessage {}
 
-  /** Host: could you fence {@code owner}? The password lies in {@code passwordFile} by now. */
+  /** Host: test the BMC of {@code owner}. {@code passwordFile} has already been stored. */
   record TryBmc(
       String address,
       String account,
@@ -84,28 +84,28 @@ public sealed interface JoinMessage {
   /** Applicant: the fingerprint; empty if the BMC does not offer HTTPS. */
   record CertificateRead(Optional<String> fingerprint) implements JoinMessage {}
 
-  /** Host: who else manages what these definitions name? */
+  /** Host: find other software that manages the resources in this configuration. */
   record LookForManagers(String definitions) implements JoinMessage {}
 
-  /** Host: know the nodes by these keys; which is your own? */
+  /** Host: store these node keys, and return the applicant's key. */
   record AskKey(KnownKeys known) implements JoinMessage {}
 
-  /** Applicant: this is its public half. */
+  /** Applicant: its public key. */
   record KeyTold(String key) implements JoinMessage {}
 
   /** Host: start the daemon, now and at each boot. */
   record StartDaemon() implements JoinMessage {}
 
-  /** Applicant: done, and this is what I have found. */
+  /** Applicant: the request is complete, with these issues. */
   record Done(List<PreflightIssue> concerns) implements JoinMessage {}
 
   /**
-   * Host: show this to whoever sits at your side.
+   * Host: show a message to the applicant's user.
    *
-   * @param well what is well; empty if there is a concern
+   * @param well a success message; empty if there is an issue
    */
   record Show(String well, Optional<PreflightIssue> concern) implements JoinMessage {}
 
-  /** Host: that was all. */
+  /** Host: the join is complete. */
   record Farewell() implements JoinMessage {}
 }

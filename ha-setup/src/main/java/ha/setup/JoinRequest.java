@@ -3,9 +3,9 @@ package ha.setup;
 import ha.setup.preflight.HostFacts;
 
 /**
- * A server that came with the code; closing it ends the conversation.
+ * A server that has presented the join code. Closing the request closes its connection.
  *
- * @param from its address
+ * @param from the server's IP address
  */
 public record JoinRequest(HostFacts facts, String from, JoinConnection connection)
     implements AutoCloseable {

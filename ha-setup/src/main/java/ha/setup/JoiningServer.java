@@ -25,9 +25,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 
-/** Comes to a cluster with the code, and does there what it is asked to. */
+/** Joins a cluster with a join code, and executes the requests of the listening server. */
 public final class JoiningServer {
-  /** A person is at work on the other side. */
+  /** The timeout for a message that needs user input on the other server. */
   private static final Duration PERSON = Duration.ofMinutes(30);
 
   private static final Duration ON_LINKS = Duration.ofSeconds(5);
@@ -38,7 +38,7 @@ public final class JoiningServer {
   private final HostFacts here;
   private final InstantSource clock;
 
-  /** Of {@code machine}, which is as {@code here} says. */
+  /** {@code here} has the facts of the local {@code machine}. */
   public JoiningServer(
       SetupQuestions questions, FutureNode machine, HostFacts here, InstantSource clock) {
     this.questions = questions;

@@ -37,9 +37,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The machine that this runs on.
+ * The host on which this process runs.
  *
- * @param config of the daemon: {@code /etc/had/had.yaml}
+ * @param config the daemon's configuration file, normally {@code /etc/had/had.yaml}
  */
 public record LocalHost(Path config) implements FutureNode {
   private static final int IPMI_PORT = 623;
@@ -47,9 +47,9 @@ public record LocalHost(Path config) implements FutureNode {
   private static final Duration BMC_LIMIT = Duration.ofSeconds(15);
 
   /**
-   * The machine, for somebody who may change it.
+   * Fails unless the user can write to the configuration directory.
    *
-   * @param config the daemon's, which need not exist
+   * @param config the daemon's configuration file, which need not exist
    */
   public static LocalHost of(Path config) throws SetupFailure {
     Path directory = config.toAbsolutePath().resolveSibling("");

@@ -17,20 +17,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What stands in the definitions of a node and its BMC, and how it gets there. */
+/** Reads and edits the configuration entries of a node and its BMC. */
 final class NodeYaml {
   private static final String IPMI_PORT = "623";
 
   private NodeYaml() {}
 
-  /** How the node's BMC is reached, without the password; empty where nothing is said. */
+  /** The address and account of a node's BMC, without the password. Unset values are empty. */
   static BmcAccess device(Definitions definitions, String node) {
     FenceDeviceDefinition device = definitions.fenceDevices().get(new DeviceId(node + "-bmc"));
     Map<String, String> known = device == null ? Map.of() : device.parameters();
     return new BmcAccess(known.getOrDefault("address", ""), known.getOrDefault("user", ""), "");
   }
 
-  /** That another node is switched off by the controller at that address; empty if none is. */
+  /** Reports an issue if the BMC at this address is already configured for another node. */
   static Optional<PreflightIssue> taken(
       Definitions definitions, String node, String address, boolean running) {
     return definitions.fenceDevices().values().stream()
@@ -51,7 +51,7 @@ final class NodeYaml {
         : device.parameters().getOrDefault("port", IPMI_PORT).equals(IPMI_PORT);
   }
 
-  /** Whoever fences one of two through the controller of the other switches off the wrong one. */
+  /** If two nodes had the same BMC address, fencing one of them would power off the other. */
   static PreflightIssue shared(String address, String owner, String node, boolean running) {
     return PreflightIssue.refuses(
         SetupCode.BMC_OF_ANOTHER_SERVER,
@@ -68,7 +68,7 @@ final class NodeYaml {
             + (running ? " with: hactl config edit" : ": press Ctrl-C, then run hactl init"));
   }
 
-  /** The files with what its nodes need to use the fence devices, and to send alerts. */
+  /** The secret files of the fence devices and alerts. */
   static List<String> secrets(Definitions definitions) {
     Stream<String> ofDevices =
         definitions.fenceDevices().values().stream()
@@ -82,7 +82,7 @@ final class NodeYaml {
     return Stream.concat(ofDevices, ofAlerts).distinct().toList();
   }
 
-  /** The text with that node and its BMC, whether or not it was there before. */
+  /** Adds or updates a node and its BMC. */
   static String withNode(
       String text, Definitions definitions, String node, List<String> links, BmcAccess bmc) {
     String with =
@@ -94,13 +94,13 @@ final class NodeYaml {
         : YamlEdit.add(with, "fence-devices", node + "-bmc", FirstServer.device(node, bmc));
   }
 
-  /** The text with other links of a node that it names already. */
+  /** Replaces the links of an existing node. */
   static String withLinks(String text, String node, List<String> links) {
     return YamlEdit.replace(
         text, List.of("nodes", node, "links"), "[" + String.join(", ", links) + "]");
   }
 
-  /** The text with another address or account of a BMC that it names already. */
+  /** Replaces the address and the account of an existing BMC. */
   static String withDevice(String text, String node, BmcAccess bmc) {
     String device = node + "-bmc";
     String addressed =

@@ -1,12 +1,12 @@
 package ha.setup;
 
 /**
- * A file that makes a machine a node.
+ * A file that the setup installs on a node.
  *
- * @param name below the directory of {@code had.yaml}
+ * @param name the path relative to the directory of {@code had.yaml}
  */
 public record SetupFile(String name, String content) {
-  /** Never its content, which may be a secret. */
+  /** Omits the content, which may be secret. */
   @Override
   public String toString() {
     return name;

@@ -16,11 +16,11 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gets the answers that {@code answers.keys} declares: from a file, or from whoever sits there. A
- * person is asked again until the answer will do; a file that will not do ends the set-up.
+ * Gets the answers that {@code answers.keys} declares, from a file or from the user. An invalid
+ * typed answer is asked again. An invalid answer in a file aborts the setup.
  */
 public final class SetupQuestions {
-  /** What may be answered by {@code hactl init} and {@code hactl join}. */
+  /** The questions of {@code hactl init} and {@code hactl join}. */
   public static final Map<String, Keys> TABLES = Keys.read(SetupQuestions.class, "answers.keys");
 
   private static final String NONE = "-";
@@ -38,7 +38,7 @@ public final class SetupQuestions {
     this.answers = answers;
   }
 
-  /** Asks whoever sits there. */
+  /** Prompts the user for the answers. */
   public static SetupQuestions of(String table, Dialogue dialogue) {
     return new SetupQuestions(table(table), dialogue, "", Optional.empty());
   }
@@ -46,7 +46,7 @@ public final class SetupQuestions {
   /**
    * Takes the answers from a file.
    *
-   * @throws SetupFailure with all that is wrong in it
+   * @throws SetupFailure if the file is invalid
    */
   public static SetupQuestions answered(String table, Dialogue dialogue, String file, String text)
       throws SetupFailure {
@@ -93,10 +93,10 @@ public final class SetupQuestions {
   }
 
   /**
-   * One answer.
+   * Gets one answer.
    *
-   * @param proposal taken where nothing is answered; empty: what the table says
-   * @param objection why an answer will not do; empty where it will
+   * @param proposal the default; if empty, the table's default is used
+   * @param objection returns why an answer is invalid, or an empty string if it is valid
    */
   public String ask(String name, String proposal, UnaryOperator<String> objection)
       throws SetupFailure {
@@ -104,7 +104,7 @@ public final class SetupQuestions {
     return ask(name, usual, usual.isEmpty() ? "" : " [" + usual + "]", objection);
   }
 
-  /** An answer that may be nothing. */
+  /** Gets an answer that may be empty. */
   String askOptional(String name, String proposal, UnaryOperator<String> objection)
       throws SetupFailure {
     String former = savedOr(name, proposal);
@@ -154,7 +154,7 @@ public final class SetupQuestions {
     return objection.apply(answer);
   }
 
-  /** Yes or no to something that only shows at that moment. */
+  /** Asks a yes-or-no question whose text is built at run time. */
   public boolean yes(String name, String question, boolean usual) throws SetupFailure {
     if (answers.isPresent()) {
       return answers.get().value(name).map(Boolean::parseBoolean).orElse(usual);
@@ -171,7 +171,7 @@ public final class SetupQuestions {
     }
   }
 
-  /** What a file says, where it has to say it. */
+  /** The value in the answer file, if any. Never prompts. */
   public Optional<String> written(String name) {
     return answers.flatMap(all -> all.value(name));
   }

@@ -12,18 +12,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Virtual machines that start with this one. On two nodes they would run twice. */
+/** Finds VMs that start automatically at boot, and could therefore run on two nodes. */
 final class AutostartedVms {
-  /** Where libvirt has its links, and how that driver is addressed. */
+  /** The connection URI of each libvirt driver, by the directory of its autostart links. */
   private static final Map<String, String> LIBVIRT =
       Map.of("qemu", "qemu:///system", "libxl", "xen:///system", "lxc", "lxc:///system");
 
-  /** As {@code vm: 100}, with its settings below it. */
+  /** A section header such as {@code vm: 100}. */
   private static final Pattern PROXMOX = Pattern.compile("(?m)^(vm|ct):\\s*(\\d+)");
 
   private AutostartedVms() {}
 
-  /** Those among the resources; others are nobody's concern. */
+  /** Reports only the VMs that are cluster resources. */
   static List<PreflightIssue> of(FactSource source, List<Primitive> resources) {
     Set<String> managed = new HashSet<>();
     for (Primitive resource : resources) {

@@ -7,7 +7,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * The machine's own BMC, asked from within.
+ * In-band access to the host's own BMC.
  *
  * <p>Numbers are those of the IPMI 2.0 specification: 20.8 and 22.14 (system GUID), 22.24 (channel
  * info), 23.2 (LAN configuration).
@@ -23,10 +23,10 @@ interface BmcDriver {
   int LAST_CHANNEL = 0x0b;
   int LAN = 0x04;
 
-  /** What it answers, without the completion code; empty if it refuses or does not answer. */
+  /** The response without its completion code; empty after an error or a timeout. */
   Optional<byte[]> ask(int networkFunction, int command, int... data);
 
-  /** What it says of itself. */
+  /** Queries the BMC's address and system GUID. */
   default OwnBmc look() {
     Optional<String> guid =
         ask(APPLICATION, GET_SYSTEM_GUID)

@@ -21,16 +21,16 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Whether this machine could fence another one by its BMC. Switches nothing. */
+/** Tests whether this host could fence another one through its BMC. Does not change the power. */
 public final class BmcTrial {
   private BmcTrial() {}
 
   /**
-   * Logs in, asks for the privilege to switch, reads the power, and whose BMC it is.
+   * Logs in, requests the power control privilege, and reads the power state and system GUID.
    *
-   * @param owner the machine that it is said to belong to, which is on
-   * @param others all others that are known, this one included
-   * @return nothing if the BMC works and is proven to belong to {@code owner}
+   * @param owner the running server to which the BMC should belong
+   * @param others all other known servers, including this one
+   * @return an empty list if the BMC works and is proven to belong to {@code owner}
    */
   public static List<PreflightIssue> of(
       IpmiSettings settings, HostFacts owner, List<HostFacts> others, Duration limit) {
@@ -68,7 +68,7 @@ public final class BmcTrial {
     if (checked.cause() == Cause.UNREACHABLE) {
       return List.of(refusal(bmc, remedies, checked));
     }
-    // Known of a BMC whose password is not, too: that may be another one's for this very reason.
+    // The GUID is readable without a login. A failed login may mean that this is the wrong BMC.
     String guid = device.systemGuid(deadline).map(HexFormat.of()::formatHex).orElse("");
     Optional<PreflightIssue> whose = whose(bmc, guid, owner, others);
     if (whose.filter(c -> c.gravity() == PreflightIssue.Severity.REFUSES).isPresent()) {

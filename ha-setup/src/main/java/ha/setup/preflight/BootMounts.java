@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** File systems of the cluster that fstab(5) has mounted at boot. */
+/** Finds cluster-managed file systems that fstab(5) mounts at boot. */
 final class BootMounts {
   private BootMounts() {}
 

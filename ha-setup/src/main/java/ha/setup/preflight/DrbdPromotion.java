@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Volumes of DRBD that are promoted by others than the cluster: at boot ({@code become-primary-on},
- * DRBD 8), or by whoever opens them ({@code auto-promote}, which DRBD 9 does unless told not to).
+ * Finds DRBD volumes that are promoted outside the cluster: at boot ({@code become-primary-on} in
+ * DRBD 8), or when they are opened ({@code auto-promote}, the default in DRBD 9).
  */
 final class DrbdPromotion {
   private static final Pattern AT_BOOT = Pattern.compile("(?m)^\\s*become-primary-on\\s+[^;]+;");

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where a look at a machine gets its facts from.
+ * The files and programs that preflight checks read.
  *
- * @param root of its files
- * @param commands runs its programs
+ * @param root the host's root directory
+ * @param commands runs the host's programs
  */
 record FactSource(Path root, Commands commands) {
   /** For each program. A loaded host can take many seconds to start one. */
@@ -46,7 +46,7 @@ record FactSource(Path root, Commands commands) {
     }
   }
 
-  /** This machine. */
+  /** The local host. */
   static FactSource here() {
     return new FactSource(Path.of("/"), CommandRunner.system(CommandJournal.none()));
   }
@@ -66,17 +66,17 @@ record FactSource(Path root, Commands commands) {
     return OptionalFiles.bytes(file).map(all -> new String(all, StandardCharsets.UTF_8).strip());
   }
 
-  /** The same of a file by its absolute path. */
+  /** As {@link #text(Path)}, for an absolute path under the root. */
   Optional<String> text(String file) {
     return text(at(file));
   }
 
-  /** What is in a directory, by name; nothing if it cannot be read. */
+  /** The sorted entries of a directory; empty if it cannot be read. */
   List<Path> in(Path directory) {
     return OptionalFiles.entries(directory, "*").stream().sorted().toList();
   }
 
-  /** The same of a directory by its absolute path. */
+  /** As {@link #in(Path)}, for an absolute path under the root. */
   List<Path> in(String directory) {
     return in(at(directory));
   }

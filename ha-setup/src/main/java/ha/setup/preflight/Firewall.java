@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What filters the packets that come to this machine, and how a port is opened in it. */
+/** Detects the host's firewall, and suggests how to open a port. */
 final class Firewall {
   private static final Pattern TABLE = Pattern.compile("(?m)^table (\\w+) (\\S+) \\{");
   private static final Pattern INPUT =
@@ -12,7 +12,7 @@ final class Firewall {
 
   private Firewall() {}
 
-  /** The command that lets a UDP port through, where something is known to filter. */
+  /** The command that opens a UDP port, if a known firewall is active. */
   static String open(FactSource source, int port) {
     String what = port + "/udp";
     if (source.says("firewall-cmd", "--state").isPresent()) {
@@ -36,7 +36,7 @@ final class Firewall {
         .orElse("let UDP port " + port + " through the firewall");
   }
 
-  /** The first chain that all packets to this machine go through. */
+  /** The first nftables chain on the input hook. */
   private static Optional<String> input(String rules) {
     Matcher chain = INPUT.matcher(rules);
     Optional<String> found = Optional.empty();

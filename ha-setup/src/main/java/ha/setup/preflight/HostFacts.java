@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one machine tells another before both are nodes. Holds no secret; goes as JSON.
+ * The facts that two servers exchange as JSON during a join. They contain no secret.
  *
- * @param name as {@code uname -n} says
- * @param version of this product
- * @param needsFormat oldest format of daemons and ledger that it works with
- * @param knowsFormat newest that it knows
- * @param uuid of the machine, as its firmware tells; only root may read it
- * @param addresses all but those of loopback, in the order in which they are proposed as links
- * @param watchdogs by their devices
- * @param bmc the machine's own, where the kernel has a driver for it
- * @param freeBytes room for the ledger
- * @param former what it was set up as already
+ * @param name the output of {@code uname -n}
+ * @param version the product version
+ * @param needsFormat the oldest supported protocol and log format
+ * @param knowsFormat the latest supported format
+ * @param uuid the system UUID from the firmware, which only root can read
+ * @param addresses all except loopback, in the order in which they are proposed as links
+ * @param watchdogs the watchdog devices
+ * @param bmc the host's own BMC, if the kernel has a driver for it
+ * @param freeBytes the free space for the cluster state
+ * @param former the host's previous setup
  */
 public record HostFacts(
     String name,
@@ -36,13 +36,13 @@ public record HostFacts(
   }
 
   /**
-   * An address of this machine.
+   * An address of this host.
    *
    * @param port name of the network interface, as in {@code eth0}
-   * @param prefix bits of the network
-   * @param mtu bytes of the longest packet
-   * @param lent it came from a DHCP server, or the like, and may change
-   * @param unfit why it is no link; empty if it may be one
+   * @param prefix the prefix length
+   * @param mtu the MTU in bytes
+   * @param lent true for a dynamic address, such as one from DHCP
+   * @param unfit why it cannot be used as a link; empty if it can
    */
   public record OwnAddress(
       String port, String address, int prefix, int mtu, boolean lent, Optional<String> unfit) {
@@ -66,27 +66,27 @@ public record HostFacts(
    * A watchdog.
    *
    * @param device as in {@code /dev/watchdog0}
-   * @param identity what its driver calls it; empty if unknown
-   * @param user the program that has it open; empty if it is free, or nobody could look
+   * @param identity the driver's name for it; empty if unknown
+   * @param user the program that has it open; empty if it is free, or if that is unknown
    */
   public record WatchdogFound(String device, String identity, Optional<String> user) {}
 
   /**
-   * The machine's own BMC.
+   * The host's own BMC.
    *
-   * @param address in its network; empty if it has none
-   * @param guid hexadecimal, as it came; empty if it tells none
+   * @param address its IP address, if it has one
+   * @param guid the raw system GUID in hexadecimal, if it reports one
    */
   public record OwnBmc(Optional<String> address, Optional<String> guid) {}
 
   /**
-   * What was set up here before.
+   * The traces of a previous setup.
    *
-   * @param node name in had.yaml
-   * @param cluster name in the ledger, or else in the cluster file
-   * @param nodes those of that cluster
-   * @param key there is a cluster's key
-   * @param ledger there is a ledger with definitions, or one that cannot be read
+   * @param node the node name in had.yaml
+   * @param cluster the cluster name in the replicated log, or else in the cluster file
+   * @param nodes the nodes of that cluster
+   * @param key whether a cluster key exists
+   * @param ledger whether a replicated log exists that has a configuration or is unreadable
    */
   public record FormerSetup(
       Optional<String> node,

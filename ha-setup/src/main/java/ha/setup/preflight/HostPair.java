@@ -9,24 +9,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Two machines beside each other. */
+/** Compares two servers. */
 public final class HostPair {
-  /** History is read by its times, and rules go by them; nothing else depends on clocks. */
+  /** The tolerated clock difference. Only the history and time-based rules depend on clocks. */
   private static final Duration NEAR = Duration.ofSeconds(2);
 
   private HostPair() {}
 
   /**
-   * A network that both are in.
+   * A network that both servers are in.
    *
-   * @param here address of the one
-   * @param there address of the other
+   * @param here this server's address
+   * @param there the other server's address
    */
   public record CommonNetwork(String here, String there) {}
 
   /**
-   * The networks that both are in: first those to propose as links, one for each port, the best
-   * first; then those that somebody may want all the same.
+   * The networks that both servers are in. The recommended links come first, one for each interface
+   * and the best first. Other networks that the user might choose follow.
    */
   public static List<CommonNetwork> links(HostFacts here, HostFacts there) {
     List<Pair> pairs = new ArrayList<>(pairs(here, there));
@@ -71,7 +71,7 @@ public final class HostPair {
         && one.neighbours(InetAddress.ofLiteral(other.address()));
   }
 
-  /** What keeps them from being nodes of one cluster: names, versions, networks. */
+  /** Checks that the names, versions and networks of two servers are compatible. */
   public static List<PreflightIssue> compare(HostFacts here, HostFacts there) {
     List<PreflightIssue> concerns = new ArrayList<>();
     if (here.name().equalsIgnoreCase(there.name())) {
@@ -113,7 +113,7 @@ public final class HostPair {
     return concerns;
   }
 
-  /** Whether the first has a ledger in which the second is no node. */
+  /** True if {@code one} has a cluster state in which {@code other} is not a node. */
   private static boolean strangers(HostFacts one, HostFacts other) {
     return one.former().ledger() && !one.former().nodes().contains(other.name());
   }
@@ -179,11 +179,11 @@ public final class HostPair {
   }
 
   /**
-   * How far their clocks are apart.
+   * Checks the clock difference.
    *
-   * @param asked when the other was asked for its time
-   * @param theirs what it answered
-   * @param answered when that came
+   * @param asked the local time of the request
+   * @param theirs the time that the other server reported
+   * @param answered the local time of the response
    */
   public static List<PreflightIssue> clocks(
       String there, Instant asked, Instant theirs, Instant answered) {

@@ -18,12 +18,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * This machine as it is.
+ * The result of one host's preflight checks.
  *
- * @param concerns with it alone
+ * @param concerns the issues that do not depend on another server
  */
 public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
-  /** A ledger seldom has more than some megabytes, but it is written anew beside the old one. */
+  /** The log is usually a few megabytes, but rewriting it needs space for a second copy. */
   private static final long TOO_LITTLE = 100L << 20;
 
   private static final long LITTLE = 1L << 30;
@@ -33,9 +33,9 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
   }
 
   /**
-   * Looks at this machine; takes some seconds at most.
+   * Checks the local host, which can take a few seconds.
    *
-   * @param config the daemon's, which need not exist: {@code /etc/had/had.yaml}
+   * @param config the daemon's configuration file, which need not exist
    */
   public static HostPreflight here(Path config) {
     return of(FactSource.here(), config);
@@ -82,7 +82,7 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
     return new HostPreflight(facts, concerns);
   }
 
-  /** What resources are told that looks like an address, and is no node's own. */
+  /** Possible virtual IPs: all resource parameter values that are not a node's link address. */
   private static Set<String> moved(Optional<Definitions> definitions) {
     Set<String> moved = new TreeSet<>();
     definitions.ifPresent(d -> {
@@ -170,7 +170,7 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
         });
   }
 
-  /** Firmware tells of a BMC in a table of type 38 (SMBIOS 7.39), driver or not. */
+  /** The firmware lists a BMC in a table of type 38 (SMBIOS 7.39), even without a driver. */
   private static List<PreflightIssue> withoutDriver(FactSource source) {
     return Files.exists(source.at("/sys/firmware/dmi/entries/38-0"))
         ? List.of(

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The BMC through the kernel's driver, as {@code linux/ipmi.h} has it on 64-bit machines. For one
- * thread.
+ * Accesses the BMC through the kernel driver, with the 64-bit layout of {@code linux/ipmi.h}. Not
+ * thread-safe.
  */
 final class KernelBmc implements BmcDriver, AutoCloseable {
   private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
@@ -32,7 +32,7 @@ final class KernelBmc implements BmcDriver, AutoCloseable {
   private static final long SEND = 0x8028690dL;
   private static final long RECEIVE = 0xc030690bL;
 
-  /** Of both structures: where they point to the address, say its length, and have the number. */
+  /** The structure sizes in bytes. */
   private static final int REQUEST = 40;
 
   private static final int ANSWER = 48;
@@ -46,7 +46,7 @@ final class KernelBmc implements BmcDriver, AutoCloseable {
   private final int descriptor;
   private long number;
 
-  /** One that does not answer once is asked nothing more. */
+  /** After one timeout, no further requests are sent. */
   private boolean silent;
 
   private KernelBmc(int descriptor) {

@@ -8,25 +8,25 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Real datagrams over each link, on the daemon's port and as long as its longest. Both machines
- * open one, then both run it at the same time, then one of them judges what both heard:
+ * Tests each link with real packets, using the daemon's port and its maximum packet size. Both
+ * servers open a test and run it at the same time. One of them then evaluates both results:
  *
  * <pre>{@code
  * try (LinkTrial trial = LinkTrial.open("alice", own, 7805, token)) {
- *   // tell the other side that this one listens, wait until it does
+ *   // Wait until both sides are listening.
  *   LinkTrial.Heard here = trial.run(peers, Duration.ofSeconds(3));
- *   // swap what was heard
- *   List<Concern> concerns = LinkVerdict.of(here, there);
+ *   // Exchange the results.
+ *   List<PreflightIssue> issues = LinkVerdict.of(here, there);
  * }
  * }</pre>
  *
- * <p>Sends as the daemon does, from a port of its own: a firewall lets answers through, and what
- * goes from port to port both ways looks like answers.
+ * <p>Like the daemon, it sends from a separate port. With the same ports in both directions, a
+ * stateful firewall would treat the packets as replies and let them through.
  */
 public final class LinkTrial implements AutoCloseable {
   private static final Duration PACE = Duration.ofMillis(50);
 
-  /** After all is known here: the other side may still wait for the last word. */
+  /** Extra rounds after the local result is complete, because the peer may still need a packet. */
   private static final int FAREWELLS = 4;
 
   private static final Pattern SILENT = Pattern.compile("\\b(FAILED|INCOMPLETE)\\b");
@@ -44,11 +44,11 @@ public final class LinkTrial implements AutoCloseable {
   }
 
   /**
-   * What came to one machine. Goes as JSON.
+   * One server's test result, which is exchanged as JSON.
    *
-   * @param node the machine
-   * @param openPort command that lets the daemon's port through this machine's firewall
-   * @param links in their order
+   * @param node the server's name
+   * @param openPort the command that opens the daemon's port in this server's firewall
+   * @param links the results in link order
    */
   public record Heard(String node, int port, String openPort, List<OverLink> links) {
     public Heard {
@@ -57,25 +57,25 @@ public final class LinkTrial implements AutoCloseable {
   }
 
   /**
-   * What came over one link.
+   * The result for one link.
    *
-   * @param own address here
-   * @param peer address there
-   * @param longest bytes of the longest packet, headers included; 0 if none came
-   * @param wanted bytes of the longest packet that the other sent
-   * @param neighbour the other machine answers on this network at all, as far as is known
-   * @param trouble why nobody could listen here; empty if nothing was in the way
+   * @param own the local address
+   * @param peer the remote address
+   * @param longest the size in bytes of the largest received packet with headers; 0 if none arrived
+   * @param wanted the size in bytes of the largest packet that the peer sent
+   * @param neighbour false if the peer is known to be unreachable on this network
+   * @param trouble the local socket error, or empty
    */
   public record OverLink(
       String own, String peer, int longest, int wanted, boolean neighbour, String trouble) {}
 
   /**
-   * Listens. Where the daemon has the port already, nothing can be heard; {@link LinkVerdict} says
-   * so.
+   * Opens the sockets. If the daemon already uses the port, nothing is received, and {@link
+   * LinkVerdict} reports that.
    *
-   * @param node this machine's name
-   * @param own its addresses, in the order of the links
-   * @param token the same on both machines, of no use to anybody else
+   * @param node this server's name
+   * @param own its addresses, in link order
+   * @param token identifies the test's packets; must be the same on both servers
    */
   public static LinkTrial open(String node, List<String> own, int port, String token) {
     return open(FactSource.here(), node, own, port, token);
@@ -90,9 +90,9 @@ public final class LinkTrial implements AutoCloseable {
   }
 
   /**
-   * Sends to the other machine and hears it, until both know all or the time is over.
+   * Exchanges packets until both sides have a complete result, or the time limit is reached.
    *
-   * @param peers its addresses, in the order of the links
+   * @param peers the other server's addresses, in link order
    */
   public Heard run(List<String> peers, Duration limit) {
     long end = System.nanoTime() + limit.toNanos();
@@ -121,7 +121,7 @@ public final class LinkTrial implements AutoCloseable {
         links.stream().map(link -> link.heard(isNeighbour(link.peer()))).toList());
   }
 
-  /** False only where the kernel has asked in vain who has that address. */
+  /** False only if the kernel's neighbor resolution for this address got no response. */
   private boolean isNeighbour(String address) {
     return source
         .says("ip", "neighbour", "show", "to", address)

@@ -16,9 +16,9 @@ import java.util.Arrays;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
-/** One side of a link that is tried. For one thread. */
+/** One end of a link test. Not thread-safe. */
 final class LinkTrialSocket {
-  /** So much of it every path carries; it tells a firewall from a path that is too narrow. */
+  /** A size that fits every path. It distinguishes a firewall from an MTU problem. */
   private static final int SHORT = 300;
 
   private static final int WHOLE = LinksTuning.DEFAULT.longestDatagram();
@@ -36,7 +36,7 @@ final class LinkTrialSocket {
   private String peer = "";
   private int longest;
 
-  /** What the peer says that it has heard. */
+  /** The largest packet size that the peer reports as received. */
   private int arrived;
 
   private LinkTrialSocket(
@@ -66,7 +66,7 @@ final class LinkTrialSocket {
     }
   }
 
-  /** What is in the way where the daemon runs already. */
+  /** The error if the daemon is already running. */
   static final String PORT_TAKEN = "the port is in use";
 
   void begin(Selector selector, String to, int port) throws IOException {
@@ -88,7 +88,7 @@ final class LinkTrialSocket {
     }
   }
 
-  /** A short one and a long one, each with what was heard so far. */
+  /** Sends a small and a large packet. Each has the largest size received so far. */
   void send() {
     send(SHORT);
     send(WHOLE);
@@ -103,7 +103,7 @@ final class LinkTrialSocket {
         channel.write(ByteBuffer.wrap(datagram));
       }
     } catch (IOException e) {
-      return; // Whether it arrives is what the other side tells.
+      return; // The peer's result shows whether packets arrive.
     }
   }
 
@@ -126,7 +126,7 @@ final class LinkTrialSocket {
     }
   }
 
-  /** Whether more time would tell more. */
+  /** True if full-size packets have arrived in both directions. */
   boolean isKnown() {
     return longest == WHOLE && arrived == WHOLE;
   }
@@ -156,7 +156,7 @@ final class LinkTrialSocket {
         channel.close();
       }
     } catch (IOException e) {
-      return; // Nothing is lost with it.
+      return; // No data can be lost.
     }
   }
 }

@@ -7,11 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What is wrong with links, from what came over them. */
+/** Derives link problems from the results of a link test. */
 public final class LinkVerdict {
   private LinkVerdict() {}
 
-  /** From what both machines heard. */
   public static List<PreflightIssue> of(Heard here, Heard there) {
     List<PreflightIssue> concerns = new ArrayList<>();
     firewall(there, here).ifPresent(concerns::add);
@@ -34,7 +33,7 @@ public final class LinkVerdict {
     return concerns;
   }
 
-  /** What lets nothing through on one link is seldom open on the next: it is said once. */
+  /** A firewall usually blocks all links, so it is reported only once. */
   private static Optional<PreflightIssue> firewall(Heard from, Heard at) {
     List<OverLink> silent = new ArrayList<>();
     for (int i = 0; i < Math.min(from.links().size(), at.links().size()); i++) {
@@ -70,7 +69,7 @@ public final class LinkVerdict {
     return link.longest() == 0 && link.trouble().isEmpty();
   }
 
-  /** From {@code sender} to whoever heard, or did not. */
+  /** Checks one direction of a link, from {@code sender} to the server of {@code at}. */
   private static Optional<PreflightIssue> direction(int i, String sender, Heard at, OverLink link) {
     String way = "link " + i + ": from " + sender + " (" + link.peer() + ") to " + at.node();
     if (link.trouble().equals(LinkTrialSocket.PORT_TAKEN)) {

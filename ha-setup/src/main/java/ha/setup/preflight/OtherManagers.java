@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Who else starts, mounts or promotes here what the cluster is to manage. */
+/** Finds other software on this host that starts, mounts or promotes cluster resources. */
 public final class OtherManagers {
   private static final String ANY = ".*";
   private static final String XEN = "xen|libvirt|ocf:heartbeat:(Xen|VirtualDomain)";
@@ -18,21 +18,21 @@ public final class OtherManagers {
   private static final String MOUNTS = "filesystem|ocf:heartbeat:Filesystem";
 
   /**
-   * Somebody else's unit.
+   * The systemd unit of conflicting software.
    *
-   * @param rules it goes by its own mind, whatever this cluster does
-   * @param always it matters as long as it runs, and not only when the machine boots
-   * @param of agents whose work it does
-   * @param remedy stops nothing at once that may be in use, unless it says so
+   * @param rules whether it makes its own decisions, independently of this cluster
+   * @param always whether it conflicts while it runs, and not only at boot
+   * @param of a regular expression for the agents with which it conflicts
+   * @param remedy a fix that stops no running service, unless its text warns of that
    */
   private record Manager(
       String unit, boolean rules, boolean always, String of, String does, String remedy) {
-    /** One that acts when the machine boots or halts, so that it is enough to disable it. */
+    /** A unit that acts only at boot or shutdown, so disabling it is enough. */
     static Manager atBoot(String unit, String of, String does) {
       return new Manager(unit, false, false, of, does, "systemctl disable " + unit);
     }
 
-    /** Who may do anything matters also to a cluster that has no resource yet. */
+    /** A manager of any kind of resource conflicts even with an empty cluster. */
     boolean matters(List<Primitive> resources) {
       return of.equals(ANY)
           || resources.stream().anyMatch(resource -> resource.agent().toString().matches(of));
@@ -92,9 +92,9 @@ public final class OtherManagers {
   private OtherManagers() {}
 
   /**
-   * Looks for them; takes some seconds at most.
+   * Checks the local host, which can take a few seconds.
    *
-   * @param definitions what the cluster will manage
+   * @param definitions the cluster's configuration
    */
   public static List<PreflightIssue> here(Definitions definitions) {
     return of(FactSource.here(), definitions.primitives());
@@ -172,7 +172,7 @@ public final class OtherManagers {
         .toList();
   }
 
-  /** Scripts of init.d have no links of their own, but are wanted where runlevels name them. */
+  /** A unit generated from an init script is never "enabled", but its run levels want it. */
   private static boolean boots(UnitState state) {
     return state.enabled()
         || (state.enablement().equals("generated")

@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 
 /** The addresses of a machine, and which of them may be links. */
 final class OwnNetworks {
-  /** A bond of VLANs on a bridge has three floors. */
+  /** The nesting limit for interfaces. A bridge, a VLAN and a bond together need three levels. */
   private static final int DEEPEST = 6;
 
-  /** Of the links by which the kernel shows what a port stands on. */
+  /** The prefix of the sysfs links to an interface's underlying interfaces. */
   private static final String BELOW = "lower_";
 
   /** The drivers of network devices that another computer emulates over USB. */
@@ -35,7 +35,7 @@ final class OwnNetworks {
   private final FactSource source;
   private final Set<String> moved;
 
-  /** Which address each port has as a link already. */
+  /** The link address that has already been chosen for each interface. */
   private final Map<String, String> links = new HashMap<>();
 
   private OwnNetworks(FactSource source, Set<String> moved) {
@@ -44,10 +44,10 @@ final class OwnNetworks {
   }
 
   /**
-   * Those that may be links come first, and among them the LAN, because volumes replicate over the
-   * last link.
+   * Lists the addresses that can be links first, starting with the LAN, because volumes replicate
+   * over the last link.
    *
-   * @param moved addresses that the cluster moves
+   * @param moved the cluster's virtual IPs
    */
   static List<OwnAddress> of(FactSource source, Set<String> moved) throws ToolFailure {
     OwnNetworks networks = new OwnNetworks(source, moved);
@@ -154,14 +154,14 @@ final class OwnNetworks {
     return Optional.empty();
   }
 
-  /** Whether it is a bridge or tunnel that ends in this machine. */
+  /** True for a TUN/TAP device, or a bridge without an uplink. */
   private boolean forGuests(String name) {
     Path port = source.at("/sys/class/net/" + name);
     return Files.exists(port.resolve("tun_flags"))
         || (Files.exists(port.resolve("bridge")) && !leadsOut(port, DEEPEST));
   }
 
-  /** The ports without any below them that packets of this one go through. */
+  /** The lowest-level interfaces that carry this interface's traffic. */
   static Set<String> cables(FactSource source, String name) {
     Set<String> cables = new TreeSet<>();
     collect(source, name, DEEPEST, cables);

@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a machine was set up as before.
+ * Detects a previous setup of this host.
  *
- * @param definitions that it has: those of the ledger, or else of the cluster file
- * @param state where the ledger is or will be
+ * @param definitions the configuration in the replicated log, or else in the cluster file
+ * @param state the state directory
  */
 record PreviousSetupCheck(
     FormerSetup setup,
@@ -38,7 +38,7 @@ record PreviousSetupCheck(
     Path state = source.at(config.map(NodeConfig::stateDirectory).orElse(STATE));
     Optional<String> kept =
         Files.exists(state.resolve("meta")) ? recorded(state, concerns) : Optional.of(NONE);
-    // A daemon that waits for the others, or could not start, leaves one without definitions.
+    // A daemon that waits for its peers, or failed to start, leaves a log without a configuration.
     boolean ledger = !kept.equals(Optional.of(NONE));
     boolean key = Files.exists(source.at(config.map(NodeConfig::keyFile).orElse(KEY)));
     Optional<Definitions> definitions =
@@ -72,7 +72,7 @@ record PreviousSetupCheck(
     }
   }
 
-  /** The definitions in the ledger, or {@link #NONE}; empty if it cannot be read. */
+  /** The configuration in the replicated log, or {@link #NONE}; empty if it cannot be read. */
   private static Optional<String> recorded(Path state, List<PreflightIssue> concerns) {
     try {
       return Optional.of(LedgerStore.look(state).definitions().orElse(NONE));
@@ -87,7 +87,7 @@ record PreviousSetupCheck(
     }
   }
 
-  /** What names another machine, or stands alone, came from elsewhere. */
+  /** Detects files copied from another host: they name another node, or are incomplete. */
   private static Optional<PreflightIssue> copied(FormerSetup setup, Path file, String machine) {
     Optional<String> other = setup.node().filter(node -> !new HostName(machine).isOf(node));
     if (other.isPresent()) {

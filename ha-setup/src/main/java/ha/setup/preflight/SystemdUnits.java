@@ -4,7 +4,7 @@ package ha.setup.preflight;
 public final class SystemdUnits {
   private SystemdUnits() {}
 
-  /** Whether there is one of that name; also if systemd does not say. */
+  /** True if the unit exists, or if systemd cannot be queried. */
   public static boolean known(String unit) {
     return known(FactSource.here(), unit);
   }

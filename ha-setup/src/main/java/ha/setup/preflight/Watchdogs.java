@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The watchdogs of a machine, and who feeds them. */
+/** Finds the host's watchdog devices and the programs that use them. */
 final class Watchdogs {
-  /** What the kernel calls its own, which needs no hardware and dies with the kernel. */
+  /** The identity of softdog, which needs no hardware but fails if the kernel hangs. */
   private static final String SOFTWARE = "Software Watchdog";
 
   /** Our daemon is a Java program. */
@@ -21,7 +21,7 @@ final class Watchdogs {
 
   private Watchdogs() {}
 
-  /** Free ones first, of those in hardware first. */
+  /** Lists free watchdogs first, and hardware before software. */
   static List<WatchdogFound> of(FactSource source) {
     List<Path> watchdogs = source.in("/sys/class/watchdog");
     Map<String, String> users = watchdogs.isEmpty() ? Map.of() : users(source);
@@ -45,7 +45,7 @@ final class Watchdogs {
     return found;
   }
 
-  /** Which program has which of them open; only root sees those of others. */
+  /** The program that has each watchdog open. Only root can see other users' processes. */
   private static Map<String, String> users(FactSource source) {
     Map<String, String> users = new HashMap<>();
     for (Path process : source.in("/proc")) {
@@ -61,7 +61,6 @@ final class Watchdogs {
     return users;
   }
 
-  /** What to say of them. */
   static List<PreflightIssue> concerns(FactSource source, List<WatchdogFound> watchdogs) {
     if (watchdogs.isEmpty()) {
       return List.of(
@@ -81,7 +80,7 @@ final class Watchdogs {
         .toList();
   }
 
-  /** Ubuntu's kernels come with a list of what systemd must not load by itself. */
+  /** Ubuntu's kernels blacklist modules, so systemd does not load them automatically. */
   private static String atEachBoot(FactSource source) {
     boolean denied =
         Stream.of("/lib/modprobe.d", "/etc/modprobe.d")
