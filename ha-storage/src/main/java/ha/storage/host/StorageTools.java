@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Runs the storage tools. Any failure is an {@link IOException} with the tool's last words. */
+/** Runs the storage tools. Any failure is an {@link IOException} with the tool's last output. */
 record StorageTools(StorageHost host) {
   /** Generous, because a step that times out makes its job fail. */
   private static final Duration TIMEOUT = Duration.ofMinutes(5);

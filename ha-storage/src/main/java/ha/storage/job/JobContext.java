@@ -25,7 +25,7 @@ import java.util.function.BiFunction;
  * @param settled whether the cluster has nothing left to do
  * @param upgraded whether all nodes know the jobs and steps of format 6
  * @param typedVms whether all nodes know those of format 7
- * @param state of a resource on a member
+ * @param state the state of a resource on a member
  */
 public record JobContext(
     Instant at,
@@ -70,7 +70,7 @@ public record JobContext(
     return members.stream().map(node -> state.apply(resource, node)).toList();
   }
 
-  /** What the agent on a member has last reported of its replica; empty if it is stopped. */
+  /** The last reported state of a member's replica; empty if it is stopped. */
   public Optional<Replica> replica(ResourceId volume, NodeName node) {
     return Replica.of(record.attributes(), volume, node).filter(_ -> members.contains(node));
   }
