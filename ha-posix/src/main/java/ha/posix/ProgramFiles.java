@@ -11,18 +11,18 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.UUID;
 
 /**
- * Scripts that are written in order to be run. Linux runs no file that anybody has open for writing
- * ("Text file busy", execve(2)), and a program that another thread is just starting has all our
- * open files for a moment. So this process never opens the one that is run: {@code cp} does.
+ * Writes executable scripts. Linux refuses to run a file that is open for writing ("Text file busy"
+ * in execve(2)), and a child that another thread is spawning briefly inherits all our descriptors.
+ * This process therefore never opens the executable file, and lets {@code cp} write it.
  */
 public final class ProgramFiles {
   private ProgramFiles() {}
 
   /**
-   * Writes a script, or replaces one that may be running; it can be run at every moment from now
-   * on. Of several who write it at once, in any process, the last one counts.
+   * Creates or atomically replaces a script, which may be running. With concurrent writers in any
+   * processes, the last one wins.
    *
-   * @param mode as {@code ls} shows it: {@code rwxr-xr-x}
+   * @param mode the permissions, such as {@code rwxr-xr-x}
    */
   public static Path write(Path file, String mode, String text) throws IOException {
     String mine = "." + UUID.randomUUID();

@@ -29,7 +29,7 @@ import java.util.List;
 public final class Spawn {
   private static final String ACTIONS = "posix_spawn_file_actions_";
 
-  /** The newest of what is needed: glibc 2.34. */
+  /** Checks for the newest required function, which was added in glibc 2.34. */
   private static final boolean POSSIBLE = SystemCall.exists(ACTIONS + "addclosefrom_np");
 
   private static final Charset ENCODING =
@@ -55,7 +55,7 @@ public final class Spawn {
   private InputStream output = InputStream.nullInputStream();
   private InputStream errors = InputStream.nullInputStream();
 
-  /** Linked when the first program is started, and only where all of them are. */
+  /** The C functions. They are linked on first use, and only if all of them exist. */
   private static final class C {
     static final SystemCall INIT = action("init");
     static final SystemCall DESTROY = action("destroy");
@@ -84,9 +84,9 @@ public final class Spawn {
   }
 
   /**
-   * As {@link ProcessBuilder#start}, which does it where the C library is too old. Who is given a
-   * pipe closes it: that does not happen when the program ends. A virtual thread that waits at one
-   * holds its carrier.
+   * Like {@link ProcessBuilder#start}, which is the fallback for an old C library. The caller must
+   * close the pipes, because they stay open when the program exits. A virtual thread that blocks on
+   * a pipe also blocks its carrier thread.
    */
   public static Process start(ProcessBuilder program) throws IOException {
     if (!POSSIBLE) {
@@ -95,21 +95,21 @@ public final class Spawn {
     try (Arena arena = Arena.ofConfined()) {
       return new Spawn(arena).run(program);
     } catch (IOException e) {
-      // Nothing was run, and all that we know is a number. Java says which file it is about.
+      // Nothing was started, and we have only an errno. The JDK's error names the file.
       return program.start();
     }
   }
 
   private Process run(ProcessBuilder program) throws IOException {
-    // Whoever started us may have ignored it, and the kernel then keeps no exit codes. Zeros are
-    // the default.
+    // Reset SIGCHLD: if our parent ignored it, the kernel would discard exit codes. An all-zero
+    // structure selects the default action.
     check(C.SIGNAL.call(SIGCHLD, structure(), MemorySegment.NULL));
     check(C.INIT.call(actions));
     try {
       connect(program);
       MemorySegment attributes = structure();
       check(C.ATTRIBUTES.call(attributes));
-      check(C.FLAGS.call(attributes, SETSIGMASK)); // Java's threads block some; the set is empty
+      check(C.FLAGS.call(attributes, SETSIGMASK)); // Unblock the signals that Java blocks.
       List<String> variables = new ArrayList<>();
       program.environment().forEach((name, value) -> variables.add(name + "=" + value));
       MemorySegment pid = arena.allocate(JAVA_INT);
@@ -129,7 +129,7 @@ public final class Spawn {
     }
   }
 
-  /** Gives the program its three streams and its directory, and no other file of ours. */
+  /** Sets up the standard streams and the working directory, and closes all other descriptors. */
   private void connect(ProcessBuilder program) throws IOException {
     boolean joined = program.redirectErrorStream();
     if (program.redirectInput().equals(Redirect.PIPE)) {
@@ -155,7 +155,7 @@ public final class Spawn {
     }
   }
 
-  /** Makes a stream of the program a pipe; returns our end by a name, for Java takes no number. */
+  /** Connects a stream to a pipe. Returns our end as a path, because Java accepts no descriptor. */
   private String pipe(int stream) throws IOException {
     MemorySegment ends = arena.allocate(JAVA_INT, 2);
     check(C.PIPE.call(ends, O_CLOEXEC));
@@ -183,7 +183,7 @@ public final class Spawn {
     return arena.allocate(STRUCTURE_BYTES, ADDRESS.byteAlignment());
   }
 
-  /** Pointers, the last of them null. */
+  /** A null-terminated array of C strings. */
   private MemorySegment texts(List<String> texts) throws IOException {
     MemorySegment pointers = arena.allocate(ADDRESS, texts.size() + 1L);
     for (int i = 0; i < texts.size(); i++) {

@@ -24,12 +24,12 @@ final class Spawned extends Process {
   private static final int EINTR = 4;
   private static final int SIGNAL_BASE = 128;
 
-  /** Where the kernel does not say how it ended; a success for nobody. */
+  /** The exit code if the kernel reports none. No caller treats it as success. */
   private static final int UNKNOWN = 255;
 
   private final int pid;
 
-  /** Knows when it began, and so signals no other that has got its number. */
+  /** The handle checks the start time, so it never signals a process that has reused the PID. */
   private final Optional<ProcessHandle> handle;
 
   private final OutputStream input;
@@ -51,7 +51,7 @@ final class Spawned extends Process {
     try {
       REAPERS.execute(process::reap);
     } catch (OutOfMemoryError e) {
-      process.destroyForcibly(); // No thread is left, and nobody would know that it runs.
+      process.destroyForcibly(); // Without a reaper thread, it would run untracked.
       throw e;
     }
     return process;
@@ -72,7 +72,7 @@ final class Spawned extends Process {
     }
   }
 
-  /** As shells and Java tell the status of wait(2). */
+  /** Converts a wait(2) status to an exit code, as shells and Java do. */
   private static int code(int status) {
     int signal = status & 0x7f;
     return signal == 0 ? (status >> 8) & 0xff : SIGNAL_BASE + signal;

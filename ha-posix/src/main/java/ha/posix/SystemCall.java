@@ -12,8 +12,7 @@ import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 
 /**
- * A function of section 2 of the manual that Java itself has not. Blocks as the function does.
- * Thread-safe.
+ * Calls a C library function that Java has no API for. Blocks if the function does. Thread-safe.
  */
 public final class SystemCall {
   private static final StructLayout STATE = Linker.Option.captureStateLayout();
@@ -29,7 +28,7 @@ public final class SystemCall {
   }
 
   /**
-   * What came of a call.
+   * The result of a call.
    *
    * @param value what the function returned; negative if it failed
    * @param error errno(3); 0 if it did not fail
@@ -55,7 +54,7 @@ public final class SystemCall {
     return link(name, FunctionDescriptor.of(ValueLayout.JAVA_LONG, parameters));
   }
 
-  /** A function that returns an {@code int} and whose last parameter is a variable one. */
+  /** A function that returns an {@code int} and whose last parameter is variadic. */
   public static SystemCall variadic(String name, MemoryLayout... parameters) {
     return link(
         name,
