@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The story that the demo tells, and the check that it was told truly. */
+/** Runs the demo's scenario, and verifies its outcome. */
 final class Demo {
   private static final Duration FORMATION = Duration.ofSeconds(90);
   private static final Duration RECOVERY = Duration.ofSeconds(60);
@@ -46,7 +46,7 @@ final class Demo {
     this.fault = fault;
   }
 
-  /** Runs it; true if nothing was lost or doubled. */
+  /** Runs the demo. Returns true if the service recovered and never ran twice. */
   boolean run(boolean keep, @Nullable Path report) throws IOException, InterruptedException {
     long began = System.nanoTime();
     DemoPlan plan;

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The nodes of a demo, and what can be asked of them. */
+/** Starts and queries the nodes of a demo. */
 final class DemoCluster implements AutoCloseable {
   private static final Duration CALL = Duration.ofSeconds(3);
 
@@ -70,9 +70,9 @@ final class DemoCluster implements AutoCloseable {
   }
 
   /**
-   * Waits until some node's status is as wanted.
+   * Waits until the status of some node matches.
    *
-   * @throws DemoFailed when the time is over
+   * @throws DemoFailed on timeout
    */
   ClusterStatus await(String what, Duration patience, Predicate<ClusterStatus> wanted)
       throws InterruptedException, DemoFailed {

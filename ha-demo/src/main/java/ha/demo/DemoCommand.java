@@ -76,7 +76,7 @@ final class DemoCommand implements Callable<Integer> {
     return demo.run(keep, report) ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  /** The installation: where this jar's lib directory lies. */
+  /** The installation directory, which is the parent of this jar's lib directory. */
   private static Path home() {
     Path jar =
         Path.of(DemoCommand.class.getProtectionDomain().getCodeSource().getLocation().getPath());

@@ -12,7 +12,7 @@ import java.util.List;
 /** Directory of one demo: keys, secrets, and a directory for each node. Mode 0700. */
 record DemoDirectory(Path root) {
 
-  /** A fresh one below the directory for temporary files. */
+  /** Creates a new temporary directory. */
   static DemoDirectory create(List<NodeName> nodes, Path had)
       throws IOException, InterruptedException {
     DemoDirectory directory = new DemoDirectory(Files.createTempDirectory("ha-demo-"));
@@ -44,7 +44,7 @@ record DemoDirectory(Path root) {
     return directory;
   }
 
-  /** What stands for the storage that all nodes share. */
+  /** The directory that simulates shared storage. */
   Path shared() {
     return root.resolve("shared");
   }

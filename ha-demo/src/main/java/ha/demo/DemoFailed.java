@@ -1,6 +1,6 @@
 package ha.demo;
 
-/** The demo did not show what it should; the message says what. */
+/** The demo did not behave as expected. */
 final class DemoFailed extends Exception {
   private static final long serialVersionUID = 1L;
 

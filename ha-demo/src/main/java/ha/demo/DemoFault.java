@@ -2,9 +2,9 @@ package ha.demo;
 
 /** What the demo does to the daemon that runs the service. */
 enum DemoFault {
-  /** The process ends at once (kill -9); its port is closed, which the others notice. */
+  /** The daemon is killed (SIGKILL). The other nodes notice that its port is closed. */
   KILL("kill -9 of the daemon", "KILL", "daemon killed"),
-  /** The process stands still (SIGSTOP): all that the others see is silence. */
+  /** The daemon is frozen (SIGSTOP). The other nodes see only missed heartbeats. */
   FREEZE("The daemon freezes", "STOP", "daemon frozen");
 
   private final String title;
@@ -27,7 +27,7 @@ enum DemoFault {
     return signal;
   }
 
-  /** The timeline's word for it. */
+  /** The event name in the timeline. */
   String event() {
     return event;
   }

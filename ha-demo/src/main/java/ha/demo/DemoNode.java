@@ -22,11 +22,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node: a daemon, all that it started, and a power switch over both. Switching off kills every
- * process at once and empties the run directory, as a reboot does.
+ * A simulated server: a daemon and its child processes. A power-off kills all of them immediately.
+ * As after a reboot, the daemon restarts with an empty run directory.
  */
 final class DemoNode implements PowerSwitch, AutoCloseable {
-  /** From power to daemon; a server takes a minute or more. */
+  /** The simulated boot time. A real server takes a minute or more. */
   private static final Duration BOOT = Duration.ofSeconds(2);
 
   private static final Duration CENSUS = Duration.ofMillis(100);
@@ -76,7 +76,7 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
     try {
       Thread.sleep(BOOT);
     } catch (InterruptedException e) {
-      return; // Switched off meanwhile.
+      return; // Powered off during the boot.
     }
     synchronized (this) {
       if (on && booting == Thread.currentThread()) {
@@ -112,7 +112,7 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
     all.forEach(ProcessHandle::destroyForcibly);
     killHolder();
     all.forEach(DemoNode::awaitEnd);
-    // Whatever a dying process still started.
+    // Also kill the children that a dying process has just started.
     alive().forEach(ProcessHandle::destroyForcibly);
     alive().forEach(DemoNode::awaitEnd);
     processes.clear();
@@ -124,7 +124,7 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
     return on;
   }
 
-  /** Strikes the daemon and nothing else; its children live on, as after a crash of it. */
+  /** Signals only the daemon. Its children keep running, as after a daemon crash. */
   void strike(DemoFault fault) throws IOException, InterruptedException {
     if (daemon.isPresent()) {
       String pid = Long.toString(daemon.get().pid());
@@ -136,7 +136,7 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
     return daemon.map(Process::isAlive).orElse(false);
   }
 
-  /** Children outlive a killed daemon without a parent, so they are noted while it lives. */
+  /** Records the daemon's descendants regularly, because they are orphaned when it is killed. */
   private void count() {
     try {
       while (true) {
@@ -166,8 +166,8 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
   }
 
   /**
-   * A service that was started in the instant before its daemon died escaped the census; it is
-   * nobody's child, and it holds the lock.
+   * Kills an orphaned service that still has the lock. It may have started just before its daemon
+   * died, and so was never recorded.
    */
   private void killHolder() {
     for (String pid : directory.sharedLines("holder")) {
@@ -188,7 +188,7 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
         .containsAll(List.of(WebService.class.getName(), directory.shared().toString()));
   }
 
-  /** Ended means that it does nothing any more; who reaps it, and when, is not waited for. */
+  /** Waits until a process has exited, but not until it is reaped. */
   private static void awaitEnd(ProcessHandle process) {
     while (process.isAlive() && !isZombie(process.pid())) {
       LockSupport.parkNanos(2_000_000);
@@ -198,7 +198,7 @@ final class DemoNode implements PowerSwitch, AutoCloseable {
   private static boolean isZombie(long pid) {
     return OptionalFiles.text(Path.of("/proc/" + pid + "/stat"))
         .map(stat -> stat.startsWith(" Z", stat.lastIndexOf(')') + 1))
-        .orElse(true); // It is gone altogether.
+        .orElse(true); // The process no longer exists.
   }
 
   @Override

@@ -82,7 +82,7 @@ record DemoPlan(
     return "127.0.3." + number(node);
   }
 
-  /** Writes the definitions that the nodes start with. */
+  /** Writes the initial cluster configuration. */
   void write(DemoDirectory directory) throws IOException {
     Files.writeString(directory.clusterFile(), YamlWriter.write(definitions(directory.shared())));
   }
@@ -161,7 +161,7 @@ record DemoPlan(
         SourcePosition.NONE);
   }
 
-  /** The service that the example only hints at, with the JVM that runs this. */
+  /** Replaces the example's placeholder command by {@link WebService}, run with our own Java. */
   private Primitive withService(Primitive web, Path shared) {
     String command =
         String.join(

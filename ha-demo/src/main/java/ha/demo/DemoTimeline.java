@@ -18,10 +18,10 @@ final class DemoTimeline {
   }
 
   /**
-   * One moment.
+   * One event.
    *
-   * @param ms from the kill; negative before it
-   * @param node that it is about, or empty
+   * @param ms the time since the kill; negative for earlier events
+   * @param node the affected node, or empty
    */
   record Event(long ms, String what, String node) {}
 

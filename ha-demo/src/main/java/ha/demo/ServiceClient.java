@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Optional;
 
-/** A client that asks the service again and again, and notes when it answered. */
+/** Polls the service, and records the times of its responses. */
 final class ServiceClient implements AutoCloseable {
   private static final int PAUSE_MS = 10;
   private static final int PATIENCE_MS = 300;
@@ -65,12 +65,12 @@ final class ServiceClient implements AutoCloseable {
     }
   }
 
-  /** Last answer before the newest interruption that has ended. */
+  /** The last response before the latest completed outage. */
   Optional<Instant> lastBeforeGap() {
     return lastBeforeGap;
   }
 
-  /** First answer after the newest interruption. */
+  /** The first response after the latest outage. */
   Optional<Instant> firstAfterGap() {
     return firstAfterGap;
   }

@@ -16,8 +16,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A service that must run once: holds an exclusive lock on a shared file, as a virtual machine
- * would hold its disk, and answers HTTP. A second copy finds the lock taken and writes that down.
+ * An HTTP service that must never run twice. It locks a shared file, which represents a VM's disk.
+ * A second instance finds the file locked, and records a double start.
  *
  * <p>Arguments: address, port, directory that all nodes share.
  */
@@ -58,7 +58,7 @@ public final class WebService {
     }
   }
 
-  /** One request, one short answer; a client that breaks off is its own trouble. */
+  /** Handles one request. A client that disconnects is ignored. */
   private static void answer(Socket accepted, long pid) {
     try (Socket client = accepted) {
       client.setSoTimeout(1000);
