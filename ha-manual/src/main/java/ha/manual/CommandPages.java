@@ -44,7 +44,7 @@ final class CommandPages {
   }
 
   static List<CommandLine> commands(CommandSpec spec) {
-    return spec.subcommands().values().stream().distinct().toList(); // Not once more by an alias.
+    return spec.subcommands().values().stream().distinct().toList(); // Skip aliases.
   }
 
   private Roff overview() {
@@ -87,7 +87,7 @@ final class CommandPages {
     return end(name, page.lines(footer(spec))).seeAlso("hactl(8)");
   }
 
-  /** The commands that do something. */
+  /** The commands that have no subcommands. */
   static Stream<CommandSpec> leaves(CommandSpec spec) {
     return spec.subcommands().isEmpty()
         ? Stream.of(spec)
@@ -140,7 +140,7 @@ final class CommandPages {
         + (argument.isMultiValue() ? "..." : "");
   }
 
-  /** The first sentence, or what of it says enough, as it stands after a name. */
+  /** The first sentence or clause of the description, for the NAME section. */
   private static String summary(CommandSpec spec) {
     String first =
         description(spec)
@@ -153,7 +153,7 @@ final class CommandPages {
     return text(spec.usageMessage().description());
   }
 
-  /** Without examples, which stand beside the text of some commands. */
+  /** Joins the description lines, without the examples. */
   static String text(String... lines) {
     return Arrays.stream(lines)
         .filter(line -> !line.startsWith(EXAMPLE))
@@ -167,7 +167,7 @@ final class CommandPages {
         .forEach(line -> page.code(List.of(formatted(line.substring(EXAMPLE.length())))));
   }
 
-  /** picocli takes texts for formats. */
+  /** picocli treats descriptions as format strings. */
   private static String formatted(String text) {
     return text.replace("%n", "").replace("%%", "%");
   }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Pages of section 5 for the files that people write. */
+/** The section 5 pages for the configuration files. */
 final class KeyPages {
   private static final Pattern TABLES = Pattern.compile("\\(([a-z][a-z +-]*)\\)");
 
@@ -64,7 +64,7 @@ final class KeyPages {
     return "`" + key.name() + "` (" + key.form() + standard + ")";
   }
 
-  /** Of a list or mapping how it looks, and the tables of what it holds. */
+  /** For a list or mapping, gives an example and names the tables of its nested keys. */
   private static String inside(Key key) {
     if (!(key.kind() instanceof Kind.Structure)) {
       return "";

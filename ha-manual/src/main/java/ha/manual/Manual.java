@@ -16,15 +16,14 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.zip.GZIPOutputStream;
 
-/** Writes the manual pages, and what shells complete. */
+/** Writes the man pages and the shell completion scripts. */
 public final class Manual {
   private Manual() {}
 
   /**
-   * Writes them where man(1), bash and fish look below {@code /usr/share}.
+   * Writes the files in the layout that man(1), bash and fish expect under {@code /usr/share}.
    *
-   * @param arguments a directory in place of that, and the date of the pages, of which only the day
-   *     counts
+   * @param arguments the target directory, and a timestamp whose date is printed on the pages
    */
   public static void main(String[] arguments) throws IOException {
     Path share = Path.of(arguments[0]);
@@ -66,7 +65,7 @@ public final class Manual {
     return pages;
   }
 
-  /** What no declaration says: examples, variables, files. */
+  /** Reads the additional text that is not generated: examples, variables and files. */
   private static Map<String, List<String>> more() throws IOException {
     Map<String, List<String>> more = new TreeMap<>();
     try (InputStream in = Objects.requireNonNull(Manual.class.getResourceAsStream("more.txt"))) {
@@ -82,7 +81,7 @@ public final class Manual {
     return more;
   }
 
-  /** The daemon's own help, whose options stand in two columns. */
+  /** Converts the daemon's help text, which lists the options in two columns. */
   private static Roff daemon(String date, List<String> more) {
     Roff page = new Roff("had", 8, date, "daemon of a high-availability cluster");
     List<String> lines = new ArrayList<>();

@@ -21,13 +21,13 @@ final class Roff {
   Roff(String name, int section, String date, String summary) {
     String title = plain(name.toUpperCase(Locale.ROOT));
     line(".TH \"%s\" %d \"%s\" \"ha\"".formatted(title, section, date));
-    line(".ad l"); // Not stretched to an even margin, and no words divided.
+    line(".ad l"); // Disable justification and hyphenation.
     line(".nh");
     section("NAME");
     filled(plain(name) + " \\- " + plain(summary));
   }
 
-  /** What is marked in {@code text} is bold. */
+  /** Sets text in backticks in bold, and removes link targets. */
   private static String marked(String text) {
     return plain(text.replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1"))
         // A very long word, such as an SSH key, needs a point at which the line can break.
@@ -35,7 +35,7 @@ final class Roff {
         .replaceAll("`([^`]*)`", "\\\\fB$1\\\\fR");
   }
 
-  /** Every character as itself, also those that roff takes for quotes, hyphens or commands. */
+  /** Escapes the characters that roff would treat as quotes, hyphens or commands. */
   private static String plain(String text) {
     StringBuilder safe = new StringBuilder();
     text.codePoints()
@@ -63,7 +63,7 @@ final class Roff {
     page.append(line).append('\n');
   }
 
-  /** After a heading one begins by itself. */
+  /** Starts a paragraph, unless a heading has just started one. */
   private void beginParagraph() {
     if (!page.substring(page.lastIndexOf("\n", page.length() - 2) + 1).startsWith(".S")) {
       line(".PP");
@@ -102,7 +102,7 @@ final class Roff {
     return this;
   }
 
-  /** A word, an option, a key, and what it means. */
+  /** A term, such as an option or a key, with its description. */
   Roff item(String term, String meaning) {
     line(".TP");
     line(marked(term));
@@ -124,7 +124,7 @@ final class Roff {
     return this;
   }
 
-  /** Lines as they are to be typed. */
+  /** A verbatim code block. */
   Roff code(List<String> lines) {
     beginParagraph();
     line(".RS 4");
@@ -136,8 +136,8 @@ final class Roff {
   }
 
   /**
-   * What is written in lines: {@code # HEADING}, {@code TERM | MEANING}, code after two spaces, and
-   * paragraphs of one line.
+   * Converts line-based markup: {@code # HEADING}, {@code TERM | MEANING}, code after two spaces,
+   * and paragraphs of one line.
    */
   Roff lines(List<String> lines) {
     for (int i = 0; i < lines.size(); i++) {
