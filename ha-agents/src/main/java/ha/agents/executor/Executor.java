@@ -66,14 +66,14 @@ public final class Executor implements AutoCloseable {
     this.machine = new ExecutorMachine(settings.limit());
   }
 
-  /** Runs an operation when its turn comes. Each request is to be made once. */
+  /** Queues an operation. Submit each request only once. */
   public void run(OperationRequest request) {
     post(new ExecutorEvent.Requested(request));
   }
 
   /**
-   * Whether the resource could run on this node, as far as its agent can tell. Changes nothing, and
-   * so waits for no turn.
+   * Asks the agent whether the resource could run on this node. Bypasses the queue, because it
+   * changes nothing.
    */
   public AgentResult validate(PlannedAction.Operation action) throws InterruptedException {
     Optional<ResourceAgent> agent = settings.agents().find(action.agent());
@@ -99,7 +99,10 @@ public final class Executor implements AutoCloseable {
     post(new ExecutorEvent.TermBegan(term));
   }
 
-  /** Ends a recurring operation; a run under way ends unreported. Whether there was one. */
+  /**
+   * Cancels a recurring operation, and returns whether it existed. The result of a repeat that is
+   * in progress is not reported.
+   */
   public synchronized boolean cancelRecurring(OperationKey operation) {
     boolean recurs = machine.recurs(operation);
     post(new ExecutorEvent.RecurringCancelled(operation));
@@ -107,8 +110,8 @@ public final class Executor implements AutoCloseable {
   }
 
   /**
-   * Drops every request whose agent has not begun, and reports it as refused. Recurring operations
-   * that have run before go on: they only look.
+   * Drops every request whose agent has not been called yet, and reports it as refused. Recurring
+   * operations that have already run continue, because they are read-only.
    */
   public void cancelQueued(String reason) {
     post(new ExecutorEvent.QueueCancelled(reason));
@@ -135,14 +138,14 @@ public final class Executor implements AutoCloseable {
     watches.instances(resource).forEach(instance -> post(new ExecutorEvent.Changed(instance)));
   }
 
-  /** Tells whoever watches something that a node is off for certain. */
+  /** Notifies all watches that a node is confirmed off. */
   public void nodeIsOff(NodeName node) {
     watches.nodeIsOff(node);
   }
 
   /**
-   * Takes no more requests, drops those that wait, ends all recurring operations. What runs is left
-   * to end; resources go on.
+   * Refuses new requests, drops queued ones and cancels all recurring operations. Operations in
+   * progress finish, and resources keep running.
    */
   @Override
   public void close() {
@@ -151,9 +154,9 @@ public final class Executor implements AutoCloseable {
     alarm.close();
   }
 
-  // ---- what the machine says -------------------------------------------------------------------
+  // ---- state machine effects -------------------------------------------------------------------
 
-  /** Begins what is to begin; what is to be told is left to the caller. */
+  /** Processes an event and starts its jobs. The caller must deliver the results. */
   private List<ExecutorEffect> step(ExecutorEvent event) {
     return step(event, this::begin);
   }
@@ -191,7 +194,7 @@ public final class Executor implements AutoCloseable {
     }
   }
 
-  /** What goes wrong with whoever hears it stays there. */
+  /** Delivers a result. A listener's exception must not affect the executor. */
   private void tell(OperationResult result) {
     try {
       settings.told().accept(result);
@@ -200,7 +203,7 @@ public final class Executor implements AutoCloseable {
     }
   }
 
-  /** Nothing is told on the thread of whoever asks, which may hold locks of its own. */
+  /** Delivers the results on another thread, because the caller may hold locks. */
   private void post(ExecutorEvent event) {
     List<ExecutorEffect> effects = step(event);
     if (!effects.isEmpty()) {
@@ -227,13 +230,13 @@ public final class Executor implements AutoCloseable {
     });
   }
 
-  /** A repeat goes on in the term that there is, whoever requested it. */
+  /** A repeat runs in the current term, even if an earlier leader requested it. */
   private synchronized Term term(ExecutorJob job) {
     Term term = job.request().term();
     return job.repeat() && machine.newestTerm().newerThan(term) ? machine.newestTerm() : term;
   }
 
-  /** What the agent is asked, with all of its time before it. */
+  /** Builds the agent's call. Its timeout starts now. */
   private AgentCall call(
       ResourceAgent agent,
       Operation operation,
@@ -261,7 +264,7 @@ public final class Executor implements AutoCloseable {
         MonoClock.SYSTEM);
   }
 
-  /** A script has to be run to say what it suggests, the first time. */
+  /** The operation's timeout. The first call may run a script to read its suggested timeout. */
   private static Duration limit(
       ResourceAgent agent, Operation operation, PlannedAction.Operation action) {
     Duration least = action.timeout();
@@ -270,7 +273,7 @@ public final class Executor implements AutoCloseable {
         : least;
   }
 
-  /** The last gate before the agent. */
+  /** The final permission check before the agent is called. */
   private boolean isAdmitted(ExecutorJob job) {
     boolean permitted = job.repeat() || settings.permitted().test(job.request());
     List<ExecutorEffect> effects = step(new ExecutorEvent.AboutToBegin(job, permitted));
@@ -282,7 +285,7 @@ public final class Executor implements AutoCloseable {
     return admitted;
   }
 
-  /** One job from its turn to its release. Where its agent hangs, another thread ends it. */
+  /** Runs one job from dispatch to release. If the agent hangs, another thread finishes the job. */
   private final class JobRun {
     private final ExecutorJob job;
     private final PlannedAction.Operation action;
@@ -295,7 +298,7 @@ public final class Executor implements AutoCloseable {
     private boolean released;
 
     /**
-     * @param own takes a job that this thread is to do next, which spares waking another
+     * @param own receives the next job for this thread, which avoids waking another thread
      */
     JobRun(ExecutorJob job, Queue<ExecutorJob> own) {
       this.job = job;
@@ -364,7 +367,7 @@ public final class Executor implements AutoCloseable {
           });
     }
 
-    /** Goes on from what the agent has said last to a stop. */
+    /** Takes the next escalation step of a stop, based on the agent's last result. */
     private void escalate(
         StopEscalation escalation, ResourceAgent agent, AgentCall stop, AgentResult last) {
       Optional<Operation> next = escalation.next(last, hanging.isPresent());

@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What happens to an {@link ExecutorMachine}. */
+/** An input of an {@link ExecutorMachine}. */
 public sealed interface ExecutorEvent {
-  /** An operation is to run when its turn comes. */
+  /** Queues an operation. */
   record Requested(OperationRequest request) implements ExecutorEvent {}
 
   /** From now on, requests of an older term are refused. */
   record TermBegan(Term term) implements ExecutorEvent {}
 
-  /** A recurring operation is to end; a run under way ends unreported. */
+  /** Cancels a recurring operation. The result of a repeat in progress is not reported. */
   record RecurringCancelled(OperationKey operation) implements ExecutorEvent {}
 
-  /** Every request whose agent has not begun is to be dropped. */
+  /** Drops every request whose agent has not been called yet. */
   record QueueCancelled(String reason) implements ExecutorEvent {}
 
   /** From now on, any number of resources may be changed at the same time. */
@@ -37,32 +37,32 @@ public sealed interface ExecutorEvent {
   record Closed() implements ExecutorEvent {}
 
   /**
-   * The agent is about to be called, or to be called once more.
+   * The agent is about to be called or retried.
    *
    * @param permitted whether this node may act now
    */
   record AboutToBegin(ExecutorJob job, boolean permitted) implements ExecutorEvent {}
 
-  /** The agent has answered. */
+  /** The agent has returned a result. */
   record Ended(ExecutorJob job, Finished result) implements ExecutorEvent {}
 
   /**
-   * Whoever asked has heard of the end, and the next operation of the resource may begin.
+   * The result was delivered, and the resource's next operation may start.
    *
-   * @param hanging name of the operation in which the agent hangs all the same
+   * @param hanging the name of the operation, if its agent is still blocked
    */
   record Released(ExecutorJob job, Optional<String> hanging) implements ExecutorEvent {}
 
   /** The agent that hung has returned. */
   record HangingEnded(ResourceId resource) implements ExecutorEvent {}
 
-  /** An agent noticed by itself what has become of a resource. */
+  /** An agent's watch detected that a resource has exited. */
   record Noticed(ResourceId resource, AgentRef agent, AgentResult result)
       implements ExecutorEvent {}
 
-  /** An agent noticed that something has changed, and a monitor would tell what. */
+  /** An agent's watch detected a change, so a monitor should run. */
   record Changed(ResourceId resource) implements ExecutorEvent {}
 
-  /** A moment that was asked for has come. */
+  /** The requested wakeup time has been reached. */
   record Woken() implements ExecutorEvent {}
 }

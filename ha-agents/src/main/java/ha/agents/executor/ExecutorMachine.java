@@ -34,17 +34,17 @@ import java.util.TreeMap;
  * A recurring operation repeats automatically and yields to every request. A job has these states:
  *
  * <pre>
- * state     until                              then
- * waiting   its turn comes                     called
- *           dropped, or its timeout is over    answered: refused, or timed out
- *           behind an agent that hangs
- * called    the node may act in its term       running
- *           it may not                         answered: refused
- * running   the agent cannot tell, and asks    running, if the node may act still
- *           for leave to try again             answered by the agent's last word if not
- * running   the agent answers                  answered; a recurring one waits for its interval, then
- *                                              for its turn
- * answered  whoever asked has been told        over; the resource's next job may have its turn
+ * state     event                              next state
+ * waiting   the job is dispatched              called
+ *           the job is dropped                 answered (refused)
+ *           timeout behind a hanging agent     answered (timed out)
+ * called    the node may act in this term      running
+ *           the node may not act               answered (refused)
+ * running   the result is unknown, and a       running if the node may still act,
+ *           retry needs permission             otherwise answered with the last result
+ *           the agent returns                  answered; a recurring operation is queued
+ *                                              again after its interval
+ * answered  the result is delivered            done; the resource's next job may start
  * </pre>
  */
 public final class ExecutorMachine {
@@ -53,7 +53,7 @@ public final class ExecutorMachine {
   private final DueTimes dueTimes = new DueTimes();
   private final Map<ResourceId, ResourceQueue> queues = new TreeMap<>();
 
-  /** Queues that the present step concerns. No other is looked at, however many there are. */
+  /** The queues that the current step affects. The others are not scanned. */
   private final Map<ResourceId, ResourceQueue> touched = new TreeMap<>();
 
   private final List<ExecutorEffect> effects = new ArrayList<>();
@@ -63,13 +63,13 @@ public final class ExecutorMachine {
   private boolean closed;
   private boolean shuttingDown;
 
-  /** The moment of the present step. */
+  /** The time of the current step. */
   private MonoTime now = new MonoTime(0);
 
   private Instant wall = Instant.EPOCH;
 
   /**
-   * @param limit most agents that run at once
+   * @param limit the maximum number of concurrent agent calls
    */
   public ExecutorMachine(int limit) {
     this.turns = new ResourceTurns(limit);
@@ -81,12 +81,12 @@ public final class ExecutorMachine {
     return queue != null && queue.recurring(key).isPresent();
   }
 
-  /** The newest term that was heard of. */
+  /** The highest term seen so far. */
   Term newestTerm() {
     return newestTerm;
   }
 
-  /** Takes note of what has happened, and returns what is to be done. */
+  /** Processes an event, and returns the effects to execute. */
   public List<ExecutorEffect> step(ExecutorEvent event, MonoTime mono, Instant utc) {
     now = mono;
     wall = utc;
@@ -126,7 +126,7 @@ public final class ExecutorMachine {
     return List.copyOf(effects);
   }
 
-  /** To be changed in this step. */
+  /** Returns the resource's queue, and marks it as affected by this step. */
   private ResourceQueue queue(ResourceId resource) {
     ResourceQueue queue = queues.computeIfAbsent(resource, ResourceQueue::new);
     touched.put(resource, queue);
@@ -170,7 +170,7 @@ public final class ExecutorMachine {
         .forEach(j -> drop(queue, j, "the recurring operation was cancelled"));
   }
 
-  /** Recurring operations that have run before go on: they only look. */
+  /** Recurring operations that have already run continue, because they are read-only. */
   private void cancelQueued(String reason) {
     touched.putAll(queues);
     for (ResourceQueue queue : queues.values()) {
@@ -188,7 +188,7 @@ public final class ExecutorMachine {
     tell(new Refused(job.request(), reason));
   }
 
-  /** What runs is left to end; resources go on. */
+  /** Operations in progress finish, and resources keep running. */
   private void close() {
     closed = true;
     for (ResourceQueue queue : queues.values()) {
@@ -199,7 +199,7 @@ public final class ExecutorMachine {
 
   // ---- turns -----------------------------------------------------------------------------------
 
-  /** An agent hangs before these requests: they must not run beside it, nor wait for ever. */
+  /** Times out requests behind a hanging agent. They must neither overlap it nor wait forever. */
   private void giveUpWaiting(ResourceQueue queue) {
     for (ExecutorJob job : List.copyOf(queue.waiting)) {
       if (queue.hanging.isEmpty() || job.repeat() || now.before(queue.hanging.get().end(job))) {
@@ -232,7 +232,7 @@ public final class ExecutorMachine {
     }
   }
 
-  /** Begins what can begin. */
+  /** Starts every job that can run now. */
   private void dispatch() {
     Optional<ExecutorJob> next = turns.next();
     while (next.isPresent()) {
@@ -245,11 +245,11 @@ public final class ExecutorMachine {
     }
   }
 
-  /** The last gate before the agent. A repeat only looks and needs no leave. */
+  /** The final permission check. A repeat is read-only, and needs no permission. */
   private void begin(ResourceQueue queue, ExecutorJob job, boolean permitted) {
     Optional<Refused> refused = job.repeat() ? Optional.empty() : refusal(job.request(), permitted);
     if (refused.isPresent() && queue.begun) {
-      return; // It may have happened: what the agent said last is told as its end.
+      return; // An earlier attempt may have had an effect, so its result is reported.
     }
     if (refused.isPresent()) {
       job.recurring().ifPresent(queue::cancel);
@@ -278,7 +278,7 @@ public final class ExecutorMachine {
                     + " belongs to the cluster), so it cannot run operations"));
   }
 
-  /** Those that have not run yet were requested for the time after the operation. */
+  /** Keeps monitors that have not run yet, because they are meant for after this operation. */
   private void endMonitors(ResourceQueue queue) {
     queue.recurring.stream().filter(Recurring::hasRun).toList().forEach(queue::cancel);
     effects.add(new ExecutorEffect.EndWatch(queue.resource));
@@ -358,7 +358,7 @@ public final class ExecutorMachine {
     }
   }
 
-  /** An agent says that a resource has ended by itself. */
+  /** Handles an agent's report that a resource has exited unexpectedly. */
   private void noticed(ResourceQueue queue, ExecutorEvent.Noticed end) {
     AgentResult result = end.result();
     boolean ending = queue.running.filter(ExecutorJob::ends).isPresent();
@@ -375,7 +375,7 @@ public final class ExecutorMachine {
             .orElseGet(() -> new Unsolicited(queue.resource, end.agent(), result, wall)));
   }
 
-  /** A run that waits for its turn is soon enough; one that has begun may have looked too early. */
+  /** Requests an early monitor. A queued run is enough, but a running one may miss the change. */
   private void lookSoon(ResourceQueue queue, Recurring monitor) {
     boolean waits = queue.waiting.stream().anyMatch(j -> j.isOf(monitor));
     boolean runs = queue.running.filter(job -> job.isOf(monitor)).isPresent();

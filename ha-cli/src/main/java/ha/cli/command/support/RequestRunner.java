@@ -43,7 +43,7 @@ public final class RequestRunner {
     return session;
   }
 
-  /** The reason given; asked for on a terminal, and otherwise demanded. */
+  /** The value of {@code --reason}. If it is missing, prompts on a terminal and fails otherwise. */
   public String requiredReason(String why) {
     if (!options.reason().isBlank()) {
       return options.reason();
@@ -94,7 +94,7 @@ public final class RequestRunner {
     return session.ask(Endpoints.PREVIEW, new OrderRequest(order));
   }
 
-  /** Orders what interrupts or could lose something; always asks. */
+  /** Sends a request that interrupts services or could lose data. Always needs confirmation. */
   public int runDisruptive(Order order, String question, Verdict.Test test) {
     PlanSummary plan = preview(order);
     consent().ask(page -> PlanView.onto(page, plan), question);
@@ -120,7 +120,7 @@ public final class RequestRunner {
     return new Consent(context, options.yes());
   }
 
-  /** Orders without asking. */
+  /** Sends a request without asking for confirmation. */
   public int carryOut(Order order, Verdict.Test test) {
     return send(new OrderRequest(order), test);
   }
@@ -132,7 +132,7 @@ public final class RequestRunner {
         accepted.cursor(), accepted.text(), test, ResourceResult.of(session, order, test));
   }
 
-  /** Follows what was accepted, if it is to be followed, and says what came of it. */
+  /** Follows an accepted request, unless {@code --no-wait} is set, and prints the result. */
   public int follow(String cursor, String accepted, Verdict.Test test) {
     return follow(cursor, accepted, test, Optional.empty());
   }
@@ -181,7 +181,7 @@ public final class RequestRunner {
     return code;
   }
 
-  /** Says what came of an order. */
+  /** Prints the outcome of a request, and returns the exit code. */
   public int finish(RequestOutcome outcome, Duration took) {
     Line time =
         outcome.settled() ? Line.of(Tone.FAINT, " (" + Times.precise(took) + ")") : Line.EMPTY;
