@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What every agent has to do. Extend it, and say which agent with which parameters. */
+/** The tests that every agent must pass. A subclass supplies the agent and its parameters. */
 public abstract class AgentContract {
   @TempDir protected Path directory;
   protected ResourceAgent agent;
@@ -37,7 +37,7 @@ public abstract class AgentContract {
 
   @AfterEach
   void stopWhateverRuns() throws Exception {
-    if (agent != null) { // Else the test was skipped, because something is missing here.
+    if (agent != null) { // Otherwise, the test was skipped because of a missing prerequisite.
       perform(Operation.STOP);
     }
   }
@@ -46,17 +46,17 @@ public abstract class AgentContract {
     return agent.perform(calls.of(operation));
   }
 
-  /** What is left of the parameters when the resource's configuration is lost: by default none. */
+  /** The parameters that remain if the resource's configuration is lost. The default is none. */
   protected Map<String, String> withoutConfiguration() {
     return Map.of();
   }
 
-  /** Names of checks that a script of others is known to fail, and that we cannot mend. */
+  /** The checks that a third-party script is known to fail, and that we cannot fix. */
   protected Set<String> faultsOfOthers() {
     return Set.of();
   }
 
-  /** From that it is said what the cluster would do. */
+  /** Previews of the cluster's actions rely on this forecast. */
   @Test
   void saysBeforehandWhichAttributesAStartLeaves() throws InterruptedException {
     agent.forecast(calls.of(Operation.START));

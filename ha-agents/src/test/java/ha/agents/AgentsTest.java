@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AgentsTest {
   @TempDir Path directory;
 
-  /** What a plugin's jar names as its provider. */
+  /** The provider that a plugin's JAR declares. */
   public static final class PluginProvider implements AgentProvider {
     @Override
     public Optional<ResourceAgent> agent(AgentRef ref, AgentSettings settings) {
@@ -56,7 +56,7 @@ class AgentsTest {
     assertThat(Agents.discover(settings).find(AgentRef.parse("extra"))).isEmpty();
   }
 
-  /** Definitions are read often, also where nothing may wait for a program or a directory. */
+  /** Configurations are parsed often, also on threads that must not wait for programs or files. */
   @Test
   void bareNamesAreKnownWithoutRunningAnythingOrLookingForScripts() {
     AgentSettings usual = AgentSettings.nowhere();

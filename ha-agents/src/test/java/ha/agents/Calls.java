@@ -46,31 +46,31 @@ public final class Calls implements AttributeSink {
     return this;
   }
 
-  /** Runs programs in another way from now on. */
+  /** Sets the command runner for later calls. */
   public Calls running(Commands other) {
     commands = other;
     return this;
   }
 
-  /** Attributes are not kept here from now on. */
+  /** Sends later attributes to another sink. */
   public Calls reportingTo(AttributeSink other) {
     sink = Optional.of(other);
     return this;
   }
 
-  /** Ordered by another leader from now on. */
+  /** Sets the term of later calls. */
   public Calls in(Term other) {
     term = other;
     return this;
   }
 
-  /** On another node from now on. */
+  /** Sets the node of later calls. */
   public Calls on(NodeName other) {
     node = other;
     return this;
   }
 
-  /** Monitors are recurring ones from now on, and no probes. */
+  /** Makes later monitors recurring ones instead of probes. */
   public Calls every(Duration time) {
     interval = time;
     return this;
@@ -113,7 +113,7 @@ public final class Calls implements AttributeSink {
         MonoClock.SYSTEM);
   }
 
-  /** Runs programs; a journal for tests that read none. */
+  /** A command runner for tests that do not read the journal. */
   public static CommandRunner runner() {
     Path notes = Path.of("target", "test-commands");
     return CommandRunner.system(new CommandJournal(notes, ProcFs.system()));

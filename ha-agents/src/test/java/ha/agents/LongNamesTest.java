@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The longest name that definitions may give, of a copy of a clone, is no longer than a file's. */
+/** The longest valid name of a clone instance must fit in a file name. */
 final class LongNamesTest {
   @TempDir Path directory;
 

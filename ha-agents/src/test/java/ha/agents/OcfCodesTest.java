@@ -26,7 +26,7 @@ class OcfCodesTest {
     }
   }
 
-  /** A volume that starts without its peer has started; else it is recovered for ever. */
+  /** A start without the peer is a success. Otherwise, the volume would be recovered forever. */
   @Test
   void degradedIsAnAnswerOfMonitorsOnly() {
     var degraded = new AgentResult.Ok(true, "not connected to peer");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example of a plugin: compiled, packed, dropped into a directory, and put to the contract. */
+/** Compiles, packages and installs the example plugin, and runs the contract tests on it. */
 class PluginExampleTest extends AgentContract {
   private static final Path PROJECT = Path.of("..", "config-examples", "plugin-example");
 

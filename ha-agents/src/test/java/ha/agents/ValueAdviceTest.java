@@ -7,7 +7,7 @@ import ha.model.yaml.read.AgentSchema;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who gave a built-in agent a value that it does not take is told which one it does. */
+/** An invalid value for a built-in agent produces a suggestion of the valid one. */
 class ValueAdviceTest {
   private static final AgentsCatalog CATALOG = AgentsCatalog.withoutScripts(AgentsCatalog.usual());
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** OCFS2 is told of a node that is off, by the real dd on a file that stands for the disk. */
+/** Tests notifying OCFS2 that a node is off, with the real dd and a file as the disk. */
 class DepartureWatchTest {
   private static final NodeName BOB = new NodeName("bob");
   private static final int BLOCK = 512;
@@ -75,7 +75,7 @@ class DepartureWatchTest {
     return new HeartbeatBlock(Arrays.copyOfRange(Files.readAllBytes(disk()), at, at + BLOCK));
   }
 
-  /** The real dd, past the cache where the disk is one. */
+  /** Runs the real dd. Only a real disk needs direct I/O. */
   private CommandOutcome run(Command command, MonoTime deadline) throws InterruptedException {
     int run = runs.incrementAndGet();
     if (run <= unreadable) {
@@ -138,7 +138,7 @@ class DepartureWatchTest {
     assertThat(Files.readAllBytes(disk())).as("nothing else was touched").isEqualTo(before);
   }
 
-  /** The daemon was begun anew while OCFS2 went on, and bob was off before it watched. */
+  /** The daemon restarted while OCFS2 kept running, and bob was off before the watch started. */
   @Test
   void aNodeThatWasOffBeforeHasLeftToo() throws Exception {
     offBefore = true;
@@ -175,7 +175,7 @@ class DepartureWatchTest {
     assertThat(onDisk().hasLeft()).isTrue();
   }
 
-  /** By then the node may be back, and mount. */
+  /** By then, the node may have returned and mounted the file system. */
   @Test
   void onAWordThatHasGrownOldNothingIsWritten() throws Exception {
     fresh = Duration.ZERO;

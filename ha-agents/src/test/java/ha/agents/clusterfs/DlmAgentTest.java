@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Against a directory that looks like {@code /proc} and {@code /sys}, and tools that change it. */
+/** Uses fake {@code /proc} and {@code /sys} directories, and fake tools that change them. */
 class DlmAgentTest extends AgentContract {
   private final List<String> asked = new ArrayList<>();
   private boolean corosync = true;
@@ -53,10 +53,10 @@ class DlmAgentTest extends AgentContract {
   private void configuration(String text) throws IOException {
     Path file = system().resolve("etc/dlm/dlm.conf");
     Files.createDirectories(file.getParent());
-    Files.writeString(file, text, StandardCharsets.ISO_8859_1); // Its comments are anybody's.
+    Files.writeString(file, text, StandardCharsets.ISO_8859_1); // Comments need not be UTF-8.
   }
 
-  /** A number that no process of this machine can have. */
+  /** A process ID that cannot exist on this host. */
   private Path process() {
     return system().resolve("proc/2000000011");
   }
@@ -143,7 +143,7 @@ class DlmAgentTest extends AgentContract {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
   }
 
-  /** Started beyond a cut it would take the other node, which writes, for one without locks. */
+  /** If started during a split, it would assume that the other, writing node holds no locks. */
   @Test
   void itAsksWhenItStartsToo() throws Exception {
     configuration("fence_all x\nenable_startup_fencing=0\n");

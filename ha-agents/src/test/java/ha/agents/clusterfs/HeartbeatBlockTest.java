@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/** Against what two kernels (Linux 6.1) wrote on an OCFS2 volume. */
+/** Uses the blocks that two kernels (Linux 6.1) wrote to an OCFS2 volume. */
 class HeartbeatBlockTest {
   private static final String NODE_1 =
       "c2a7046b00000000" + "01000000" + "dec055f5" + "1db495d803a70810" + "90650000";

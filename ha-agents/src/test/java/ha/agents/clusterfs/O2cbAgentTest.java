@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Against a directory that looks like the kernel's, and a tool that fills and empties it. */
+/** Uses a fake kernel directory, and a fake tool that changes it. */
 class O2cbAgentTest extends AgentContract {
   private final List<String> asked = new ArrayList<>();
   private final List<String> nodes = new ArrayList<>(List.of("alice", "bob"));

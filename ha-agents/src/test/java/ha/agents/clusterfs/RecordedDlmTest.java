@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What {@code dlm_tool status} really said, with both hosts and with one, and how it is read. */
+/** Parses recorded output of {@code dlm_tool status}, with two hosts and with one. */
 class RecordedDlmTest {
   @Test
   void everyStateIsReadAsItWas() throws IOException {

@@ -15,7 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Programs that are read on and on. */
+/** Tests reading the output of long-running programs. */
 class CommandFollowerTest {
   @TempDir Path directory;
   private final List<String> lines = new CopyOnWriteArrayList<>();

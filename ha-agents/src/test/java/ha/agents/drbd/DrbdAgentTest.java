@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** A whole life of a replica: connect, promote, both promoted, cut off, split brain, stop. */
+/** The life cycle of a replica: connect, promote, both promoted, disconnect, split brain, stop. */
 class DrbdAgentTest extends AgentContract {
   private static final NodeName ALICE = new NodeName("alice");
   private static final NodeName BOB = new NodeName("bob");
@@ -113,7 +113,7 @@ class DrbdAgentTest extends AgentContract {
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.PROMOTED);
   }
 
-  /** The handler gave up before somebody vouched for bob; DRBD does not ask again. */
+  /** The handler timed out before bob was confirmed off, and DRBD does not call it again. */
   @Test
   void writesThatAreHeldBackGoOnOnceTheOtherIsKnownToBeBehind() throws Exception {
     perform(Operation.START);
@@ -131,7 +131,7 @@ class DrbdAgentTest extends AgentContract {
     assertThat(noted).contains("r0 on bob", "r0 on bob 7");
   }
 
-  /** Else old data could be promoted after the node with the newest is lost. */
+  /** Otherwise, old data could be promoted after the node with the latest data is lost. */
   @Test
   void withoutAHandlerItIsNotedAllTheSameWhoIsBehind() throws Exception {
     drbd.asksCluster = false;
@@ -205,7 +205,7 @@ class DrbdAgentTest extends AgentContract {
     assertThat(noted).containsExactly("r0 on bob", "r0 on bob 7");
   }
 
-  /** Who missed something is then on no record: the other's data may be the newer. */
+  /** In these cases no replica is marked as outdated, so the peer may have the newer data. */
   @Test
   void notPromotedWithoutAMemberWhereTheClusterIsNotAskedOrAfterASplitBrain() throws Exception {
     perform(Operation.START);
@@ -226,7 +226,7 @@ class DrbdAgentTest extends AgentContract {
     assertThat(noted).isEmpty();
   }
 
-  /** 8.4 names no peer, and a node that only votes never has a replica to speak of. */
+  /** DRBD 8.4 does not name its peer, and a witness never has a replica. */
   @Test
   void nodesWithoutAReplicaAreNotWaitedFor() throws Exception {
     drbd.version84 = true;
@@ -261,7 +261,7 @@ class DrbdAgentTest extends AgentContract {
     assertThat(perform(Operation.PROMOTE)).isEqualTo(AgentResult.OK);
   }
 
-  /** drbdadm waits for the fence-peer handler, and so longer than anybody's patience. */
+  /** drbdadm waits for the fence-peer handler, which can outlast the timeout. */
   @Test
   void promotionThatTookLongIsNoFailure() throws Exception {
     drbd.connectsWhenUp = false;
@@ -404,7 +404,7 @@ class DrbdAgentTest extends AgentContract {
     assertThat(drbd.asked).contains("modprobe drbd");
   }
 
-  /** Versions of 8.4 before Debian 12's number what they tell, and name no connection. */
+  /** Versions of 8.4 before Debian 12 number their events and omit the connection name. */
   @Test
   void numberedEventsAreReadAlike() {
     String events =

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** DRBD says what happens, and nobody waits for the next monitor, which is an hour away. */
+/** DRBD events trigger a check immediately. The next regular monitor is an hour away. */
 class DrbdChangesTest {
   private static final Duration HOUR = Duration.ofHours(1);
   private static final String CHANGE = "change ";

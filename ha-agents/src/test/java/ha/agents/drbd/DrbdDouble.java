@@ -18,8 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /**
- * DRBD on the node alice, with bob as its peer: answers the tools' commands in their words and
- * keeps the state that they would change.
+ * A fake DRBD on alice, with bob as its peer. It reproduces the tools' output and state changes.
  */
 final class DrbdDouble implements Commands {
   private static final int FAILED = 11;
@@ -46,7 +45,7 @@ final class DrbdDouble implements Commands {
   String bitmap = "0000000000000000";
   private Path system = Path.of("nowhere");
 
-  /** On a machine whose {@code /sys} lies below {@code root}. */
+  /** Sets the directory that contains the fake {@code /sys}. */
   void on(Path root) {
     system = root;
     showModule();
@@ -80,7 +79,7 @@ final class DrbdDouble implements Commands {
     peerDisk = "DUnknown";
   }
 
-  /** Whoever reads {@code events2} without end is told of what happens. */
+  /** Streams events to a follower of {@code events2}. */
   @Override
   public Following follow(Command command, Consumer<String> lines) {
     asked.add(String.join(" ", command.arguments()) + " …");
@@ -213,7 +212,7 @@ final class DrbdDouble implements Commands {
     if (!version84) {
       return said(FAILED, "r0: " + failed + "Command 'drbdsetup " + command + " r0'" + exit);
     }
-    // As recorded: 8.4 names the device where it is one, and has tools of its own.
+    // As recorded: 8.4 names the device for a device command, and has its own tools.
     return said(
         FAILED,
         command.equals("down")

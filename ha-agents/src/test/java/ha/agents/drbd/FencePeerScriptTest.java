@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The handler that DRBD calls, with a command line that answers as it is told to. */
+/** Tests DRBD's fence-peer handler with a scripted fake of the CLI. */
 class FencePeerScriptTest {
   private static final Path SCRIPT = Path.of("..", "packaging", "drbd", "had-fence-peer");
 

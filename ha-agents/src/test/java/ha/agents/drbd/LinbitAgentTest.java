@@ -15,12 +15,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the cluster learns of a replica that the OCF agent looks after. */
+/** Tests the state that the cluster gets for a replica that the OCF agent manages. */
 final class LinbitAgentTest {
   @TempDir private Path directory;
   private final DrbdDouble drbd = new DrbdDouble();
 
-  /** Says that all is well, and tells nobody anything. */
+  /** An agent that always succeeds and sets no attributes. */
   private static final class Silent implements ResourceAgent {
     @Override
     public AgentDescription describe() {

@@ -19,7 +19,7 @@ class OutdatedPeersTest {
 
   private final List<NodeName> noted = new ArrayList<>();
 
-  /** Has a node that is lost, and of which nobody knows whether it is off. */
+  /** A cluster with a lost node that is not confirmed off. */
   private final class Cluster implements ClusterView {
     @Override
     public Facts facts() {

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What DRBD's tools really said, through a whole life of a volume, and how it is read. */
+/** Parses recorded output of the DRBD tools from the whole life cycle of a volume. */
 class RecordedDrbdTest {
   private static final DrbdPeers NOBODY_KNOWN =
       new DrbdPeers(new TreeMap<>(), Set.of(), new NodeName("alice"), DrbdConf.UNKNOWN);

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Alice and bob replicate, and carol is connected to both: without data, or outside. */
+/** Alice and bob replicate. Their third peer, carol, is diskless or outside the cluster. */
 class ThirdPeerTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final NodeName BOB = new NodeName("bob");
@@ -101,7 +101,7 @@ class ThirdPeerTest {
         .hasValueSatisfying(why -> assertThat(why).contains("carol (lost)").doesNotContain("bob"));
   }
 
-  /** Whoever has no name of the cluster may be any node, unless the others are called by theirs. */
+  /** A peer with an unknown name may be any node, unless all other nodes are peers by name. */
   @Test
   void nodeUnderAStrangeNameIsNoStranger() {
     DrbdConf other = new DrbdConf(Set.of("alice", "bob.example"), true);

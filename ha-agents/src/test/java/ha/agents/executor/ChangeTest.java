@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** What an agent notices itself is looked at at once. */
+/** A change that an agent notices triggers a monitor immediately. */
 final class ChangeTest extends ExecutorFixture {
   private Executor watched() {
     Executor executor = executor(4);

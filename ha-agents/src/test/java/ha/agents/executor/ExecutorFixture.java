@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An executor with an agent that does as the test says. */
+/** An executor with a scripted agent. */
 abstract class ExecutorFixture {
   static final NodeName ALICE = new NodeName("alice");
   static final Duration LONG = Duration.ofSeconds(60);

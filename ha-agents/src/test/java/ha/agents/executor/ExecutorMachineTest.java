@@ -9,7 +9,7 @@ import ha.model.Term;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Whose turn it is, in virtual time: what began and was told, and after how many seconds. */
+/** Tests the scheduling of operations in virtual time: their starts and results, in seconds. */
 class ExecutorMachineTest {
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final Duration TEN = Duration.ofSeconds(10);
@@ -53,7 +53,7 @@ class ExecutorMachineTest {
     assertThat(executor.news()).contains("0.0 stop d", "0.5 stop e", "0.5 stop f");
   }
 
-  /** Of four places one is left for whatever changes something. */
+  /** One of the four slots is reserved for operations that change a resource. */
   @Test
   void looksNeverTakeAllPlaces() {
     for (String resource : "abcd".split("")) {
@@ -79,7 +79,7 @@ class ExecutorMachineTest {
             "1.0 stop a: term 1 has ended; the current leader term is 2");
   }
 
-  /** Whoever ordered it must not take it for one that never began, and start it elsewhere. */
+  /** The leader must not conclude that the start never ran, and start the resource elsewhere. */
   @Test
   void aStartThatCannotBeToldAndMayNotBeTriedAgainEndsAsWhatItIs() {
     executor.order("start a");
@@ -126,7 +126,7 @@ class ExecutorMachineTest {
     assertThat(executor.news()).filteredOn(line -> line.endsWith(": Ok")).hasSize(1);
   }
 
-  /** One that is allowed is asked again at once; the second is told as what it is. */
+  /** The allowed timeout is retried immediately. The second one is reported. */
   @Test
   void aTimeoutInARowIsExcusedOnlySoOften() {
     executor.order("monitor a", TEN, 1);

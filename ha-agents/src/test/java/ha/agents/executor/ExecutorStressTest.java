@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Many orders in a random sequence: what has to hold of all of them. */
+/** Checks the executor's invariants under a random sequence of requests. */
 class ExecutorStressTest {
   private static final int LIMIT = 6;
   private static final List<String> OPERATIONS =

@@ -24,7 +24,7 @@ import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
 final class ExecutorTest extends ExecutorFixture {
-  /** The file may be there on another node, so the resource is not wrong everywhere. */
+  /** The file may exist on another node, so the error applies only to this node. */
   @Test
   void withoutItsSecretNothingIsStartedHere() {
     parameters.put("password-file", "missing");
@@ -43,7 +43,7 @@ final class ExecutorTest extends ExecutorFixture {
     assertThat(agent.log).doesNotContain("start a").contains("stop a");
   }
 
-  /** A script that needs 90 s for its stop says so, and is not killed after 20. */
+  /** A script that suggests a stop timeout of 90 s is not killed after 20 s. */
   @Test
   void whereNothingIsDefinedOfItsTimeAnAgentGetsWhatItSuggests() {
     agent.description =
@@ -195,7 +195,7 @@ final class ExecutorTest extends ExecutorFixture {
               gate.await();
               open = true;
             } catch (InterruptedException e) {
-              // Deaf, as an agent must not be.
+              // Ignores the interrupt, which a real agent must not do.
               open = false;
             }
           }
@@ -294,7 +294,7 @@ final class ExecutorTest extends ExecutorFixture {
         .isFalse();
   }
 
-  /** It would take what has started for a copy that somebody began by hand. */
+  /** Otherwise, the monitor would mistake the started resource for a manually started one. */
   @Test
   void monitorOfWhatIsStoppedEndsWithItsStart() {
     agent.on("monitor a", call -> AgentResult.NOT_RUNNING);
@@ -307,7 +307,7 @@ final class ExecutorTest extends ExecutorFixture {
         .isFalse();
   }
 
-  /** What stays after its migration has failed must be watched on. */
+  /** A resource that stays after a failed migration must still be monitored. */
   @Test
   void monitorEndsOnlyWithAMigrationThatSucceeds() {
     agent.on("migrate_to a", call -> AgentResult.failed("no memory there"));

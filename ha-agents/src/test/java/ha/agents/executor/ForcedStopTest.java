@@ -57,7 +57,7 @@ final class ForcedStopTest extends ExecutorFixture {
     assertThat(agent.count("stop disk")).isEqualTo(1);
   }
 
-  /** Were it left out, a node would be fenced because somebody else leads by now. */
+  /** Without the forced stop, a mere change of the leader would get the node fenced. */
   @Test
   void stopIsTriedByForceWhoeverLeadsByNow() {
     force = true;
@@ -84,7 +84,7 @@ final class ForcedStopTest extends ExecutorFixture {
             "stop disk", "/stop disk", "stop disk", "/stop disk", "start disk", "/start disk");
   }
 
-  /** Whoever joins or leaves during a stop begins a new term. */
+  /** A node that joins or leaves during a stop starts a new term. */
   @Test
   void whatIsGoneCountsAsStoppedWhoeverLeadsByNow() {
     agent.provesStopped = true;

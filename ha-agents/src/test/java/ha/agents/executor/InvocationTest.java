@@ -30,8 +30,8 @@ final class InvocationTest {
   @TempDir Path directory;
 
   /**
-   * Seen on OCFS2 that waited for a lost node: a file was looked for on it, by a virtual thread,
-   * whose carrier was the only one; for 76 s no agent ran and no BMC was heard.
+   * Observed with OCFS2 waiting for a lost node: a file lookup blocked the only carrier of the
+   * virtual threads. For 76 s, no agent ran and no BMC response was processed.
    */
   @Test
   void agentsThatTheKernelHoldsHoldUpNobodyElse() throws Exception {
@@ -104,7 +104,7 @@ final class InvocationTest {
             AgentResult.TimedOut.class, t -> assertThat(t.reason()).contains("busy"));
   }
 
-  /** Its leave was for the moment in which it was asked for. */
+  /** The permission to start applied only at the time of the check. */
   @Test
   void startIsNotRepeatedWithoutLeave() throws Exception {
     ScriptedAgent agent = new ScriptedAgent();
@@ -115,7 +115,7 @@ final class InvocationTest {
     assertThat(agent.count("start a")).isEqualTo(1);
   }
 
-  /** Where it half succeeded before, that is not known to it. */
+  /** The agent would not know whether the first attempt had partly succeeded. */
   @Test
   void migrationIsNotRepeated() throws Exception {
     ScriptedAgent agent = new ScriptedAgent();
@@ -130,7 +130,7 @@ final class InvocationTest {
     return Invocation.await(agent, call, gate).orElseThrow().result();
   }
 
-  /** Until somebody opens the other end, the kernel does not return. */
+  /** Blocks in the kernel until the other end of the pipe is opened. */
   private static AgentResult opened(Path pipe) {
     try (FileChannel reading = FileChannel.open(pipe, StandardOpenOption.READ)) {
       return reading.read(ByteBuffer.allocate(1)) < 0 ? AgentResult.OK : AgentResult.failed("read");

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** PlainOrders to an executor, as a leader would give them. */
+/** Builds requests for an executor, as a leader would send them. */
 public record PlainOrders(
     AgentRef agent,
     Map<String, String> parameters,

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** An agent whose operations do what a test says; keeps what was called, begin and end. */
+/** A scripted agent that logs the start and end of each call. */
 final class ScriptedAgent implements ResourceAgent, AgentProvider {
   static final AgentRef NAME = AgentRef.builtIn("scripted");
 
@@ -28,7 +28,7 @@ final class ScriptedAgent implements ResourceAgent, AgentProvider {
   final List<String> log = new CopyOnWriteArrayList<>();
   private final Map<String, Script> scripts = new ConcurrentHashMap<>();
 
-  /** What {@code "stop disk"}, or {@code "stop"} of any resource, does; otherwise plain success. */
+  /** Sets the script for {@code "stop disk"}, or for every {@code "stop"}. The default succeeds. */
   void on(String operationAndResource, Script script) {
     scripts.put(operationAndResource, script);
   }
@@ -51,10 +51,10 @@ final class ScriptedAgent implements ResourceAgent, AgentProvider {
     }
   }
 
-  /** Who is to be told what happens to each resource. */
+  /** The observer of each resource. */
   final Map<String, Observer> observers = new ConcurrentHashMap<>();
 
-  /** Says that something has changed, to whoever watches. */
+  /** Notifies the resource's observer of a change. */
   void changed(String resource) {
     Optional.ofNullable(observers.get(resource)).ifPresent(Observer::changed);
   }

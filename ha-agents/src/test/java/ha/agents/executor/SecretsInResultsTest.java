@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Programs repeat their secrets, and no result of an agent contains them. */
+/** Secrets that a program prints never appear in an agent's result. */
 class SecretsInResultsTest {
   private static final String ENVIRONMENT = "DB_PASSWORD='CANARY one'";
 

@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 
-/** An executor's machine in virtual time, its agents, and a diary of what began and was told. */
+/** Runs the executor's state machine in virtual time, and logs operation starts and results. */
 final class VirtualExecutor {
   private static final Duration WORK = Duration.ofSeconds(1);
 
@@ -41,18 +41,18 @@ final class VirtualExecutor {
   /** The results that were reported. */
   final List<AgentResult> results = new ArrayList<>();
 
-  /** What an operation of a resource answers from now on, after a second. */
+  /** Sets the result that an operation returns from now on, after one second. */
   void answer(String operation, AgentResult result) {
     answers.put(operation, result);
   }
 
-  /** An agent that cannot tell asks for leave to try the same once more. */
+  /** Requests permission to retry an operation whose result was unknown. */
   boolean asksAgain(String operation) {
     ExecutorJob job = Objects.requireNonNull(begun.get(operation));
     return step(new ExecutorEvent.AboutToBegin(job, true)).contains(new ExecutorEffect.Begin(job));
   }
 
-  /** Lets so much time pass. */
+  /** Advances virtual time. */
   void pass(Duration time) {
     MonoTime until = now.plus(time);
     while (!queue.isEmpty() && !until.before(queue.element().at())) {
@@ -63,7 +63,7 @@ final class VirtualExecutor {
     now = until;
   }
 
-  /** In the first term; an operation like {@code start a}. */
+  /** Requests an operation such as {@code start a} in the first term. */
   void order(String operation) {
     order(operation, Duration.ZERO, 0);
   }
@@ -83,7 +83,7 @@ final class VirtualExecutor {
     return effects;
   }
 
-  /** Everything that began or was told since the last question, with seconds. */
+  /** The starts and results since the last call, with their times in seconds. */
   List<String> news() {
     List<String> news = List.copyOf(diary);
     diary.clear();

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A directory that is shown in a second place, written as for fstab(5) and the OCF agent. */
+/** Bind mounts, configured as for fstab(5) and the OCF agent. */
 class BindTest extends AgentContract {
   @Override
   protected Calls prepare() throws Exception {

@@ -1,6 +1,6 @@
 package ha.agents.filesystem;
 
-/** It mounts under a number that is not its device's. */
+/** A Btrfs mount has a different device number than its device. */
 class BtrfsTest extends FilesystemContract {
   BtrfsTest() {
     super("btrfs");

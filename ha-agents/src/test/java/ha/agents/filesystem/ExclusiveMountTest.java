@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A file system that one machine may use at a time, on a kernel that is a double. */
+/** Tests a file system that only one host may mount, on a fake kernel. */
 class ExclusiveMountTest extends MountContract {
   private static final Duration SHORT = Duration.ofMillis(300);
 
-  /** What a process with mounts of its own sees, such as a container's. */
+  /** The mount table of a process in its own mount namespace, such as a container. */
   private static final String CONTAINER = "proc/2000000015/mountinfo";
 
   @Override

@@ -32,13 +32,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The agent with a real file system on a loop device. Never two at a time, for a mount namespace
- * that one makes holds copies of what the other mounted.
+ * Tests the agent with a real file system on a loop device. These tests must not run in parallel,
+ * because a new mount namespace would keep copies of the other test's mounts.
  */
 @Tag(Namespace.TAG)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class FilesystemContract extends AgentContract {
-  /** Time for a stop that cannot succeed to find out why, on a busy machine too. */
+  /** Long enough for a failing stop to find the cause, even on a busy host. */
   private static final Duration A_FEW_LOOKS = Duration.ofSeconds(3);
 
   @TempDir Path disks;
@@ -59,7 +59,7 @@ abstract class FilesystemContract extends AgentContract {
     return new Calls("filesystem", "images").with(parameters());
   }
 
-  /** As systemd makes all mounts: what is unmounted here is unmounted in copies elsewhere too. */
+  /** Makes the mount shared, as systemd does, so that unmounts propagate to other namespaces. */
   private void share() throws Exception {
     LoopDevice.run("mount", "--bind", directory.toString(), directory.toString());
     LoopDevice.run("mount", "--make-shared", directory.toString());
@@ -138,7 +138,7 @@ abstract class FilesystemContract extends AgentContract {
     assertThat(outside.isAlive()).isTrue();
   }
 
-  /** The kernel knows the mount under the name that the link stands for. */
+  /** The kernel lists the mount under the link's target. */
   @Test
   void directoryMayBeALink() throws Exception {
     Files.createDirectories(point());
@@ -194,7 +194,7 @@ abstract class FilesystemContract extends AgentContract {
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.NOT_RUNNING);
   }
 
-  /** Such as the image of a CD; no process has it open. */
+  /** For example, a mounted CD image, which no process has open. */
   @Test
   void byForceWhatIsMountedOfItsFilesIsUnmounted() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
@@ -209,7 +209,7 @@ abstract class FilesystemContract extends AgentContract {
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.NOT_RUNNING);
   }
 
-  /** After umount --lazy nothing is mounted, and all is still written. */
+  /** After umount --lazy, the mount is not listed but can still be written to. */
   @Test
   void whatIsOutOfSightIsNotStopped() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** GFS2, with the head of a disk that mkfs.gfs2 3.5 has written for the cluster "lab". */
+/** GFS2, with the disk header that mkfs.gfs2 3.5 has written for the cluster "lab". */
 class Gfs2Test extends MountContract {
   @Override
   protected Map<String, String> ready() {

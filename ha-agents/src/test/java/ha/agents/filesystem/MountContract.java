@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 abstract class MountContract extends AgentContract {
   final MountDouble machine = new MountDouble();
 
-  /** Parameters with which it can be started; the machine is ready for it. */
+  /** Prepares the host, and returns parameters with which the start succeeds. */
   protected abstract Map<String, String> ready() throws Exception;
 
   @Override

@@ -19,13 +19,13 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A machine that can mount what this kernel cannot: a directory that looks like {@code /proc} and
- * {@code /sys}, and the tools that change it. What reads a device runs for real.
+ * A fake host for file systems that this kernel cannot mount. It has fake {@code /proc} and {@code
+ * /sys} directories, and fake tools that change them. Tools that read a device are real.
  */
 final class MountDouble implements Commands {
   static final String OCFS2_REGION = "0C55A30CE9E34A6FB9A0B3B0A7C2E9B1";
 
-  /** A number that no process of this machine has. */
+  /** A process ID that does not exist on this host. */
   static final int STUCK = 2_000_000_014;
 
   private static final String ROOT = "21 1 8:1 / / rw - ext4 /dev/sda1 rw\n";
@@ -35,22 +35,22 @@ final class MountDouble implements Commands {
   private String mounted = "";
   private String held = "";
 
-  /** The number that the kernel gives to what is mounted next. */
+  /** The device number of the next mount. */
   String number = "0:45";
 
-  /** Lines of the kernel's list about what others have mounted. */
+  /** The mountinfo lines of other mounts. */
   String others = "";
 
-  /** Whatever asks the file system waits, as it does for a dead server or a cluster at pause. */
+  /** Every access blocks, as with a dead server or a paused cluster. */
   boolean silent;
 
-  /** The same, and whoever waits cannot be killed; so does whatever mounts it. */
+  /** Every access and mount blocks, and the blocked process cannot be killed. */
   boolean stuck;
 
   /** An unmount by force helps while the server is dead. */
   boolean forceHelps;
 
-  /** The kernel lets go of what is detached. */
+  /** The kernel releases a detached mount. */
   boolean letsGo;
 
   /** The heartbeat on the disk ends with the unmount. */
@@ -58,7 +58,7 @@ final class MountDouble implements Commands {
 
   boolean quorate = true;
 
-  /** On a machine whose {@code /proc} and {@code /sys} lie below {@code root}. */
+  /** Sets the directory that contains the fake {@code /proc} and {@code /sys}. */
   void on(Path root) {
     system = root;
     write("proc/self/mountinfo", ROOT);
@@ -68,7 +68,7 @@ final class MountDouble implements Commands {
     }
   }
 
-  /** A disk whose head is a recording. */
+  /** Creates a disk with a recorded header. */
   static Path disk(Path file, String recording, int offset) {
     try (InputStream in = MountDouble.class.getResourceAsStream("/filesystem/" + recording);
         RandomAccessFile disk = new RandomAccessFile(file.toFile(), "rw")) {
@@ -211,7 +211,7 @@ final class MountDouble implements Commands {
     remove("sys/kernel/config/cluster/ocfs2/heartbeat/" + OCFS2_REGION);
   }
 
-  /** Nothing is mounted any more, and the kernel has let go. */
+  /** Removes and releases all mounts. */
   synchronized void reset() {
     mounted = "";
     held = "";

@@ -23,11 +23,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** NFS, with a port that answers and a kernel that is a double. */
+/** Tests NFS with a listening port and a fake kernel. */
 class NfsTest extends MountContract {
   private static final Duration SHORT = Duration.ofMillis(2500);
 
-  /** An address of its own, where no other test takes a port that was given back. */
+  /** A dedicated address, so that no other test can take a released port. */
   private static final InetAddress HERE = InetAddress.ofLiteral("127.77.8.1");
 
   private final ServerSocket server;
@@ -58,8 +58,8 @@ class NfsTest extends MountContract {
   }
 
   /**
-   * Nobody answers on its port, and no other test can take it. It never listened: a program that
-   * another test starts holds on to what listens for an instant.
+   * Reserves a port without listening. Closing a listener would not be enough, because a process
+   * that another test starts briefly inherits it.
    */
   private Socket silentServer() throws IOException {
     Socket held = new Socket();

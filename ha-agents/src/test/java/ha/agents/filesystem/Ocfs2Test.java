@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** OCFS2, with the heads of disks that mkfs.ocfs2 1.8.7 has written. */
+/** OCFS2, with the disk headers that mkfs.ocfs2 1.8.7 has written. */
 class Ocfs2Test extends MountContract {
   private static final int OF_4096 = 2 * 4096;
 

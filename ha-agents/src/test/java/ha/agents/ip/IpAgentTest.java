@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** With a cable to a neighbour, both in network namespaces of their own. */
+/** Uses two connected network namespaces: this node and a neighbor. */
 @Tag(Namespace.TAG)
 class IpAgentTest extends AgentContract {
   private static final String ADDRESS = "10.99.0.77";

@@ -30,16 +30,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A network of a test's own. Threads that are first needed inside, as the carriers of virtual
- * threads, stay inside for as long as they live, so a class that has one is tagged with {@link
- * #TAG}, and Maven gives it a process of its own.
+ * A network namespace for a test. Threads that are created inside it, such as carriers of virtual
+ * threads, stay there. A class that uses one must therefore have the tag {@link #TAG}, so that
+ * Maven runs it in its own process.
  */
 public record Namespace(String name) {
   public static final String TAG = "namespace";
 
   private static final int CLONE_NEWNET = 0x4000_0000;
 
-  /** Makes one, with nothing in it but a loopback interface that is up. */
+  /** Creates a namespace that has only an active loopback interface. */
   public static Namespace make(String suffix) throws InterruptedException {
     Needs.root();
     Needs.file("/usr/sbin/ip", "iproute2");
@@ -69,7 +69,7 @@ public record Namespace(String name) {
     return outcome.output();
   }
 
-  /** Runs ip(8) here. */
+  /** Runs ip(8) in this namespace. */
   public String ip(String... words) throws InterruptedException {
     List<String> all = new ArrayList<>(List.of("-netns", name));
     all.addAll(List.of(words));
@@ -87,7 +87,7 @@ public record Namespace(String name) {
     return Integer.parseInt(ip("-oneline", "link", "show", "dev", link).split(":", 2)[0].strip());
   }
 
-  /** Does something on a thread that is here; programs that it starts are here too. */
+  /** Runs code on a thread in this namespace. Its child processes inherit the namespace. */
   public <T> T inside(Callable<T> work) throws InterruptedException {
     CompletableFuture<T> done = new CompletableFuture<>();
     Thread thread =
@@ -130,7 +130,7 @@ public record Namespace(String name) {
     }
   }
 
-  /** The provider's agents, each of whose calls runs here. */
+  /** Wraps a provider so that all agent calls run in this namespace. */
   public AgentProvider agents(AgentProvider provider) {
     return new AgentProvider() {
       @Override
@@ -172,7 +172,7 @@ public record Namespace(String name) {
     }
   }
 
-  /** Ends it, with all its interfaces. */
+  /** Deletes the namespace and its interfaces. */
   public void remove() throws InterruptedException {
     host("netns", "delete", name);
   }

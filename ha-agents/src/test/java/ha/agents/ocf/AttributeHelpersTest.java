@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What scripts say with the programs that take the place of Pacemaker's. */
+/** Tests the attributes that scripts set through our replacements for Pacemaker's tools. */
 class AttributeHelpersTest {
   @TempDir Path directory;
   private final Calls calls = new Calls("ocf:test:It", "it:0");
@@ -87,7 +87,7 @@ class AttributeHelpersTest {
     assertThat(calls.attributes).containsEntry("promotion-score it:0", "1");
   }
 
-  /** To kill a script may take longer than its call has; then the call is interrupted. */
+  /** Killing a script can outlast the call's timeout, and the call is then interrupted. */
   @Test
   void whatScriptsSaidCountsAlsoAfterAnInterruption() throws Exception {
     calls.running((command, deadline) -> {

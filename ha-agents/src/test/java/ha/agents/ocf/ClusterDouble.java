@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A record that takes every order at once, while it takes any. */
+/** A fake cluster state that applies each accepted request immediately. */
 final class ClusterDouble implements ClusterView {
   static final NodeName ALICE = new NodeName("alice");
   static final NodeName BOB = new NodeName("bob");
@@ -28,7 +28,7 @@ final class ClusterDouble implements ClusterView {
   boolean led = true;
   boolean takes = true;
 
-  /** What the agents on a node speak to. */
+  /** The attribute sink for the agents on a node. */
   AttributeSink of(NodeName self) {
     return new AttributeSink() {
       @Override
@@ -48,7 +48,7 @@ final class ClusterDouble implements ClusterView {
     };
   }
 
-  /** What runs on a node, which ran nothing before. */
+  /** Makes this the only resource that runs on the node. */
   void runs(String resource, NodeName node, boolean promoted) {
     copies.removeIf(copy -> copy.node().equals(node));
     copies.add(new Copy(new ResourceId(resource), "ocf:heartbeat:pgsql", node, promoted, false));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What scripts are told of other nodes, and what they may change there. */
+/** Tests how scripts read and change the state of other nodes. */
 class ClusterProgramsTest {
   @TempDir Path directory;
   private final Calls calls = new Calls("ocf:test:It", "db:0");
@@ -135,7 +135,7 @@ class ClusterProgramsTest {
     assertThat(run("crm_resource -Q -W -r db")).isEqualTo("alice\nbob\n");
   }
 
-  /** As galera asks before it begins a database of its own, and pgsql for its name. */
+  /** galera uses these before it bootstraps a database, and pgsql to get its node name. */
   @Test
   void functionsThatScriptsShareFindThePrograms() throws Exception {
     String functions = "/usr/lib/ocf/lib/heartbeat/ocf-shellfuncs";
@@ -168,7 +168,7 @@ class ClusterProgramsTest {
         .isEqualTo("<nvpair id=\"status-2-cookie\" name=\"cookie\" value=\"rabbit@bob\"/>\n");
   }
 
-  /** What mysql and redis keep: who replicates from whom, said by whoever is promoted. */
+  /** The promoted instance of mysql or redis stores the replication source in such a property. */
   @Test
   void propertiesOfTheResourceAreSharedByAllNodes() throws Exception {
     String property = "crm_attribute --type crm_config --name db_REPL_INFO -s db_replication ";
@@ -197,7 +197,7 @@ class ClusterProgramsTest {
         .endsWith("105\n");
   }
 
-  /** As with Pacemaker, where a name that is no node's stands beside the cluster's own options. */
+  /** As in Pacemaker, where an attribute without a node is a cluster property. */
   @Test
   void whatNamesNoNodeIsSharedByAll() throws Exception {
     cluster.attributes.put(ALICE, new TreeMap<>(Map.of("site", "of the node")));

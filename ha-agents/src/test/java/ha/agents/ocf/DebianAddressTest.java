@@ -72,7 +72,7 @@ class DebianAddressTest extends AgentContract {
     return ip(all.toArray(String[]::new));
   }
 
-  /** The unchanged script, entered through one that goes into the namespace. */
+  /** Runs the unchanged script through a wrapper that enters the namespace. */
   @Override
   protected Agents agents() {
     ScriptTree tree = new ScriptTree(directory);

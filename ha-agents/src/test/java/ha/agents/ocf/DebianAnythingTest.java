@@ -28,7 +28,7 @@ class DebianAnythingTest extends AgentContract {
     return new Calls("ocf:heartbeat:anything", "any").with(parameters());
   }
 
-  /** The script logs its user in; what root's profile does, and how long, is anybody's guess. */
+  /** The script starts a login shell, and root's profile has unknown effects and duration. */
   private Map<String, String> parameters() {
     return Map.of(
         "user", "postgres",
@@ -43,7 +43,7 @@ class DebianAnythingTest extends AgentContract {
     return parameters();
   }
 
-  /** Its values are for a shell, and it hands all of them to one. */
+  /** The script passes all its parameter values to a shell. */
   @Override
   protected Set<String> faultsOfOthers() {
     return Set.of("parameter values are never run by a shell");

@@ -91,7 +91,7 @@ class DebianPostgresqlTest {
     assertThat(bob.lock()).as("keeps it from being started again").doesNotExist();
   }
 
-  /** The promoted one says it of the other, so both are asked. */
+  /** The promoted instance sets the score of the other one, so both are monitored. */
   private void monitorUntil(String score, PostgresqlNode of, PostgresqlNode other)
       throws InterruptedException {
     Optional<String> said = Optional.empty();

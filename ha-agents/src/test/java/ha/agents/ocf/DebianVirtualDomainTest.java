@@ -22,8 +22,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code ocf:heartbeat:VirtualDomain} of Debian's package resource-agents, for machines of libvirt,
- * with a {@code virsh} that keeps a file for each machine on each host.
+ * {@code ocf:heartbeat:VirtualDomain} of Debian's package resource-agents, with a fake {@code
+ * virsh} that keeps a file for each VM on each host.
  */
 class DebianVirtualDomainTest extends AgentContract {
   @BeforeAll
@@ -42,7 +42,7 @@ class DebianVirtualDomainTest extends AgentContract {
 
   @Override
   protected Calls prepare() throws IOException {
-    // Beside our own programs, which scripts find before all others.
+    // The helper directory comes first in the scripts' PATH.
     Scripts.shell(
         directory.resolve("ocf-helpers/virsh"),
         """
@@ -102,7 +102,7 @@ class DebianVirtualDomainTest extends AgentContract {
             "migration_transport", "ssh"));
   }
 
-  /** The script finds its machine by the configuration. */
+  /** The script finds its VM through the configuration. */
   @Override
   protected Map<String, String> withoutConfiguration() {
     return parameters();

@@ -147,7 +147,7 @@ class OcfAgentTest {
     tree.write(
         "It", "[ $1 = stop ] || exit 0; sh -c 'sleep 3600 & echo $! > " + pid + "; wait' & wait");
     ResourceAgent agent = agent();
-    // The first call writes the helper programs, which is not to use up the time.
+    // The first call writes the helper programs, which must not count toward the timeout.
     var _ = agent.perform(calls.of(Operation.START));
     AgentResult result = agent.perform(calls.of(Operation.STOP, Duration.ofSeconds(2)));
     assertThat(result).isInstanceOf(TimedOut.class);

@@ -15,8 +15,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * One of two nodes with a PostgreSQL server that {@code ocf:heartbeat:pgsql} manages. No address
- * moves along with the promoted one, so each replicates from the other.
+ * One of two nodes with a PostgreSQL server that {@code ocf:heartbeat:pgsql} manages. No virtual IP
+ * follows the promoted instance, so each replicates from the other.
  */
 final class PostgresqlNode {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -73,12 +73,12 @@ final class PostgresqlNode {
     return home.resolve("data");
   }
 
-  /** What the script leaves where a promoted server was not stopped in order. */
+  /** The lock file that remains if a promoted server was not stopped cleanly. */
   Path lock() {
     return home.resolve("tmp/PGSQL.lock");
   }
 
-  // ---- before the cluster has it -------------------------------------------------------------
+  // ---- setup outside the cluster -------------------------------------------------------------
 
   void create() throws IOException, InterruptedException {
     makeHome();
@@ -103,7 +103,7 @@ final class PostgresqlNode {
     LoopDevice.run("chown", "postgres", home.toString());
   }
 
-  /** Of a setting that stands there twice, the last counts. */
+  /** Appends settings, which override earlier ones. */
   private void configure(String more) throws IOException {
     Files.writeString(
         data().resolve("postgresql.conf"),
@@ -118,7 +118,7 @@ final class PostgresqlNode {
         "su", "postgres", "-s", "/bin/sh", "-c", "cd / && " + programs + "/" + command);
   }
 
-  // ---- as the cluster has it -----------------------------------------------------------------
+  // ---- operations of the cluster -------------------------------------------------------------
 
   /** Performs an operation; {@code others} are the unpromoted ones, as the plan would say. */
   AgentResult perform(Operation operation, String others) throws InterruptedException {
@@ -127,7 +127,7 @@ final class PostgresqlNode {
     return agent.perform(calls.of(operation, TIMEOUT));
   }
 
-  /** What the server answers. */
+  /** Runs a query and returns its output. */
   String ask(String sql) throws InterruptedException {
     return asOwner("psql -h %s -p %d -Atqc \"%s\"".formatted(home, port, sql)).strip();
   }

@@ -40,7 +40,7 @@ class ExecAgentTest extends AgentContract {
     return new Calls("exec", "job").with(parameters());
   }
 
-  /** The commands are all that it has. */
+  /** The agent cannot work without its commands. */
   @Override
   protected Map<String, String> withoutConfiguration() {
     return parameters();
@@ -139,7 +139,7 @@ class ExecAgentTest extends AgentContract {
     assertThat(reloaded).exists();
   }
 
-  /** Not every job has a command for it, and without one its node would be no place for the job. */
+  /** Not every job has a reload command, and a failed reload would ban the job from its node. */
   @Test
   void noChangeIsLeftToAReload() {
     assertThat(agent.describe())

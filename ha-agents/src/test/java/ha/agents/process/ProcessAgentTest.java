@@ -45,7 +45,7 @@ class ProcessAgentTest extends AgentContract {
     return AgentSettings.of(directory.resolve("run"), directory.resolve("log"));
   }
 
-  /** An agent as a restarted daemon has it: knows nothing but what is on disk. */
+  /** A new agent that knows only the state on disk, as after a daemon restart. */
   private ProcessAgent afterRestart() {
     return new ProcessAgent(settings(), ProcFs.system());
   }

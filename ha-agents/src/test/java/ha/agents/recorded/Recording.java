@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What one tool said on one node in one state: {@code src/test/resources/recorded/STATE/NODE.TOOL},
- * as {@code lab/run tools} writes it, its last line being {@code # exit CODE}.
+ * The recorded output of one tool on one node in one state: {@code
+ * src/test/resources/recorded/STATE/NODE.TOOL}, as {@code lab/run tools} writes it. The last line
+ * is {@code # exit CODE}.
  *
  * @param place {@code STATE on NODE}
  */
@@ -18,7 +19,7 @@ public record Recording(String place, String output, int code) {
   private static final Path FOLDER = Path.of("src", "test", "resources", "recorded");
   private static final String EXIT = "# exit ";
 
-  /** All of one tool, in the order of their names. */
+  /** All recordings of one tool, sorted by name. */
   public static List<Recording> all(String tool) throws IOException {
     try (Stream<Path> files = Files.walk(FOLDER)) {
       List<Path> found =

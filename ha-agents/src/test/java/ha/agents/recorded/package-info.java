@@ -1,4 +1,4 @@
-/** What the real tools said in the lab ({@code lab/run tools}), state by state. */
+/** The output of the real tools in each state, recorded by {@code lab/run tools}. */
 @NullMarked
 package ha.agents.recorded;
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Against systemd itself: a manager of our own, in namespaces of its own. */
+/** Tests against a private instance of systemd that runs in its own namespaces. */
 class RealSystemdTest extends AgentContract {
   private static final String RUNTIME = "/run/manager";
   private static final String MANAGER =
@@ -147,9 +147,7 @@ class RealSystemdTest extends AgentContract {
     assertThat(perform("slow", Operation.STOP)).isEqualTo(AgentResult.OK);
   }
 
-  /**
-   * What "systemctl edit" writes holds, but for whether systemd starts the unit again by itself.
-   */
+  /** Settings from "systemctl edit" apply, except for automatic restarts. */
   @Test
   void ownSettingsOfTheUnitDoNotBringItBack() throws Exception {
     unit("edited", "ExecStart=/bin/sleep 1000");
@@ -170,7 +168,7 @@ class RealSystemdTest extends AgentContract {
     return systemctl("show", "--property", name, unit).inputReader().readLine();
   }
 
-  /** As libvirtd is, which the daemon starts after, and of which it may have the care. */
+  /** For example, the daemon starts after libvirtd, and may also manage it. */
   @Test
   void whatTheDaemonNeedsStopsWhileTheDaemonIsBeingStopped() throws Exception {
     unit("needed", "ExecStart=/bin/sleep 1000");
@@ -201,7 +199,7 @@ class RealSystemdTest extends AgentContract {
     assertThat(perform("doomed", Operation.STOP)).isEqualTo(AgentResult.OK);
   }
 
-  /** As each update of systemd has it done. */
+  /** This happens with every update of systemd. */
   @Test
   void systemdThatIsReplacedIsAskedAgain() throws Exception {
     List<OperationResult> results = new CopyOnWriteArrayList<>();
@@ -238,7 +236,7 @@ class RealSystemdTest extends AgentContract {
         told);
   }
 
-  /** What it has left behind keeps the unit from its end for as long as its own timeouts say. */
+  /** Leftover processes delay the end of the unit until its own timeouts expire. */
   @Test
   void unitWhoseMainProcessDiedHasFailedAtOnce() throws Exception {
     unit(
@@ -262,7 +260,7 @@ class RealSystemdTest extends AgentContract {
     assertThat(perform("orphans", Operation.FORCE_STOP)).isEqualTo(AgentResult.OK);
   }
 
-  /** Whoever restarts a service, as an update of its package does, has not broken it. */
+  /** An external restart, for example by a package update, is not a failure. */
   @Test
   void unitThatSomebodyRestartsIsWaitedFor() throws Exception {
     unit("leisurely", "ExecStart=/bin/sleep 1000\nExecStop=/bin/sleep 1");
@@ -272,7 +270,7 @@ class RealSystemdTest extends AgentContract {
     assertThat(perform("leisurely", Operation.STOP)).isEqualTo(AgentResult.OK);
   }
 
-  /** As a generator of Debian does it for each of its databases. */
+  /** A Debian generator does this for each database. */
   @Test
   void whatAnotherUnitStartsAtBootIsToldOf() throws Exception {
     unit("databases", "ExecStart=/bin/true");

@@ -61,7 +61,7 @@ class SystemdAgentTest extends AgentContract {
     assertThat(dropIn().getParent()).doesNotExist();
   }
 
-  /** The daemon waits for the unit then, which systemd would stop after the daemon. */
+  /** The daemon waits for the unit, while systemd would stop the unit only after the daemon. */
   @Test
   void stopsWhileTheDaemonItselfIsBeingStopped() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
@@ -104,7 +104,7 @@ class SystemdAgentTest extends AgentContract {
     assertThat(result.reason().isEmpty()).isEqualTo(remedy.isEmpty());
   }
 
-  /** Its links are made at each boot all the same. */
+  /** Its links are still created at each boot. */
   @Test
   void aServiceThatIsDisabledStartsNothing() throws Exception {
     systemd().say("enabled", "enabled-runtime");
@@ -130,7 +130,7 @@ class SystemdAgentTest extends AgentContract {
     assertThat(systemd().calls()).anyMatch(c -> c.contains("kill --signal=SIGKILL"));
   }
 
-  /** Such as a database in recovery, or a unit that fails and is begun again by systemd. */
+  /** For example, a database in recovery, or a failed unit that systemd restarts. */
   @Test
   void whatIsAboutToStartIsStoppedAtOnce() throws Exception {
     systemd().say("active", "activating");
@@ -147,7 +147,7 @@ class SystemdAgentTest extends AgentContract {
         .isEqualTo(new NotRunning("web.service is failed (exit-code)"));
   }
 
-  /** Of "see systemctl status" nobody learns why. */
+  /** The message "see systemctl status" does not give the cause. */
   @Test
   void theCauseIsInTheUnitsOwnLastLines() throws Exception {
     systemd().say("fails", "yes");

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A {@code systemctl} that knows one unit, whose states are files that a test may write. With the
- * file {@code daemon-ends} the daemon is being stopped, and the unit only after it; with {@code
- * away} systemd is being replaced, and the next command has no answer.
+ * A fake {@code systemctl} with one unit, whose states are files that a test can write. If the file
+ * {@code daemon-ends} exists, the daemon is stopping and the unit stops after it. If {@code away}
+ * exists, systemd is being replaced and the next command gets no response.
  */
 record SystemdDouble(Path directory) {
   SystemdDouble {

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What {@code xl list -v} really said, through a whole life of a domain, and how it is read. */
+/** Parses recorded output of {@code xl list -v} from the whole life cycle of a domain. */
 class RecordedXenTest {
   @Test
   void everyStateIsReadAsItWas() throws IOException {

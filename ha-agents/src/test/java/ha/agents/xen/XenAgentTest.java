@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A whole life of a domain: create, crash, clash, migrate well and badly, shut down, destroy. */
+/** The life cycle of a domain: create, crash, conflict, migrate, shut down and destroy. */
 class XenAgentTest extends AgentContract {
   private static final String OTHER = "59e1cf6c-6ab9-4879-90e7-adc8d1c63bf5";
 
@@ -52,7 +52,7 @@ class XenAgentTest extends AgentContract {
         %s
         """
             .formatted(XenDouble.UUID, more),
-        StandardCharsets.ISO_8859_1); // Its comments are anybody's.
+        StandardCharsets.ISO_8859_1); // Comments need not be UTF-8.
   }
 
   @Override
@@ -85,7 +85,7 @@ class XenAgentTest extends AgentContract {
     return process;
   }
 
-  /** Between destroying and creating it anew, xl sleeps for two seconds. */
+  /** During a reboot, xl sleeps for two seconds between destroying and recreating the domain. */
   @Test
   void whatRebootsIsNotStopped() throws Exception {
     started();
@@ -345,9 +345,7 @@ class XenAgentTest extends AgentContract {
     assertThat(xen.there).hasSize(1);
   }
 
-  /**
-   * Not failed: a machine that failed to move may be ordered to stay, and must not stay on both.
-   */
+  /** Not a plain failure: with on-fail: stay, the VM would then keep running on both nodes. */
   @Test
   void runningOnBothSidesIsPausedHereAndOfUnknownOutcome() throws Exception {
     Guest guest = started();
@@ -382,7 +380,7 @@ class XenAgentTest extends AgentContract {
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
   }
 
-  /** It may have written by the time it is destroyed. */
+  /** The target's copy may have written to the disk before it is destroyed. */
   @Test
   void nothingIsResumedWhereTheHalfThereMayRunAtAnyMoment() throws Exception {
     Guest guest = started();
@@ -407,7 +405,7 @@ class XenAgentTest extends AgentContract {
     assertThat(xen.here).hasSize(1);
   }
 
-  /** xl pauses its copy before it destroys it, and only after the target has let its own run. */
+  /** xl pauses the source's copy before destroying it, and only after the target's copy runs. */
   @Test
   void whatIsBeingDestroyedAfterAMigrationIsNotResumed() {
     String sent =

@@ -16,14 +16,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Two hosts under Xen, seen from the first: answers {@code xl} here, and there by {@code ssh}, in
- * its words, and keeps the domains that it would change.
+ * Two fake Xen hosts, seen from the first. Reproduces the output and the state changes of {@code
+ * xl}, locally and over {@code ssh}.
  */
 final class XenDouble implements Commands {
   /** How a migration goes. */
   enum Fate {
     ARRIVES,
-    /** The target cannot make the domain; the source goes on. */
+    /** The target cannot create the domain, and the source keeps running it. */
     TARGET_FAILS,
     /**
      * The connection breaks in the last handshake: the copy here stays suspended under another
@@ -32,11 +32,11 @@ final class XenDouble implements Commands {
     HANDSHAKE_BREAKS,
     /** As before, but the copy at the target runs. */
     HANDSHAKE_BREAKS_AFTER_START,
-    /** Both copies run: what must never be. */
+    /** Both copies run, which must never happen. */
     RUNS_TWICE,
     /** Killed at the deadline while suspended. */
     HANGS_SUSPENDED,
-    /** As before, but the copy at the target had leave to run. */
+    /** Like {@link #HANGS_SUSPENDED}, but the target's copy was allowed to run. */
     HANGS_WITH_LEAVE_TO_RUN
   }
 
@@ -66,7 +66,7 @@ final class XenDouble implements Commands {
       reason = "-";
     }
 
-    /** Destroyed, and not gone: XenStore has forgotten it. */
+    /** The domain was destroyed and removed from XenStore, but still exists. */
     void lingers(String how) {
       name = "(null)";
       memoryMib = 0;
@@ -86,7 +86,7 @@ final class XenDouble implements Commands {
   boolean reachable = true;
   boolean reachableAfterMigration = true;
 
-  /** How often the domains are still not listed, while their systems reboot. */
+  /** The number of listings from which rebooting domains are missing. */
   int looksBetweenLives;
 
   boolean heedsShutdown = true;
@@ -94,10 +94,10 @@ final class XenDouble implements Commands {
   /** For this many commands, a domain that has powered off waits for its hotplug scripts. */
   int commandsDuringRemoval;
 
-  /** False: somebody keeps using its memory, so the hypervisor keeps it, though xl does not. */
+  /** If false, the hypervisor keeps a destroyed domain because its memory is still in use. */
   boolean canDie = true;
 
-  /** Xen has it since 4.20. */
+  /** {@code xl resume} exists since Xen 4.20. */
   boolean knowsResume = true;
 
   long freeThere = 4096;
@@ -148,7 +148,7 @@ final class XenDouble implements Commands {
       case "destroy" -> destroy(guest(words.getLast(), host), host);
       case "pause" -> mark(guest(words.getLast(), host), "--p---");
       case "unpause" -> {
-        // It says that it succeeded, and changes nothing in what is suspended or dying.
+        // Reports success, but does not change a suspended or dying domain.
         guest(words.getLast(), host)
             .filter(g -> g.marks.equals("--p---"))
             .ifPresent(g -> g.marks = "-b----");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is left of a domain without a UUID of its own counts until it can write no more. */
+/** The remains of a domain without a configured UUID are active until they cannot write. */
 class XenRemainsTest {
   private static final String OTHER = "59e1cf6c-6ab9-4879-90e7-adc8d1c63bf5";
 
@@ -60,7 +60,7 @@ class XenRemainsTest {
     return xen.here.getFirst();
   }
 
-  /** Its requests to its disks may still be under way. */
+  /** Its disk requests may still be in progress. */
   @Test
   void whatHasLostItsNameIsNotStopped() throws Exception {
     Guest guest = started();
@@ -72,7 +72,7 @@ class XenRemainsTest {
               TimedOut.class, t -> assertThat(t.reason()).contains("without a name", "dying"));
     }
     assertFailed(perform(Operation.MONITOR, Duration.ofSeconds(1)), "without a name", "dying");
-    guest.marks = "--p---"; // The hypervisor calls it dying only when little of it is left.
+    guest.marks = "--p---"; // The hypervisor marks the domain as dying only late in its teardown.
     assertFailed(perform(Operation.MONITOR, Duration.ofSeconds(1)), "without a name");
     assertThat(perform(Operation.START, Duration.ofSeconds(1))).isInstanceOf(TimedOut.class);
     xen.here.clear();
@@ -82,7 +82,7 @@ class XenRemainsTest {
     assertThat(perform(Operation.MONITOR)).as("somebody else's").isInstanceOf(NotRunning.class);
   }
 
-  /** As when the daemon was ended in the midst of a stop, or somebody destroyed it by hand. */
+  /** This happens if the daemon dies during a stop, or the domain is destroyed manually. */
   @Test
   void whatLostItsNameBehindOurBackIsKnownByItsUuid() throws Exception {
     started().lingers("--ps-d");

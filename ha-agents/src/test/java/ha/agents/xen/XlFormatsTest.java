@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reading the output of xl and its configuration files. */
 class XlFormatsTest {
-  /** As Xen 4.17 writes it while the copy that was sent away is still there. */
+  /** The output of Xen 4.17 while the source's copy still exists. */
   @Test
   void whatWasSentAwayIsSuspended() {
     String heading = "Name  ID  Mem VCPUs\tState\tTime(s)  UUID  Reason-Code\tSecurity Label\n";
