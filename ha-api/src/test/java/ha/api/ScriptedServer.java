@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Takes one connection, reads the request, says its pieces, and closes. */
+/** Accepts one connection, reads the request, sends a scripted response, and closes. */
 final class ScriptedServer implements AutoCloseable {
   private final Path socket;
   private final ServerSocketChannel listening;
@@ -24,7 +24,7 @@ final class ScriptedServer implements AutoCloseable {
     listening.bind(UnixDomainSocketAddress.of(socket));
   }
 
-  /** Says {@code pieces}, each with a write of its own. */
+  /** Sends each of the {@code pieces} with a separate write. */
   static ScriptedServer saying(Path socket, String... pieces) throws IOException {
     ScriptedServer server = new ScriptedServer(socket);
     Thread.ofVirtual().start(() -> server.serve(List.of(pieces)));

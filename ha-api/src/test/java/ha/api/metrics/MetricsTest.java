@@ -23,9 +23,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Metrics of a cluster that has lost a node and cannot fence it, as its daemons told it; with a
- * split brain, a shared disk, an order and a failed stop added. {@code -Drewrite=true} writes the
- * text anew.
+ * Uses recorded responses of a cluster that has lost a node and cannot fence it. A split brain, a
+ * shared disk, an override and a failed stop were added. {@code -Drewrite=true} regenerates the
+ * golden file.
  */
 class MetricsTest {
   private static final Path ANSWERS = Path.of("src/test/resources/ha/api/metrics");
@@ -50,7 +50,7 @@ class MetricsTest {
         Duration.ofMillis(12));
   }
 
-  /** What {@code promtool} says, of Debian's package prometheus. */
+  /** Runs {@code promtool} from Debian's package prometheus, and returns its output. */
   private String promtool(String input, String... arguments) throws Exception {
     Path in = Files.writeString(directory.resolve("in"), input);
     Path out = directory.resolve("out");
@@ -95,7 +95,7 @@ class MetricsTest {
         .doesNotContain("ha_cluster_pacemaker_resources", "had_settled");
   }
 
-  /** All that the two dashboards of ha_cluster_exporter ask it for. */
+  /** All metrics that the two dashboards of ha_cluster_exporter query. */
   @ParameterizedTest
   @ValueSource(
       strings = {
