@@ -13,12 +13,11 @@ import java.util.List;
  * @param path relative to the root, with {@code /}
  */
 public record ProjectFile(Path root, String path) {
-  /** Where it lies. */
   public Path location() {
     return root.resolve(path);
   }
 
-  /** Path of the directory that it lies in; empty for the root. */
+  /** The parent directory; empty for the root. */
   public String directory() {
     return path.substring(0, Math.max(0, path.lastIndexOf('/')));
   }
@@ -32,7 +31,7 @@ public record ProjectFile(Path root, String path) {
     }
   }
 
-  /** Content, wrong UTF-8 replaced. */
+  /** The content, with invalid UTF-8 replaced. */
   public String text() {
     try {
       return new String(Files.readAllBytes(location()), StandardCharsets.UTF_8);
@@ -45,7 +44,7 @@ public record ProjectFile(Path root, String path) {
     return text().lines().toList();
   }
 
-  /** Whether this is no text: it holds a zero byte. */
+  /** Whether the file contains a NUL byte. */
   public boolean isBinary() {
     return text().indexOf('\0') >= 0;
   }

@@ -1,9 +1,8 @@
 /**
- * What all checks of the code base share: the project's files.
+ * Access to the project's files, for all checks of the code base.
  *
- * <p>{@link ha.checks.tidy} looks at text, {@link ha.checks.modules} at compiled classes. Style
- * that nobody runs is not style, so each rule is a test, and each rule is tested on a sample that
- * breaks it.
+ * <p>{@link ha.checks.tidy} checks text, and {@link ha.checks.modules} checks compiled classes.
+ * Each rule is enforced by a test, and is itself tested on a sample that breaks it.
  */
 @NullMarked
 package ha.checks;

@@ -12,11 +12,11 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.io.ObjectInputStream;
 import java.util.Set;
 
-/** What classes may not do. */
+/** Architecture rules for compiled classes. */
 final class CodeRules {
   private CodeRules() {}
 
-  /** Code that decides: same input, same result, on every machine, at any time. */
+  /** Decision logic, which must be deterministic. */
   static final String[] PURE = {
     "ha.policy..",
     "ha.membership.agreement..",
@@ -32,10 +32,7 @@ final class CodeRules {
     "ha.model.ledger.."
   };
 
-  /**
-   * Code that may wait by sleeping: at a terminal, or on a virtual thread of its own for a process
-   * that nothing announces.
-   */
+  /** Code that may sleep. It runs at a terminal, or polls a process on its own virtual thread. */
   static final String[] EDGES = {
     "ha.demo..",
     "ha.cli..",
@@ -97,7 +94,7 @@ final class CodeRules {
           "java.util.stream.Collectors.toUnmodifiableMap",
           "java.util.stream.Collectors.toUnmodifiableSet");
 
-  /** No threads, clocks, files, sockets, chance or logs in {@code packages}. */
+  /** No threads, clocks, files, sockets, random numbers or logging in {@code packages}. */
   static ArchRule pure(String... packages) {
     return noClasses()
         .that()
@@ -123,7 +120,7 @@ final class CodeRules {
         .allowEmptyShould(true);
   }
 
-  /** Java's own serialization, which runs code that the sender chooses. */
+  /** Forbids Java deserialization, which runs code that the sender chooses. */
   static ArchRule noDeserialization() {
     return noClasses()
         .should()
@@ -133,7 +130,7 @@ final class CodeRules {
         .allowEmptyShould(true);
   }
 
-  /** Waiting by sleeping, except in {@code edges}. */
+  /** Forbids sleeping, except in {@code edges}. */
   static ArchRule noSleep(String... edges) {
     return noClasses()
         .that()
@@ -145,7 +142,7 @@ final class CodeRules {
         .allowEmptyShould(true);
   }
 
-  /** What the classes of {@code stage} have found is written by {@code writers} only. */
+  /** Only {@code writers} may set fields of the classes in {@code stage}. */
   static ArchRule finishedBy(String stage, String... writers) {
     return noClasses()
         .that()
@@ -159,7 +156,7 @@ final class CodeRules {
         .allowEmptyShould(true);
   }
 
-  /** Packages below {@code ha} that need each other in a circle. */
+  /** Forbids dependency cycles between packages. */
   static ArchRule noCycles(String root) {
     return slices().matching(root + ".(**)").should().beFreeOfCycles().allowEmptyShould(true);
   }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each rule notices what it is there for. */
+/** Each rule detects the violations that it is meant for. */
 class CodeRulesTest {
   private static final String SAMPLES = "ha.checks.modules.samples";
 

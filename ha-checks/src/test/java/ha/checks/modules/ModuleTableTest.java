@@ -16,13 +16,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The product's classes keep the module table and the rules of purity. */
+/** The product's classes follow the module table and the purity rules. */
 class ModuleTableTest {
   private static final Modules MODULES = Modules.compiled(ROOT, TABLE.keySet());
 
   private static final Pattern SLEEP = Pattern.compile("\\bsleep\\(|::sleep\\b");
 
-  /** Modules without classes of the product, which the table does not rule. */
+  /** Modules without product classes, to which the table does not apply. */
   private static final List<String> OTHERS =
       List.of("ha-benchmarks", "ha-checks", "ha-picocli", "ha-specs", "packaging");
 

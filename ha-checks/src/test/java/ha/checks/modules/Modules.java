@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 /**
  * Compiled classes by module.
  *
- * @param classes each module's, by its name
+ * @param classes by module name
  */
 record Modules(Map<String, JavaClasses> classes) {
   Modules {
     classes = Collections.unmodifiableMap(new TreeMap<>(classes));
   }
 
-  /** Of the project at {@code root} what target/classes of each module holds. */
+  /** Imports target/classes of each module below {@code root}. */
   static Modules compiled(Path root, Set<String> modules) {
     Map<String, JavaClasses> classes = new TreeMap<>();
     for (String module : modules) {
@@ -41,7 +41,7 @@ record Modules(Map<String, JavaClasses> classes) {
     return classes.values().stream().flatMap(JavaClasses::stream);
   }
 
-  /** Uses of a module by one that may not know it. */
+  /** The module dependencies that the table does not allow. */
   List<String> forbiddenImports(Map<String, Set<String>> allowed) {
     Map<String, String> moduleOf = new TreeMap<>();
     classes.forEach((module, its) -> its.forEach(c -> moduleOf.put(c.getName(), module)));
@@ -60,7 +60,7 @@ record Modules(Map<String, JavaClasses> classes) {
     return List.copyOf(found);
   }
 
-  /** Packages of which two modules have a part. */
+  /** The packages that are split across modules. */
   List<String> sharedPackages() {
     Map<String, Set<String>> modulesOf = new TreeMap<>();
     classes.forEach((module, its) ->
@@ -72,7 +72,7 @@ record Modules(Map<String, JavaClasses> classes) {
         .toList();
   }
 
-  /** Types of which another one has the same name: who reads it would have to ask which. */
+  /** The types whose simple name is not unique, which would confuse readers. */
   List<String> sharedNames() {
     Map<String, Set<String>> typesOf = new TreeMap<>();
     all()

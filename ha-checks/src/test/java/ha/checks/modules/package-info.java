@@ -1,5 +1,5 @@
 /**
- * Rules that the compiled classes keep: which module may know which, what pure code may touch.
+ * Rules for the compiled classes: module dependencies and the limits of pure code.
  *
  * <p>{@code ha.checks.modules.samples} breaks each of them.
  */

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The tables of the documentation are those of the declarations; -Drewrite=true writes them. */
+/** The documentation's tables match the key declarations. -Drewrite=true regenerates them. */
 class ReferenceTest {
   private static final Path DOCS = Path.of("..", "docs");
   private static final Pattern TABLE =
@@ -136,7 +136,7 @@ class ReferenceTest {
     };
   }
 
-  /** What it looks like from outside; what is inside has a table of its own. */
+  /** The outer type of a structure. Its keys have their own table. */
   private static String structure(String written) {
     List<String> forms =
         Schema.alternatives(written.replace("values", "{text} or [(set)]")).stream()

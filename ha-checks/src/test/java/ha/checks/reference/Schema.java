@@ -24,7 +24,7 @@ final class Schema {
   /**
    * The schema of a file whose keys are in the table {@code root}.
    *
-   * @param more what is to be added to the mapping of a table, by the table's name
+   * @param more additional schema properties, by table name
    */
   static Map<String, Object> of(
       Map<String, Keys> tables, String root, Map<String, Map<String, Object>> more) {
@@ -36,7 +36,7 @@ final class Schema {
     return document;
   }
 
-  /** One mapping, which has a place of its own since rules hold rules. */
+  /** A reference to a mapping. Mappings are separate definitions, because rules are recursive. */
   private Map<String, Object> reference(String names, Map<String, Map<String, Object>> more) {
     if (!definitions.containsKey(names)) {
       definitions.put(names, Map.of());
@@ -49,7 +49,7 @@ final class Schema {
     return Map.of("$ref", "#/definitions/" + names.replace(" ", "%20"));
   }
 
-  /** Of a rule, whatever kind of condition it is. */
+  /** The keys of the named tables. "rule" includes all kinds of conditions. */
   private Keys keys(String names) {
     return Stream.of(names.split(" \\+ "))
         .flatMap(name ->
@@ -70,7 +70,7 @@ final class Schema {
               key.kind() instanceof Kind.Structure
                   ? structure(key.values(), more)
                   : plain(key.kind()));
-      if (property.containsKey("$ref")) { // Whatever stands beside it would not be seen.
+      if (property.containsKey("$ref")) { // Keywords next to a $ref would be ignored.
         property = new LinkedHashMap<>(Map.of("allOf", List.of(property)));
       }
       property.put(
@@ -174,7 +174,7 @@ final class Schema {
         then);
   }
 
-  /** What each parameter means; whatever else is written is for {@code hactl check} to judge. */
+  /** Describes each parameter. Validation is left to {@code hactl check}. */
   static Map<String, Object> described(Keys parameters) {
     Map<String, Object> described = new TreeMap<>();
     for (Key key : parameters.byName().values()) {

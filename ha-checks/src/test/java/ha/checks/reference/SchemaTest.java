@@ -25,7 +25,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The schema that editors are given says what the declaration says; -Drewrite=true writes it. */
+/** The editor schema matches the key declarations. -Drewrite=true regenerates it. */
 class SchemaTest {
   private static final Path FOLDER = Path.of("..", "packaging", "etc");
   private static final Path EXAMPLES = Path.of("..", "config-examples");
@@ -53,7 +53,7 @@ class SchemaTest {
         .toList();
   }
 
-  /** Parameters stand beside the key {@code agent}. */
+  /** The parameters are siblings of the key {@code agent}. */
   private static Map<String, Object> devices() {
     Map<String, Object> more = new LinkedHashMap<>();
     more.put("additionalProperties", Map.of("type", List.of("string", "number", "boolean")));
@@ -125,7 +125,7 @@ class SchemaTest {
     return new Load(LoadSettings.builder().build()).loadFromString(yaml);
   }
 
-  /** What of a document breaks a schema, as far as ours use the language of schemas. */
+  /** The schema violations of a document. Supports only the keywords that our schemas use. */
   private static List<String> wrong(Map<?, ?> schema, Object value, String place) {
     List<String> wrong = new ArrayList<>();
     if (schema.get("$ref") instanceof String reference) {

@@ -1,4 +1,4 @@
-/** Reference pages and schemas for editors say what the tables of keys declare. */
+/** Checks that the reference pages and editor schemas match the key tables. */
 @NullMarked
 package ha.checks.reference;
 

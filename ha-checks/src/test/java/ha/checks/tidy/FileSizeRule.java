@@ -3,7 +3,7 @@ package ha.checks.tidy;
 import ha.checks.Project;
 import java.util.stream.Stream;
 
-/** No file is larger than a million bytes: who clones keeps it for ever. */
+/** No file may exceed a million bytes, because it would stay in every clone forever. */
 final class FileSizeRule implements Rule {
   static final int MAX_BYTES = 1_000_000;
 

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Each package of a module says in a package-info.java what it is for, and is {@code @NullMarked}.
- * Tests share the one of the code that they test, or have one of their own that need not say more.
+ * Each package has a package-info.java that states its purpose and is {@code @NullMarked}. Tests
+ * share that of the tested code, or have their own, which needs no description.
  */
 final class PackageInfoRule implements Rule {
   private static final String FILE = "package-info.java";

@@ -23,7 +23,7 @@ final class RuleSamples {
         .toList();
   }
 
-  /** What the rule has to say of a sample, a finding a line. */
+  /** The expected findings for a sample, one per line. */
   static List<String> expected(String name) {
     return new ProjectFile(Project.thisOne().root(), DIRECTORY + name + "/" + EXPECTED).lines();
   }

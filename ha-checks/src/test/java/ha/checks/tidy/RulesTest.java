@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each rule notices what it is there for. */
+/** Each rule detects the violations that it is meant for. */
 class RulesTest {
   @TempDir Path place;
 
@@ -38,7 +38,7 @@ class RulesTest {
     assertThat(samples().stream().map(RulesTest::ruleOf).collect(Collectors.toSet()))
         .containsExactlyInAnyOrderElementsOf(
             Rules.ALL.keySet().stream()
-                .filter(rule -> !rule.equals("file-size")) // below: nobody wants it in the tree
+                .filter(rule -> !rule.equals("file-size")) // tested below with a generated file
                 .collect(Collectors.toCollection(TreeSet::new)));
   }
 

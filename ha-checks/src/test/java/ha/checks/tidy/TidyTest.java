@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The project keeps each rule. */
+/** The project follows each rule. */
 class TidyTest {
   private static final Project PROJECT = withoutSamples(Project.thisOne());
 

@@ -9,14 +9,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A word that does not belong into the project's text.
+ * Forbids a word in the project's text.
  *
- * @param word what is sought in each line
- * @param advice what to do instead; stands after the word found
- * @param exceptions paths that may hold the word, with the reason beside each
+ * @param word the pattern to search for in each line
+ * @param advice the fix, which the finding shows after the word
+ * @param exceptions the paths that may contain the word, each with a comment that gives the reason
  */
 record WordRules(Pattern word, String advice, List<Pattern> exceptions) implements Rule {
-  /** Promises in place of work. */
+  /** Markers of unfinished work. */
   static final WordRules UNFINISHED =
       new WordRules(
           Pattern.compile("\\b(TO" + "DO|FIX" + "ME|XX" + "X)\\b|@Dis" + "abled\\b"),
@@ -55,22 +55,22 @@ record WordRules(Pattern word, String advice, List<Pattern> exceptions) implemen
               Pattern.compile("ha-policy-engine/src/test/scenarios/.*"),
               Pattern.compile(
                   "ha-(policy-engine|model)/.*/(PromotionScore|DefinedResources)\\.java"),
-              // Tell metrics by the names of ha_cluster_exporter.
+              // These use the metric names of ha_cluster_exporter.
               Pattern.compile("ha-api/.*/metrics/.*"),
               // Names that Pacemaker gives to parts of bundles, and to options of fence devices.
               Pattern.compile("ha-policy-engine/.*/(BundleParts|ParameterComparison)\\.java"),
               Pattern.compile(".*\\.xml|.*/puzzles/26-cib\\.txt"),
-              // Has a parameter of an OCF agent that is called so.
+              // An OCF agent has a parameter with such a name.
               Pattern.compile("config-examples/postgresql-pair\\.yaml|.*/Databases\\.java"),
               Pattern.compile("ha-e2e/.*/Databases\\.java"),
-              // Speak to programs that use them: OCF agents, fence agents, drbdsetup,
+              // These call programs that use them: OCF agents, fence agents, drbdsetup,
               // crm_attribute.
               Pattern.compile(".*/(ocf|drbd|bridge)/.*"),
               // Configure DRBD and bridges of Linux.
               Pattern.compile("lab/vm/guest/.*|ha-e2e/.*/Networks\\.java"),
               Pattern.compile(".*/(Ocf|Drbd)\\w*\\.java")));
 
-  /** Places of the machine that something was written on. */
+  /** Paths that exist only on a developer's host. */
   static final WordRules MACHINE_PATHS =
       new WordRules(
           Pattern.compile("(?<![\\w./}-])/(wo" + "rk|ro" + "ot)/"),

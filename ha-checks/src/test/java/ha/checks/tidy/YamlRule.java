@@ -13,8 +13,8 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * YAML that people are shown can be read: whole files outside the tests, and blocks in markdown.
- * (Whether it also means something is for the module that reads definitions to test.)
+ * YAML files outside the tests, and YAML blocks in Markdown, must have valid syntax. The
+ * configuration reader's tests check their meaning.
  */
 final class YamlRule implements Rule {
   private static final String OPEN = "```yaml";

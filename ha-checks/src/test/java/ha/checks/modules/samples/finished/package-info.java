@@ -1,4 +1,4 @@
-/** A stage that has found something. */
+/** Sample: a finished stage. */
 @NullMarked
 package ha.checks.modules.samples.finished;
 

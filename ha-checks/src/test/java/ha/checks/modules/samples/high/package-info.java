@@ -1,4 +1,4 @@
-/** A module above. */
+/** Sample: a higher-level module. */
 @NullMarked
 package ha.checks.modules.samples.high;
 

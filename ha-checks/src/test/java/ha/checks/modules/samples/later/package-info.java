@@ -1,4 +1,4 @@
-/** A later stage, which writes into the former. */
+/** Sample: a later stage that modifies an earlier one. */
 @NullMarked
 package ha.checks.modules.samples.later;
 

@@ -1,4 +1,4 @@
-/** Half of a circle. */
+/** Sample: one half of a package cycle. */
 @NullMarked
 package ha.checks.modules.samples.left;
 

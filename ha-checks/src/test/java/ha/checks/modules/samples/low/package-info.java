@@ -1,4 +1,4 @@
-/** A module below {@link ha.checks.modules.samples.high} that reaches up. */
+/** Sample: a lower-level module that imports {@link ha.checks.modules.samples.high}. */
 @NullMarked
 package ha.checks.modules.samples.low;
 

@@ -1,4 +1,4 @@
-/** The other half of the circle. */
+/** Sample: the other half of the package cycle. */
 @NullMarked
 package ha.checks.modules.samples.right;
 

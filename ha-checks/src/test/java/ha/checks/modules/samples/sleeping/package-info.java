@@ -1,4 +1,4 @@
-/** Waits by sleeping, and reads what anybody serialized. */
+/** Sample: code that sleeps and uses Java deserialization. */
 @NullMarked
 package ha.checks.modules.samples.sleeping;
 
