@@ -40,7 +40,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Commands that only ask. */
+/** Read-only commands. */
 class AnswersTest extends CommandTest {
   private static final ResourceId WEB = new ResourceId("web");
 
@@ -218,7 +218,7 @@ class AnswersTest extends CommandTest {
 
     Golden.check("why-rebooted", run().width(100).hactl("why-rebooted", "alice").out());
     assertThat(json(LastEnd.class, "why-rebooted", "alice").known()).hasSize(2);
-    // What the log of a node says after a boot names none.
+    // The command that the log suggests after a boot has no node argument.
     assertThat(json(LastEnd.class, "why-rebooted").node()).isEqualTo(Samples.ALICE);
   }
 

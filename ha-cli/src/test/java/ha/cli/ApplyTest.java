@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** New definitions, from the file to the settled cluster. */
+/** Tests applying a configuration, from the file to the settled cluster. */
 class ApplyTest extends CommandTest {
   private static final String DIFF =
       """
@@ -115,7 +115,7 @@ class ApplyTest extends CommandTest {
     assertThat(run.code()).isEqualTo(ExitCode.OK);
   }
 
-  /** With a daemon, a check is also told what the nodes lack. */
+  /** With a daemon, a check also reports the nodes' missing prerequisites. */
   @Test
   void aCheckSaysWhatTheClusterHasAgainstIt() throws IOException {
     Finding lack =
@@ -218,7 +218,7 @@ class ApplyTest extends CommandTest {
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
   }
 
-  /** One sentence with the cause, and one command; and the exit code says it, too. */
+  /** Expects one sentence with the cause, one suggested command, and a failing exit code. */
   @Test
   void whatWasChangedHasToRun() throws IOException {
     answer(DIFF, PlanSummary.EMPTY);

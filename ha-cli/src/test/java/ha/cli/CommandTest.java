@@ -20,11 +20,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A daemon with an ordinary day, for tests of single commands. */
+/** Provides a fake daemon with a healthy cluster, for tests of single commands. */
 abstract class CommandTest {
   @TempDir private Path directory;
 
-  /** What the cluster is after the order. */
+  /** The cluster status after the request. */
   private final AtomicReference<ClusterStatus> now = new AtomicReference<>(Samples.healthy());
 
   private final AtomicReference<PlanSummary> plan = new AtomicReference<>(PlanSummary.EMPTY);
@@ -77,7 +77,7 @@ abstract class CommandTest {
     return new Run.How(daemon().socket());
   }
 
-  /** The orders that came, without the previews. */
+  /** The received requests, without previews. */
   final List<Order> orders() {
     return daemon().received(OrderRequest.class).stream().map(OrderRequest::order).toList();
   }

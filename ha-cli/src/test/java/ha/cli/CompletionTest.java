@@ -8,9 +8,9 @@ import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What bash offers after the beginning of a command, asked of a real one. */
+/** Tests command completion in a real bash. */
 class CompletionTest extends CommandTest {
-  /** {@code hactl} itself is a function that says what it was asked, and what is in a file. */
+  /** {@code hactl} is a shell function that records its arguments and prints a file. */
   private static final String COMPLETE =
       """
       hactl() { echo "$HACTL_ANSWER $*" >asked; cat names; }

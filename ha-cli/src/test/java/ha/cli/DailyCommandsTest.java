@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DailyCommandsTest {
-  /** One that ends early leaves out of the start-up cache what it would have needed. */
+  /** If a command exits early, the classes that it needs are missing from the startup cache. */
   @Test
   void eachComesToItsEnd() throws IOException {
     PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());

@@ -197,7 +197,7 @@ class DrbdTest extends CommandTest {
     return run().env("PATH", directory() + ":/usr/bin:/bin");
   }
 
-  /** DRBD 8.4 has one connection and no name for it; with 9, another one may be away for long. */
+  /** DRBD 8.4 has one unnamed connection. With DRBD 9, another peer may stay disconnected. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -271,7 +271,7 @@ class DrbdTest extends CommandTest {
     assertThat(run.err()).contains("bob is the one that goes on");
   }
 
-  /** The leader answers for all, but the data that is given up is that of this machine. */
+  /** The leader answers the requests, but only the local data is discarded. */
   @Test
   void dataIsGivenUpOnThisMachineWhoeverLeads() throws Exception {
     split();
@@ -286,7 +286,7 @@ class DrbdTest extends CommandTest {
         .isEqualTo(new Order.ReplicaCurrentOrder(new ResourceId("disk"), BOB, "newer"));
   }
 
-  /** The other half may have connected both; else {@code drbdadm connect} has failed. */
+  /** The peer may have reconnected already. Otherwise, {@code drbdadm connect} has failed. */
   @ParameterizedTest
   @CsvSource({"Connected,0", "StandAlone,5", "'',5"})
   void whatDoesNotConnectAgainIsNotResolved(String state, int code) throws Exception {
@@ -328,7 +328,7 @@ class DrbdTest extends CommandTest {
         .hactl(command.toArray(String[]::new));
   }
 
-  /** It was stopped first, and the one that wrote on is lost for good. */
+  /** This replica stopped first, and the one with the newer data is permanently lost. */
   @Test
   void outdatedDataCountsOnAPersonsWord() throws Exception {
     Path asked = directory().resolve("asked");

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * {@code hactl explain} without a daemon: {@link Puzzle}s. {@code -Drewrite=true} writes their
- * answers anew.
+ * {@code hactl explain} without a daemon: {@link Puzzle}s. {@code -Drewrite=true} regenerates their
+ * answers.
  */
 class ExplainTest {
   private static final int FOLDER_LENGTH = 60;
@@ -41,7 +41,7 @@ class ExplainTest {
   }
 
   private void solve(String name) throws IOException {
-    // Of one length everywhere, for lines are broken with the folder in them.
+    // The path has a fixed length, because it affects the line wrapping.
     int rest = FOLDER_LENGTH - directory.toString().length();
     Path folder = Files.createDirectory(directory.resolve(name + "-".repeat(rest - name.length())));
     Puzzle puzzle = new Puzzle(name, folder);
@@ -174,7 +174,7 @@ class ExplainTest {
         .contains("--code cannot be combined");
   }
 
-  /** Not only where it is forgotten: {@code --cib} takes all that follows it for files. */
+  /** The name can also be lost because {@code --cib} treats all later arguments as files. */
   @Test
   void whatToExplainMustBeNamed() {
     Run run = run(directory, "explain --cib cib.xml web");

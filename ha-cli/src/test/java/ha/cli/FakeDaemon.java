@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
-/** Answers the API over a Unix socket with what it was told to. */
+/** Serves scripted API responses on a Unix socket. */
 final class FakeDaemon implements AutoCloseable {
   private final Path socket;
   private final ServerSocketChannel listening;
@@ -42,7 +42,7 @@ final class FakeDaemon implements AutoCloseable {
     return socket;
   }
 
-  /** From now on the endpoint is answered so. */
+  /** Sets the response of an endpoint. */
   <Q extends Record, A> FakeDaemon on(Endpoint<Q, A> endpoint, Function<Q, A> answer) {
     answers.put(
         endpoint, request -> new Reply.Done<>(answer.apply(endpoint.request().cast(request))));

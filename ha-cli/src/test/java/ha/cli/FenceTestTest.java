@@ -43,7 +43,7 @@ class FenceTestTest extends CommandTest {
         level, new DeviceId(device), "ipmi", by, state, Optional.of(at), detail, identity);
   }
 
-  /** Every look finds newer answers than the one before. */
+  /** Each query returns newer results than the previous one. */
   private void devicesSay(CheckState ofBob) {
     AtomicInteger looks = new AtomicInteger();
     daemon()

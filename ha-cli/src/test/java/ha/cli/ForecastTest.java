@@ -18,8 +18,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * What {@code hactl simulate -f} says of each example: of its start, and of the loss of each node.
- * How it ends must be as where the engine's plans are carried out one after the other.
+ * Runs {@code hactl simulate -f} on each example, for its start and for the loss of each node. The
+ * result must match that of executing the policy engine's plans in sequence.
  */
 final class ForecastTest {
   private static final Path EXAMPLES = Path.of("..", "config-examples");
@@ -73,7 +73,7 @@ final class ForecastTest {
     return run.out().replaceAll("(\\.yaml):\\d+:\\d+", "$1");
   }
 
-  /** Each resource with its places, from the last table. */
+  /** The nodes of each resource, from the last table. */
   private static SortedMap<String, String> end(String forecast) {
     return forecast
         .lines()
@@ -92,7 +92,7 @@ final class ForecastTest {
             .collect(Collectors.joining(", "));
   }
 
-  /** The same for each heading of the engine's own record. */
+  /** The nodes of each resource, for each heading of the policy engine's golden file. */
   private static SortedMap<String, SortedMap<String, String>> carriedOut(List<String> lines) {
     SortedMap<String, SortedMap<String, String>> ends = new TreeMap<>();
     Map<String, String> end = new TreeMap<>();

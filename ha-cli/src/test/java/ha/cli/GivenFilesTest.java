@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files as people have them: packed, from a pipe, or for another command. */
+/** Input files that are compressed, come from a pipe, or belong to another command. */
 class GivenFilesTest {
   private static final String CIB =
       """

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Compares with files that people review; {@code -Drewrite=true} writes them anew. */
+/** Compares text with golden files. {@code -Drewrite=true} regenerates them. */
 final class Golden {
   private static final Path DIRECTORY = Path.of("src/test/resources/ha/cli/golden");
 

@@ -40,7 +40,7 @@ class ImportTest {
         .isEqualTo(ExitCode.REFUSED);
   }
 
-  /** What the reader of definitions does not look for is told too, such as BMCs alone. */
+  /** The report includes findings beyond the configuration reader's, such as BMC-only fencing. */
   @Test
   void theReportSaysWhatCheckSays() {
     Path to = directory.resolve("ha.yaml");

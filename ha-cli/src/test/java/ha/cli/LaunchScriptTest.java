@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What hactl and had are started with, by a Java that only makes start-up caches. */
+/** Tests the launch flags of hactl and had, with a fake Java that only creates startup caches. */
 class LaunchScriptTest {
   private static final String TWO_STARTS =
       """
@@ -60,7 +60,7 @@ class LaunchScriptTest {
     return builder.redirectErrorStream(true);
   }
 
-  /** Flags of the second start, which finds what the first one made of the jars "one". */
+  /** The flags of the second start. The first start built a cache for the JARs "one". */
   private List<String> flags(String place, String jars) throws IOException, InterruptedException {
     Path said = directory.resolve("said");
     Process process = shell(TWO_STARTS, home(place), jars).redirectOutput(said.toFile()).start();
@@ -89,7 +89,7 @@ class LaunchScriptTest {
     assertThat(flags("my ha", "one")).allMatch(word -> word.startsWith("-X"));
   }
 
-  /** Else the first "hactl status | less" would hang for as long as a cache takes. */
+  /** Otherwise, the first "hactl status | less" would hang until the cache is built. */
   @Test
   void outputEndsWhileTheCacheIsStillMade() throws Exception {
     Path slow = Files.createFile(directory.resolve("slow"));

@@ -31,9 +31,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A question to {@code hactl explain} in one file: the command line, the files that it names, and
- * what it has to answer, each below a line {@code ---- NAME}. The state of the cluster is written
- * in the words of the policy engine's scenarios.
+ * A test case for {@code hactl explain} in one file: the command line, its input files and the
+ * expected output, each below a line {@code ---- NAME}. The cluster state uses the syntax of the
+ * policy engine's scenarios.
  */
 final class Puzzle {
   private static final Path ALL = Path.of("src/test/resources/ha/cli/puzzles");
@@ -194,7 +194,7 @@ final class Puzzle {
     put(node.name(), node.standing(), node.attributes(), node.history(), failures);
   }
 
-  /** Whatever has no history on a member was looked for there and not found. */
+  /** Adds a "not running" probe for each resource that has no history on a member. */
   private void probed(Definitions definitions) {
     for (NodeState node : List.copyOf(nodes.values())) {
       for (Primitive resource : primitives(definitions)) {

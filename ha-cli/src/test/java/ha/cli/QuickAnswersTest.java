@@ -24,7 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The short cut reads and writes what Jackson does, and is taken by what is typed every day. */
+/** The fast JSON path behaves like Jackson, and the everyday commands use it. */
 class QuickAnswersTest {
   private static final String AWKWARD = "\"\\/\n\t\0 ä€😀";
 

@@ -15,11 +15,11 @@ import java.util.TreeMap;
 /**
  * One run of {@code hactl}.
  *
- * @param code it exited with
+ * @param code the exit code
  */
 record Run(int code, String out, String err) {
 
-  /** How it is run: in a pipe unless something else is asked for. */
+  /** The environment of a run. By default, the output goes to a pipe. */
   static final class How {
     private final Map<String, String> environment = new TreeMap<>(Map.of("LANG", "en_US.UTF-8"));
     private boolean terminal;

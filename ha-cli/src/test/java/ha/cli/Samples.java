@@ -59,7 +59,7 @@ final class Samples {
         List.of());
   }
 
-  /** Alice has just gone and is being fenced; what she held is unknown. */
+  /** Alice is lost and being fenced. The state of her resources is unknown. */
   static ClusterStatus beingFenced() {
     NodeStatus lost =
         new NodeStatus(
@@ -236,7 +236,7 @@ final class Samples {
         List.of(problem));
   }
 
-  /** Hands off; carol in standby; a machine on its way from bob to alice. */
+  /** Maintenance mode is on, carol is on standby, and a VM migrates from bob to alice. */
   static ClusterStatus maintenance() {
     ResourceStatus batch =
         new ResourceStatus(
@@ -373,7 +373,7 @@ final class Samples {
         Optional.empty());
   }
 
-  /** The same, with one node standing otherwise. */
+  /** Returns a copy in which one node has a different state. */
   static ClusterStatus withNode(ClusterStatus status, NodeName name, Standing standing) {
     return cluster(
         status.quorum(),
@@ -472,7 +472,7 @@ final class Samples {
         List.of());
   }
 
-  /** As a node without a leader sees what does not run on itself. */
+  /** A resource on another node, as a node without a leader sees it. */
   private static ResourceStatus unknown(String id, String agent) {
     return primitive(
         id,

@@ -29,7 +29,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code hactl status} shows, letter by letter. */
+/** Checks the exact output of {@code hactl status}. */
 class StatusGoldenTest {
   @TempDir private Path directory;
 
@@ -206,7 +206,7 @@ class StatusGoldenTest {
     golden("slow-monitors", status, ExitCode.OK, how -> how, "--node", "bob");
   }
 
-  /** As where a switch restarts: when it is tried again stands beside what failed. */
+  /** The retry time is shown next to the failure, for example while a switch restarts. */
   @Test
   void whatIsTriedAgain() throws IOException {
     Instant at = Samples.NOW.plusSeconds(16);

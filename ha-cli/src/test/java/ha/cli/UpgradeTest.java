@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code hactl upgrade} where something is not as it should be. */
+/** The failure cases of {@code hactl upgrade}. */
 class UpgradeTest extends CommandTest {
   @BeforeEach
   void newVersionIsInstalledOnAliceAndBob() {
@@ -104,7 +104,7 @@ class UpgradeTest extends CommandTest {
     assertThat(maintenances(Samples.ALICE)).isEmpty();
   }
 
-  /** The end of the maintenance is that of the absence: then the others take over. */
+  /** If the maintenance ended, the other nodes would take over from the absent daemon. */
   @Test
   void daemonThatDoesNotComeBackStaysInItsMaintenance() {
     daemon()

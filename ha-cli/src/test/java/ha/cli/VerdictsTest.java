@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What commands say came of their orders. */
+/** Tests how commands report the results of their requests. */
 class VerdictsTest extends CommandTest {
   private static final ResourceId WEB = new ResourceId("web");
 

@@ -49,7 +49,7 @@ class WatchTest extends CommandTest {
     assertThat(lines).hasSize(2).allMatch(line -> line.startsWith("{") && line.endsWith("}"));
   }
 
-  /** Watches until two pictures were asked for, the second of them with a node lost. */
+  /** Watches until the status was requested twice. The second status has a lost node. */
   private Run watch(Run.How how, String... options) throws InterruptedException {
     daemon().on(Endpoints.PROGRESS, query -> new ProgressPage("9", false, true, List.of()));
     CompletableFuture<Run> result = new CompletableFuture<>();

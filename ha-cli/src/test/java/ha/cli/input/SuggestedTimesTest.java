@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code hactl check} says of times that a file leaves to scripts. */
+/** Tests the findings of {@code hactl check} about timeouts that a file leaves to scripts. */
 class SuggestedTimesTest {
   private static final String DEFINITIONS =
       """

@@ -46,7 +46,7 @@ class SecretMaskingTest {
     assertThat(masking.masked(yaml)).doesNotContain("4711").contains("/health");
   }
 
-  /** As agents call them, and as people write them. */
+  /** The names that agents use, in the YAML styles that users write. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -77,7 +77,7 @@ class SecretMaskingTest {
         .isEqualTo("{\"reason\" : \"login with <masked> refused\"}");
   }
 
-  /** As the attribute does in which a node tells how it ended: JSON in JSON. */
+  /** Nested JSON, as in the attribute in which a node reports how its last daemon ended. */
   @Test
   void longTextsAreNoTrouble() {
     String told = "\\\\\\\"".repeat(50_000);

@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Plans as graphs, and those that are none. */
+/** Tests the graphs of plans, including plans with cycles. */
 class PlanGraphTest {
   @Test
   void waitsThatFollowFromOthersAreLeftOut() {
