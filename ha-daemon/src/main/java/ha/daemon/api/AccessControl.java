@@ -19,7 +19,9 @@ import java.util.Optional;
 public final class AccessControl {
   private AccessControl() {}
 
-  /** Why the caller may not call this endpoint at all; empty if it may, or there is no such. */
+  /**
+   * The error if the caller may not use this endpoint. Empty if it may, or the endpoint is unknown.
+   */
   public static Optional<ApiError> refusal(ApiCall call, Optional<Definitions> definitions) {
     return call.endpoint()
         .flatMap(e -> wrongDoor(call, e).or(() -> refusal(call, e.role(), definitions)));
@@ -39,14 +41,14 @@ public final class AccessControl {
     };
   }
 
-  /** What the caller is; empty: nothing. */
+  /** The caller's role; empty if the caller has none. */
   public static Optional<AccessRole> role(ApiCall call, Optional<Definitions> definitions) {
     return call.groups().isEmpty()
         ? Optional.of(AccessRole.ADMIN)
         : definitions.flatMap(d -> AccessRole.of(d.access(), call.user(), call.groups().get()));
   }
 
-  /** Why the caller may not do what takes that role. */
+  /** The error if the caller does not have the needed role. */
   public static Optional<ApiError> refusal(
       ApiCall call, AccessRole needed, Optional<Definitions> definitions) {
     Optional<AccessRole> has = role(call, definitions);
@@ -72,7 +74,7 @@ public final class AccessControl {
                     + "' in the 'access' section of the configuration")));
   }
 
-  /** What an order takes. */
+  /** The role that a request requires. */
   static AccessRole of(Order order) {
     return switch (order) {
       case Order.MigrateOrder ignored -> AccessRole.OPERATOR;

@@ -189,7 +189,7 @@ record ExplainHandler(ApiView situation, Definitions definitions) {
     return orders;
   }
 
-  // ---- lately --------------------------------------------------------------------------------
+  // ---- recent events -------------------------------------------------------------------------
 
   /** The recent events from the history and the leader's progress feed. */
   private List<Event> lately(String name, List<String> parts, List<ProgressEvent> known) {

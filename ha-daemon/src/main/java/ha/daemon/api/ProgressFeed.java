@@ -12,8 +12,8 @@ import java.util.SortedSet;
 import java.util.function.Supplier;
 
 /**
- * What happened lately, for those who watch; a cursor is {@code TERM.NUMBER}, or {@code
- * TERM.NUMBERs} when all was settled.
+ * Recent events, for clients that follow the progress. A cursor is {@code TERM.NUMBER}, or {@code
+ * TERM.NUMBERs} if the cluster was settled.
  */
 public final class ProgressFeed {
   private static final int KEPT = 1000;
@@ -29,7 +29,7 @@ public final class ProgressFeed {
     busy = source;
   }
 
-  /** Another term: cursors of the old one see a gap. */
+  /** Starts a new term. Clients with a cursor of an earlier term see a gap. */
   public void termBegan(Term began) {
     term = began;
   }

@@ -196,13 +196,13 @@ public final class Controller {
     return leadership == null ? Optional.empty() : leadership.busy();
   }
 
-  /** Takes one event in; returns what is to be done, in order. */
+  /** Processes one event and returns the effects in execution order. */
   public List<ControllerEffect> step(ControllerEvent event, Now now) {
     Step step = new Step(self, now);
     handle(event, step);
     receiveOwn(step);
-    // Whoever is about to lead plans on what this node reported with its promise. What it stopped
-    // by itself after that would be missing under what the leader starts here (S7).
+    // The next leader plans with the report that this node sent with its promise. If the node then
+    // stopped a resource, the leader could start one that depends on it (S7).
     boolean awaitsLeader = leader.isEmpty() && now.pledged();
     if (leadership != null) {
       leadership.advance(view, step);

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Counts, for metrics, what happens while this daemon runs. */
+/** Counts events for the metrics while this daemon runs. */
 final class MetricCounters {
   private static final Pattern CAPITAL = Pattern.compile("(?<=.)(?=[A-Z])");
 
@@ -63,7 +63,7 @@ final class MetricCounters {
     return CAPITAL.matcher(kind.getSimpleName()).replaceAll("-").toLowerCase(Locale.ROOT);
   }
 
-  /** A plan is being made. */
+  /** Records that a plan was requested. */
   void asked(long number, MonoTime now) {
     asked.put(number, now);
   }

@@ -41,7 +41,7 @@ final class FailoverWatch implements AutoCloseable {
   private volatile Assessment latest = new Assessment(Term.NONE, Optional.empty());
   private volatile Optional<MonoTime> idleSince = Optional.of(MonoClock.SYSTEM.now());
 
-  // Of the loop's thread.
+  // Used by the core thread.
   private Position checked = Position.START;
   private boolean wasSettled;
   private MonoTime checkedAt = new MonoTime(0);
@@ -64,7 +64,7 @@ final class FailoverWatch implements AutoCloseable {
     return view.leading().isPresent() && !latest.term().equals(view.term());
   }
 
-  /** By the loop's thread, with each tick. */
+  /** Called by the core thread on each tick. */
   void loopIsAlive(NodeCore core, MonoTime now) {
     Controller controller = core.controller();
     if (!controller.isLeading()) {

@@ -50,14 +50,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gathers what only this node knows of itself, and asks other nodes what only they know; sees to
- * this node's secrets, too.
+ * Collects node-local facts from this and other nodes, and handles requests about this node's
+ * secrets.
  */
 final class NodeFactsAdapter implements AutoCloseable {
   private static final long MEBIBYTE = 1 << 20;
   private static final Logger LOG = LoggerFactory.getLogger(NodeFactsAdapter.class);
 
-  /** For the messages to and from another node. */
+  /** The time allowed for the round trip to another node. */
   private static final Duration TRANSIT = Duration.ofMillis(500);
 
   private static final ApiReply SILENT =
@@ -75,7 +75,7 @@ final class NodeFactsAdapter implements AutoCloseable {
   private final SharedCheckup checkup;
 
   /**
-   * @param agents tells what this node lacks
+   * @param agents finds the prerequisites that are missing on this node
    */
   NodeFactsAdapter(
       NodeConfig config,
@@ -106,8 +106,8 @@ final class NodeFactsAdapter implements AutoCloseable {
   }
 
   /**
-   * On a thread of its own: a disk may hang, and others may be silent. What viewers ask is in
-   * memory, and however many they are, the loop waits for no thread of the kernel to begin.
+   * Runs on a separate thread, because a disk or another node may hang. Viewer requests read only
+   * memory and use virtual threads, so that the loop need not start a platform thread for each.
    */
   void find(CoreEffect.OfFacts wanted) {
     boolean light =
@@ -167,7 +167,7 @@ final class NodeFactsAdapter implements AutoCloseable {
     }
   }
 
-  /** All are asked at once. Who is silent, or too old to understand, is left out. */
+  /** Queries all nodes in parallel. Omits nodes that do not respond or whose version is too old. */
   private List<NodeLacks> answers(SortedMap<NodeName, NodeNeeds> needs) {
     List<CompletableFuture<ApiReply>> asked = new ArrayList<>();
     needs.forEach((node, all) ->
@@ -226,7 +226,7 @@ final class NodeFactsAdapter implements AutoCloseable {
     return found(file, "");
   }
 
-  /** What follows {@code key} in the first line that begins with it. */
+  /** The rest of the first line that starts with {@code key}. */
   private static String found(String file, String key) {
     try {
       return TextFile.readAny(Path.of(file))

@@ -40,19 +40,19 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 
-/** Three nodes and one recipient, in time that passes when it is told to. */
+/** Three nodes and one recipient in virtual time. */
 final class AlertScene implements AutoCloseable {
   static final NodeName ALICE = new NodeName("alice");
   static final NodeName BOB = new NodeName("bob");
   static final NodeName CAROL = new NodeName("carol");
 
-  /** What the recipient took, and what it was offered. */
+  /** The messages that the recipient accepted, and all that were sent to it. */
   final List<AlertMessage> taken = new CopyOnWriteArrayList<>();
 
   final List<AlertMessage> offered = new CopyOnWriteArrayList<>();
   final Map<NodeName, String> failing = new ConcurrentHashMap<>();
 
-  /** Whether it takes a message from a node. */
+  /** Whether the recipient accepts a message from a node. */
   volatile BiPredicate<NodeName, AlertMessage> takes = (_, _) -> true;
 
   /** Sees each message before {@link #takes}, and may fail in any way. */
@@ -62,7 +62,7 @@ final class AlertScene implements AutoCloseable {
   /** Also send through the transport that the configuration names. */
   volatile boolean realTransport;
 
-  /** What a node answers instead of what it knows. */
+  /** Replaces the real responses of a node. */
   final Map<NodeName, ApiReply> lies = new ConcurrentHashMap<>();
 
   Optional<NodeName> leader = Optional.of(ALICE);
@@ -113,7 +113,7 @@ final class AlertScene implements AutoCloseable {
     return new MonoTime(Duration.ofSeconds(seconds.get()).toNanos());
   }
 
-  /** A daemon begins, and reads the ledger again. */
+  /** Starts a daemon, which replays the log. */
   void start(NodeName node) {
     AlertSender.Context context =
         new AlertSender.Context(
@@ -175,12 +175,12 @@ final class AlertScene implements AutoCloseable {
     Objects.requireNonNull(nodes.get(node)).take(new CoreEffect.TellResult(result, definitions));
   }
 
-  /** Time passes, and no node looks. */
+  /** Advances the time without running any node. */
   void skip(int count) {
     seconds.addAndGet(count);
   }
 
-  /** Each node looks once a second. */
+  /** Advances the time, and runs each node once a second. */
   void pass(int count) throws InterruptedException {
     for (int i = 0; i < count; i++) {
       seconds.incrementAndGet();
@@ -208,7 +208,7 @@ final class AlertScene implements AutoCloseable {
     }
   }
 
-  /** The headlines of all that was taken. */
+  /** The headlines of all accepted alerts. */
   List<String> told() {
     return taken.stream().flatMap(m -> m.alerts().stream()).map(AlertText::headline).toList();
   }

@@ -129,7 +129,7 @@ class AlertingTest {
       scene.problems = List.of();
       scene.settled = true;
       scene.pass(20);
-      scene.start(ALICE); // It still holds the problem for open.
+      scene.start(ALICE); // It still considers the problem open.
       scene.leads(ALICE);
       scene.pass(20);
 

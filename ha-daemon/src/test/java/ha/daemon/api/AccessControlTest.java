@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Each role, and whoever has none, with every question and every order. */
+/** Tests every query and request with each role, and without a role. */
 final class AccessControlTest {
   private static final Optional<Definitions> DEFINITIONS =
       new YamlReader()

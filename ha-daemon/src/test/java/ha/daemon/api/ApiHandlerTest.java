@@ -34,9 +34,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the handler makes of orders and new definitions. */
+/** Tests the handling of operator requests and new configurations. */
 final class ApiHandlerTest extends HandlerScene {
-  // ---- requests that are wrong ---------------------------------------------------------------
+  // ---- invalid requests ----------------------------------------------------------------------
 
   @ParameterizedTest
   @ValueSource(
@@ -90,7 +90,7 @@ final class ApiHandlerTest extends HandlerScene {
     assertThat(effects).noneMatch(ApiEffect.Commit.class::isInstance);
   }
 
-  // ---- orders --------------------------------------------------------------------------------
+  // ---- operator requests ---------------------------------------------------------------------
 
   @Test
   void ordersBecomeEntries() {
@@ -297,7 +297,7 @@ final class ApiHandlerTest extends HandlerScene {
   @Test
   void withoutALeaderAPersonMayVouchForTheNodeThatIsMissing() {
     Order confirm = new Order.FenceConfirmOrder(BOB, "I looked");
-    // Of three voters, no later leader would learn of it.
+    // With three voters, a later leader would not learn of the confirmation.
     assertThat(doubt(confirm)).isEqualTo(Kind.NO_QUORUM);
     Order.LeadAloneOrder leadAlone = new Order.LeadAloneOrder(List.of(BOB), "I looked");
     assertThat(error(order(leadAlone, alone())).message())
@@ -308,7 +308,7 @@ final class ApiHandlerTest extends HandlerScene {
     assertThat(order(leadAlone, alone())).hasAtLeastOneElementOfType(ApiEffect.LeadAlone.class);
   }
 
-  /** Who follows what comes of the word does not see again what had happened before. */
+  /** A client that follows the progress of a confirmation does not get earlier events. */
   @Test
   void newsOfAWordBeginWithIt() {
     inForce = read(YAML.replace("127.0.0.3]", "127.0.0.3], votes: 0"));
@@ -339,7 +339,7 @@ final class ApiHandlerTest extends HandlerScene {
     return error(effects).kind();
   }
 
-  // ---- definitions ---------------------------------------------------------------------------
+  // ---- configuration -------------------------------------------------------------------------
 
   private List<ApiEffect> apply(String yaml, boolean dry, Optional<Long> base) {
     String body = Json.text(new ApplyRequest("new.yaml", yaml, dry, base, "because"));
@@ -393,7 +393,7 @@ final class ApiHandlerTest extends HandlerScene {
     assertThat(answer.diff()).contains("www");
   }
 
-  /** Its failures are forgotten as soon as the definitions are in force. */
+  /** The failures are cleared as soon as the new configuration is active. */
   @Test
   void whatFailedIsShownToStartOnceItIsMended() {
     onAlice = List.of();
@@ -434,7 +434,7 @@ final class ApiHandlerTest extends HandlerScene {
     assertThat(answer.findings()).isNotEmpty();
   }
 
-  /** Nobody could fence it any more, and what may run there would be waited for without end. */
+  /** A removed node could not be fenced, so the cluster would wait for its resources forever. */
   @Test
   void nodeThatIsNotKnownToBeOffStaysInTheDefinitions() {
     assertThat(error(apply(without("bob"), false, Optional.empty())))
@@ -460,7 +460,7 @@ final class ApiHandlerTest extends HandlerScene {
     return YAML.replaceAll("  " + node + ": .*\n", "");
   }
 
-  /** To stop all daemons would stop all that runs. */
+  /** Stopping all daemons would otherwise stop all resources. */
   @Test
   void newLinksNameTheWayToRestartWithHandsOff() {
     String moved = YAML.replace("127.0.0.2", "127.0.0.9");

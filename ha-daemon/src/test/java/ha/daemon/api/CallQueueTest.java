@@ -9,7 +9,7 @@ import ha.model.MonoTime;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Whoever asks much keeps nobody else waiting. */
+/** A caller with many requests does not delay other callers. */
 final class CallQueueTest {
   private final CallQueue queue = new CallQueue();
 

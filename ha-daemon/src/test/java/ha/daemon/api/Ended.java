@@ -8,13 +8,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Operations of history. */
+/** Builds operation records. */
 public final class Ended {
   private static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");
 
   private Ended() {}
 
-  /** One that ended with {@code exitCode}, as was expected. */
+  /** An operation that ended with the expected {@code exitCode}. */
   public static OperationRecord well(
       String resource, String agent, String operation, int call, int exitCode) {
     return with(resource, agent, operation, Duration.ZERO, call, exitCode, exitCode);

@@ -78,7 +78,7 @@ final class FencePeerHandlerTest {
   private boolean leading = true;
   private long numbers;
 
-  /** One after the other, as the loop would. */
+  /** Handles calls sequentially, as the loop does. */
   private synchronized CompletableFuture<ApiReply> answer(ApiCall call) {
     CompletableFuture<ApiReply> reply = new CompletableFuture<>();
     carryOut(handler.call(++numbers, call, this::situation, new MonoTime(0)), reply);
@@ -150,7 +150,7 @@ final class FencePeerHandlerTest {
     return begin(client, Map.of("DRBD_PEERS", "bob"));
   }
 
-  /** With what DRBD tells of the peer. */
+  /** Starts the handler with DRBD's environment variables for the peer. */
   private Process begin(String client, Map<String, String> peer) throws IOException {
     ProcessBuilder builder = new ProcessBuilder("/bin/sh", SCRIPT.toString());
     builder.environment().clear();
@@ -220,7 +220,7 @@ final class FencePeerHandlerTest {
     return new NodeReport(2, history, List.of(), new TreeMap<>(), false, List.of());
   }
 
-  /** The state of the resource's connection that {@code drbdadm} tells from now on. */
+  /** Sets the connection state that {@code drbdadm} reports. */
   private void drbdSays(String state) throws IOException {
     drbdSays("r0", state);
   }
@@ -232,7 +232,7 @@ final class FencePeerHandlerTest {
         "#!/bin/sh\n[ \"$*\" = 'cstate %s' ] && echo %s\n".formatted(connection, state));
   }
 
-  /** That the peer's replica is behind. */
+  /** Whether the peer's replica is marked as outdated. */
   private synchronized boolean isDeclared() {
     return !record.overrides().isEmpty();
   }
@@ -303,7 +303,7 @@ final class FencePeerHandlerTest {
     assertThat(record.overrides()).isEmpty();
   }
 
-  /** DRBD 9 has a connection to each peer, and another one may be away for long. */
+  /** DRBD 9 has one connection per peer, and another peer may stay disconnected. */
   @Test
   void onlyTheConnectionToThatPeerCounts() throws Exception {
     members.put(ALICE, promotedReplica("disk:0"));
@@ -318,7 +318,7 @@ final class FencePeerHandlerTest {
     assertThat(record.overrides()).isEmpty();
   }
 
-  /** Each run is about a loss of its own, however soon it follows the one before. */
+  /** Each run handles a separate connection loss, even directly after the previous one. */
   @Test
   void eachRunSaysForHowLongItHasBeenAsking() throws Exception {
     List<Duration> asking = new CopyOnWriteArrayList<>();
@@ -343,7 +343,7 @@ final class FencePeerHandlerTest {
     }
   }
 
-  /** A daemon that is just beginning, or a cluster without a leader, is asked again. */
+  /** The handler retries while the daemon is starting or the cluster has no leader. */
   @Test
   void daemonThatIsNotThereYetIsWaitedFor() throws Exception {
     members.put(ALICE, NodeReport.EMPTY);

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Something on two nodes has lost its peer, and asks whether it may go on; alice leads. */
+/** A resource on two nodes has lost its peer, and asks whether it may continue. Alice leads. */
 public abstract class FencePeerScene {
   protected static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");
   protected static final NodeName ALICE = new NodeName("alice");
@@ -53,7 +53,7 @@ public abstract class FencePeerScene {
   private int calls;
 
   /**
-   * @param agent of what asks
+   * @param agent the agent of the requesting resource
    * @param resource its definition, in YAML
    */
   public FencePeerScene(String agent, String resource) {
@@ -100,7 +100,7 @@ public abstract class FencePeerScene {
         MetricFacts.Counts.NONE);
   }
 
-  /** What is said at once, or once it is on record. */
+  /** The response, whether it is immediate or follows a commit. */
   public static FencePeerAnswer answer(Considered considered) {
     return switch (considered) {
       case Considered.Answered a -> Json.read(a.reply().body(), FencePeerAnswer.class);
@@ -109,7 +109,7 @@ public abstract class FencePeerScene {
     };
   }
 
-  /** What is said to a question that is asked on a node. */
+  /** Handles a request that arrives on a node. */
   public Considered ask(NodeName node, FencePeerRequest request, Instant now) {
     ApiCall call = new ApiCall("POST", Endpoints.FENCE_PEER.path(), "", "", "root@" + node);
     try {

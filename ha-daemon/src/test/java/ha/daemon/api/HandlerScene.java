@@ -46,7 +46,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 
-/** A handler, and situations made for it. */
+/** An API handler with prepared cluster states. */
 public abstract class HandlerScene {
   protected static final NodeName ALICE = new NodeName("alice");
   protected static final NodeName BOB = new NodeName("bob");
@@ -162,7 +162,7 @@ public abstract class HandlerScene {
     return considered(handler, handler.call(++numbers, call, () -> s, NOW), s);
   }
 
-  /** With what is considered elsewhere considered at once. */
+  /** Runs the work for worker threads immediately. */
   protected static List<ApiEffect> considered(
       ApiHandler handler, List<ApiEffect> effects, ApiView s) {
     List<ApiEffect> all = new ArrayList<>();

@@ -8,7 +8,7 @@ import ha.model.ledger.LedgerEntry;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Who is added to a running cluster holds nothing of it; who was there before may. */
+/** A node that is added to a running cluster has no resources. A former member may have some. */
 final class NewcomersTest extends HandlerScene {
   private static final String WITHOUT_CAROL = YAML.replaceAll("(?m)^ +carol: .*\n", "");
 

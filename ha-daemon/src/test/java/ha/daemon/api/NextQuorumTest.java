@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A change of the nodes after which nobody could lead any more is refused. */
+/** A change of the nodes that would lose quorum is refused. */
 final class NextQuorumTest extends HandlerScene {
   private static final String ALONE = "alice: {links: [127.0.0.1]}";
   private static final String BOTH = ALONE + ", bob: {links: [127.0.0.2]}";

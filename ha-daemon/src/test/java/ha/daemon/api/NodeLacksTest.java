@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What nodes are asked before something is changed, and what is made of their answers. */
+/** Tests the prerequisite checks on the nodes before a change. */
 class NodeLacksTest extends HandlerScene {
   private static final String SITE =
       YAML
@@ -68,7 +68,7 @@ class NodeLacksTest extends HandlerScene {
     return ofNodes(answer).map(Finding::message).toList();
   }
 
-  /** Beside that of carol, who is lost in this scene. */
+  /** The risks, except the one about carol, who is lost in this test. */
   private static List<String> risks(PlanSummary plan) {
     return plan.risks().stream().filter(risk -> !risk.startsWith("carol")).toList();
   }
@@ -77,7 +77,7 @@ class NodeLacksTest extends HandlerScene {
     return answer.findings().stream().filter(f -> f.message().startsWith("'"));
   }
 
-  /** Carol is no member; bob must not run the group, nor what has to be with it. */
+  /** Carol is not a member. Bob may run neither the group nor resources colocated with it. */
   @Test
   void membersAreAskedForWhatMayRunThere() {
     Map<String, List<String>> asked = new TreeMap<>();
@@ -140,7 +140,7 @@ class NodeLacksTest extends HandlerScene {
     assertThat(risks(answer.plan())).isEmpty();
   }
 
-  /** A device that another resource makes, and what lies on a file system of the cluster. */
+  /** A device that another resource creates, and a file on a cluster-managed file system. */
   @Test
   void whatTheClusterBringsItselfIsNotMissed() {
     List<NodeLacks> answers =

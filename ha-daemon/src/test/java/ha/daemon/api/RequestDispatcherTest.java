@@ -53,9 +53,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What the handler answers to questions. */
+/** Tests the responses to queries. */
 final class RequestDispatcherTest extends HandlerScene {
-  // ---- questions -----------------------------------------------------------------------------
+  // ---- queries -------------------------------------------------------------------------------
 
   @Test
   void explainsWhatWasDecided() {
@@ -199,7 +199,7 @@ final class RequestDispatcherTest extends HandlerScene {
         .containsExactly("the node was fenced and has not rejoined");
   }
 
-  /** What is said first of it, by the plan that follows from the situation. */
+  /** The first answer of an explanation, based on the plan for the current state. */
   private Answer explained(String name) {
     LeaderView leading = leading().leading().orElseThrow();
     var inputs = PlanInputs.of(inForce.orElseThrow(), record, leading, AT);

@@ -60,7 +60,7 @@ final class TicketOrdersTest extends HandlerScene {
             refused -> assertThat(refused.error().message()).contains("is in the past"));
   }
 
-  /** What becomes of web, which runs on alice. */
+  /** The decision for web, which runs on alice. */
   private Decision.Kind fate(Instant at) {
     PlanInputs inputs = PlanInputs.of(definitions, record, leading().leading().orElseThrow(), at);
     Plan decided = Scheduler.decide(inputs.definitions(), inputs.snapshot(), at);

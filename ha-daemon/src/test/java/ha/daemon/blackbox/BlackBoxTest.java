@@ -173,7 +173,7 @@ final class BlackBoxTest {
       box.note(Note.Kind.MEMBER, "second");
     }
     Path file = directory.resolve("black-box");
-    // Lines are numbered from one: the beginning, a beat, and then these two.
+    // Lines are numbered from 1: the start, a heartbeat, and then these two.
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.write(ByteBuffer.allocate(100), (2 + 4) * 512 + 20);
     }

@@ -49,7 +49,7 @@ final class FencingTest {
             Samples.operation(WEB, "start", ALICE));
     alice.commit(new LedgerEntry.NodeLost(Samples.EPOCH, BOB, new Incarnation(1), "not heard"));
     alice.lead(ALICE);
-    // Bob was never seen in this life of the daemon, so it is waited for first.
+    // This daemon has never seen bob, so it first waits for him.
     return Stage.of(Fence.class, alice.pass(Duration.ofSeconds(21))).getFirst();
   }
 
@@ -70,7 +70,7 @@ final class FencingTest {
     assertThat(Stage.runs(alice.all)).isEmpty();
   }
 
-  /** Where much happens, a plan is used that does not know yet that the node is off. */
+  /** A busy cluster may still use a plan from before the node was confirmed off. */
   @Test
   void whoWasOffIsNotFencedOnceMoreByAPlanFromBefore() {
     Fence fence = fenced();
@@ -123,7 +123,7 @@ final class FencingTest {
     assertThat(Stage.entries(again)).isEmpty();
   }
 
-  /** Among many nodes each round through the ledger takes as long as the fence itself. */
+  /** With many nodes, each commit takes as long as the fence itself. */
   @Test
   void takingOverDoesNotWaitUntilItIsRecordedThatTheNodeIsOnAgain() {
     Fence fence = fenced();
@@ -164,7 +164,7 @@ final class FencingTest {
                 .hasOnlyElementsOfType(LedgerEntry.FenceOrdered.class));
   }
 
-  /** The daemon that fenced died between off and on; by the record the node is off. */
+  /** The fencing daemon died between power-off and power-on. The node is recorded as off. */
   @Test
   void whoeverLeadsNextSwitchesTheNodeOn() {
     progress(fenced(), OFF);
@@ -210,7 +210,7 @@ final class FencingTest {
     assertThat(Stage.of(Fence.class, alice.lead(ALICE))).isEmpty();
   }
 
-  /** Somebody may have his hands in it. */
+  /** A technician may be working inside the server. */
   @Test
   void inMaintenanceNobodyIsSwitchedOn() {
     progress(fenced(), OFF);
@@ -224,7 +224,7 @@ final class FencingTest {
     assertThat(Stage.of(Fence.class, alice.all).getLast().mode()).isEqualTo(FenceMode.ON);
   }
 
-  /** Only a plan decided on a record that says "off" may begin what waited for it. */
+  /** Actions that wait for a fence run only in a plan made after the node is recorded as off. */
   @Test
   void thePlanThatOrderedAFenceNeverBeginsWhatWaitsForIt() {
     Fence fence = fenced();
@@ -233,7 +233,7 @@ final class FencingTest {
     assertThat(Stage.runs(progress(fence, OFF))).isEmpty();
     assertThat(Stage.runs(alice.pass(Duration.ofSeconds(30)))).isEmpty();
 
-    // The entry is recorded, but the same plan is made again: bob's fence is not done by it.
+    // The entry is committed, but the new plan is identical and still waits for the fence.
     alice.commits = true;
     alice.committed(Stage.forAgreement(AgreementEvent.Append.class, alice.all).getLast());
     assertThat(Stage.runs(alice.all)).isEmpty();

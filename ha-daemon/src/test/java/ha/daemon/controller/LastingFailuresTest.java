@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Which failures a stop does not make up for, where {@code on-fail} says stop. */
+/** Tests which failures persist after a stop, with {@code on-fail: stop}. */
 final class LastingFailuresTest {
   private static final Duration INTERVAL = Duration.ofSeconds(10);
   private static final String YAML =
@@ -36,7 +36,7 @@ final class LastingFailuresTest {
   private final NodeHistory history = new NodeHistory(List.of());
   private int calls;
 
-  /** By the clock of the node, which is a minute ahead of the leader's. */
+  /** Adds a result. The node's clock is one minute ahead of the leader's. */
   private void ended(String operation, Duration interval, int exitCode) {
     calls++;
     Optional<Instant> began = Optional.of(EPOCH.plusSeconds(60 + calls));
@@ -53,7 +53,7 @@ final class LastingFailuresTest {
     ended(operation, Duration.ZERO, OcfExitCode.OK);
   }
 
-  /** With a record that knows of one failure of the monitor. */
+  /** Uses a cluster state with one monitor failure. */
   private static List<OperationRecord> lasting(NodeHistory known) {
     LedgerEntry failure =
         new LedgerEntry.OperationFailed(
@@ -92,7 +92,7 @@ final class LastingFailuresTest {
     assertThat(lasting(history)).isEmpty();
   }
 
-  /** Restarted by hand while it was unmanaged, say, and moved days later. */
+  /** For example, it was restarted manually while unmanaged, and is moved days later. */
   @Test
   void whatWasWellWhenItWasStoppedMayRunElsewhere() {
     done("start");

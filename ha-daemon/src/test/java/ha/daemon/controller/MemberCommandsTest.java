@@ -37,7 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** How orders reach members. */
+/** Tests the delivery of commands to members. */
 final class MemberCommandsTest {
   private static final String YAML =
       Samples.yaml(List.of(ALICE, BOB), "resources:\n  web: {agent: dummy}\n");
@@ -102,7 +102,7 @@ final class MemberCommandsTest {
         .isEmpty();
   }
 
-  /** A leader orders at once; a member may hear that before it hears that it follows. */
+  /** A new leader's first command can arrive before the member knows that the term has started. */
   @Test
   void ofATermThatHasNotBegunHereIsExecutedWhenItBegins() {
     Term next = alice.term().next();
@@ -127,9 +127,7 @@ final class MemberCommandsTest {
     assertThat(Stage.runs(alice.follow(BOB))).hasSize(1);
   }
 
-  /**
-   * Seen in the lab: a machine that could not be moved stayed, whatever its operator cleaned up.
-   */
+  /** Observed in the lab: after a failed migration, a VM could not move even after a cleanup. */
   @Test
   void whatAPersonHasSeenToIsLookedAtAfresh() {
     RunOperation order = ordered();

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Where there are thousands of resources, each message and sentence is as short as elsewhere. */
+/** Messages and log lines stay short even with thousands of resources. */
 final class MuchToSayTest {
   private final Stage alice = new Stage(ALICE, Samples.yaml(List.of(ALICE, BOB), ""));
 
@@ -26,7 +26,7 @@ final class MuchToSayTest {
     return reports(alice.step(new CoreEvent.AttributeSet("a" + number, Optional.of("" + number))));
   }
 
-  /** Otherwise a leader that is slow would be told more and more, and be slower. */
+  /** Otherwise, a slow leader would get ever larger reports and become even slower. */
   @Test
   void whatTheLeaderHasNotAcknowledgedIsNotSaidAgainWithEachChange() {
     alice.follow(BOB);

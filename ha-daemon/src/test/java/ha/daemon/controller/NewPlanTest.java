@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A plan that takes the place of another while that one's orders are on their way. */
+/** A new plan replaces one whose commands are still in transit. */
 final class NewPlanTest {
   private static final PlannedAction.Operation START = Samples.operation(WEB, "start", BOB);
   private static final PlannedAction.Operation STOP = Samples.operation(WEB, "stop", BOB);
@@ -64,8 +64,8 @@ final class NewPlanTest {
   }
 
   /**
-   * A start that was lost on its way arrived after the stop that was to undo it. Found by the
-   * simulator, seed 7378. Daemons of the former format know no better than to repeat it.
+   * A resent start arrived after the stop that should undo it (simulator seed 7378). Daemons of the
+   * older format cannot withdraw a command, so they resend it.
    */
   @Test
   void doesNotOvertakeWhatWasOrderedBefore() {
@@ -82,7 +82,7 @@ final class NewPlanTest {
     return Stage.messages(Withdraw.class, effects).getFirst();
   }
 
-  /** Repeated until it arrived, a stop came in the midst of a maintenance that had begun since. */
+  /** Regression: a resent stop arrived during a maintenance that had started in the meantime. */
   @Test
   void takesBackWhatItDoesNotWantAndNobodyAccepted() {
     RunOperation start = leads(START);
@@ -112,7 +112,7 @@ final class NewPlanTest {
     assertThat(Stage.messages(Withdraw.class, alice.all)).isEmpty();
   }
 
-  /** The next operation on it must find the end of what may have begun. */
+  /** The next operation must follow the withdrawn one, which may have started. */
   @Test
   void waitsForTheEndOfWhatItTookBack() {
     RunOperation start = leads(START);
@@ -124,10 +124,7 @@ final class NewPlanTest {
     assertThat(ended(1, start)).isEmpty();
   }
 
-  /**
-   * What is promoted now is stopped first, and what is started after that is promoted anew. Found
-   * by the simulator, seed 3885.
-   */
+  /** A restart needs its own promotion, even if one is in flight (simulator seed 3885). */
   @Test
   void doesNotTakeAPromotionUnderWayForTheOneAfterARestart() {
     RunOperation underWay = leads(PROMOTE);
@@ -141,9 +138,8 @@ final class NewPlanTest {
   }
 
   /**
-   * With something under way the engine may choose another place than after it. What was better
-   * then came at the next occasion, for no reason that people could see. Found by the simulator,
-   * seed 12765.
+   * The best placement can change when an operation in flight ends. Without a new plan, the move
+   * came with the next unrelated event and surprised users (simulator seed 12765).
    */
   @Test
   void isFollowedByAnotherOnceWhatWasUnderWayHasEnded() {

@@ -19,7 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Attributes that an agent sets on another node than its own, and such that stay. */
+/** Tests attributes that an agent sets on another node, and persistent attributes. */
 final class OrderedAttributesTest {
   private static final String RESOURCES =
       """
@@ -95,7 +95,7 @@ final class OrderedAttributesTest {
     two.pass(Duration.ofSeconds(1));
   }
 
-  /** Of two databases, the promoted one says whether the other is fit to take over. */
+  /** For example, the promoted database reports whether its standby can take over. */
   @Test
   void whoLeadsNextKeepsWhatAnotherNodeSaidLast() {
     two.lead(ALICE, BOB);
@@ -116,7 +116,7 @@ final class OrderedAttributesTest {
     assertThat(of(BOB)).containsEntry("promotion-db", "-INFINITY");
   }
 
-  /** A daemon that starts hears again what its disk holds, before it is asked for its report. */
+  /** A starting daemon replays its log before it is asked for its report. */
   @Test
   void whatTheRecordHeldOfTheFormerLifeIsNotSaidOfTheNext() {
     Stage bob = new Stage(BOB, Samples.yaml(List.of(ALICE, BOB), RESOURCES));

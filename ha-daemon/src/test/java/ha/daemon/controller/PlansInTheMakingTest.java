@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Making a plan takes a while, and meanwhile things happen. */
+/** Tests events that occur while a plan is being computed. */
 final class PlansInTheMakingTest {
   private static final PlannedAction.Operation START = Samples.operation(WEB, "start", ALICE);
   private static final String YAML =
@@ -50,7 +50,7 @@ final class PlansInTheMakingTest {
             EPOCH, BOB, "load", Optional.of(Integer.toString(value)), "agent"));
   }
 
-  /** So no plan is in vain, however much the members have to say. */
+  /** This way, frequent reports cannot invalidate every plan. */
   @Test
   void whatMembersSayMeanwhileIsHeardOnceThePlanIsCarriedOut() {
     alice.hear(BOB, failure(1));
@@ -96,7 +96,7 @@ final class PlansInTheMakingTest {
     assertThat(passed).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(4));
   }
 
-  /** A plan would wait without end for what has ended, and nobody has heard of. */
+  /** Otherwise, a plan would wait forever for a result that was never processed. */
   @Test
   void whereSomethingChangesAllTheTimeMembersAreHeardInTheEnd() {
     alice.hear(BOB, failure(1));
@@ -110,7 +110,7 @@ final class PlansInTheMakingTest {
         .isEqualTo(1L);
   }
 
-  /** Nobody who leads no more has a use for it. */
+  /** A node that is no longer the leader must not use the plan. */
   @Test
   void anAnswerThatComesAfterTheTermIsNotUsed() {
     alice.follow(BOB);

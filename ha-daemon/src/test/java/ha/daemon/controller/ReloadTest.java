@@ -20,12 +20,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** With the real engine: what a node's history leads to once an agent has taken over a change. */
+/** Tests the plans that follow a reload, with the real policy engine. */
 final class ReloadTest {
   private final NodeHistory history = new NodeHistory(List.of());
   private int calls;
 
-  /** What is planned for this port, which is then done. */
+  /** Plans for this port, applies the plan, and returns its operations. */
   private List<String> planned(int port) {
     String resources =
         """
@@ -46,13 +46,13 @@ final class ReloadTest {
         plan.actions().stream()
             .filter(PlannedAction.Operation.class::isInstance)
             .map(PlannedAction.Operation.class::cast)
-            .sorted(Comparator.comparing(op -> !op.operation().equals("monitor"))) // looks go first
+            .sorted(Comparator.comparing(op -> !op.operation().equals("monitor"))) // monitors first
             .toList();
     operations.forEach(op -> history.add(done(op).numbered(++calls)));
     return operations.stream().map(PlannedAction.Operation::operation).toList();
   }
 
-  /** The agent takes over another port, and nothing else. */
+  /** Only the port is reloadable. */
   private static OperationRecord done(PlannedAction.Operation op) {
     TreeMap<String, String> fixed = new TreeMap<>(op.parameters());
     fixed.remove("port");

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What members report, and what comes of it. */
+/** Tests the reports of members and their effects. */
 final class ReportsTest {
   private static final String YAML =
       Samples.yaml(List.of(ALICE, BOB), "resources:\n  web: {agent: dummy}\n");

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Names, definitions, plans and results that tests speak of. */
+/** Sample names, configurations, plans and results. */
 public final class Samples {
   public static final NodeName ALICE = new NodeName("alice");
   public static final NodeName BOB = new NodeName("bob");
@@ -29,7 +29,7 @@ public final class Samples {
 
   private Samples() {}
 
-  /** A cluster of these nodes with whatever follows, as YAML. */
+  /** The YAML for a cluster of these nodes, followed by {@code rest}. */
   public static String yaml(List<NodeName> nodes, String rest) {
     String lines =
         nodes.stream()
@@ -103,7 +103,7 @@ public final class Samples {
     return new Plan(List.of(), List.of(), List.of(actions), List.of(), List.of());
   }
 
-  /** One after the other. */
+  /** A plan that runs the actions in sequence. */
   static Plan chain(PlannedAction... actions) {
     List<Plan.Ordering> orders =
         Stream.iterate(1, i -> i < actions.length, i -> i + 1)

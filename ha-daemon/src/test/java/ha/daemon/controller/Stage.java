@@ -42,7 +42,7 @@ public final class Stage {
   boolean commits = true;
   boolean withdraws = true;
 
-  /** Plans take a while: until {@link #answer}. */
+  /** If true, plans are delayed until {@link #answer}. */
   boolean thinks;
 
   private final List<ControllerEffect.Decide> asked = new ArrayList<>();
@@ -82,10 +82,7 @@ public final class Stage {
     return term;
   }
 
-  /**
-   * Takes an event; a plan is there at once, and appends are committed unless the test holds them
-   * back.
-   */
+  /** Processes an event. Plans and commits are immediate, unless the test delays them. */
   public List<ControllerEffect> step(ControllerEvent event) {
     List<ControllerEffect> effects = new ArrayList<>(controller.step(event, now()));
     all.addAll(effects);
@@ -118,7 +115,7 @@ public final class Stage {
     return step(new AgreementEffect.Committed(++index, term, entry));
   }
 
-  /** This node leads a new term of these, which have nothing to report. */
+  /** Makes this node the leader of a new term. The other members have empty reports. */
   public List<ControllerEffect> lead(NodeName... members) {
     term = term.next();
     TreeMap<NodeName, AgreementEffect.Member> all = new TreeMap<>();
@@ -142,7 +139,7 @@ public final class Stage {
     return step(new CoreEvent.ControllerSaid(from, message));
   }
 
-  /** The clocks go on; the controller hears of it. */
+  /** Advances the clocks and sends a tick. */
   List<ControllerEffect> pass(Duration time) {
     mono = mono.plus(time);
     wall = wall.plus(time);
@@ -155,7 +152,7 @@ public final class Stage {
     return step(new CoreEvent.Tick());
   }
 
-  /** The plans that were asked for are there. */
+  /** Delivers the requested plans. */
   List<ControllerEffect> answer() {
     List<ControllerEffect> effects = new ArrayList<>();
     List<ControllerEffect.Decide> now = List.copyOf(asked);
@@ -188,7 +185,7 @@ public final class Stage {
     return of(RunAgent.class, effects).stream().map(RunAgent::request).toList();
   }
 
-  /** Orders that go out to other nodes. */
+  /** The commands that are sent to other nodes. */
   static List<ControllerMessage.RunOperation> orders(List<ControllerEffect> effects) {
     return messages(ControllerMessage.RunOperation.class, effects);
   }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A daemon that starts without quorum goes by all entries on its disk. */
+/** A daemon that starts without quorum uses all entries on its disk. */
 final class StartWithoutQuorumTest {
   private static final NodeName ALICE = new NodeName("alice");
 

@@ -23,7 +23,7 @@ final class WithdrawnCommandsTest {
   private final Stage alice =
       new Stage(ALICE, Samples.yaml(List.of(ALICE, BOB), "resources:\n  web: {agent: dummy}\n"));
 
-  /** Whichever of the two overtakes the other, and however often they arrive. */
+  /** This applies regardless of the order of the two messages, and of duplicates. */
   @Test
   void isNotBegunWhenItArrivesLater() {
     alice.follow(BOB);

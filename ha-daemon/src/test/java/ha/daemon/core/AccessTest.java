@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every role with every question and command by every way, at whole nodes. */
+/** Tests every role with every query and command on every route, on complete cores. */
 final class AccessTest {
   private static final NodeName BOB = new NodeName("bob");
   private static final ResourceId WEB = new ResourceId("web");
@@ -42,11 +42,11 @@ final class AccessTest {
         web: {agent: dummy}
       """;
 
-  /** Each may do what those before may. */
+  /** Each role includes the rights of the previous ones. */
   private static final List<String> WHO =
       List.of("stranger", "viewer", "operator", "admin", "root");
 
-  /** What is not named here a viewer may. */
+  /** A viewer may use everything that is not listed here. */
   private static final String OF_OPERATORS =
       "situation node-facts node-checkup config console/close dry-run MigrateOrder StandbyOrder"
           + " MaintenanceOrder TargetRoleOrder RestartOrder CleanupOrder FenceOrder FenceTestOrder"
@@ -62,13 +62,13 @@ final class AccessTest {
       "node-lacks node-secrets key/renew key/accept fence-password fence-peer console console/close"
           + " node-alerts/share node-alerts/relay jobs/submit jobs/report node-storage";
 
-  /** None is carried out: they name what is not there. */
+  /** These name unknown nodes and resources, so none is executed. */
   private static final List<Order> ORDERS = orders(new NodeName("zoe"), new ResourceId("none"));
 
   enum Way {
     AT_THE_LEADER,
     AT_A_FOLLOWER,
-    /** By a node that has not looked at the caller's rights. */
+    /** Forwarded by a node that has not checked the caller's role. */
     PASSED_ON
   }
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Definitions name a node before it is there. */
+/** The configuration contains a node that has not joined yet. */
 class AddedNodeTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final String ONE =
@@ -54,7 +54,7 @@ class AddedNodeTest {
     assertThat(bus.fenced).isEmpty();
   }
 
-  /** No ledger knows whether it runs something. */
+  /** The log does not show whether that node runs resources. */
   @Test
   void whoIsNotThereWhenTheClusterBeginsIsFenced() {
     Bus bus = cluster(TWO);

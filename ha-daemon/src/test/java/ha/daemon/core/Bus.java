@@ -44,7 +44,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
-/** Whole nodes that hear each other at once and whose disks never fail, in virtual time. */
+/** Complete cores in virtual time, with instant messages and disks that never fail. */
 final class Bus {
   private final Set<String> promoted = new HashSet<>();
   final TreeMap<Long, List<ApiReply>> answers = new TreeMap<>();
@@ -56,10 +56,10 @@ final class Bus {
   final List<Long> brokenOff = new ArrayList<>();
   final List<NodeName> left = new ArrayList<>();
 
-  /** What an agent says that fails, by operation, resource and node: {@code start web@alice}. */
+  /** The messages of failing operations, with keys such as {@code start web@alice}. */
   final TreeMap<String, String> failing = new TreeMap<>();
 
-  /** What becomes of a message on its way. */
+  /** Transforms each message in transit. */
   UnaryOperator<PeerMessage> edge = message -> message;
 
   /** Sees each effect before it is carried out. */
@@ -86,7 +86,7 @@ final class Bus {
     names.forEach(name -> boot(name, new Incarnation(1), Durable.fresh(new Incarnation(1))));
   }
 
-  /** A daemon begins, in the place of the one that was there. */
+  /** Starts a daemon, replacing the previous one. */
   void boot(NodeName name, Incarnation life, Durable durable) {
     cores.put(
         name,
@@ -112,7 +112,7 @@ final class Bus {
             wall));
   }
 
-  /** As in a daemon, definitions have been read before the core needs them. */
+  /** As in a daemon, configurations are parsed before the core needs them. */
   private Optional<Definitions> known(String yaml) {
     return known.computeIfAbsent(yaml, Bus::read);
   }
@@ -147,7 +147,7 @@ final class Bus {
     return number;
   }
 
-  /** What {@code to} answers to a call that {@code from} passes on unseen. */
+  /** The replies of {@code to} to a call that {@code from} forwards unchecked. */
   List<ApiReply> passedOn(NodeName from, NodeName to, ApiCall call) {
     passedBack.clear();
     step(to, new CoreEvent.CallForwarded(from, ++numbers, call));
@@ -179,7 +179,7 @@ final class Bus {
         .forEach(effect -> carryOut(name, effect));
   }
 
-  /** What the node wants done; nobody does it. */
+  /** Returns the effects of an event without executing them. */
   List<CoreEffect> effects(NodeName name, CoreEvent event) {
     return core(name).step(event, mono, wall);
   }
@@ -248,7 +248,7 @@ final class Bus {
     }
   }
 
-  /** An agent does what it is told. */
+  /** Simulates the agent for an operation. */
   private CoreEvent ended(NodeName node, OperationRequest run) {
     PlannedAction.Operation action = run.action();
     String copy = action.resource() + "@" + node;

@@ -41,8 +41,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Whatever is asked of a leader with thousands of resources, the thread that beats does little for
- * it, and neither reads definitions nor plans for what might be.
+ * Even with thousands of resources, a request causes little work on the leader's heartbeat thread.
+ * That thread neither parses configurations nor computes previews.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class CallBudgetTest {
@@ -175,7 +175,7 @@ final class CallBudgetTest {
       assertThat(answer).isPresent();
     }
     meter.assertEachStepIsSmall();
-    // The least, for what is done for the first time loads classes. Entries that count are no call.
+    // Use the minimum, because the first call loads classes. Commits are not part of a call.
     meter.bytes.remove("ForAgreement");
     assertThat(meter.bytes)
         .isNotEmpty()

@@ -12,14 +12,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The thread that beats has a heartbeat for each event, however much people define. Three nodes
- * start so many resources from cold.
+ * The heartbeat thread must handle each event within one heartbeat, regardless of the size of the
+ * configuration. Three nodes start thousands of resources.
  */
 final class CrowdTest {
   private static final List<NodeName> NODES =
       List.of(new NodeName("alice"), new NodeName("bob"), new NodeName("carol"));
 
-  /** What there is one of for each resource. */
+  /** An event that occurs more often than this occurs for each resource. */
   private static final int MANY = 5000;
 
   private static final String CLUSTER =
@@ -49,7 +49,7 @@ final class CrowdTest {
 
   @Test
   void noEventTakesAsLongAsThereIsMuchDefined() {
-    started(100); // What is done for the first time costs more.
+    started(100); // Warm up.
     Meter thousand = started(1000);
     Meter fiveThousand = started(5000);
 

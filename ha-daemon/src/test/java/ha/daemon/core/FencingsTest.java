@@ -38,14 +38,14 @@ final class FencingsTest {
         out);
   }
 
-  /** Two nodes: this one waits for the other, and nobody else could switch it on. */
+  /** This node waits for its only peer, and no other node could power that peer on. */
   @Test
   void whatAFormerLifeLeftOffIsOwedUntilItIsOn() {
     fencings.restore(new AgreementEffect.RestorePeer(BOB, LIFE, List.of()), rules, out);
     assertThat(staysOff()).contains(new AgreementEvent.PowerRestored(BOB, true));
   }
 
-  /** Of two nodes it was written down when the leader ordered it. */
+  /** In a two-node cluster, the pending power-on was stored when the leader ordered the fence. */
   @Test
   void whatTheLeadersFenceOwesIsSettledWithItsEnd() {
     fencings.begin(
@@ -71,7 +71,7 @@ final class FencingsTest {
     assertThat(((CoreEffect.Fence) out.getFirst()).delay()).isEqualTo(Duration.ofSeconds(10));
   }
 
-  /** This one goes on alone, and its record says that a person has to see to the other. */
+  /** This node continues alone, and records that an administrator must power on the peer. */
   @Test
   void whomThisLifeHasFencedItTriesToSwitchOnOnce() {
     fencings.begin(

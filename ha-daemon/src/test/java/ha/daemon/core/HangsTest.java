@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Of all the ways in which a node comes to be fenced, only one may have been a pause. */
+/** Only one of the sequences that lead to a fence can indicate a mere pause. */
 final class HangsTest {
   private static final NodeName BOB = new NodeName("bob");
   private static final Incarnation LIFE = new Incarnation(7);

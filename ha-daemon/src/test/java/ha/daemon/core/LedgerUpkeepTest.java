@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** When the ledger is compacted; that it is after many entries, whole nodes show. */
+/** Tests when the log is compacted. Tests of complete cores cover the limit on entries. */
 class LedgerUpkeepTest {
   private final LedgerUpkeep care =
       new LedgerUpkeep(new NodeCore.Seed("", "root@alice"), ClusterRecord.EMPTY);

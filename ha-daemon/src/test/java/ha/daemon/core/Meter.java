@@ -12,13 +12,13 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * What the steps of cores cost, by event; of one thread. The measure is the memory that a step
- * takes: it grows with the work, and unlike time it is the same on a slow or busy machine.
+ * Measures the cost of core steps by event, on one thread. The measure is allocated memory, which
+ * grows with the work but, unlike time, does not depend on the host's speed or load.
  */
 final class Meter {
   private static final ThreadMXBean THREAD = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-  /** Thousands of entries that are committed at once, say. */
+  /** Allows for a step that commits thousands of entries. */
   private static final long MOST_BYTES = 16L << 20;
 
   final Map<String, LongSummaryStatistics> bytes = new TreeMap<>();

@@ -67,7 +67,7 @@ final class NodeCoreTest {
         .isEqualTo(bus.core(ALICE).controller().record());
   }
 
-  /** Both would do it: somebody may just be working on the cables. */
+  /** Both nodes would fence, although an administrator may only be working on the cables. */
   @Test
   void inMaintenanceNeitherOfTwoFencesTheOther() {
     Order handsOff =
@@ -87,7 +87,7 @@ final class NodeCoreTest {
     assertThat(bus.fenced).as("its end was said, and there is no leader to lift it").isNotEmpty();
   }
 
-  /** The record says that the other is off, so nobody would ever switch it on again. */
+  /** The peer is recorded as off, so no other node would power it on again. */
   @Test
   void whoeverFencedLeavesOnlyOnceTheOtherIsSwitchedOnAgain() {
     NodeName stays = bus.leader();
@@ -110,7 +110,7 @@ final class NodeCoreTest {
     assertThat(bus.left).containsExactly(stays);
   }
 
-  /** A device that has its order cannot be stopped: who is back waits for what comes of it. */
+  /** A sent power-off cannot be recalled, so a returning node must wait for its result. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void whoMayBeSwitchedOffAtAnyMomentIsNotLetIn(boolean three) {

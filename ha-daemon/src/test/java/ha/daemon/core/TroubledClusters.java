@@ -54,7 +54,7 @@ final class TroubledClusters {
       TWO.replace(
           "fence-devices:", "  carol: {links: [10.0.0.3, 10.1.0.3], fence: [pdu]}\nfence-devices:");
 
-  /** Each for one reason not where it might be. */
+  /** Resources that are each kept off a node for a different reason. */
   private static final String KEPT_AWAY =
       """
         banned: {agent: dummy, avoids: {alice: never}}
@@ -180,7 +180,7 @@ final class TroubledClusters {
     return all.said;
   }
 
-  /** Why an order is refused. */
+  /** The messages for refused requests. */
   static Map<String, String> refusals() {
     TroubledClusters all = new TroubledClusters();
     Bus bus = keptAway();

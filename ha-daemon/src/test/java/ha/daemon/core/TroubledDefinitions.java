@@ -4,7 +4,7 @@ import ha.model.yaml.YamlReader;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Definitions whose parts do not fit each other, and what is said of them. */
+/** An inconsistent configuration and its findings. */
 final class TroubledDefinitions {
   private static final String TEXT =
       """
@@ -42,7 +42,7 @@ final class TroubledDefinitions {
 
   private TroubledDefinitions() {}
 
-  /** What is found, and what to write instead. */
+  /** The findings with their suggested fixes. */
   static Map<String, String> said() {
     Map<String, String> said = new LinkedHashMap<>();
     new YamlReader()

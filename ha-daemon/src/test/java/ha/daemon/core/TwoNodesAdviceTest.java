@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What one of two nodes tells a person when it boots, loses the other, or was taken out. */
+/** Tests the advice in a two-node cluster after a boot, the loss of the peer, or a removal. */
 final class TwoNodesAdviceTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final NodeName BOB = new NodeName("bob");

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What is foretold of the death of nodes, by whole nodes with the real policy engine. */
+/** Tests the predictions for node failures, with complete cores and the real policy engine. */
 final class WhatIfTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final String RESOURCES =

@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Two whole nodes, and a witness that says what no witness would. */
+/** Two complete cores, and a witness that sends messages which it has no right to send. */
 final class WitnessRightsTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final NodeName BOB = new NodeName("bob");
@@ -150,7 +150,7 @@ final class WitnessRightsTest {
     assertThat(Json.text(bus.core(ALICE).controller().record())).doesNotContain("score");
   }
 
-  /** bob is away while alice writes; then only he and the witness are left. */
+  /** Bob is offline while alice writes. Then only bob and the witness remain. */
   private void onlyTheWitnessHasAnOrder() {
     bus.silent.add(BOB);
     bus.pass(Duration.ofSeconds(3));

@@ -110,7 +110,7 @@ final class ApiServerTest {
     assertThat(directory.resolve("api.sock")).doesNotExist();
   }
 
-  /** The kernel remembers as whom a thread connects. */
+  /** The kernel records the user ID of the connecting thread. */
   static <T> T asNobody(Callable<T> what) throws Exception {
     CompletableFuture<T> done = new CompletableFuture<>();
     Thread.ofPlatform()
@@ -206,7 +206,7 @@ final class ApiServerTest {
     }
   }
 
-  /** A device that replicates asks here whether it may go on: nobody may stand before it. */
+  /** DRBD's fence-peer handler uses this socket, and must not wait behind other clients. */
   @Test
   void whoeverWaitsForNewsKeepsNobodyElseWaiting() throws Exception {
     CompletableFuture<ApiReply> news = new CompletableFuture<>();

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the audit keeps of calls. */
+/** Tests the audit records of calls. */
 final class AuditTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final ApiReply DONE = new ApiReply(200, "{}");

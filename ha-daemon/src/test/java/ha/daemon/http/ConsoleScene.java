@@ -44,7 +44,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A console with its real port, before a loop that knows nothing but rights. */
+/** A console on a real port, with a fake loop that only checks roles. */
 abstract class ConsoleScene {
   static final NodeName ALICE = new NodeName("alice");
   static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -166,7 +166,7 @@ abstract class ConsoleScene {
         .toList();
   }
 
-  /** Asks as a page does. */
+  /** Sends requests as the console's pages do. */
   final class Browser {
     final URI link;
     String cookie = "none=";

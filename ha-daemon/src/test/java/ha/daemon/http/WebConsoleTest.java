@@ -37,7 +37,7 @@ import org.eclipse.jetty.util.Callback;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The console's door, as a browser finds it. */
+/** Tests the console's listener from a browser's point of view. */
 @Timeout(120)
 final class WebConsoleTest extends ConsoleScene {
   @Test
@@ -233,7 +233,7 @@ final class WebConsoleTest extends ConsoleScene {
     awaitEnd(second);
   }
 
-  /** In order, or broken off in the midst of a write. */
+  /** Waits until the stream ends, either cleanly or in the middle of a write. */
   private static void awaitEnd(Iterator<String> lines) {
     try {
       lines.forEachRemaining(_ -> {});

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** What the start-up cache is made from is a whole life of a daemon, and nothing stays of it. */
+/** The training for the startup cache runs a whole daemon life cycle and leaves nothing behind. */
 class CacheTrainingTest {
   @Test
   void succeedsAndLeavesNothing() throws Exception {

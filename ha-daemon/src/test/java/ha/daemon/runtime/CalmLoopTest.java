@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The loop of a node that leads by itself and is calm, while beats come. */
+/** Tests the loop of an idle single-node leader that receives heartbeats. */
 class CalmLoopTest {
   private static final NodeName OTHER = new NodeName("bob");
   private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -41,7 +41,7 @@ class CalmLoopTest {
   private long paused;
   private volatile boolean calm;
 
-  /** Whoever holds this test's lock holds the loop up. */
+  /** Holding this test's lock blocks the loop. */
   private synchronized long nanos() {
     return System.nanoTime() + paused;
   }
@@ -82,7 +82,7 @@ class CalmLoopTest {
     thread.join();
   }
 
-  /** Any beat will do: its first, from a node that is none of the cluster's. */
+  /** Any heartbeat works, so this replays the node's first one from an unknown sender. */
   private void hears() {
     loop.post(
         new CoreEvent.ForAgreement(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What is practised is a whole life, up to the end. */
+/** The warm-up runs a complete life cycle. */
 class WarmUpTest {
   @Test
   void twoNodesFormWorkAndOneTakesOver() {

@@ -9,12 +9,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Whom one node's links hear, and with which keys. */
+/** The peers that one node's links can reach, and their keys. */
 final class HeardNodes implements NodeKeys.Heard {
   final Map<NodeName, NodeKey> there = new TreeMap<>();
   Map<NodeName, NodeKey> required = Map.of();
 
-  /** The node's keys as a daemon reads them that begins. */
+  /** Loads the node's keys, as a starting daemon does. */
   NodeKeys of(NodeName self, Path root) {
     try {
       return new NodeKeys(self, Files.createDirectories(root.resolve(self + ".state")), this);

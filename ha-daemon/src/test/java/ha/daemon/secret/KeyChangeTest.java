@@ -39,9 +39,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three nodes change their key, and something dies at each step. */
+/** Three nodes rotate their key, with a failure at each step. */
 class KeyChangeTest {
-  /** Of one change: each node looks, accepts, seals, forgets. */
+  /** Each node has four steps: check, accept the new key, encrypt with it, and drop the old one. */
   private static final int STEPS = 4 * ALL.size();
 
   private static final FenceDevices NO_DEVICES =
@@ -113,7 +113,7 @@ class KeyChangeTest {
     return Optional.ofNullable(nodes.get(name)).orElseThrow();
   }
 
-  /** Also who begins anew at this moment. */
+  /** Also checks that this would be true if any node restarted now. */
   private void allHearEachOther() {
     try {
       for (Node to : nodes.values()) {
@@ -184,7 +184,7 @@ class KeyChangeTest {
         wires.breakAfter(step, onlyAnswerLost);
         assertThat(renew(ALICE).status()).as("broken off at " + step).isNotEqualTo(200);
         wires.mend();
-        // Whoever died is back with what its disk holds.
+        // The failed node restarts with the state on its disk.
         NodeName died = ALL.get(step % ALL.size());
         nodes.put(died, new Node(died));
         allHearEachOther();

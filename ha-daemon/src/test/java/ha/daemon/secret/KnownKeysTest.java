@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What bob knows of the keys of alice and of carol, the witness; and what he believes her. */
+/** Tests bob's knowledge of the node keys, and which data he accepts from the witness carol. */
 class KnownKeysTest {
   private static final NodeKey FRESH = new NodeKey("B".repeat(42) + "A");
   private static final Term TERM = new Term(3);
@@ -121,7 +121,7 @@ class KnownKeysTest {
     return new LogEntry(index, TERM, new LedgerEntry.DefinitionsApplied(at, yaml, "root", ""));
   }
 
-  /** What the witness has on its disk of what {@code leader} has sent. */
+  /** A message from {@code leader} as the witness stores it. */
   private <M extends PeerMessage> M given(NodeName leader, M message, Class<M> type) {
     HeardNodes heard = new HeardNodes();
     heard.there.put(BOB, key(BOB));

@@ -44,13 +44,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The password of one BMC is changed on three nodes, and something dies at each step. */
+/** The password of one BMC is changed on three nodes, with a failure at each step. */
 class PasswordChangeTest {
   private static final DeviceId DEVICE = new DeviceId("bob-bmc");
   private static final String FORMER = "former-4711";
   private static final String NEXT = "next-0815-twenty-byt";
 
-  /** Of a change at the device: all look, propose; one changes; all try, take. */
+  /** Each node checks, proposes, tries and adopts the password. One node also changes the BMC. */
   private static final int STEPS = 4 * ALL.size() + 1;
 
   @TempDir private Path root;

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Three nodes' links to each other, which may be cut after any step; and their leader. */
+/** Simulates the leader and the links between three nodes. The links can fail after any step. */
 final class Wires {
   static final NodeName ALICE = new NodeName("alice");
   static final NodeName BOB = new NodeName("bob");
@@ -35,7 +35,7 @@ final class Wires {
   /** Done after each step. */
   Runnable afterwards = () -> {};
 
-  /** Steps that nodes still take; the next is lost on its way there, or its answer on the way. */
+  /** The number of steps that still succeed. The next request or its response is lost. */
   private int left = Integer.MAX_VALUE;
 
   private boolean onlyAnswerLost;

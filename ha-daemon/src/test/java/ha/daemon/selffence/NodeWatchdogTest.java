@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With a pipe in the place of a device; what reads it writes down each sign. */
+/** Uses a pipe as the watchdog device, and records each byte that is written to it. */
 final class NodeWatchdogTest {
   private static final Duration COUNTDOWN = Duration.ofSeconds(8);
 
@@ -28,7 +28,7 @@ final class NodeWatchdogTest {
   void makePipe() throws Exception {
     pipe = directory.resolve("pipe");
     assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
-    // Not a virtual one: who opens a pipe that nobody writes to holds on to its carrier.
+    // Not a virtual thread: opening a pipe without a writer would block its carrier.
     Thread.ofPlatform().daemon().start(this::read);
   }
 
@@ -64,8 +64,8 @@ final class NodeWatchdogTest {
   }
 
   /**
-   * The first daemon of a boot: what it has not looked at cannot run. Begun, signs so far
-   * forgotten.
+   * Starts the watchdog of the first daemon after a boot, and clears the recorded bytes. For that
+   * daemon, unprobed resources cannot be running.
    */
   private NodeWatchdog first() {
     NodeWatchdog watchdog =
@@ -143,7 +143,7 @@ final class NodeWatchdogTest {
     expect("...");
   }
 
-  /** The countdown of a daemon that died must not be fed by one that nobody has taken in. */
+  /** A new daemon must not feed its dead predecessor's watchdog before it has rejoined. */
   @Test
   void nextDaemonOfTheSameBootTouchesNothingBeforeItMayAct() throws Exception {
     first();

@@ -43,7 +43,7 @@ final class WatchdogFactsTest {
         .contains("bob wrote so");
   }
 
-  /** The others wait for the watchdog of a member as well, one whose stop failed for example. */
+  /** The other nodes also wait for the watchdog of a member, for example after a failed stop. */
   @Test
   void aMemberThatIsToBeFencedIsResetThoughItMayAct() {
     WatchdogFacts ordered =

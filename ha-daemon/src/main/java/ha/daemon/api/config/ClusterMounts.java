@@ -31,7 +31,6 @@ public record ClusterMounts(List<MountedFileSystem> mounts, Set<ResourceId> prep
     prepared = Collections.unmodifiableSet(new TreeSet<>(prepared));
   }
 
-  /** Those of a configuration. */
   public static ClusterMounts of(Definitions definitions) {
     return new ClusterMounts(
         definitions.primitives().stream().flatMap(p -> MountedFileSystem.of(p).stream()).toList(),

@@ -39,7 +39,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What nodes lack of what they were asked for, in words. The same on several nodes is said once.
+ * Describes the prerequisites that nodes reported as missing. A prerequisite that is missing on
+ * several nodes is reported once.
  */
 public final class MissingPrerequisites {
   private final Definitions definitions;
@@ -63,7 +64,8 @@ public final class MissingPrerequisites {
   }
 
   /**
-   * One finding for each lack, at its resource. It is an error if it would cost a running VM.
+   * One finding for each missing prerequisite, at the position of its resource. It is an error if a
+   * running VM would be lost.
    *
    * @param already the needs of the active configuration
    */
@@ -161,9 +163,9 @@ public final class MissingPrerequisites {
   }
 
   /**
-   * The plan, which promises nothing of what cannot run.
+   * Corrects the plan for the resources that cannot run.
    *
-   * @param already what was to run somewhere as it is, and so is no new risk
+   * @param already the needs of the active configuration, which are not a new risk
    */
   public PlanSummary in(PlanSummary plan, Map<NodeName, NodeNeeds> already) {
     Map<String, Set<NodeName>> prevented = new TreeMap<>();

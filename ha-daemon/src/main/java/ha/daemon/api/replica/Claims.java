@@ -13,8 +13,8 @@ import ha.model.definition.NodeDefinition;
 import ha.model.history.InstanceState;
 
 /**
- * Which of two members goes on when something on them has lost the other side and only one can. The
- * same for both, whoever asks.
+ * Chooses which of two members continues when their replicas or lock managers are disconnected. The
+ * result does not depend on which member asks.
  */
 record Claims(ApiView situation, Definitions definitions) {
 
@@ -47,14 +47,14 @@ record Claims(ApiView situation, Definitions definitions) {
             .toList());
   }
 
-  /** What runs there counts first, then the preference, then the name. */
+  /** Compares the nodes by their active resources, then by preference, then by name. */
   boolean goesOn(NodeName node, NodeName peer) {
     int byClaim = Long.compare(claim(node), claim(peer));
     int byPreference = byClaim != 0 ? byClaim : Integer.compare(preference(node), preference(peer));
     return byPreference != 0 ? byPreference > 0 : node.compareTo(peer) < 0;
   }
 
-  /** What is active on a node: one for each resource, and its priority. */
+  /** The number of active resources on a node plus their priorities. */
   private long claim(NodeName node) {
     NodeReport report = situation.reports().get(node);
     Priorities priorities = Priorities.in(definitions);

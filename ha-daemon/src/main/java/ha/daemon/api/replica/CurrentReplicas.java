@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Which replicas have all of their volume's data, by what their agents say and the record. */
+/** Finds the up-to-date replicas, from the agents' reports and the cluster state. */
 public record CurrentReplicas(ApiView situation) {
 
   public ReplicatedVolumes all() {
@@ -58,7 +58,7 @@ public record CurrentReplicas(ApiView situation) {
     return situation.record().override(key).isPresent();
   }
 
-  /** A disk that is cut off from who writes goes on calling itself up to date. */
+  /** A disk that is disconnected from the Primary still reports itself as up to date. */
   private static boolean getsAllWrites(Replica side, List<Replica> sides) {
     if (!side.isPrimary()
         && !side.isInSync()

@@ -24,13 +24,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether a lock manager that has lost a node may give away the locks of that node. It asks again
- * until it may, so nothing is remembered between two questions.
+ * Decides whether a lock manager may release the locks of a node that it has lost. The lock manager
+ * repeats the request until it may, so no state is kept between requests.
  */
 final class LocksHandler {
   /**
-   * How long two lock managers may take to find each other; dlm_controld gives them as much before
-   * it asks (post_join_delay).
+   * The time that two lock managers may take to connect. dlm_controld waits equally long before it
+   * requests fencing (post_join_delay).
    */
   private static final Duration MEETING = Duration.ofSeconds(30);
 
@@ -40,7 +40,7 @@ final class LocksHandler {
   private final List<String> managers;
 
   /**
-   * @param call asked by the lock manager on the node that is asked
+   * @param call the request of the lock manager on the node that received the call
    */
   LocksHandler(ApiView situation, Definitions definitions, ApiCall call) {
     this.situation = situation;
@@ -76,7 +76,7 @@ final class LocksHandler {
         : known(Word.WAIT, peer + " left the cluster but still runs " + fact.keeps());
   }
 
-  /** Corosync or the lock manager has lost a node that this cluster has not. */
+  /** Handles a peer that Corosync or the lock manager has lost, but that is still a member. */
   private Considered member(NodeName node, NodeName peer) {
     if (situation.isToBeFenced(peer)) {
       return known(Word.WAIT, peer + " is being fenced");
@@ -115,8 +115,8 @@ final class LocksHandler {
   }
 
   /**
-   * What a member's lock manager is; empty if nobody knows, while that changes, and after a start
-   * that failed. A probe that finds none has seen that the kernel holds no locks.
+   * The state of a member's lock manager. Empty if it is unknown or changing, or after a failed
+   * start. A probe that finds it stopped has verified that the kernel holds no locks.
    */
   private Optional<State> state(NodeName node) {
     NodeReport report = situation.reports().get(node);

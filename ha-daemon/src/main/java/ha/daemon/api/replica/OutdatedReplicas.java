@@ -23,14 +23,14 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What is on record of replicas that are behind, and what people may do about it. */
+/** Reads the outdated marks of replicas, and handles administrator requests that affect them. */
 public record OutdatedReplicas(ApiView situation, Definitions definitions) {
-  /** Of the attribute by which an agent tells its replica's state; the resource's name follows. */
+  /** The prefix of the attribute with a replica's state. The resource name follows. */
   private static final String STATE = "drbd-";
 
   private static final Pattern PEER = Pattern.compile("\\bpeer=([^,\\s?]+),");
 
-  /** What the replica on a node is connected to, or was, by DRBD's names; empty if unknown. */
+  /** The DRBD names of a replica's peers, connected or not. Empty if unknown. */
   static Set<String> peers(ApiView situation, ResourceId resource, NodeName node) {
     String state =
         situation
@@ -41,7 +41,7 @@ public record OutdatedReplicas(ApiView situation, Definitions definitions) {
     return PEER.matcher(state).results().map(m -> m.group(1)).collect(Collectors.toSet());
   }
 
-  /** One replica counts, by a person's word; the others do not before they have caught up. */
+  /** Declares one replica current on request. The others are outdated until they catch up. */
   public List<LedgerEntry> current(Order.ReplicaCurrentOrder order, String author) {
     List<LedgerEntry> entries = new ArrayList<>();
     String key = ReplicaBehind.key(order.resource(), order.node());
@@ -66,8 +66,8 @@ public record OutdatedReplicas(ApiView situation, Definitions definitions) {
   }
 
   /**
-   * Refuses new definitions that would forget that a replica is behind: it is known by its
-   * resource's name, and under another one its old data could be promoted.
+   * Refuses a configuration that renames a resource with an outdated mark. Marks are stored by
+   * resource name, so the outdated replica could be promoted under the new name.
    */
   public void requireRememberedBy(Definitions next) throws Refusal {
     for (OverrideFact fact : situation.record().overrides()) {

@@ -11,20 +11,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the definitions say of the one fencing that no plan orders: of two nodes the survivor's,
- * which needs it before it can lead.
+ * The settings for the only fence that no plan orders: in a two-node cluster, the survivor must
+ * fence its peer before it can lead.
  */
 public record PeerFencing(Optional<Definitions> definitions, ClusterRecord record, Instant at) {
 
   /**
-   * The same; but what is only pending in the record may end a maintenance. It does not begin one:
-   * whoever ordered that was not told yet that it holds.
+   * Returns a copy in which uncommitted entries can end maintenance mode. They cannot start it,
+   * because that request has not been acknowledged yet.
    */
   public PeerFencing unlessEnded(List<LogEntry> pending) {
     return refusal().isEmpty() ? this : withPending(pending);
   }
 
-  /** The same with entries that this node has, but does not know to be committed. */
+  /** Returns a copy that includes the entries that are not known to be committed. */
   public PeerFencing withPending(List<LogEntry> pending) {
     ClusterRecord whole = record;
     for (LogEntry entry : pending) {
@@ -33,7 +33,7 @@ public record PeerFencing(Optional<Definitions> definitions, ClusterRecord recor
     return new PeerFencing(definitions, whole, at);
   }
 
-  /** Why the peer must not be switched off; empty if it may. */
+  /** Why the peer must not be powered off; empty if it may. */
   public Optional<String> refusal() {
     if (option(OptionNames.Cluster.FENCING).equals("false")) {
       return Optional.of("fencing is disabled");

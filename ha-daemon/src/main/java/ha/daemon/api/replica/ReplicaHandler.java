@@ -36,16 +36,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which of two replicas that have lost each other may be written on. The ledger holds the answer
- * before the device learns of it, so whoever leads next knows whose data is the newer.
+ * Decides which of two disconnected replicas may accept writes. The decision is committed before
+ * DRBD receives it, so the next leader knows which replica has the newer data.
  *
- * @param call asked by the device on the node that is asked
+ * @param call the request of the DRBD device on the node that received the call
  */
 public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall call) {
-  /** DRBD tries to connect again every ten seconds; a cable that was pulled costs no machine. */
+  /** DRBD reconnects every ten seconds, so a briefly unplugged cable causes no fence. */
   private static final Duration CONNECTION = Duration.ofSeconds(12);
 
-  /** What a device is answered, or the lock manager, which names none. */
+  /** Handles a request from DRBD, or from the lock manager if the request names no device. */
   public Considered take(FencePeerRequest request) throws Refusal {
     if (request.device().isPresent()) {
       return take(request.device().get(), request);
@@ -90,7 +90,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
       return mark(resource, request.peer(), request.cause().get());
     }
     if (isOutsider(resource, request.peer())) {
-      // Nothing is promoted there, so nothing has to be noted before the writing goes on.
+      // The peer is never promoted, so writing can continue without an outdated mark.
       requireFitToGoOn(resource, call.askedAt());
       String text = "this cluster does not promote any resource on " + request.peer();
       return Considered.answered(new FencePeerAnswer(Word.OUTDATED, epoch(), text));
@@ -102,10 +102,10 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
   }
 
   /**
-   * Whether the peer is a machine on which this cluster runs nothing: its witness, or none of its
-   * nodes, such as one that only breaks ties between the replicas, or keeps a copy far away. One
-   * that drbd.conf calls otherwise than the cluster does is none of these, so each other node has
-   * to be accounted for: by a connection under its own name, or because there is no replica.
+   * Whether the cluster runs nothing on the peer: it is a witness or not a cluster node, such as a
+   * DRBD tiebreaker or an off-site replica. An unknown peer could also be a cluster node with
+   * another name in drbd.conf. Therefore, every other node must either be a DRBD peer under its own
+   * name or have no replica.
    */
   private boolean isOutsider(ResourceId resource, NodeName peer) {
     NodeDefinition known = definitions.nodes().get(peer);
@@ -120,7 +120,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
                 && (peers.contains(n.name().value()) || isIdle(resource, n.name(), peers)));
   }
 
-  /** The first part of a name, which machines are called by as well. */
+  /** The short host name. */
   private static String host(NodeName node) {
     return node.value().split("\\.", 2)[0].toLowerCase(Locale.ROOT);
   }
@@ -128,8 +128,8 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
   /**
    * Whether the replica on a node is certainly not promoted.
    *
-   * @param peers of the one that asks; where they are known, this node is none of them, and must
-   *     not have a replica at all
+   * @param peers the caller's DRBD peers; if they are known, the node is not among them and must
+   *     have no replica at all
    */
   private boolean isIdle(ResourceId resource, NodeName node, Set<String> peers) {
     return switch (situation.standing(node)) {
@@ -148,7 +148,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
         == ResourceStatus.State.STOPPED;
   }
 
-  /** Refuses a node that must not go on without anybody. */
+  /** Refuses the request if the node must not continue without its peers. */
   private void requireFitToGoOn(ResourceId resource, NodeName node) throws Refusal {
     if (situation.record().override(ReplicaBehind.key(resource, node)).isPresent()) {
       throw new Refusal(
@@ -256,7 +256,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     return new FencePeerAnswer(Word.WAIT, epoch, why);
   }
 
-  /** Whether the peer can do no harm, its replica having been declared behind with this epoch. */
+  /** Whether the peer is harmless, after its replica was marked as outdated with this epoch. */
   private FencePeerAnswer known(ResourceId resource, NodeName peer, long epoch) {
     boolean inForce =
         situation.record().overrides().stream()
@@ -288,12 +288,12 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
         : new FencePeerAnswer(Word.OUTDATED, epoch, "the replica on " + peer + " is outdated");
   }
 
-  /** Positions only grow, so a later declaration has the greater epoch. */
+  /** Log positions only grow, so a later mark has a greater epoch. */
   private long epoch() {
     return situation.record().position().index() + 1;
   }
 
-  /** Whether the replica on a member has not been looked at since its daemon began. */
+  /** Whether a member's replica has not been probed since its daemon started. */
   private boolean isUnseen(ResourceId resource, NodeName node) {
     return situation.reports().containsKey(node)
         && situation.standing(node) == Standing.MEMBER
@@ -314,7 +314,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     return promoted || report.inFlight().stream().anyMatch(f -> isPromotion(f, resource));
   }
 
-  /** What is known of the replica on a member. */
+  /** The operation history of a member's replica. */
   private List<OperationRecord> history(ResourceId resource, NodeName node) {
     NodeReport report = situation.reports().getOrDefault(node, NodeReport.EMPTY);
     return report.history().stream()
@@ -331,7 +331,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     if (!p.agent().type().equals("drbd")) {
       return Optional.empty();
     }
-    // The OCF agent of the same name calls it otherwise.
+    // The OCF agent uses another parameter name.
     String parameter = p.agent().provider().isPresent() ? "drbd_resource" : "resource";
     return AttributeSet.first(p.parameters(), parameter);
   }

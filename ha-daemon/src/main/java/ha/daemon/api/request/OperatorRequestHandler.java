@@ -41,10 +41,10 @@ import java.util.stream.Stream;
 public record OperatorRequestHandler(ApiView situation, Definitions definitions, String author) {
   private static final Duration MOVE_DEADLINE = Duration.ofMinutes(15);
 
-  /** Characters. The cluster state holds all reasons, and it must fit in one message. */
+  /** In characters. The cluster state contains all reasons, and must fit in one message. */
   private static final int MAX_ALL_REASONS = 1_000_000;
 
-  /** Characters of a reason that is always accepted. */
+  /** A reason of up to this many characters is always accepted. */
   private static final int SHORT_REASON = 50;
 
   /** An accepted request; {@code text} describes its effect. */
@@ -187,7 +187,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
         && situation.record().override("standby/" + node).isEmpty();
   }
 
-  /** Node of the resource: of its promoted instance where there is one. */
+  /** The node that runs the resource, or its promoted instance if it has one. */
   private Optional<NodeName> whereIs(ResourceDefinition resource) {
     SortedSet<String> ids = primitives(resource);
     Optional<NodeName> active = Optional.empty();
@@ -231,7 +231,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
         "the cluster" + verb);
   }
 
-  /** The end of the maintenance would also have been that of the absence; now there is none. */
+  /** Warns if the daemon is still stopped, because its absence no longer has a time limit. */
   private String stillAway(NodeName node) {
     return DaemonAbsence.is(situation.record().node(node))
         ? "; its daemon is still stopped, and the cluster waits indefinitely before it recovers the"
@@ -280,7 +280,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
         : set(override, o.reason(), "the target role of " + id + " is now " + word);
   }
 
-  /** The role that the definitions ask for, rules aside; what a clone's copies say counts first. */
+  /** The configured target role, ignoring rules. The option of a clone's child takes precedence. */
   private static Role definedRole(ResourceDefinition resource) {
     return (resource instanceof ResourceDefinition.Clone c
             ? Stream.of(c.child(), c)
@@ -384,7 +384,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
     return accepted(entries, text);
   }
 
-  /** Ends an order; {@code otherwise} is said if it is not in force. */
+  /** Lifts an override. {@code otherwise} is the response if the override is not active. */
   private ToRecord lift(OperatorOverride override, String reason, String text, String otherwise)
       throws Refusal {
     if (override.expires().isPresent()) {
@@ -407,7 +407,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
     return new LedgerEntry.OverrideLifted(situation.at(), key, author, reason);
   }
 
-  /** Of an order about a clone: the same under the name of what it copies, from older versions. */
+  /** For an override of a clone, the key with the child's name, as older versions wrote it. */
   private Stream<String> ofCopied(String key) {
     return definitions.resources().values().stream()
         .filter(ResourceDefinition.Clone.class::isInstance)
@@ -432,7 +432,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
                 RequestError.NO_SUCH_RESOURCE, "resource", id, definitions.resources().keySet()));
   }
 
-  /** The same name, if there is such a node. */
+  /** Returns the name, or refuses the request if the node does not exist. */
   private NodeName node(NodeName name) throws Refusal {
     if (!definitions.nodes().containsKey(name) && !situation.record().nodes().containsKey(name)) {
       throw noSuchNode(name, definitions.nodes().keySet());
@@ -459,7 +459,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
         Fix.advice("use one of: " + Phrases.list(known)));
   }
 
-  /** A clone and what it copies are one to people, so orders about them have one name. */
+  /** Maps a clone's child to the clone, because users treat both as one resource. */
   private ResourceId whole(ResourceId id) {
     return definitions.resources().values().stream()
         .filter(top -> top instanceof ResourceDefinition.Clone c && c.child().id().equals(id))

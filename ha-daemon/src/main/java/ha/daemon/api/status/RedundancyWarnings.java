@@ -108,7 +108,7 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
             f -> f.node().equals(report.node()) && f.resource().base().equals(report.resource()));
   }
 
-  /** Of each instance the newest answer to whether it runs; what was stopped since says nothing. */
+  /** The latest monitor result of each instance that has not been stopped since. */
   private static SortedMap<ResourceId, OperationRecord> newestLooks(List<OperationRecord> history) {
     SortedMap<ResourceId, OperationRecord> looks = new TreeMap<>();
     for (OperationRecord record : history) {

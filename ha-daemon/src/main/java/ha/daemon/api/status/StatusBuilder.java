@@ -105,7 +105,7 @@ public record StatusBuilder(ApiView situation) {
         detection.experience().silences());
   }
 
-  /** With what operators ordered laid over them, where that is known. */
+  /** The configuration with the overrides applied, if this node leads. */
   private Definitions asOrdered(Definitions definitions) {
     return situation
         .leading()
@@ -183,7 +183,7 @@ public record StatusBuilder(ApiView situation) {
         : Optional.empty();
   }
 
-  /** Whether the definitions give the node that attribute, rules aside. */
+  /** Whether the configuration gives the node this attribute value, ignoring rules. */
   private static boolean isSaid(
       Definitions definitions, NodeName name, String attribute, String value) {
     NodeDefinition node = definitions.nodes().get(name);

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
  * it must not run on the core thread. No decision of the cluster depends on the result.
  */
 public final class FailoverCheck {
-  /** Nodes times resources; about a second of planning. */
+  /** The limit for nodes times resources. Planning takes about a second at this size. */
   private static final int MAX_SIZE = 20_000;
 
   private final ApiView view;
@@ -114,7 +114,7 @@ public final class FailoverCheck {
     if (predicted.verdict() != Survival.READY) {
       return predicted;
     }
-    // A service that is down already survives no failure, although no prediction loses it.
+    // A service that is already down survives no failure, but no prediction reports it as lost.
     List<NodeName> unavailable = nodes.stream().filter(node -> !isAvailable(node)).toList();
     if (nodes.size() - unavailable.size() < 2) {
       return predicted.limitedBy(
@@ -191,9 +191,7 @@ public final class FailoverCheck {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /**
-   * The scheduler's summary is only that no node is left, so this gives its reason for a survivor.
-   */
+  /** The reason against a surviving node. The scheduler's summary is only that no node is left. */
   private String cause(ResourceFate fate, WhatIfHandler loss) {
     return loss.plan().decisions().stream()
         .filter(decision -> loss.recovers() && decision.base().equals(fate.name()))

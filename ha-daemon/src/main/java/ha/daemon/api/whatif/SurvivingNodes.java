@@ -21,10 +21,10 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * The members that would be left if some died now, and what they could do about it.
+ * Predicts whether the remaining members would have quorum and could fence after a failure.
  *
- * @param dead members until now
- * @param unfenced those of the dead that none of the living could fence, each with the reason
+ * @param dead the members that are assumed to fail
+ * @param unfenced the failed members that no survivor could fence, with the reasons
  */
 record SurvivingNodes(
     SortedSet<NodeName> dead,
@@ -32,7 +32,7 @@ record SurvivingNodes(
     Optional<String> noQuorum,
     boolean ofTwo) {
 
-  /** Of a situation with a leader. */
+  /** Requires a view with a leader. */
   static SurvivingNodes of(ApiView s, Definitions definitions, Collection<NodeName> lost) {
     SortedSet<NodeName> living = new TreeSet<>(s.reports().keySet());
     SortedSet<NodeName> dead = new TreeSet<>(lost);
@@ -43,7 +43,7 @@ record SurvivingNodes(
     boolean ofTwo = dead.stream().anyMatch(node -> electorate.otherOfTwo(node).isPresent());
     SortedMap<NodeName, String> unfenced = new TreeMap<>();
     for (NodeName node : dead) {
-      // Where a majority is left and nothing is to be fenced, the plan says what follows.
+      // If a majority remains and fencing is not allowed, the plan determines the outcome.
       Optional<String> why =
           options.refusal().isPresent()
               ? options.refusal().filter(_ -> ofTwo)
@@ -62,7 +62,7 @@ record SurvivingNodes(
     Function<NodeName, Optional<String>> notAlone =
         node -> electorate.otherOfTwo(node).map(unfenced::get);
     if (dead.isEmpty()) {
-      return Optional.empty(); // Whoever leads now goes on, also by a person's order.
+      return Optional.empty(); // The current leader continues, even with forced quorum.
     } else if (living.stream().allMatch(electorate::isWitness)) {
       return Optional.of("none of the remaining nodes can run resources");
     } else if (electorate.hasQuorum(living, node -> notAlone.apply(node).isEmpty())) {
@@ -76,7 +76,7 @@ record SurvivingNodes(
         .or(() -> Optional.of("only " + votes + " are left"));
   }
 
-  /** A device that nobody has looked at yet is taken to work. */
+  /** A device that has not been checked yet is assumed to work. */
   private static Optional<String> obstacle(FenceChecks checks, SortedSet<NodeName> living) {
     Map<List<Object>, Optional<String>> ways = new LinkedHashMap<>();
     for (FenceChecks.Check check : checks.checks()) {

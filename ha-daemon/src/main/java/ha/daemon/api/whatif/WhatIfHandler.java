@@ -44,14 +44,14 @@ public final class WhatIfHandler {
   private static final Set<Decision.Kind> INTERRUPTING =
       EnumSet.of(Decision.Kind.RESTART, Decision.Kind.RECOVER, Decision.Kind.RE_PROMOTE);
 
-  /** Of resources that a summary names. */
+  /** The maximum number of resources that a summary names. */
   private static final int MOST_NAMED = 3;
 
   private final SurvivingNodes survivors;
   private final Plan plan;
   private final List<CannotRun> failing;
 
-  /** Nobody does anything: the plan says only where things run now. */
+  /** True if no action would run. The plan then shows only the current placement. */
   private final boolean frozen;
 
   private WhatIfHandler(
@@ -123,7 +123,7 @@ public final class WhatIfHandler {
         survivors.noQuorum().isEmpty(), fenced(), fates, summary(request, fates));
   }
 
-  /** Of two nodes the survivor fences before there is any plan. */
+  /** In a two-node cluster, the survivor fences its peer before any plan is made. */
   private List<NodeName> fenced() {
     SortedSet<NodeName> fenced = new TreeSet<>(survivors.ofTwo() ? survivors.dead() : Set.of());
     for (PlannedAction action : plan.actions()) {
@@ -158,7 +158,7 @@ public final class WhatIfHandler {
     return new ResourceFate(name, from, to, outcome, why);
   }
 
-  /** Where a copy runs in the end. */
+  /** The node on which an instance runs after the plan. */
   private Optional<NodeName> place(Decision decision) {
     return (isDone(decision) ? decision.to() : decision.from())
         .filter(node -> !survivors.dead().contains(node) && failure(decision).isEmpty());
@@ -175,7 +175,7 @@ public final class WhatIfHandler {
         .findFirst();
   }
 
-  /** Whether what the plan says of a copy comes true. Without quorum nothing is begun. */
+  /** Whether the decision would be carried out. Without quorum, only stops and demotions run. */
   private boolean isDone(Decision decision) {
     boolean retreats =
         decision.kind() == Decision.Kind.STOP || decision.kind() == Decision.Kind.DEMOTE;
@@ -184,7 +184,7 @@ public final class WhatIfHandler {
         && (survivors.noQuorum().isPresent() ? retreats : unfenced(decision).isEmpty());
   }
 
-  /** Why nobody takes a copy over from its dead node. */
+  /** Why the instance cannot be taken over from its failed node. */
   private Optional<String> unfenced(Decision decision) {
     return decision.from().map(node -> survivors.unfenced().get(node));
   }

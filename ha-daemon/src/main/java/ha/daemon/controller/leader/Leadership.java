@@ -105,7 +105,7 @@ public final class Leadership {
     return term + "." + ++commands;
   }
 
-  /** What every member reported is taken over into the record where it belongs there. */
+  /** Records the relevant parts of the members' initial reports in the cluster state. */
   public void begin(ClusterRecord record, Map<NodeName, AgreementEffect.Member> joined, Step step) {
     exits.begin(record);
     joined.forEach((node, member) -> {
@@ -212,7 +212,7 @@ public final class Leadership {
     dirty = true;
   }
 
-  // ---- what members say ----------------------------------------------------------------------
+  // ---- member reports ------------------------------------------------------------------------
 
   /**
    * Processes a report, or defers it while a plan is being computed. That plan must start before
@@ -330,7 +330,7 @@ public final class Leadership {
     });
   }
 
-  // ---- deciding and doing --------------------------------------------------------------------
+  // ---- planning and execution ----------------------------------------------------------------
 
   /** Requests a new plan if the state has changed, or starts the actions that are ready. */
   public void advance(ControllerView view, Step step) {
@@ -354,9 +354,9 @@ public final class Leadership {
     if (exits.resolve(this::isSettled, view, step)) {
       dirty = true;
     }
-    // One that leads nowhere from the start would be made again and again, without an end.
+    // Do not replace a plan that is stuck from the start, or planning would loop forever.
     dirty |= !fresh && (execution.isStuck() || execution.isOutgrown());
-    // A plan that newer facts may contradict begins nothing more; the next one is a moment away.
+    // A plan that may be outdated starts no more actions. The next plan follows shortly.
     boolean begins = !dirty || (fresh && replanLimit.makesDo(view.record(), step.mono()));
     if (begins) {
       replanLimit.over();

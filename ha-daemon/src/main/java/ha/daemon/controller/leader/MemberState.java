@@ -168,7 +168,7 @@ public final class MemberState {
     leaving = true;
   }
 
-  // ---- commands on their way -------------------------------------------------------------------
+  // ---- unacknowledged commands -----------------------------------------------------------------
 
   void run(PlannedAction.Operation action, Step step) {
     String id = commandIds.get();

@@ -25,19 +25,19 @@ public final class PendingEntries {
     }
   }
 
-  /** Entries from which no plan follows, so that none waits for them. */
+  /** Appends entries that affect no plan, so planning does not wait for them. */
   void note(List<LedgerEntry> entries, Step step) {
     if (!entries.isEmpty()) {
       var _ = step.append(++lastToken, entries);
     }
   }
 
-  /** The same for one entry. Returns the token with which the append ends. */
+  /** Appends one entry that affects no plan. Returns the token of the append. */
   long note(LedgerEntry entry, Step step) {
     return step.append(++lastToken, List.of(entry));
   }
 
-  /** Whether these were entries of this leadership. */
+  /** Completes an append, and returns whether it was pending in this term. */
   boolean ended(long token) {
     return tokens.remove(token);
   }

@@ -56,7 +56,7 @@ final class StartPreconditions {
     this.members = members;
   }
 
-  /** Why it must not begin yet; empty if it may. */
+  /** Why the operation must not start yet; empty if it may. */
   Optional<DeferredAction> objection(PlannedAction.Operation action) {
     // A stop or a demotion only waits for another operation, which a cleanup would not end.
     Fix remedy =
@@ -116,7 +116,7 @@ final class StartPreconditions {
         : indexed.related().of(changing)::contains;
   }
 
-  /** A look at what is just being changed would say how it was, or how it is not yet. */
+  /** A monitor that runs while the resource changes state would return a misleading result. */
   private boolean isStill(PlannedAction.Operation action) {
     MemberState member = members.get(action.node());
     return member == null

@@ -150,7 +150,7 @@ public final class StopWithoutLeader {
     definitions =
         UnfinishedVms.apply(definitions, view.record(), local.activeOrExpected().stream());
     boolean onlyDemotes = !local.isLeaving() && NoQuorumPolicy.onlyDemotes(view.definitions());
-    // The policy says itself what is demoted; for all else everything is to be stopped.
+    // The demote policy selects the resources to demote. Otherwise, all resources must stop.
     Definitions meant = NoQuorumPolicy.withoutQuorum(definitions, !onlyDemotes);
     Snapshot alone = alone(evidence(local, view), self, attributes, !onlyDemotes);
     return new PlanInputs(meant, alone, now.wall());
@@ -167,9 +167,7 @@ public final class StopWithoutLeader {
     }
   }
 
-  /**
-   * Probes, stops and demotions that wait for nothing else; the rest follows when these are done.
-   */
+  /** The probes, stops and demotions that are ready. Later plans contain the remaining ones. */
   private static List<PlannedAction.Operation> firstSteps(PreparedPlan plan, NodeName self) {
     Transition transition = new Transition(plan);
     List<PlannedAction.Operation> found = new ArrayList<>();

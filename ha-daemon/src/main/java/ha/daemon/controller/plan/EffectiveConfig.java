@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Lays what operators ordered over what they defined. */
+/** Applies the overrides to the configuration. */
 public final class EffectiveConfig {
   /** Outweighs stickiness and ordinary preferences, but yields to pins and manual moves. */
   private static final Score STRONG_PREFERENCE = new Score(100_000);

@@ -76,16 +76,17 @@ public record PlanInputs(Definitions definitions, Snapshot snapshot, Instant at)
     return new PlanInputs(definitions, former.addTo(snapshot, definitions, record.revisions()), at);
   }
 
-  /** The plan; the same whoever makes it, and wherever. */
+  /** Computes the plan. The result is the same on every node. */
   public Plan decide(Decider decider) {
     return EvacuationGuard.plan(
         definitions, snapshot.operations(), d -> decider.decide(d, snapshot, at));
   }
 
   /**
-   * What nodes go by that have been without quorum for a while; empty if they leave all as it is.
+   * The inputs that nodes use when the no-quorum policy applies. Empty if the policy leaves the
+   * resources unchanged.
    *
-   * @param all the definitions, with the witnesses
+   * @param all the configuration, including witnesses
    */
   public Optional<PlanInputs> withoutQuorum(Definitions all) {
     if (!NoQuorumPolicy.releasesResources(all)) {

@@ -8,10 +8,10 @@ import ha.model.plan.PlannedAction;
 import java.util.Optional;
 
 /**
- * A live migration that may bring {@code resource} to a node, whatever was found there before.
+ * A live migration that may bring {@code resource} to a node, regardless of earlier probes.
  *
- * @param source who sends it
- * @param incarnation of the source
+ * @param source the sending node
+ * @param incarnation the source's incarnation
  * @param agent empty if a leader of format 4 or older announced it
  */
 public record IncomingMigration(

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What live migrations may bring to a node. Only their source knows when; if it is lost in the
- * midst, nothing that was found here before its end proves that the resource is not here (safety
- * rule S6).
+ * The live migrations that may bring a resource to a node. Only the source knows when one ends. If
+ * the source is lost, a probe from before the end does not prove that the resource is absent
+ * (safety rule S6).
  */
 public final class IncomingMigrations {
   private final TreeMap<ResourceId, IncomingMigration> expected = new TreeMap<>();
@@ -27,7 +27,7 @@ public final class IncomingMigrations {
     return List.copyOf(expected.values());
   }
 
-  /** Something was done here to the resource: its result says what there is. */
+  /** Ends the expectation after an operation whose result establishes the resource's state. */
   public void ended(OperationRecord result) {
     switch (result.operation()) {
       case "start", "stop", "migrate_from" -> expected.remove(result.resource());
@@ -36,8 +36,8 @@ public final class IncomingMigrations {
   }
 
   /**
-   * What is found while something may arrive does not say that it has left since, whenever that was
-   * (safety rule S2).
+   * Removes the time from a result while a migration is expected, so that the result cannot prove
+   * that the resource stopped after it arrived (safety rule S2).
    */
   public OperationRecord dated(OperationRecord result) {
     return expected.containsKey(result.resource()) ? result.undated() : result;

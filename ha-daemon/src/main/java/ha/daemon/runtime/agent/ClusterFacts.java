@@ -40,8 +40,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * What agents may know of the cluster: the status that everybody else is given, too. Without an
- * answer in time nothing is known.
+ * Gives agents the same cluster status that API clients get. After a timeout, the state is unknown.
  */
 public record ClusterFacts(
     NodeName self,
@@ -98,7 +97,7 @@ public record ClusterFacts(
   }
 
   private static ClusterPicture picture(ClusterStatus status, NodeAttributes attributes) {
-    // Scripts know only Pacemaker's words, and take who is gone and not unclean for off.
+    // Scripts know only Pacemaker's states, and treat an offline node as off unless it is unclean.
     SortedMap<NodeName, Standing> nodes = nodes(status, Standing.LOST);
     TreeMap<NodeName, SortedMap<String, String>> plain = new TreeMap<>();
     attributes
@@ -129,10 +128,10 @@ public record ClusterFacts(
   }
 
   /**
-   * How the nodes stand that can hold anything.
+   * The state of each node that can run resources.
    *
-   * @param away how one that left and keeps something running does: it may still write, so to an
-   *     agent it is not off
+   * @param away the state to report for a node that left with resources running; it may still
+   *     write, so an agent must not treat it as off
    */
   private static SortedMap<NodeName, Standing> nodes(ClusterStatus status, Standing away) {
     TreeMap<NodeName, Standing> nodes = new TreeMap<>();
@@ -144,12 +143,12 @@ public record ClusterFacts(
     return nodes;
   }
 
-  /** Of a status without a leader nothing is believed: who stands how is being decided. */
+  /** A status without a leader is not trusted, because the membership is still being decided. */
   private Facts facts(ClusterStatus status) {
     if (status.leader().isEmpty()) {
       return Facts.UNKNOWN;
     }
-    // Not lost, for it is not being fenced: nobody need wait for that.
+    // Not LOST: such a node is not being fenced, so agents must not wait for a fence.
     SortedMap<NodeName, Standing> nodes = nodes(status, Standing.LEAVING);
     List<ReplicaBehind> noted =
         status.overrides().stream()
@@ -164,7 +163,7 @@ public record ClusterFacts(
     return new Facts(nodes, behind, present(status, noted));
   }
 
-  /** Where a copy is that may be written, or may come to be so: not one that is behind. */
+  /** The nodes whose replica is or may become writable. Outdated replicas are excluded. */
   private static SortedMap<ResourceId, Set<NodeName>> present(
       ClusterStatus status, List<ReplicaBehind> noted) {
     TreeMap<ResourceId, Set<NodeName>> present = new TreeMap<>();

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 final class Prerequisites {
   private static final Logger LOG = LoggerFactory.getLogger(Prerequisites.class);
 
-  /** Between two checks of a VM, or of another resource that cannot run. */
+  /** The interval between checks of a VM, or of another resource that cannot run. */
   static final Duration RECHECK = Duration.ofSeconds(30);
 
   /** How long the result of a probe waits for the validation. */

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * With which parameters each resource was started on this node. It has to be stopped with the same,
- * though it may be defined otherwise by then, or not at all: its old address would stay where it
- * is. Outlives the daemon, as what runs does, but not a reboot.
+ * Stores the parameters with which each resource was started on this node. The stop must use them
+ * even if the resource was changed or removed; otherwise, an old virtual IP would remain, for
+ * example. Like the resources, the data survives a daemon restart but not a reboot.
  */
 final class StartParameters {
   private static final Logger LOG = LoggerFactory.getLogger(StartParameters.class);
@@ -30,17 +30,17 @@ final class StartParameters {
   private final ResourceNotes remembered;
 
   /**
-   * What was started.
+   * The agent and parameters of a start.
    *
-   * @param common what all operations were given
-   * @param own what only the one that started it was given
+   * @param common the parameters of all operations
+   * @param own the parameters specific to the start operation
    */
   private record Started(
       AgentRef agent, SortedMap<String, String> common, SortedMap<String, String> own) {}
 
   StartParameters(Path directory) {
     this.remembered = new ResourceNotes(directory);
-    // The first of its kind takes Jackson long, and on a node in reserve a takeover waits for it.
+    // Warm up Jackson. Its first use of a type is slow, and would delay a takeover by a spare node.
     var _ = Json.text(new Started(AgentRef.parse("dummy"), new TreeMap<>(), new TreeMap<>()));
   }
 
@@ -56,7 +56,7 @@ final class StartParameters {
         .toList();
   }
 
-  /** What the agent is to be given; asked when the operation begins, on its thread. */
+  /** The parameters for the agent. Called on the operation's thread when the operation starts. */
   SortedMap<String, String> parametersOf(PlannedAction.Operation action) {
     return switch (action.operation()) {
       case "start", "migrate_from" -> {
@@ -68,7 +68,7 @@ final class StartParameters {
     };
   }
 
-  /** What finds it running can stop it, too, whatever an earlier start was given. */
+  /** Parameters with which a probe finds the resource running can also stop it. */
   void ended(PlannedAction.Operation action, AgentResult result) {
     boolean runs = result instanceof AgentResult.Ok || result instanceof AgentResult.Promoted;
     boolean found = action.operation().equals("monitor") && action.interval().isZero();
@@ -101,7 +101,7 @@ final class StartParameters {
         : result;
   }
 
-  /** Whether the operation addresses the very thing that was started, and not a sibling of it. */
+  /** Whether the operation has the name and parameters with which the resource was started. */
   private boolean isAsStarted(PlannedAction.Operation action) {
     return action.resource().equals(action.base()) && asStarted(action).equals(action.parameters());
   }
@@ -131,8 +131,8 @@ final class StartParameters {
             !GuestDigest.isSameGuest(
                 action.agent(), action.base(), started.common(), action.parameters()))
         .map(started -> {
-          // What the start had of its own may have hidden what all are given: that is as it is
-          // defined now, or as it was where nothing is defined any more.
+          // The start's own parameters may have hidden common ones. Use the configured values for
+          // those, or the start's values if the resource is no longer configured.
           SortedMap<String, String> all =
               new TreeMap<>(action.parameters().isEmpty() ? started.own() : action.parameters());
           all.keySet().retainAll(started.own().keySet());

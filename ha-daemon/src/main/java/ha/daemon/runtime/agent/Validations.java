@@ -22,15 +22,15 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Has agents of this node say whether resources could run here. */
+/** Runs the agents' validations to check whether resources could run on this node. */
 record Validations(Executor executor, NodeName node) {
   private static final int AT_ONCE = 8;
 
-  /** What has no answer by then is not known. */
+  /** After this timeout, the result of a validation is unknown. */
   private static final Duration PATIENCE = Duration.ofMillis(2500);
 
   List<Lack> lacks(NodeNeeds needs, VmChecks.CheckRound vms) {
-    // Not virtual ones: secrets are read from files, and one that hangs holds on to its carrier.
+    // Platform threads: a hanging read of a secret file would block a virtual thread's carrier.
     ExecutorService threads =
         Executors.newFixedThreadPool(
             AT_ONCE, Thread.ofPlatform().daemon().name("validation-", 0).factory());

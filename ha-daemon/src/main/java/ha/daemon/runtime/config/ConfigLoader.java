@@ -36,7 +36,7 @@ public final class ConfigLoader {
     return timed(READER.read(label, yaml));
   }
 
-  /** Definitions that somebody wants to apply, held against the agents of this node. */
+  /** Parses a configuration that is to be applied, and checks it against this node's agents. */
   public static ReadResult read(String label, String yaml, AgentCatalog agents) {
     return timed(VmFindings.addedTo(READER.knowing(agents).read(label, yaml)));
   }

@@ -75,14 +75,14 @@ public final class JobAdapter implements AutoCloseable {
           Thread.ofPlatform().daemon().name("jobs").factory(),
           new ThreadPoolExecutor.DiscardPolicy());
 
-  // Of the owner's thread.
+  // Used by the owner thread.
   private final JobWorker worker;
   private final Map<Job.StepId, Thread> steps = new ConcurrentHashMap<>();
   private final Map<ResourceId, MonoTime> scheduleAttempts = new HashMap<>();
   private ClusterRecord record = ClusterRecord.EMPTY;
   private boolean leader;
 
-  // Of the loop's thread.
+  // Used by the core thread.
   private List<Job> handedOver = List.of();
   private boolean active;
   private MonoTime nextPoll = MonoClock.SYSTEM.now();
@@ -123,7 +123,7 @@ public final class JobAdapter implements AutoCloseable {
     return requests;
   }
 
-  /** By the loop's thread, with each tick. Without jobs and volumes, this wakes no other thread. */
+  /** Called by the core thread on each tick. Wakes no thread if there are no jobs or volumes. */
   public void loopIsAlive(NodeCore core, MonoTime now) {
     ClusterRecord current = core.controller().record();
     boolean leads = core.controller().isLeading();

@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Lock managers have lost each other, and ask whether they may give away the other's locks. */
+/** Disconnected lock managers ask whether they may release each other's locks. */
 final class LocksHandlerTest extends FencePeerScene {
   private static final Incarnation LIFE = new Incarnation(1);
 
@@ -59,7 +59,7 @@ final class LocksHandlerTest extends FencePeerScene {
     return answer(known).word();
   }
 
-  /** Who is to be fenced, which is on record from then on. */
+  /** Commits the fence request, and returns the node to be fenced. */
   private String fenced(NodeName node, NodeName peer) {
     Considered declared = ask(node, peer);
     assertThat(declared).isInstanceOf(Considered.ToRecord.class);

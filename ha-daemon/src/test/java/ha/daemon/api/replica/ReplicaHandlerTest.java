@@ -31,11 +31,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Two replicas have lost each other, and both ask whether they may go on. */
+/** Two replicas are disconnected, and both ask whether they may continue. */
 final class ReplicaHandlerTest extends FencePeerScene {
   private static final ResourceId DISK = new ResourceId("disk");
 
-  /** For how long it has been asking. */
+  /** How long the handler has been retrying. */
   private Duration asking = Duration.ofMinutes(1);
 
   ReplicaHandlerTest() {
@@ -73,7 +73,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
     return ((Considered.Refused) outcome).error().message();
   }
 
-  /** Declares bob's replica behind; what is said of it then. */
+  /** Marks bob's replica as outdated, and returns the next response. */
   private Word wordOnBob() {
     Considered declared = ask(ALICE, BOB);
     commit(declared);
@@ -122,7 +122,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
     assertThat(word(1)).as("fence wanted").isEqualTo(Word.WAIT);
   }
 
-  /** Its daemon is being replaced, say, and what it promoted is written to. */
+  /** For example, its daemon is being upgraded while the promoted replica is in use. */
   @Test
   void peerThatLeftAndKeepsItsReplicaPromotedMayWrite() {
     reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
@@ -137,7 +137,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
     assertThat(wordOnBob()).isEqualTo(Word.WAIT);
   }
 
-  /** Its daemon is new; what it promoted in its former life goes on being written to. */
+  /** Its daemon has restarted, and a replica that the previous one promoted is still in use. */
   @Test
   void memberThatHasNotBeenLookedAtIsNotDeclaredBehind() {
     reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
@@ -192,7 +192,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
     assertThat(refusal(ask(BOB, ALICE))).contains("is outdated, so it must not continue");
   }
 
-  /** A cable is pulled and put back: that must not cost a host with all its machines. */
+  /** A briefly unplugged cable must not get a host with all its VMs fenced. */
   @Test
   void twoPromotedThatMayBeConnectedAgainInAMomentAreLeftAlone() {
     reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
@@ -209,7 +209,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
     assertThat(refusal(ask(ALICE, BOB))).as("the next loss").contains("may still reconnect");
   }
 
-  /** Somebody works on the cable between them, say. */
+  /** For example, an administrator is working on the replication link. */
   @Test
   void maintenanceIsHandsOff() {
     reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
@@ -264,7 +264,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
     assertThat(refusal(ask(ALICE, new NodeName("bobby")))).contains("is not a peer of this node");
   }
 
-  /** Nothing of the cluster is promoted there, so it may be lost without holding anybody back. */
+  /** The cluster promotes nothing on an outside peer, so its loss must not block writes. */
   @Test
   void strangersHoldNothingBack() {
     reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
@@ -281,7 +281,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
     assertThat(refusal(ask(ALICE, far))).contains("is outdated, so it must not continue");
   }
 
-  /** Whether it is there or not: DRBD may be stopped on it. */
+  /** This applies even if the witness is online, because DRBD may be stopped there. */
   @Test
   void witnessHoldsNothingBack() {
     NodeName carol = new NodeName("carol");
@@ -321,7 +321,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
             AT, ALICE, "drbd-disk", Optional.of("resource=r0 role=Primary" + words), "alice"));
   }
 
-  /** Drbd.conf may call it otherwise than the cluster does, and then it may be promoted. */
+  /** A cluster node may have another name in drbd.conf, and its replica may be promoted. */
   @Test
   void nodeUnderAnotherNameIsNoStranger() {
     reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
@@ -333,7 +333,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
         .contains("is not a peer of this node");
   }
 
-  /** After a split brain: what was given up must not come back while the link is still cut. */
+  /** After a split brain, the discarded data must not be used while the link is still down. */
   @Test
   void whenAPersonSaysWhoseDataCountsTheOtherReplicaIsBehind() {
     commit(new LedgerEntry.OverrideSet(AT, new ReplicaBehind(DISK, BOB, 1), "disk@alice", "cut"));

@@ -34,7 +34,7 @@ final class LastEndHandlerTest extends HandlerScene {
     return new Note(number, LAST.minusSeconds(10).plusSeconds(number), FORMER, "b", kind, text);
   }
 
-  /** Bob is back as a new life, with this in his black box. */
+  /** Bob rejoins as a new incarnation, with this in his black box. */
   private LastEnd backWith(FormerEnd end) {
     commit(
         new LedgerEntry.TermBegan(

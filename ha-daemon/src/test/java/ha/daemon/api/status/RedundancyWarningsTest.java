@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What still works and would not survive the next blow is no health. */
+/** A cluster that would not survive the next failure is not reported as healthy. */
 final class RedundancyWarningsTest extends HandlerScene {
   private List<String> problems() {
     return answer(call(Endpoints.STATUS, "", "", leading()), ClusterStatus.class)
@@ -64,7 +64,7 @@ final class RedundancyWarningsTest extends HandlerScene {
     assertThat(problems()).noneMatch(text -> text.contains("not promoted on any node"));
   }
 
-  /** Each time it is started again where it is, and the plan finds that in order. */
+  /** The resource restarts in place each time, so the plan reports no problem. */
   @Test
   void whatFailsAgainAndAgainIsTold() {
     for (int i = 0; i < 3; i++) {

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What the history of one instance on one node is shown as. */
+/** Tests the state that is shown for the history of one instance on one node. */
 final class InstanceStatesTest {
   private static final Duration OFTEN = Duration.ofSeconds(10);
   private static final Duration SELDOM = Duration.ofSeconds(31);
@@ -55,7 +55,7 @@ final class InstanceStatesTest {
     assertThat(after(PROBED, found)).isEqualTo(State.FAILED);
   }
 
-  /** Whatever an operation came to, after a start or without one. */
+  /** Covers every operation result, with and without an earlier start. */
   @Test
   void whatTheEngineTakesForStoppedIsShownSo() {
     Definitions definitions =

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Nodes and links that are heard and do not hear, or the other way round. */
+/** Tests nodes and links that work in only one direction. */
 class LinkDiagnosisTest extends HandlerScene {
   private static final String DEAF =
       "%s is running but unreachable: packets from %1$s arrive, but packets to it do not";

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What an order is said to cause. */
+/** Tests the preview of a request's effects. */
 final class PlanSummariesTest extends HandlerScene {
   private static Plan fencing(NodeName node, String... problems) {
     return new Plan(

@@ -10,7 +10,7 @@ import ha.model.Term;
 import ha.model.json.Json;
 import org.junit.jupiter.api.Test;
 
-/** Daemons of two versions talk while one is replaced: what goes over the links keeps its names. */
+/** Field names on the wire must not change, because versions are mixed during an upgrade. */
 final class ControllerMessageTest {
   private static final Term TERM = new Term(7);
 
@@ -31,7 +31,7 @@ final class ControllerMessageTest {
     assertThat(Json.read(text, ControllerMessage.class)).isEqualTo(withdraw);
   }
 
-  /** An older leader has looked for the time itself, and knows no word for an open one. */
+  /** An older leader determines the timeout itself, and does not send {@code timeOpen}. */
   @Test
   void theTimeThatAnOlderLeaderGivesCounts() {
     RunOperation run =

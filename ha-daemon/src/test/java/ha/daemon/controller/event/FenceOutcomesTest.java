@@ -33,7 +33,7 @@ class FenceOutcomesTest {
         "in vain");
   }
 
-  /** One of two nodes tries a device that failed less and less often, but not what was refused. */
+  /** In a two-node cluster, retries back off after a device failure, but not after a refusal. */
   @Test
   void failureNamesTheDevicesThatWereAsked() {
     FenceAttempt attempt =

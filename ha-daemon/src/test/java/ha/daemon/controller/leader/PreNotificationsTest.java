@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Whoever was told what is about to happen is not told again by each new decision. */
+/** A new plan does not repeat a pre-notification that was already sent. */
 final class PreNotificationsTest {
   private static final ResourceId DISK = new ResourceId("disk");
   private static final Operation TELLS = notification("web stops soon");

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whoever mends a mistake in the definitions need not clean up after it. */
+/** Fixing a resource's configuration clears its failures without a cleanup. */
 final class RedefinedFailuresTest {
   private static final String GOOD =
       "{agent: 'ocf:heartbeat:nginx', with: {port: 80}, migration-threshold: 1,"
@@ -81,7 +81,7 @@ final class RedefinedFailuresTest {
     assertThat(one.on(ALICE)).contains(WEB);
   }
 
-  /** Nothing has changed for it where something was written before it. */
+  /** A different position in the file is not a change. */
   @Test
   void whereItIsWrittenDoesNotMatter() {
     Together one = one(GOOD);

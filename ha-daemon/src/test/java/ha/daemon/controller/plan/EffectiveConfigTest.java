@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What operators order wins over what is defined. */
+/** Overrides take precedence over the configuration. */
 final class EffectiveConfigTest {
   private static final String YAML =
       Samples.yaml(

@@ -8,7 +8,7 @@ import ha.model.json.Json;
 import org.junit.jupiter.api.Test;
 
 final class InFlightTest {
-  /** A leader of a former version looks there for what a member is doing. */
+  /** A leader of an older version reads these fields. */
   @Test
   void saysBesideTheActionWhatItIs() {
     InFlight start =

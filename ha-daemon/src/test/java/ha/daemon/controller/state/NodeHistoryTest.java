@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What the latest results on a node tell. */
+/** Tests the state that follows from a node's latest results. */
 final class NodeHistoryTest {
   private static final ResourceId DISK = new ResourceId("disk");
 
@@ -32,7 +32,7 @@ final class NodeHistoryTest {
     history.add(ended(operation, 0, OcfExitCode.OK, OcfExitCode.OK));
   }
 
-  /** Of the monitor that watches the promoted. */
+  /** A result of the monitor for the promoted role. */
   private OperationRecord watched(int exitCode) {
     return ended("monitor", 10, exitCode, OcfExitCode.RUNNING_PROMOTED);
   }
@@ -66,7 +66,7 @@ final class NodeHistoryTest {
     assertThat(history.isPromoted(DISK)).isFalse();
   }
 
-  /** Found by the simulator: what needs it was started on it after a maintenance. */
+  /** Found by the simulator: after a maintenance, a dependent started on the stopped resource. */
   @Test
   void whatWasNotRunningWhenNobodyWatchedItAnyMoreIsNotTakenForRunning() {
     done("start");
@@ -81,7 +81,7 @@ final class NodeHistoryTest {
     assertThat(history.active()).containsExactly(DISK);
   }
 
-  /** Found by the simulator, too: whoever cannot tell has not found it well. */
+  /** Also found by the simulator: an inconclusive result must not count as healthy. */
   @Test
   void whatWasNotWellWhenNobodyWatchedItAnyMoreIsNotTakenForWell() {
     done("start");
@@ -93,7 +93,7 @@ final class NodeHistoryTest {
     assertThat(history.active()).containsExactly(DISK);
   }
 
-  /** Between demotion and stop, say, as by {@code hactl standby} (found in the lab). */
+  /** For example, between the demotion and the stop of {@code hactl standby} (found in the lab). */
   @Test
   void aMonitorOfThePromotedThatLooksAfterTheDemotionHasFoundNoFailure() {
     done("start");

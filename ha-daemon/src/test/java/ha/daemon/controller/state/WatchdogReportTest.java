@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What the record says of a member's watchdog is what that life of it said last. */
+/** The cluster state has the latest watchdog report of a member's incarnation. */
 final class WatchdogReportTest {
   private static final Duration COUNTDOWN = Duration.ofSeconds(10);
 
@@ -49,7 +49,7 @@ final class WatchdogReportTest {
     assertThat(recorded()).isEmpty();
   }
 
-  /** It was given up while nobody led. */
+  /** The watchdog was disabled while there was no leader. */
   @Test
   void isTakenBackWhenATermBeginsWithoutIt() {
     alice.lead(ALICE, BOB);

@@ -38,12 +38,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What agents are told is what everybody else is told. */
+/** Agents get the same status as API clients. */
 final class ClusterFactsTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final NodeName BOB = new NodeName("bob");
 
-  /** A witness that is away. */
+  /** An offline witness. */
   private static final NodeName CAROL = new NodeName("carol");
 
   private Optional<NodeName> leader = Optional.of(BOB);
@@ -53,7 +53,7 @@ final class ClusterFactsTest {
 
   private List<OverrideFact> orders = List.of();
 
-  /** What goes on with the copy on alice. */
+  /** The operation in progress on alice's instance. */
   private Optional<String> changing = Optional.empty();
 
   private CompletableFuture<ApiReply> answer(ApiCall call) {
@@ -190,7 +190,7 @@ final class ClusterFactsTest {
         .isEqualTo(new Declaration(Optional.empty(), false, "nobody leads"));
   }
 
-  /** It holds nothing, so nothing waits until it is off. */
+  /** A witness runs no resources, so agents need not wait until it is off. */
   @Test
   void aWitnessIsNoneOfTheAgentsNodes() {
     assertThat(view().facts().nodes()).containsOnlyKeys(ALICE, BOB);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.agents.AgentResult;
 import org.junit.jupiter.api.Test;
 
-/** What is kept for history of the output of a program whose operation failed. */
+/** Tests which output of a failed operation is kept in the history. */
 final class FailureOutputTest {
   @Test
   void lastLinesAreKeptWithoutTheReason() {

@@ -59,7 +59,7 @@ final class ReloadableParametersTest {
     plan.actions().stream()
         .filter(PlannedAction.Operation.class::isInstance)
         .map(PlannedAction.Operation.class::cast)
-        .sorted(Comparator.comparing(op -> !op.operation().equals("monitor"))) // looks go first
+        .sorted(Comparator.comparing(op -> !op.operation().equals("monitor"))) // monitors first
         .forEach(op -> {
           operations.add(op.operation());
           history.add(reloadable.noted(op, done(op)).numbered(history.size() + 1));

@@ -86,7 +86,7 @@ final class StartParametersTest {
     return new StartParameters(directory).checked(probe, nothing).exitCode();
   }
 
-  /** A daemon of its own each time: what runs outlives it. */
+  /** Uses a new instance each time, because resources outlive the daemon. */
   private SortedMap<String, String> given(String operation, Map<String, String> parameters) {
     return new StartParameters(directory).parametersOf(action(operation, parameters, Map.of()));
   }

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What agents of this machine miss. */
+/** Tests the missing prerequisites that this host's agents report. */
 class ValidationsTest {
   private static final NodeName ALICE = new NodeName("alice");
 

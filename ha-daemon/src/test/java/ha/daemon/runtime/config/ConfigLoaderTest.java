@@ -14,11 +14,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** How long operations may take of which the definitions say nothing. */
+/** Tests the default timeouts of operations. */
 class ConfigLoaderTest {
   private static final NodeName ALICE = new NodeName("alice");
 
-  /** With a plus where the node that runs it may give more. */
+  /** A plus sign marks a timeout that the executing node may extend. */
   private static Map<String, String> timeouts(String ofMachine, String defaults) {
     String yaml =
         """

@@ -58,7 +58,7 @@ final class ReadAheadTest {
     }
   }
 
-  /** Nor do they keep anybody waiting who has asked that node something. */
+  /** Parsing must not delay the responses from that node either. */
   @Test
   void definitionsHaveBeenReadWhenTheCoreHearsOfThemAndNothingOvertakesThem() {
     String yaml = definitions(2000);

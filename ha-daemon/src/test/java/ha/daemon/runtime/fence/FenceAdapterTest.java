@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What alice makes of bob's BMC, which speaks IPMI on loopback. */
+/** Tests how alice uses bob's BMC, which speaks IPMI on loopback. */
 class FenceAdapterTest {
   private static final NodeName BOB = new NodeName("bob");
   private static final Incarnation LIFE = new Incarnation(7);

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** When the devices of the other nodes are asked. */
+/** Tests the schedule for checking the other nodes' fence devices. */
 class FenceCheckRoundsTest {
   private static final String YAML =
       """
@@ -37,7 +37,7 @@ class FenceCheckRoundsTest {
         pdu: {agent: fence_dummy}
       """;
 
-  /** A clock that stands still until it is told to wake somebody. */
+  /** A timer that fires only when the test triggers it. */
   private static final class Clock implements BiConsumer<Duration, Runnable> {
     private final List<Wake> waiting = new ArrayList<>();
 
@@ -153,7 +153,7 @@ class FenceCheckRoundsTest {
         .contains("failed");
   }
 
-  /** An answer that is the same as the last would not be recorded, and be waited for in vain. */
+  /** An unchanged result would not be recorded, so the caller would wait for it in vain. */
   @Test
   void testThatFollowsAnotherAtOnceHasAnAnswerOfItsOwn() throws InterruptedException {
     NodeName bob = new NodeName("bob");

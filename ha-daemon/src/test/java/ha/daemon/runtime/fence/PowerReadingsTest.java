@@ -32,7 +32,7 @@ class PowerReadingsTest {
   private static final NodeName BOB = new NodeName("bob");
   private static final Duration AMPLE = Duration.ofMinutes(1);
 
-  /** Is only ever read. */
+  /** A device that only reports the power state. */
   private static final class Outlet implements FenceDevice {
     private final DeviceId id;
     private volatile PowerState power = PowerState.ON;

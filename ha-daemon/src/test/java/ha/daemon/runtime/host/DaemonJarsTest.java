@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DaemonJarsTest {
   @TempDir private Path directory;
 
-  /** Of which nothing is loaded before the jar is replaced. */
+  /** A class that is not loaded until after its JAR is replaced. */
   static final class NeededLate {
     private NeededLate() {}
 
@@ -25,7 +25,7 @@ class DaemonJarsTest {
     }
   }
 
-  /** Another version of the product is installed under a program that runs. */
+  /** Another version is installed while the program runs. */
   @Test
   void classesComeFromTheVersionThatRuns() throws IOException, InterruptedException {
     Path first = jar("first.jar", DaemonJars.class, DaemonJarsTest.class);

@@ -6,7 +6,7 @@ import ha.daemon.controller.event.CoreEvent;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** A loop that comes late says so, and what it was busy with. */
+/** A delayed loop reports the delay and its longest step. */
 class LoopLatenessTest {
   private static final Duration TICK = Duration.ofMillis(500);
   private static final long MILLI = 1_000_000;

@@ -48,7 +48,7 @@ public class LoopTest {
   private int beats;
   private int afterPause = -1;
 
-  /** Of alice, with an empty ledger and no plans. */
+  /** A core for alice, with an empty log and empty plans. */
   public static NodeCore core(String yaml) {
     Definitions definitions = new YamlReader().read("test", yaml).definitions().orElseThrow();
     return new NodeCore(
@@ -65,7 +65,7 @@ public class LoopTest {
         Instant.now());
   }
 
-  /** At the first answer the daemon is not run for a while, and meanwhile somebody asks. */
+  /** Simulates a pause after the first response. Another request arrives during the pause. */
   private void carryOut(CoreEffect effect) {
     effects.add(effect);
     if (effect instanceof CoreEffect.OfAgreement(AgreementEffect.Beat _) && ++beats == 2) {
@@ -79,12 +79,12 @@ public class LoopTest {
     }
   }
 
-  /** What the core answers by itself. */
+  /** Sends a request that the core answers directly. */
   private void ask() {
     var _ = loop.call(new ApiCall("GET", "/v1/none", "", "", "root@alice"));
   }
 
-  /** Whoever spoke during the pause was not silent, so time is judged after the words. */
+  /** Messages that arrived during a pause must be processed before timeouts are checked. */
   @Test
   void whatWasSaidDuringAPauseIsHeardBeforeTimeIsJudged() throws Exception {
     loop.run(core(YAML));

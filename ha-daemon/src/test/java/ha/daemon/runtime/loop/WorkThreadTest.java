@@ -12,7 +12,7 @@ class WorkThreadTest {
   private final WorkThread thread =
       new WorkThread(Thread.ofPlatform().daemon().factory(), broken::add);
 
-  /** An order to an agent that was lost so would count as under way for ever. */
+  /** Otherwise, a lost agent request would stay in flight forever. */
   @Test
   void whatMustNotHappenIsToldAndNotLost() {
     IllegalStateException bug = new IllegalStateException("a bug");

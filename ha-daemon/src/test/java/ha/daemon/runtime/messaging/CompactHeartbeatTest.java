@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** The short form of a beat, which daemons of two versions have to agree on. */
+/** The compact heartbeat format must be compatible between versions. */
 class CompactHeartbeatTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final NodeName BOB = new NodeName("bob");

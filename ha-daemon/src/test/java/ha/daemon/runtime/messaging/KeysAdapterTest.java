@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** How what one node knows of keys comes to many. */
+/** Tests how knowledge about keys spreads between the nodes. */
 class KeysAdapterTest {
   @Test
   void newsReachesThirtyTwoInFiveStepsOfFiveMessages() {

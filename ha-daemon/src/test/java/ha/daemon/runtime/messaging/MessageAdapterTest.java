@@ -41,7 +41,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What travels between a daemon that leads, and another that passes on what it is asked. */
+/** Tests the messages between a leader and a daemon that forwards requests to it. */
 final class MessageAdapterTest {
   private static final Duration SOON = Duration.ofSeconds(30);
   private static final NodeName LEADER = new NodeName("leader");
@@ -90,7 +90,7 @@ final class MessageAdapterTest {
         LinksTuning.DEFAULT);
   }
 
-  /** Leaves out what an edge tells of its links. */
+  /** Keeps only calls and responses, and drops the link events. */
   private static Consumer<CoreEvent> ofCalls(Queue<CoreEvent> heard) {
     return event -> {
       if (event instanceof CoreEvent.CallForwarded || event instanceof CoreEvent.CallAnswered) {
@@ -140,7 +140,7 @@ final class MessageAdapterTest {
     }
   }
 
-  /** A daemon of the first version says nothing of packing. */
+  /** A daemon of the first version does not announce support for compression. */
   @Test
   void whoDoesNotSayThatHeUnpacksGetsPlainText() throws Exception {
     Queue<byte[]> heard = new ConcurrentLinkedQueue<>();

@@ -74,7 +74,7 @@ final class MetricServerTest {
         });
   }
 
-  /** Knows itself, and finds no leader. */
+  /** Simulates a node that has its local facts but no leader. */
   private static CompletableFuture<ApiReply> answer(ApiCall call) {
     return CompletableFuture.completedFuture(
         call.path().equals(Endpoints.METRIC_FACTS.path())
