@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Somebody is told of a failover; {@code lab/alerts} tries more. */
+/** A failover sends an alert. {@code lab/alerts} covers more cases. */
 class AlertsTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(2);
 

@@ -10,7 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What is missing on the nodes is said before anything is changed, and a yes goes on anyway. */
+/** Missing prerequisites are reported before a change, and the user can continue anyway. */
 class AskedBeforeTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(2);
 

@@ -26,13 +26,13 @@ import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 
-/** This machine's Chromium, which knows no address but loopback. */
+/** The local Chromium, restricted to loopback addresses. */
 final class Browser implements AutoCloseable {
   private static final int MOST_TABS = 100;
 
   private final ChromeDriver driver;
 
-  /** With both programs named, Selenium neither loads anything nor reports to anybody. */
+  /** With both programs specified, Selenium downloads nothing and sends no statistics. */
   Browser() {
     ChromeOptions options =
         new ChromeOptions()
@@ -72,7 +72,7 @@ final class Browser implements AutoCloseable {
     return found.toFile();
   }
 
-  // ---- what a person does --------------------------------------------------------------------
+  // ---- user actions --------------------------------------------------------------------------
 
   /** As in a new tab. */
   void open(String link) {
@@ -102,7 +102,7 @@ final class Browser implements AutoCloseable {
     new Actions(driver).keyDown(Keys.CONTROL).sendKeys(key).keyUp(Keys.CONTROL).perform();
   }
 
-  /** Presses Tab until the focus is on what says so. */
+  /** Presses Tab until the focused element's label starts with this text. */
   void tabTo(String text) {
     List<String> passed = new ArrayList<>();
     while (passed.size() < MOST_TABS) {
@@ -148,13 +148,13 @@ final class Browser implements AutoCloseable {
     driver.manage().deleteAllCookies();
   }
 
-  // ---- what is seen --------------------------------------------------------------------------
+  // ---- page content --------------------------------------------------------------------------
 
   String address() {
     return String.valueOf(driver.getCurrentUrl());
   }
 
-  /** Of all that the selector finds, white space as single blanks. */
+  /** The texts of all matching elements, with white space collapsed. */
   List<String> texts(String selector) {
     return strings(
         "return [...document.querySelectorAll(arguments[0])].map((e) =>"
@@ -172,7 +172,7 @@ final class Browser implements AutoCloseable {
     }
   }
 
-  /** Until an expression of JavaScript holds. */
+  /** Waits until a JavaScript expression is true. */
   void await(String what, String expression) {
     TestCluster.await(what, () -> holds(expression));
   }
@@ -193,7 +193,7 @@ final class Browser implements AutoCloseable {
     return ((List<?>) run(script, arguments)).stream().map(String::valueOf).toList();
   }
 
-  /** What axe finds on the page as it is, in light and in dark. */
+  /** The accessibility violations that axe finds, in the light and dark themes. */
   List<String> barriers() {
     if (!holds("window.axe")) {
       driver.executeScript(axe());
@@ -221,8 +221,8 @@ final class Browser implements AutoCloseable {
   }
 
   /**
-   * What the browser has complained of since it was last asked: exceptions, and whatever the
-   * content security policy has stopped. A daemon that is dead or refuses is no fault of a page.
+   * The browser's errors since the last call: exceptions and content security policy violations.
+   * Failed API requests are ignored, because they are not faults of the page.
    */
   List<String> complaints() {
     return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
@@ -231,14 +231,14 @@ final class Browser implements AutoCloseable {
         .toList();
   }
 
-  /** The page has asked nobody but who served it. */
+  /** Checks that the page has sent requests only to its own origin. */
   void checkRequests() {
     String origin = String.valueOf(run("return location.origin"));
     assertThat(strings("return performance.getEntriesByType('resource').map((e) => e.name)"))
         .allMatch(address -> address.startsWith(origin + "/"));
   }
 
-  /** Processor time that the page's thread has used: scripts, styles, layout. */
+  /** CPU time that the page's thread has used: scripts, styles, layout. */
   double threadSeconds() {
     run("await new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn)))");
     driver.executeCdpCommand("Performance.enable", Map.of());
@@ -251,7 +251,7 @@ final class Browser implements AutoCloseable {
             .sum();
   }
 
-  /** For people: below {@code target/e2e}. */
+  /** Saves a screenshot in {@code target/e2e}. */
   void photograph(String name) {
     try {
       Files.write(

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
-/** Somebody who uses the service all the time, and notes how long it was gone. */
+/** Uses the service continuously, and measures its downtime. */
 final class Client implements AutoCloseable {
   private static final long PAUSE_NANOS = Duration.ofMillis(20).toNanos();
   private static final int PATIENCE_MS = 300;
@@ -51,17 +51,17 @@ final class Client implements AutoCloseable {
     }
   }
 
-  /** Node that answered the newest question. */
+  /** The node that answered the latest request. */
   Optional<String> answeredBy() {
     return answeredBy;
   }
 
-  /** Begins to measure anew. */
+  /** Restarts the measurement. */
   void forgetGap() {
     longestGapNanos = 0;
   }
 
-  /** Longest time without an answer that has ended. */
+  /** The longest completed interval without a response. */
   Duration longestGap() {
     return Duration.ofNanos(longestGapNanos);
   }

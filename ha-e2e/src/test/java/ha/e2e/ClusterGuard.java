@@ -14,11 +14,11 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Hands a cluster in which all is well to each test that asks for one, the same one to all tests of
- * a class, since starting one takes longer than most tests. After each test its history is judged;
- * after one that failed there is a new cluster.
+ * Provides a healthy cluster as a test parameter. The tests of a class share it, because starting
+ * one takes longer than most tests. The history is checked after each test, and the cluster is
+ * replaced after a failure.
  *
- * <p>Histories and logs are kept in {@code target/e2e}, and printed where a test failed.
+ * <p>Histories and logs are kept in {@code target/e2e}, and printed if a test fails.
  */
 final class ClusterGuard implements ParameterResolver, AfterEachCallback, AfterAllCallback {
   private final int nodes;
@@ -92,7 +92,7 @@ final class ClusterGuard implements ParameterResolver, AfterEachCallback, AfterA
     }
   }
 
-  /** For people, also where the test passed: below {@code target/e2e}. */
+  /** Saves the history and logs in {@code target/e2e}, even if the test passed. */
   private static void keep(ExtensionContext context, String story) {
     String name = context.getRequiredTestClass().getSimpleName() + "." + context.getDisplayName();
     Path file = Path.of("target", "e2e", name.replaceAll("[^A-Za-z0-9.]", "") + ".txt");

@@ -57,7 +57,7 @@ class ConsolePagesTest {
     started.ifPresent(Browser::close);
   }
 
-  /** The first one has a certificate made, which on a crowded machine outlasts a call. */
+  /** The first request generates a certificate, which can time out on a busy host. */
   static String link(TestCluster cluster, String node) {
     Reply<ConsoleLink> reply =
         Awaitility.await("the console of " + node)
@@ -475,7 +475,7 @@ class ConsolePagesTest {
     }
   }
 
-  /** That user is let into the directories of the test and of the build, and no further. */
+  /** The user gets only the read access that it needs for the test and build directories. */
   private static String linkOfNobody(TestCluster cluster) {
     Tool.Result said =
         Tool.run(

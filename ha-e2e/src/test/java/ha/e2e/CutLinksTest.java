@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Nodes live, but what they say does not arrive. */
+/** The nodes keep running, but their packets are dropped. */
 @TakesLong
 class CutLinksTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(3);

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Cuts links: datagrams of this cluster's port from one loopback address to another vanish without
- * a trace. The rules are in a table of their own and touch nothing else; closing removes it.
+ * Cuts links by silently dropping packets to this cluster's port between loopback addresses. The
+ * rules are in their own table and affect nothing else. Closing removes the table.
  */
 final class Cuts implements AutoCloseable {
   private static final Path NFT = Path.of("/usr/sbin/nft");
@@ -21,7 +21,7 @@ final class Cuts implements AutoCloseable {
     this.table = "ha_e2e_" + site.linkPort();
   }
 
-  /** Skips where links cannot be cut; asked before a cluster is started for it. */
+  /** Skips the test if links cannot be cut. Call this before starting a cluster. */
   static void need() {
     Needs.root();
     Needs.program(NFT, "nftables");
@@ -44,7 +44,7 @@ final class Cuts implements AutoCloseable {
     return cuts;
   }
 
-  /** Nothing of {@code from} arrives at {@code to} over any of these links (1 and 2). */
+  /** Drops the packets from {@code from} to {@code to} on these links (1 and 2). */
   void oneWay(String from, String to, List<Integer> links) {
     Tool.mustRun(rules(from, to, links), NFT.toString(), "-f", "-");
     tell(from + " is not heard by " + to + " over links " + links);
@@ -60,7 +60,7 @@ final class Cuts implements AutoCloseable {
     return rules.toString();
   }
 
-  /** No datagram passes between any two, from one moment on. */
+  /** Cuts all links at the same time. */
   void everywhere() {
     StringBuilder rules = new StringBuilder();
     for (String from : site.nodes()) {
@@ -72,13 +72,13 @@ final class Cuts implements AutoCloseable {
     tell("nobody is heard by anybody");
   }
 
-  /** No datagram passes between the two. */
+  /** Cuts all links between two nodes. */
   void between(String one, String other) {
     oneWay(one, other, List.of(1, 2));
     oneWay(other, one, List.of(1, 2));
   }
 
-  /** No datagram passes between this node and any other. */
+  /** Cuts all links of one node. */
   void around(String node) {
     site.nodes().stream().filter(n -> !n.equals(node)).forEach(n -> between(node, n));
   }

@@ -11,14 +11,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a daemon says of its authority, as happenings. */
+/** Extracts history events about a daemon's authority from its log. */
 final class DaemonLog {
   private static final Pattern LINE =
       Pattern.compile("^(\\d{4}-\\d\\d-\\d\\dT[0-9:.]+Z) \\S+ +\\S+: (.*)$");
 
   private DaemonLog() {}
 
-  /** Moments at which the node took part in a term or ceased to. */
+  /** The times at which the node joined or left a term. */
   static List<Happening> authority(String node, String text) {
     Instant wall = Instant.now();
     long mono = System.nanoTime();
@@ -29,7 +29,7 @@ final class DaemonLog {
         Optional<Kind> kind = kind(parts.group(2));
         long age = Duration.between(Instant.parse(parts.group(1)), wall).toNanos();
         if (kind.equals(Optional.of(Kind.AGREED))) {
-          // A doubt that was over before it counts.
+          // Drop a doubt that ended before it took effect.
           found.removeIf(f -> f.kind() == Kind.DOUBT && f.nanos() > mono - age);
         }
         kind.ifPresent(
@@ -40,8 +40,8 @@ final class DaemonLog {
   }
 
   /**
-   * An agent that was let through just before may begin just after, on a busy machine later. It
-   * does no harm until the others act: in these clusters 800 ms after the end of a lease.
+   * An agent that was permitted just before the lease ended may start after it, especially on a
+   * busy host. That is harmless until the other nodes act, which is 800 ms later here.
    */
   private static long slack(Kind kind) {
     return kind == Kind.DOUBT ? TimeUnit.MILLISECONDS.toNanos(600) : 0;

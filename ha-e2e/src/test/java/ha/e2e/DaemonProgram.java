@@ -27,7 +27,7 @@ final class DaemonProgram {
           ? List.of("/usr/bin/nice", "-n", "-3")
           : List.of();
 
-  /** What can be in a start-up cache. */
+  /** The class path entries that a startup cache can contain. */
   private static final List<Path> JARS =
       Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
           .map(Path::of)
@@ -43,7 +43,7 @@ final class DaemonProgram {
     return start(List.of(), config, log, more);
   }
 
-  /** The same by way of a program that ends in starting another one. */
+  /** Starts the daemon through the wrapper command {@code by}. */
   static Process start(List<String> by, Path config, Path log, String... more) throws IOException {
     List<String> command = new ArrayList<>(by);
     command.addAll(PRIORITY);
@@ -56,7 +56,7 @@ final class DaemonProgram {
         .start();
   }
 
-  /** Starts a program of ours. The daemon's cache holds most of what any of them loads. */
+  /** The command for one of our programs. The daemon's cache has most of their classes. */
   static List<String> command(Class<?> main, String... flags) {
     List<String> command = new ArrayList<>(List.of(java()));
     command.addAll(FLAGS);
@@ -72,8 +72,9 @@ final class DaemonProgram {
   }
 
   /**
-   * As the real script makes one, since a start costs half with it. Whoever is first makes it,
-   * other JVMs with tests wait. There is none where classes lie in directories, as in an editor.
+   * Builds a startup cache as the real script does, which halves the cost of a start. The first
+   * test JVM builds it while the others wait. There is no cache for class directories, as in an
+   * IDE.
    */
   private static List<String> cache() {
     Path cache = Path.of("target", "had.aot").toAbsolutePath();

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A PostgreSQL server for each of two nodes, the second one's data a copy of the first one's. What
- * they write lies in the node's directory, so they die with the node.
+ * A PostgreSQL server for each of two nodes; the second has a copy of the first one's data. Their
+ * output goes to the node's directory, so they are killed with the node.
  */
 final class Databases {
   private final Site site;
@@ -59,7 +59,7 @@ final class Databases {
     configure(second);
   }
 
-  /** Of a setting that stands there twice, the last counts. */
+  /** Appends settings, which override earlier ones. */
   private void configure(String node) throws IOException {
     append(
         node,
@@ -93,14 +93,14 @@ final class Databases {
         "", "su", "postgres", "-s", "/bin/sh", "-c", "cd / && " + programs + "/" + command);
   }
 
-  /** What a node's server answers, or why it does not. */
+  /** Runs a query on a node's server, and returns the output or the error. */
   String ask(String node, String sql) {
     String command =
         "cd / && %s/psql -h %s -p %d -Atqc \"%s\"".formatted(programs, home(node), port, sql);
     return Tool.run("su", "postgres", "-s", "/bin/sh", "-c", command).said();
   }
 
-  /** Lines for the resources of the definitions. */
+  /** The YAML for the resources section. */
   String definition() {
     StringBuilder text = new StringBuilder();
     text.append(
@@ -126,7 +126,7 @@ final class Databases {
                   restart_on_promote: "true"
         """
             .formatted(programs, port, String.join(" ", site.nodes())));
-    // On one machine no address can move along, so each replicates from the other one.
+    // No virtual IP can move on a single host, so each server replicates from the other.
     for (String node : site.nodes()) {
       text.append(
           """

@@ -13,7 +13,7 @@ class DiskFencingTest {
   @Test
   void frozenNodeIsResetAndItsServiceRunsElsewhere(TestCluster cluster) {
     String victim = cluster.webNode();
-    // Its watchdog is sooner than the proof; back at once, it would just go on.
+    // The reset comes before the fence is confirmed. If the node booted, it would simply rejoin.
     cluster.node(victim).staysOff(true);
 
     cluster.node(victim).freeze();
@@ -25,7 +25,7 @@ class DiskFencingTest {
     cluster.awaitWhole();
   }
 
-  /** Without a common network the disk is all that the two have; one of them goes on, unharmed. */
+  /** Without a network, the nodes share only the disk. One of them must continue unharmed. */
   @Test
   void ofTwoThatAreCutOffOneReadsItsMessageAndTheOtherGoesOn(TestCluster cluster) {
     String before = cluster.webNode();

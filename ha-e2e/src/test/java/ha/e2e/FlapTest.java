@@ -14,9 +14,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * All links of one node, or of all, are away for a while, again and again: who is still away may be
- * fenced, and nobody who has come back. {@code -De2e.flaps=50} for as many; {@code lab/flaps} does
- * that in a network namespace.
+ * All links of one node, or of all nodes, fail repeatedly. A node may be fenced while it is
+ * unreachable, but not after it has returned. {@code -De2e.flaps=50} sets the number of outages;
+ * {@code lab/flaps} runs that in a network namespace.
  */
 @Isolated("who is back in time decides who lives")
 class FlapTest {
@@ -29,8 +29,8 @@ class FlapTest {
   /**
    * One outage.
    *
-   * @param of the node whose links were away; empty: of all
-   * @param away how long
+   * @param of the node whose links were down; empty for all nodes
+   * @param away the duration
    */
   private record Flap(Optional<String> of, Duration away, int offWhileAway, int offAfterwards) {}
 
@@ -45,7 +45,7 @@ class FlapTest {
     try (Cuts cuts = Cuts.none(cluster.site())) {
       for (int i = 0; i < FLAPS; i++) {
         Duration range = LONGEST.minus(SHORTEST);
-        // Each kind gets all spans, short and long in turn.
+        // Alternate short and long outages, so that each kind gets all durations.
         int part = i % 2 == 0 ? i : FLAPS - i;
         Duration away = SHORTEST.plus(range.multipliedBy(part).dividedBy(Math.max(1, FLAPS - 1)));
         Optional<String> of =
@@ -62,7 +62,7 @@ class FlapTest {
     of.ifPresentOrElse(cuts::around, cuts::everywhere);
     TestCluster.letPass(away);
     cuts.heal();
-    // Two beats, one each way, and it is heard.
+    // The node is reachable again after one heartbeat in each direction.
     long back = System.nanoTime() + Site.HEARTBEAT.multipliedBy(2).toNanos();
     cluster.awaitWhole();
     return new Flap(of, away, offs(cluster, from, back), offs(cluster, back, System.nanoTime()));

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The disk of a follower takes nothing any more. */
+/** A follower's disk is full. */
 class FullDiskTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(3);
 

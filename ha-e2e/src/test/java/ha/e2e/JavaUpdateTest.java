@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class JavaUpdateTest {
   @TempDir private Path directory;
 
-  /** The helper of another version refuses whoever calls it, and exits with 1. */
+  /** The spawn helper of another Java version rejects the call and exits with 1. */
   @Test
   void programsAreStartedAllTheSame() throws IOException, InterruptedException {
     Path helper = Files.createDirectory(directory.resolve("lib")).resolve("jspawnhelper");

@@ -1,6 +1,6 @@
 package ha.e2e;
 
-/** Block devices that are files. */
+/** Loop devices. */
 final class Loops {
   private Loops() {}
 
@@ -13,7 +13,7 @@ final class Loops {
     }
   }
 
-  /** Name of the device that the file is from now on. */
+  /** Attaches the file, and returns the name of its loop device. */
   static String attach(java.nio.file.Path image) {
     need();
     Tool.Result made =

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What a test needs of the machine: skipped without it, but failed where CI is to have it. */
+/** Host prerequisites. A missing one skips the test, or fails it if CI must provide it. */
 final class Needs {
   private Needs() {}
 

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Daemons that each have a network of their own, as machines do: two links to a switch, and
- * firewalls where a test wants them. Nothing leaves the namespaces, which closing removes.
+ * Runs each daemon in its own network namespace, with two links to a switch and an optional
+ * firewall. No packet leaves the namespaces. Closing removes them.
  */
 final class Networks implements AutoCloseable {
   private static final String IP = "/usr/sbin/ip";
@@ -40,7 +40,7 @@ final class Networks implements AutoCloseable {
     this.root = root;
   }
 
-  /** Makes the networks; skips the test where that cannot be. */
+  /** Creates the networks, or skips the test if that is not possible. */
   static Networks of(String... nodes) throws Exception {
     Needs.root();
     Needs.program(Path.of(IP), "iproute2");
@@ -98,7 +98,7 @@ final class Networks implements AutoCloseable {
     return "10.77." + link + "." + (nodes.indexOf(node) + 1);
   }
 
-  /** Definitions with these resources; nothing can fence the nodes. */
+  /** Writes a configuration with these resources and no fence devices. */
   void define(String resources) throws Exception {
     StringBuilder text =
         new StringBuilder(
@@ -118,7 +118,7 @@ final class Networks implements AutoCloseable {
     }
   }
 
-  /** Replaces the node's firewall; {@code chain} is what stands in its one base chain. */
+  /** Replaces the node's firewall; {@code chain} is the content of its only base chain. */
   void firewall(String node, String chain) {
     String table = "add table inet ha\ndelete table inet ha\n";
     String rules = chain.isEmpty() ? "" : "table inet ha {\nchain in { " + chain + " }\n}\n";

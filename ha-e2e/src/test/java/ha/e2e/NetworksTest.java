@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Networks of other people: a firewall that nobody opened, a path that drops long packets. */
+/** Tests misconfigured networks: a closed firewall, and a path that drops large packets. */
 @Timeout(300)
 class NetworksTest {
   private static final NodeName BOB = new NodeName("bob");
@@ -72,7 +72,7 @@ class NetworksTest {
                       .formatted(i, "n".repeat(300)))
               .collect(Collectors.joining("", "resources:\n", "")));
       for (String node : List.of("alice", "bob")) {
-        // before fragments are put together again
+        // before fragments are reassembled
         networks.firewall(
             node, "type filter hook prerouting priority -500; meta length > 1280 drop;");
       }
@@ -86,7 +86,7 @@ class NetworksTest {
               s.revision() == 1
                   && s.settled()
                   && s.quorum().votes() == 2
-                  // The links are those of whoever leads.
+                  // The status reports the leader's links.
                   && s.problems().stream().filter(p -> p.text().contains(size)).count() == 2);
       long before = networks.sent("alice");
       await().pollDelay(Duration.ofSeconds(5)).until(() -> true);

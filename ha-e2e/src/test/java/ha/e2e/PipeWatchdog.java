@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The watchdog of a node that is only simulated: a pipe with a countdown at its other end. As in
- * hardware nothing ends the countdown but the sign for it, also not the end of who fed it.
+ * A simulated watchdog: a pipe with a timer at its other end. As with hardware, only the magic
+ * close character stops the timer. The exit of the feeding process does not.
  */
 final class PipeWatchdog implements AutoCloseable {
   private final Path pipe;
@@ -33,7 +33,7 @@ final class PipeWatchdog implements AutoCloseable {
   static PipeWatchdog make(Path pipe, Duration countdown, Runnable reset) {
     Tool.mustRun("", "mkfifo", pipe.toString());
     PipeWatchdog made = new PipeWatchdog(pipe, countdown, reset);
-    // Not virtual ones: who opens a pipe that nobody writes to holds on to its carrier.
+    // Not virtual threads: opening a pipe without a writer would block the carrier.
     Thread.ofPlatform().daemon().name("watchdog-pipe").start(made::read);
     Thread.ofPlatform().daemon().name("watchdog-countdown").start(made::count);
     return made;
@@ -71,7 +71,7 @@ final class PipeWatchdog implements AutoCloseable {
     return over;
   }
 
-  /** A machine without power counts no further. */
+  /** A power-off stops the timer. */
   synchronized void powerOff() {
     counting = false;
   }

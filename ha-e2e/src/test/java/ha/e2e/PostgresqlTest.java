@@ -27,7 +27,7 @@ class PostgresqlTest {
     TestCluster.await(
         "the other one is in sync",
         () -> databases.ask(victim, "select sync_state from pg_stat_replication").equals("sync"));
-    // The promoted one says at its next look that the other one is fit.
+    // The next monitor of the promoted instance reports that the standby can take over.
     TestCluster.letPass(Duration.ofSeconds(10));
 
     cluster.node(victim).staysOff(true);

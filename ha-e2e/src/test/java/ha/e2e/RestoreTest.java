@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** All records and keys of a cluster are lost, and it begins anew with its backups. */
+/** A cluster loses all its state and keys, and is restored from its backups. */
 class RestoreTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(2);
 
@@ -52,7 +52,7 @@ class RestoreTest {
     return cluster.site().root().resolve(node.name() + ".zip").toString();
   }
 
-  /** Apart from what else the node of a test has beside its configuration. */
+  /** Writes the node's configuration to a directory without the test node's other files. */
   private static String config(TestCluster cluster, TestNode node) throws IOException {
     Path etc = Files.createDirectories(cluster.site().root().resolve("etc-" + node.name()));
     String its =

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Another key and other passwords for two nodes and a witness, under what runs. */
+/** Rotates the key and the passwords of two nodes and a witness while resources run. */
 class SecretChangesTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(3, Site.Fencing.WITNESS);
 
@@ -54,7 +54,7 @@ class SecretChangesTest {
     assertThat(after.term()).as("nobody was lost").isEqualTo(before.term());
     assertThat(cluster.webNode()).isEqualTo(home);
     assertThat(cluster.starts()).isEqualTo(starts);
-    // What was written down is what a daemon begins with.
+    // A restarted daemon must load the stored key.
     TestNode witness = cluster.nodes().getLast();
     kill(cluster, witness);
     witness.startDaemon();

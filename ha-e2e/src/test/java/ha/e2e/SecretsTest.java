@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class SecretsTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(2);
 
-  /** Looks at all processes of the machine as often as it can. */
+  /** Continuously scans all processes of the host for secrets. */
   private static final class Lookout implements AutoCloseable {
     final ConcurrentSkipListSet<String> seen = new ConcurrentSkipListSet<>();
     private final List<String> secrets;
@@ -115,7 +115,7 @@ class SecretsTest {
     return text;
   }
 
-  /** Every answer that only asks. */
+  /** The responses of all read-only endpoints. */
   private static List<String> answers(TestCluster cluster, String asked, String about) {
     Queries.All all = new Queries.All();
     Queries.OfNode node = new Queries.OfNode(new NodeName(about));
@@ -146,7 +146,7 @@ class SecretsTest {
     return answers;
   }
 
-  /** Ledgers, black boxes and what agents keep: everything of the nodes but their keys. */
+  /** All files of the nodes except their keys: replicated logs, black boxes and agent state. */
   private static String stateFiles(TestCluster cluster) throws IOException {
     StringBuilder all = new StringBuilder();
     for (String node : cluster.site().nodes()) {

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Two nodes lose each other on all links at once, again and again: one shoots, the other dies, each
- * time. {@code -De2e.cuts=50} for as many cuts, {@code -De2e.bmc=simulated} for BMCs of ours
- * instead of OpenIPMI's; {@code lab/shoot-out} does that in a network namespace.
+ * Two nodes repeatedly lose all links, and exactly one must survive each time. {@code
+ * -De2e.cuts=50} sets the number of cuts, and {@code -De2e.bmc=simulated} uses our BMC simulator
+ * instead of OpenIPMI's. {@code lab/shoot-out} runs this in a network namespace.
  */
 @Isolated("a second decides who of the two lives")
 class ShootOutTest {

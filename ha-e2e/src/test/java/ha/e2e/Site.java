@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Where a cluster lives on this machine: its directory, addresses and ports, and its files. */
+/** The directory, addresses, ports and files of a test cluster. */
 record Site(
     Path root,
     List<String> nodes,
@@ -34,7 +34,7 @@ record Site(
   static final String WEB = "web";
   static final String WEB_ADDRESS = "127.77.4.1";
 
-  /** Slow, so that a machine which runs many other things is not taken for a dead one. */
+  /** Long, so that a node on a busy host is not declared lost. */
   static final Duration DETECTION = Duration.ofSeconds(4);
 
   static final Duration HEARTBEAT = Duration.ofMillis(200);
@@ -63,10 +63,10 @@ record Site(
     DISK,
     /** As {@link #DISK}, and the disk is a block device. */
     LOOP_DISK,
-    /** Each has a BMC but the last, which is a witness. */
+    /** Each node has a BMC, except the last one, which is a witness. */
     WITNESS;
 
-    /** How long a watchdog counts before it resets its node; absent: there is none. */
+    /** The watchdog timeout; empty without a watchdog. */
     Optional<Duration> countdown() {
       return switch (this) {
         case BMC, IPMI_SIM, WITNESS -> Optional.empty();
@@ -144,10 +144,9 @@ record Site(
   }
 
   /**
-   * The definitions: a service that must be active once, one copy of something on each node, and
-   * one that is promoted on one of them.
+   * The configuration: an exclusive service, a clone and a promotable clone.
    *
-   * @param more lines at the end of the resources
+   * @param more additional lines for the resources section
    */
   String definitions(String more) {
     return definitions("e2e", more);
@@ -182,7 +181,7 @@ record Site(
     return text + more;
   }
 
-  /** A message on a disk needs its time. */
+  /** Fencing through a disk takes longer. */
   private String fenceTimeout() {
     return sharesDisk() ? "60s" : "10s";
   }

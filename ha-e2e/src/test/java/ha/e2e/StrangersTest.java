@@ -12,7 +12,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Daemons that must not take part do not, and both sides say why. */
+/** Daemons that must not join are rejected, and both sides report the reason. */
 class StrangersTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(3);
 
@@ -106,9 +106,7 @@ class StrangersTest {
     cluster.awaitWhole();
   }
 
-  /**
-   * Who stands how, in which life, under which leader and term: what a stranger must not change.
-   */
+  /** The leader, term, node states and incarnations, which a stranger must not change. */
   private static String standings(ClusterStatus status) {
     StringBuilder text = new StringBuilder();
     text.append(status.leader()).append(' ').append(status.term());

@@ -6,7 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Order;
 
-/** Such a class begins first, so that it does not run alone at the end. */
+/** Marks a slow test class. It starts first, so that it does not run alone at the end. */
 @Order(1)
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)

@@ -41,14 +41,14 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** A cluster of real daemons, what can be done to it and asked of it. */
+/** Controls and queries a cluster of real daemons. */
 final class TestCluster implements AutoCloseable {
   /** Generous: the machine may be busy, and a daemon's start alone may take seconds. */
   static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private static final Duration POLL = Duration.ofMillis(100);
 
-  /** A node that is frozen does not answer, and others are asked then. */
+  /** After this timeout another node is queried, because a frozen node does not respond. */
   private static final Duration QUESTION = Duration.ofSeconds(5);
 
   private static final Duration CALL = Duration.ofSeconds(40);
@@ -57,7 +57,7 @@ final class TestCluster implements AutoCloseable {
   private final Map<String, TestNode> nodes = new LinkedHashMap<>();
   private final Client client;
 
-  /** A build that is broken off must leave nothing behind. */
+  /** Cleans up if the build is interrupted. */
   private final Thread atExit = Thread.ofPlatform().unstarted(this::stopAll);
 
   TestCluster(int count, Site.Fencing fencing) {
@@ -98,8 +98,8 @@ final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Does this to all nodes at the same time; not on threads that run tests, which would begin
-   * another one while they wait.
+   * Runs an action on all nodes in parallel. It avoids the test threads, which would start another
+   * test while they wait.
    */
   void atOnce(Consumer<TestNode> what) {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -111,7 +111,7 @@ final class TestCluster implements AutoCloseable {
     }
   }
 
-  // ---- questions -----------------------------------------------------------------------------
+  // ---- queries -------------------------------------------------------------------------------
 
   <Q extends Record, A> Reply<A> call(String asked, Endpoint<Q, A> endpoint, Q request) {
     return call(asked, CALL, endpoint, request);
@@ -166,8 +166,8 @@ final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * An attempt to fence that is under way is not broken off; one that reaches no BMC ends by
-   * itself. When this is over, nobody may be about to fence a node that has come back.
+   * Waits for fence attempts in progress. They are not aborted, but time out if the BMC is
+   * unreachable. Afterwards, no node may be about to fence one that has returned.
    */
   static void letAttemptsEnd() {
     letPass(Duration.ofSeconds(7));
@@ -178,7 +178,6 @@ final class TestCluster implements AutoCloseable {
     Awaitility.await().pollDelay(time).atMost(PATIENCE).until(() -> true);
   }
 
-  /** Waits until something is so. */
   static void await(String what, java.util.concurrent.Callable<Boolean> condition) {
     try {
       Awaitility.await(what)
@@ -192,8 +191,8 @@ final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * All nodes are members, all is done, the service answers. Each node has to say so: one that has
-   * not noticed yet what was just done to another tells of the time before.
+   * Waits until all nodes are members, the cluster is settled and the service responds. Every node
+   * must report that, because a single one may not have noticed the latest fault yet.
    */
   ClusterStatus awaitWhole() {
     List<ClusterStatus> whole =
@@ -242,7 +241,7 @@ final class TestCluster implements AutoCloseable {
         .orElseThrow();
   }
 
-  /** Waits until the service runs, and answers, somewhere but there. */
+  /** Waits until the service runs and responds on another node. */
   void awaitWebElsewhere(String than) {
     awaitAny(
         "web runs elsewhere than on " + than,
@@ -257,9 +256,9 @@ final class TestCluster implements AutoCloseable {
     return history().stream().filter(h -> h.detail().contains("the watchdog resets")).count();
   }
 
-  /** Fencings on record that ended with the node off. */
+  /** The number of confirmed fences of a node. */
   long fencings(String of) {
-    // Who is asked may be switched off at this very moment.
+    // The queried node may be powered off at any moment.
     AtomicReference<Optional<FenceHistory>> told = new AtomicReference<>(Optional.empty());
     await(
         "somebody tells of fencings",
@@ -291,7 +290,7 @@ final class TestCluster implements AutoCloseable {
         .toList();
   }
 
-  /** What {@code hactl} says on a node, run as a program of its own. */
+  /** Runs {@code hactl} on a node as a separate process. */
   Tool.Result hactl(String on, String... arguments) {
     return hactlTyping("", on, arguments);
   }
@@ -304,7 +303,7 @@ final class TestCluster implements AutoCloseable {
     return Tool.feed(input, command.toArray(String[]::new));
   }
 
-  // ---- orders --------------------------------------------------------------------------------
+  // ---- requests ------------------------------------------------------------------------------
 
   static <A> A done(Reply<A> reply) {
     return switch (reply) {
@@ -324,12 +323,12 @@ final class TestCluster implements AutoCloseable {
     return done(call(asked, Endpoints.ORDER, new OrderRequest(order)));
   }
 
-  /** Applies definitions with one more resource; returns the new revision. */
+  /** Applies a configuration with one more resource; returns the new revision. */
   long applyWith(String asked, String resource) {
     return apply(asked, "  " + resource + ": {agent: dummy}\n");
   }
 
-  /** Applies definitions with more lines among the resources; returns the new revision. */
+  /** Applies a configuration with additional resource lines, and returns the new revision. */
   long apply(String asked, String more) {
     String yaml = site.definitions(more);
     ApplyAnswer answer =
@@ -342,12 +341,12 @@ final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * As {@link #applyWith}, for as long as the cluster cannot say that it is recorded. What was
-   * refused so may have been taken all the same.
+   * Like {@link #applyWith}, but retries until the change is acknowledged. A failed attempt may
+   * still have been committed.
    */
   long applyWithPatience(String asked, String resource) {
     AtomicReference<Long> revision = new AtomicReference<>(0L);
-    // Longer than the last block of a file has room for, so that a full disk cannot take it.
+    // Too long for the free space in a file's last block, so that a full disk rejects it.
     String yaml =
         site.definitions("  " + resource + ": {agent: dummy}\n") + "\n# " + "-".repeat(9000) + "\n";
     await(
@@ -370,7 +369,7 @@ final class TestCluster implements AutoCloseable {
     return nodeWith(status, resource, State.STARTED).isPresent();
   }
 
-  // ---- truth ---------------------------------------------------------------------------------
+  // ---- observed history ----------------------------------------------------------------------
 
   List<Happening> history() {
     return site.storage().history().read();
@@ -388,14 +387,14 @@ final class TestCluster implements AutoCloseable {
     site.storage().history().add(Happening.of(System.nanoTime(), Happening.Kind.NOTE, "-", text));
   }
 
-  /** Nothing ran twice, was begun too early, or acted when it must not. */
+  /** Checks that no resource ran twice, started too early, or acted when it must not. */
   void checkHistory() {
     List<Happening> authority = new ArrayList<>();
     site.nodes().forEach(n -> authority.addAll(DaemonLog.authority(n, site.text(n))));
     assertThat(site.storage().violations(authority, Site.WEB)).as("violations").isEmpty();
   }
 
-  /** All that helps to understand what happened. */
+  /** The history and the logs, for diagnosis. */
   String story() {
     return "==== history of " + site.root() + "\n" + History.shown(history()) + "\n" + site.logs();
   }

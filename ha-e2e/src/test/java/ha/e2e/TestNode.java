@@ -25,14 +25,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * One node: a daemon, all that it started, a BMC with a power switch over both, and the faults that
- * a test wants.
+ * One node: a daemon, its child processes, a BMC that controls both, and injectable faults.
  *
- * <p>To the node belongs every process whose standard output is a file in the node's directory:
- * that is so for the daemon and for all that it starts, also when nobody is its parent any more.
+ * <p>A process belongs to the node if its standard output is a file in the node's directory. That
+ * covers the daemon and all its descendants, including orphans.
  */
 final class TestNode implements PowerSwitch, AutoCloseable {
-  /** Exit code of a JVM that SIGTERM ended, when all that was to be done before was done. */
+  /** The exit code of a JVM after a clean shutdown on SIGTERM. */
   static final int ASKED_TO_END = 143;
 
   private static final int STOP = 19;
@@ -130,7 +129,7 @@ final class TestNode implements PowerSwitch, AutoCloseable {
     return on && !seemsOff;
   }
 
-  /** Whether its BMC reads off whatever runs, as that of a spare machine would. */
+  /** Makes the BMC report "off" regardless of the power, like the BMC of a spare server. */
   void seemsOff(boolean now) {
     seemsOff = now;
   }
@@ -140,7 +139,7 @@ final class TestNode implements PowerSwitch, AutoCloseable {
     staysOff = now;
   }
 
-  /** What the BMC does wrong from now on. */
+  /** Sets the faults of the BMC. */
   void bmc(BmcFaults faults) {
     tell(Kind.NOTE, faults == BmcFaults.NONE ? "the BMC is well" : "the BMC does wrong");
     if (!(bmc instanceof SimulatedBmc ours)) {
@@ -156,14 +155,14 @@ final class TestNode implements PowerSwitch, AutoCloseable {
     by = new LibvirtNodes(site).launcher(name);
   }
 
-  /** From its next start on the daemon is as one that knows no newer format. */
+  /** Limits the daemon to this format from its next start. */
   synchronized void knows(int format) {
     flags = new String[] {"-Dha.format=" + format};
   }
 
   /**
-   * The daemon runs as systemd's {@code had.service} would: of an older version than is installed,
-   * which it takes over when it is restarted.
+   * Simulates a {@code had.service} that runs an older version than the installed one. A restart
+   * switches to the installed version.
    */
   synchronized void isOutdated(String version) {
     Path systemd = site.directory(name).resolve("systemd");
@@ -184,7 +183,7 @@ final class TestNode implements PowerSwitch, AutoCloseable {
                   .formatted(systemd.resolve("restart")));
       Files.setPosixFilePermissions(systemctl, PosixFilePermissions.fromString("rwx------"));
       by = List.of("/usr/bin/env", "PATH=" + systemd + ":/usr/bin:/bin");
-      // What lies there is found before what is in the jars.
+      // The boot class path takes precedence over the JARs.
       flags =
           new String[] {
             "-Dha.installed=" + installed, "-Xbootclasspath/a:" + systemd.resolve("old")
@@ -222,7 +221,7 @@ final class TestNode implements PowerSwitch, AutoCloseable {
     }
   }
 
-  /** Ends the daemon and nothing else; its children live on, as after a crash of it. */
+  /** Kills only the daemon. Its child processes keep running, as after a crash. */
   synchronized void killDaemon() {
     tell(Kind.NOTE, "daemon killed");
     daemon.ifPresent(Process::destroyForcibly);
@@ -242,13 +241,13 @@ final class TestNode implements PowerSwitch, AutoCloseable {
         .orTimeout(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
-  /** The daemon is not run any more, but what it started is. */
+  /** Suspends the daemon, but not its child processes. */
   synchronized void freeze() {
     tell(Kind.NOTE, "daemon frozen");
     Signals.toProcess(daemon.orElseThrow().pid(), STOP);
   }
 
-  /** The daemon is run again, if it still lives; it slept for longer than its lease. */
+  /** Resumes the daemon if it still exists. Its lease has expired by then. */
   synchronized void thaw() {
     tell(Kind.DOUBT, "was frozen");
     daemon.filter(Process::isAlive).ifPresent(d -> Signals.toProcess(d.pid(), CONTINUE));

@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Three nodes lose daemons, time, power and leaders. */
+/** Tests daemon crashes, freezes, power losses and leader failures with three nodes. */
 @TakesLong
 class ThreeNodesTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(3);

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A file system of one mebibyte in the place of a directory, whose files are kept. */
+/** Mounts a 1 MiB file system over a directory, and preserves the directory's files. */
 final class TinyDisk implements AutoCloseable {
   private final Path directory;
   private final Thread atExit = Thread.ofPlatform().unstarted(this::unmount);
@@ -55,7 +55,7 @@ final class TinyDisk implements AutoCloseable {
         out.write(block);
       }
     } catch (IOException e) {
-      // Full, as it is to be.
+      // Expected: the disk is full.
     }
   }
 

@@ -9,7 +9,7 @@ final class Tool {
   private Tool() {}
 
   /**
-   * What came of it.
+   * The result of a program.
    *
    * @param said standard output and standard error
    */

@@ -30,7 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Two nodes: who may go on alone, and who must wait. */
+/** Tests when one of two nodes may continue alone, and when it must wait. */
 @TakesLong
 class TwoNodesTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(2);
@@ -151,7 +151,7 @@ class TwoNodesTest {
         cluster.call(asked, Endpoints.FENCE_CHECKS, new Queries.OfNode(new NodeName(target))));
   }
 
-  /** A device of the fabric, in the place of which a fence agent writes to a file. */
+  /** A fence agent that writes to a file simulates a fabric fencing device. */
   @Test
   void nodesLetThemselvesInBeforeAnythingStarts(TestCluster cluster) throws IOException {
     Needs.program(Path.of("/usr/sbin/fence_dummy"), "fence-agents");
@@ -176,7 +176,7 @@ class TwoNodesTest {
 
     cluster.await(leader, "it runs", s -> runs(s, "fresh"));
     assertThat(Files.readString(fabric)).isEqualTo("on");
-    for (TestNode node : cluster.nodes()) { // the other one may have met a file half written
+    for (TestNode node : cluster.nodes()) { // the other may have read a partly written file
       TestCluster.await(
           node.name() + " lets itself in",
           () -> cluster.site().text(node.name()).contains("unfenced by [fabric]"));
@@ -276,7 +276,7 @@ class TwoNodesTest {
     assertThat(cluster.webNode()).isEqualTo(victim);
   }
 
-  /** A monitor that hangs once is no failure, a stop that fails once no reason to fence. */
+  /** One monitor timeout is not a failure, and one failed stop does not cause a fence. */
   @Test
   void whatGoesWrongOnceCostsNobodyAnything(TestCluster cluster) throws IOException {
     long fencings = cluster.nodes().stream().mapToLong(n -> cluster.fencings(n.name())).sum();

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A new version is installed on all nodes, and taken over by one command on one of them. */
+/** A new version is installed on all nodes, and one command activates it. */
 class UpgradeCommandTest {
   private static final String OLD = "0.0.1";
 

@@ -40,7 +40,7 @@ class UpgradeTest {
     assertThat(cluster.historyText(home)).anyMatch(UpgradeTest::isRaised);
   }
 
-  /** What other links and another port need. */
+  /** Changing the links or the port requires this. */
   @Test
   void allDaemonsAreStoppedAndStartedUnderWhatRuns(TestCluster cluster) {
     String home = cluster.webNode();
@@ -93,7 +93,7 @@ class UpgradeTest {
     cluster.awaitWhole();
   }
 
-  /** Of one node, or of all. */
+  /** Sets maintenance mode for one node, or for the cluster. */
   private static void handsOff(TestCluster cluster, Optional<TestNode> node, boolean on) {
     cluster.order(
         cluster.leader(),

@@ -8,8 +8,8 @@ class WatchdogTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(3, Site.Fencing.WATCHDOG);
 
   /**
-   * Back after its reset, or never: whichever the others learn first. If it is back, the service
-   * may begin anew on it. The history tells S1.
+   * The node may rejoin after its reset before the others take over, and then restart the service
+   * itself. The history check verifies S1.
    */
   @Test
   void frozenNodeIsResetAndItsServiceRunsAgain(TestCluster cluster) {

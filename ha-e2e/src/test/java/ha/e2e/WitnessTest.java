@@ -41,9 +41,7 @@ class WitnessTest {
     assertThat(cluster.status(witness(cluster)).orElseThrow().nodes()).noneMatch(n -> n.standby());
   }
 
-  /**
-   * To the others a thief looks as a new disk does: the cluster's key, a node's name, another key.
-   */
+  /** An impostor looks like a reinstalled node: same cluster key and name, but a new node key. */
   @Test
   void aNodeWithAnotherKeyIsNotHeardUntilAPersonAcceptsIt(TestCluster cluster) throws IOException {
     String stays = cluster.webNode();

@@ -1,4 +1,4 @@
-/** Clusters of real daemons on this machine, and what must hold when they are hurt. */
+/** Fault tests with clusters of real daemons on this host. */
 @NullMarked
 package ha.e2e;
 

@@ -8,28 +8,28 @@ import java.util.Optional;
  *
  * @param nanos on the clock that all processes of this machine share: {@code System.nanoTime()} is
  *     CLOCK_MONOTONIC on Linux
- * @param pid process that did it, 0 where it was none
- * @param resource that it is about, {@code -} where there is none
+ * @param pid the process, or 0
+ * @param resource the resource, or {@code -}
  */
 public record Happening(
     long nanos, Kind kind, String node, String resource, long pid, String detail) {
   /** What happened. */
   public enum Kind {
-    /** The kernel began the process of a resource. */
+    /** The kernel started the resource's process. */
     LAUNCHED,
     /** The resource begins to be active: from here on it may do harm. */
     START_BEGIN,
     /** It holds its disk and serves. */
     START_END,
     STOP_BEGIN,
-    /** It has let go of its disk and does nothing any more. */
+    /** The resource has released its disk and is inactive. */
     STOP_END,
     /** It found its disk in use. */
     DOUBLED,
     OFF_BEGIN,
-    /** Nothing of the node lives. */
+    /** All processes of the node are dead. */
     OFF_END,
-    /** From here on the node may not begin anything, until it has agreed again. */
+    /** The node may not start anything until it has joined a term again. */
     DOUBT,
     /** The node takes part in a term. */
     AGREED,
@@ -69,7 +69,7 @@ public record Happening(
             parts[5]));
   }
 
-  /** For people: milliseconds since {@code zero}, and the rest. */
+  /** A human-readable line, with the time in milliseconds since {@code zeroNanos}. */
   String shown(long zeroNanos) {
     return String.format(
         "%9.1f ms  %-11s %-6s %s",

@@ -49,7 +49,7 @@ public final class History {
     }
   }
 
-  /** For people. */
+  /** Formats the history for display. */
   public static String shown(List<Happening> happenings) {
     long zero = happenings.isEmpty() ? 0 : happenings.getFirst().nanos();
     return happenings.stream().map(h -> h.shown(zero)).collect(Collectors.joining("\n"));

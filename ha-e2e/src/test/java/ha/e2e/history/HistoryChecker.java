@@ -7,18 +7,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Judges a history. Each copy of a resource counts as possibly active from the moment at which it
- * begins to start until it has stopped, or until its node is off: nothing else ends it, least of
- * all silence.
+ * Checks a history. A resource instance may be active from the beginning of its start until it has
+ * stopped or its node is off. Missed heartbeats do not end that period.
  *
  * <ul>
- *   <li>S1: no two copies of one resource are possibly active at one time.
- *   <li>S2: what a lost node may hold starts elsewhere only after that node was off.
- *   <li>S3: a node in doubt (booted, or not run for longer than its lease) starts nothing until it
- *       has agreed with the others again.
+ *   <li>S1: no two instances of one resource may be active at the same time.
+ *   <li>S2: the resources of a lost node start elsewhere only after that node was off.
+ *   <li>S3: a node in doubt (booted, or paused for longer than its lease) starts nothing until it
+ *       has joined a term again.
  * </ul>
  *
- * <p>Beside these: nothing acts after its node was switched off, and no copy ever found its disk in
+ * <p>In addition, nothing acts after its node was powered off, and no instance finds its disk in
  * use.
  */
 public final class HistoryChecker {
@@ -30,7 +29,7 @@ public final class HistoryChecker {
     this.history = history.stream().sorted(Comparator.comparingLong(Happening::nanos)).toList();
   }
 
-  /** One copy of a resource, from the moment at which it may do something to the last one. */
+  /** The period in which one instance of a resource may be active. */
   private static final class Activity {
     final Happening start;
     long endNanos = Long.MAX_VALUE;
@@ -64,7 +63,7 @@ public final class HistoryChecker {
     }
   }
 
-  /** What is wrong, a sentence each; empty if nothing is. */
+  /** One sentence for each violation. */
   public static List<String> violations(List<Happening> history) {
     HistoryChecker checker = new HistoryChecker(history);
     checker.followActivities();

@@ -10,9 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A checker that finds nothing is worth nothing: histories that must fail, and some that must not.
- */
+/** Tests the checker with histories that must fail, and with some that must pass. */
 class HistoryCheckerTest {
   private static final String MOVED =
       """

@@ -16,12 +16,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A resource that must be active once, and tells the truth about itself: it takes an exclusive lock
- * as a virtual machine takes its disk, writes to a shared volume all the time, answers whoever
- * connects with the name of its node, and writes down when it began and ended.
+ * An exclusive test resource that records its own starts and stops. It takes an exclusive lock as a
+ * VM does, writes to a shared volume continuously, and sends its node name to each client.
  *
- * <p>Arguments: its name, directory of the cluster, address, port. Its node is the directory below
- * that of the cluster which its output goes to.
+ * <p>Arguments: name, cluster directory, address and port. Its node is the subdirectory of the
+ * cluster directory that receives its output.
  */
 public final class Service {
   private static final int DOUBLED = 3;
@@ -86,7 +85,7 @@ public final class Service {
         try (Socket client = server.accept()) {
           client.getOutputStream().write((node + "\n").getBytes(StandardCharsets.US_ASCII));
         } catch (SocketTimeoutException e) {
-          // Nobody asked in this beat.
+          // No client connected in this interval.
         }
       }
     }

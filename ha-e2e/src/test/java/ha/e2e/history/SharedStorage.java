@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Directory that stands for the disks which all nodes share, and for the truth about them. */
+/** A directory that simulates the shared disks, and contains the history of their use. */
 public record SharedStorage(Path directory) {
 
   public History history() {
@@ -20,9 +20,9 @@ public record SharedStorage(Path directory) {
   }
 
   /**
-   * What is wrong with all that happened.
+   * All safety violations so far.
    *
-   * @param more happenings that others know of
+   * @param more events from other sources
    */
   public List<String> violations(List<Happening> more, String resource) {
     List<Happening> all = new ArrayList<>(history().read());

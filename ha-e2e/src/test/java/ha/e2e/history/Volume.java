@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A disk that everybody can write, without a lock: who writes puts down its process id. A process
- * that writes again after another one did shows that both had it.
+ * A shared disk without a lock, to which each writer appends its process ID. If a process writes
+ * again after another one, both were using the disk.
  */
 final class Volume {
   private final Path file;
@@ -25,7 +25,7 @@ final class Volume {
     Files.writeString(file, pid + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
   }
 
-  /** Writers in the order in which they wrote, each as often as it came anew. */
+  /** Reports a writer that appears again after another writer. */
   static Optional<String> violation(List<String> lines) {
     Set<String> gone = new HashSet<>();
     String last = "";

@@ -1,4 +1,4 @@
-/** What really happened, written down by those to whom it happened, and judged afterwards. */
+/** The true history of a test, which the involved processes record and a checker verifies. */
 @NullMarked
 package ha.e2e.history;
 
