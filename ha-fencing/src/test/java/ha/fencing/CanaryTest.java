@@ -36,8 +36,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /**
- * A password is looked for everywhere while both kinds of device fence: arguments and environments
- * of all processes, the log at its most talkative, every text form and result.
+ * Searches for a leaked password while both kinds of device fence: in the arguments and
+ * environments of all processes, in the most verbose log, and in all string forms and results.
  */
 @Isolated("others use the same password, and write logs")
 class CanaryTest {

@@ -38,7 +38,7 @@ class FenceMachineTest {
     assertThat(fencer.news()).containsExactly("5.0 end [1] CANCELLED NOT_ASKED");
   }
 
-  /** The order takes its course; the life that was heard before ends with it. */
+  /** The power-off completes, and also ends the incarnation that was reachable before it. */
   @Test
   void whoIsWithdrawnTooLateIsSwitchedOnAgain() {
     fencer.request(1, 7, FenceMode.OFF, "one");
@@ -54,7 +54,7 @@ class FenceMachineTest {
             "0.6 end [1] CONFIRMED DONE");
   }
 
-  /** Who was let in before would lose its power as a member. */
+  /** A node that rejoined earlier would lose power as a member. */
   @Test
   void nothingEndsWhileADeviceMayStillDoWhatItWasTold() {
     fencer.mood("one", Mood.LATE);
@@ -102,7 +102,7 @@ class FenceMachineTest {
         .endsWith("1.2 end [2] CONFIRMED NOT_ASKED");
   }
 
-  /** The second request inherits the first one's order, and the duty to switch on after it. */
+  /** The second request inherits the first one's power-off, and its pending power-on. */
   @Test
   void whoTakesAFencesPlaceTakesOverWhatItOwes() {
     fencer.mood("one", Mood.LATE);
@@ -146,7 +146,7 @@ class FenceMachineTest {
             "0.3 end [1, 2] CONFIRMED NOT_ASKED");
   }
 
-  /** Both supplies have to be off at one time, which is read once more. */
+  /** Both power supplies must be off at the same time, which a final reading verifies. */
   @Test
   void theNextLevelIsTriedWhenOneFails() {
     fencer.mood("one", Mood.SILENT);
@@ -210,7 +210,7 @@ class FenceMachineTest {
     assertThat(fencer.isOn("one")).isFalse();
   }
 
-  /** The other of two nodes orders in the turn between. */
+  /** The turn in between belongs to the other node. */
   @Test
   void anOrderThatHadToPauseWaitsForItsTurn() {
     fencer.mood("one", Mood.FAILING);
@@ -219,7 +219,7 @@ class FenceMachineTest {
     assertThat(fencer.news()).containsExactly("0.1 order one", "6.0 order one");
   }
 
-  /** As a leader does at the least. */
+  /** A leader retries at least this often. */
   private void askEachMinute(int first, int last) {
     for (int number = first; number <= last; number++) {
       fencer.request(number, 7, FenceMode.OFF, "one");
@@ -237,7 +237,7 @@ class FenceMachineTest {
     assertThat(fencer.end(1).attempts()).hasSize(4);
   }
 
-  /** The other one's device may have come back at the same moment. */
+  /** The peer's device may have recovered at the same moment. */
   @Test
   void whoseDeviceWasSilentWaitsForItsTurn() {
     Turns turns = Turns.of(0, Duration.ofSeconds(3), NONE);
@@ -259,7 +259,7 @@ class FenceMachineTest {
     assertThat(fencer.news()).containsExactly("0.1 order one", "1.0 end [1] BROKEN_OFF NOT_ASKED");
   }
 
-  /** It has to be known as sane before it gets its disks back. */
+  /** The node must be known to be healthy before it regains disk access. */
   @Test
   void whatCutsOffFromDisksIsLeftToTheNode() {
     fencer.request(1, 7, FenceMode.REBOOT, "one fabric");

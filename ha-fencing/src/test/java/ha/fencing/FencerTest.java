@@ -78,7 +78,7 @@ class FencerTest {
     return new IpmiDevice(new DeviceId(name), settings);
   }
 
-  /** The BMC accepts and goes on trying; its later word that the node is off does not count. */
+  /** The BMC has accepted the command, but its later report of "off" must be ignored. */
   @Test
   void anAttemptUnderWayIsBrokenOffAtOnce() {
     first.faults(BmcFaults.lyingOne());
@@ -99,7 +99,7 @@ class FencerTest {
     assertThat(end.attempts().getLast().result().detail()).contains("interrupted");
     first.power.powerOff();
     assertThat(story.off).isNotDone();
-    // The BMC is free for others at once, and the next life of the node can be fenced.
+    // The BMC is available immediately, and the node's next incarnation can be fenced.
     first.faults(BmcFaults.NONE);
     first.power.powerOn();
     assertThat(fence(Story.request(8, FenceMode.OFF, NONE, LONG, List.of(one))).end().confirmed())
@@ -125,7 +125,7 @@ class FencerTest {
     assertThat(first.power.ons()).isEqualTo(1);
   }
 
-  /** What cut a node off from its disks lets it back in only when the node has joined. */
+  /** A fabric device restores disk access only after the node has rejoined. */
   @Test
   void deviceThatTheNodeSwitchesOnItselfStaysOff() {
     FenceDevice fabric =
@@ -159,7 +159,7 @@ class FencerTest {
     assertThat(first.power.isOn()).isTrue();
   }
 
-  /** Whoever is owed its power may have a BMC that is not there yet. */
+  /** The BMC of a node that must be powered on may not be reachable yet. */
   @Test
   void onIsTriedUntilTheDeadline() {
     first.power.powerOff();
@@ -228,7 +228,7 @@ class FencerTest {
         .anyMatch(a -> a.result().cause() == Cause.BAD_PASSWORD);
   }
 
-  /** Reading is no attempt, however often it fails; what follows may be switched off. */
+  /** Failed readings do not count toward the power-off limit, so a later fence still works. */
   @Test
   void onlyPowerCommandsCountAsOffs() {
     first.faults(BmcFaults.answering(Reply.POWER_STATE, Codes.UNSPECIFIED));
@@ -280,7 +280,7 @@ class FencerTest {
     assertThat(story.end().ending()).isEqualTo(Ending.CANCELLED);
   }
 
-  /** A node came back by itself while its BMC could not be reached: it must not be shot later. */
+  /** The node returned while its BMC was unreachable, and must not be fenced later. */
   @Test
   void cancelDuringAttemptsThatReachNothingEndsThem() {
     first.faults(BmcFaults.deadOne());
@@ -295,7 +295,7 @@ class FencerTest {
     await().during(Duration.ofSeconds(1)).until(() -> first.power.offs() == 0);
   }
 
-  /** The link flaps while the BMC does not answer: the second loss is not the first one's end. */
+  /** The link flaps while the BMC is unreachable. The second loss needs its own result. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void whoAsksAgainIsServedHoweverOftenTheFirstWasWithdrawn(int times) {
@@ -314,7 +314,7 @@ class FencerTest {
     assertThat(again.end().confirmed()).isTrue();
   }
 
-  /** A switch restarts: the BMC is silent, and the node lost, back, lost, and back for good. */
+  /** A switch restarts: the BMC is unreachable, and the node is lost and returns twice. */
   @Test
   void whoIsBackIsNotSwitchedOffWhenItsControllerAnswersAgain() {
     first.faults(BmcFaults.deadOne());
@@ -340,7 +340,7 @@ class FencerTest {
     Story hasty = fence(Story.request(7, FenceMode.OFF, NONE, LONG, List.of(one)));
     assertThat(hasty.end().confirmed()).isTrue();
     assertThat(patient.end().confirmed()).isTrue();
-    // OFF wins: nobody who asked for off finds the node on.
+    // OFF takes precedence, so that a caller who requested it never finds the node on.
     assertThat(patient.end().mode()).isEqualTo(FenceMode.OFF);
     assertThat(first.power.offs()).isEqualTo(1);
     assertThat(first.power.isOn()).isFalse();
@@ -381,7 +381,7 @@ class FencerTest {
     assertThat(first.power.offs()).isEqualTo(1);
   }
 
-  /** The order had left when the node was heard again: it takes its course, and the node is on. */
+  /** The node returned after the power-off was sent. It is powered off and then on again. */
   @ParameterizedTest
   @EnumSource(
       value = FenceMode.class,
@@ -400,7 +400,7 @@ class FencerTest {
     assertThat(first.power.isOn()).isTrue();
   }
 
-  /** Whoever takes a request's place takes over what it owes. */
+  /** A superseding request inherits the pending power-on. */
   @Test
   void whatASupersededRequestLeftOffIsSwitchedOnByTheNext() {
     first.faults(BmcFaults.of(f -> f.powerDropDelay = Duration.ofMillis(800)));
@@ -427,7 +427,7 @@ class FencerTest {
     assertThat(first.power.offs()).isEqualTo(3);
   }
 
-  /** The other one's device may have come back at the same moment. */
+  /** The peer's device may have recovered at the same moment. */
   @Test
   void whoseDeviceDidNotAnswerAtFirstWaitsForItsTurn() {
     first.faults(BmcFaults.deadOne());

@@ -26,7 +26,7 @@ public final class Programs {
     assumeTrue(found, why);
   }
 
-  /** Also where the system keeps what is meant for root, which is not in everybody's PATH. */
+  /** Also searches the sbin directories, which are not in every user's PATH. */
   private static Optional<String> find(String program) {
     return Stream.of("/usr/sbin", "/usr/bin", "/sbin", "/bin")
         .map(d -> Path.of(d).resolve(program))

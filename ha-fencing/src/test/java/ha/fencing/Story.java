@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** One request in the making, and what its listener was told. */
+/** Builds a fence request, and records the notifications of its listener. */
 final class Story implements FenceProgress {
   final CompletableFuture<FenceOutcome> off = new CompletableFuture<>();
   final CompletableFuture<FenceOutcome> finished = new CompletableFuture<>();

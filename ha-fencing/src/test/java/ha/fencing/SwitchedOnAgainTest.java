@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What becomes of a node that is off, where its BMC is away when it is to be switched on. */
+/** Tests the power-on of a fenced node whose BMC has become unreachable. */
 class SwitchedOnAgainTest {
   private static final Duration NONE = Duration.ZERO;
   private static final Duration LONG = Duration.ofSeconds(30);
@@ -49,7 +49,7 @@ class SwitchedOnAgainTest {
     assertThat(story.end().on()).isEqualTo(OnPhase.FAILED);
   }
 
-  /** The BMC is away for longer than one attempt of its device may last. */
+  /** The BMC is unreachable for longer than the timeout of one attempt. */
   @Test
   void switchingOnIsRepeatedForAsLongAsTheFenceMayLast() {
     Story story = losingItsBmcWhenOff(LONG);
@@ -60,7 +60,7 @@ class SwitchedOnAgainTest {
     assertThat(rig.power.isOn()).isTrue();
   }
 
-  /** Who were let in by then would lose its power as a member. */
+  /** A node that had rejoined by then would lose power as a member. */
   @Test
   void whatADeviceDoesAfterTheFenceHadToEndIsNoticed() {
     rig.faults(BmcFaults.of(f -> f.powerDropDelay = Duration.ofSeconds(4)));
@@ -72,7 +72,7 @@ class SwitchedOnAgainTest {
     await().during(Duration.ofSeconds(4)).until(() -> rig.power.isOn() && rig.power.offs() == offs);
   }
 
-  /** Nor is a controller that did nothing told a second time. */
+  /** This applies even if the BMC ignored the first command. */
   @Test
   void anOrderThatWasWithdrawnTooLateIsNotRepeated() {
     rig.faults(BmcFaults.lyingOne());

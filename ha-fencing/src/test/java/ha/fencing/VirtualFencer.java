@@ -22,23 +22,23 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 
-/** A fence machine in virtual time, its devices, and a diary of what happened to whom. */
+/** Runs the fence state machine with fake devices in virtual time, and logs the events. */
 final class VirtualFencer {
   private static final Duration WORK = Duration.ofMillis(100);
   private static final Duration SILENCE = Duration.ofSeconds(5);
 
-  /** What a device does with an order to switch off. */
+  /** How a device handles a power-off command. */
   enum Mood {
     WELL,
     /** Answers nothing and does nothing. */
     SILENT,
     /** Says that the password is wrong. */
     REFUSING,
-    /** Gets the order, and says at once that it failed. */
+    /** Receives the command, and reports a failure immediately. */
     FAILING,
-    /** Accepts the order, and does nothing. */
+    /** Accepts the command, and does nothing. */
     LYING,
-    /** Accepts the order, and carries it out 4 s later. */
+    /** Accepts the command, and executes it 4 s later. */
     LATE
   }
 
@@ -72,7 +72,7 @@ final class VirtualFencer {
     settle = time;
   }
 
-  /** Readings say off for so long, whatever the power is. */
+  /** Readings report "off" for this long, regardless of the power. */
   void misread(Duration time) {
     misreadsUntil = now.plus(time);
   }
@@ -81,7 +81,7 @@ final class VirtualFencer {
     on.put(new DeviceId(device), false);
   }
 
-  /** Lets so much time pass. */
+  /** Advances virtual time. */
   void pass(Duration time) {
     MonoTime until = now.plus(time);
     while (!queue.isEmpty() && !until.before(queue.element().at())) {
@@ -92,7 +92,7 @@ final class VirtualFencer {
     now = until;
   }
 
-  /** With a level for each of the texts, in which devices are separated by blanks. */
+  /** Each string in {@code levels} lists the devices of one level, separated by spaces. */
   void request(long number, long life, FenceMode mode, String... levels) {
     request(number, life, mode, Duration.ZERO, Turns.ANY_TIME, levels);
   }
@@ -117,7 +117,7 @@ final class VirtualFencer {
                 "a test")));
   }
 
-  /** Whether that was in time. */
+  /** Withdraws a request, and returns whether that was in time. */
   boolean withdraw(long number, long heard) {
     boolean inTime = machine.isInTime(number);
     step(new FenceEvent.Withdrawn(number, new Incarnation(heard)));
@@ -128,7 +128,7 @@ final class VirtualFencer {
     machine.step(event, now).forEach(this::carryOut);
   }
 
-  /** Everything that was switched or told since the last question, with seconds. */
+  /** The power changes and notifications since the last call, with their times in seconds. */
   List<String> news() {
     List<String> news = List.copyOf(diary);
     diary.clear();

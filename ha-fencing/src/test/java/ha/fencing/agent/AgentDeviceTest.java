@@ -206,7 +206,7 @@ class AgentDeviceTest {
     assertThat(device.off(Rig.TARGET, seconds(20)).cause()).isEqualTo(Cause.OFF_CONFIRMED);
   }
 
-  /** Else a network that is away for minutes would use up what a node may be switched off. */
+  /** Otherwise, a network outage of a few minutes would exhaust the node's power-off limit. */
   @Test
   void agentThatReachesNothingHasSwitchedNothing() throws IOException {
     FenceDevice device = scripted("echo 'Unable to connect/login' >&2; exit 1\n", Map.of());
@@ -282,7 +282,7 @@ class AgentDeviceTest {
     assertThat(other.off(Rig.TARGET, seconds(20)).cause()).isEqualTo(Cause.BAD_CONFIGURATION);
   }
 
-  /** As Pacemaker does it, whose devices mostly know nodes by their names. */
+  /** Pacemaker does the same, and most devices identify nodes by name. */
   @Test
   void plugIsTheNodesNameWhereNothingElseIsSaid() throws IOException {
     String told = "echo \"$plug/$port/$nodename\" > $here/told; exit 2\n";
@@ -315,7 +315,7 @@ class AgentDeviceTest {
     assertThat(problems(build("fence_mpath", Map.of("unfence", "true", "key", "1")))).isEmpty();
   }
 
-  /** Their word would let others take over from a node that may be alive. */
+  /** Their success would allow a takeover from a node that may still run. */
   @ParameterizedTest
   @CsvSource({
     "fence_sbd, agent 'disk'",
@@ -339,7 +339,7 @@ class AgentDeviceTest {
         .contains("cannot power a node off");
   }
 
-  /** A node whose kernel dumps its memory boots when it has done so. */
+  /** A node that writes a kernel crash dump reboots automatically afterwards. */
   @Test
   void agentThatCannotSwitchOnIsNotAskedTo() throws IOException {
     FenceDevice device =
@@ -347,7 +347,7 @@ class AgentDeviceTest {
     assertThat(device.on(Rig.TARGET, seconds(20)).cause()).isEqualTo(Cause.ON_CONFIRMED);
   }
 
-  /** Else a node that was never let in is off already, and one that was fenced is let in again. */
+  /** Otherwise, a node that was never unfenced reads as off, and a fenced one regains access. */
   @Test
   void agentThatCutsNodesOffHasToLetThemInWhenTheyJoin() throws IOException {
     String cuts = METADATA.replace("automatic=\"0\"", "automatic=\"1\"");

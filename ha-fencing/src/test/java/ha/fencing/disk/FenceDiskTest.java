@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On a file, read and written past all caches as a disk is. */
+/** Uses a file with direct I/O as the disk. */
 final class FenceDiskTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final NodeName BOB = new NodeName("bob");
@@ -143,7 +143,7 @@ final class FenceDiskTest {
     }
   }
 
-  /** A disk that hung goes on when nobody waits any more, and the node may be back by then. */
+  /** A hung disk can resume after the timeout, when the node may have returned. */
   @Test
   void messageForWhichNobodyWaitsIsNotWritten() {
     try (DiskWatch bob = bobWatches()) {
@@ -153,7 +153,7 @@ final class FenceDiskTest {
     }
   }
 
-  /** The node comes back while the disk is asked, which is not done on the caller's thread. */
+  /** The node returns during the disk access, which runs on another thread. */
   @Test
   void nodeThatIsBackWhenTheDiskAnswersGetsNoMessage() {
     Thread caller = Thread.currentThread();

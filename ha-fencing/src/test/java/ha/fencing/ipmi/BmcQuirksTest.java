@@ -40,7 +40,7 @@ class BmcQuirksTest {
     return rig.device().on(Rig.TARGET, Deadline.after(LONG));
   }
 
-  /** Else a BMC that is busy for a while uses up what a node may be switched off in an hour. */
+  /** Otherwise, a temporarily busy BMC would exhaust the node's hourly power-off limit. */
   @Test
   void stateThatCannotBeReadIsNoAttempt() {
     rig.faults(BmcFaults.answering(Reply.POWER_STATE, Codes.UNSPECIFIED));
@@ -68,7 +68,7 @@ class BmcQuirksTest {
     assertThat(on().cause()).isEqualTo(Cause.ON_CONFIRMED);
   }
 
-  /** The next attempt would command again, and some BMCs begin their countdown anew then. */
+  /** The next attempt would repeat the command, which restarts the countdown of some BMCs. */
   @Test
   void stateThatCannotBeReadForAWhileEndsNoPowerDown() {
     rig.faults(BmcFaults.of(f -> f.powerDropDelay = Duration.ofSeconds(1)));
@@ -87,7 +87,7 @@ class BmcQuirksTest {
     rig.faults(BmcFaults.NONE);
   }
 
-  /** Its network port is the host's, whose link comes up anew. */
+  /** The BMC shares the host's network port, whose link resets. */
   @Test
   void bmcThatIsAwayAfterPowerOffIsWaitedFor() {
     rig.faults(BmcFaults.of(f -> f.silentAfterOff = Duration.ofSeconds(3)));
@@ -95,7 +95,7 @@ class BmcQuirksTest {
     assertThat(rig.power.offs()).isEqualTo(1);
   }
 
-  /** Longer than one is asked that has not answered at all: to switch off, others are waiting. */
+  /** A power-on waits longer for a silent BMC than a power-off, which delays a takeover. */
   @Test
   void bmcThatIsAwayIsWaitedForWithPowerUp() {
     rig.power.powerOff();
@@ -118,7 +118,7 @@ class BmcQuirksTest {
         .isEqualTo(Cause.OFF_CONFIRMED);
   }
 
-  /** Told again before its countdown is over, it would begin that anew, and never be off. */
+  /** A repeated command would restart the BMC's countdown, so the power would never go off. */
   @ParameterizedTest
   @ValueSource(ints = {Codes.COMMAND_TIMEOUT, Codes.NO_RESPONSE, Codes.INITIALIZING})
   void powerDownThatTheBmcTimedOutOnIsNotRepeatedSoon(int code) {

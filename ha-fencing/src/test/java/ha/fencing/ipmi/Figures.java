@@ -109,7 +109,7 @@ final class Figures {
     }
   }
 
-  /** Each command takes ipmi_sim three seconds: ours and the others, three times each. */
+  /** Compares our client with others, three times each, when each command takes three seconds. */
   private static void slow(Path directory) throws Exception {
     for (int i = 0; i < 9; i++) {
       try (Rig rig = new Rig(directory);

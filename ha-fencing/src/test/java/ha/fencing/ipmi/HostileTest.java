@@ -27,9 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Garbage and forgery at both ends: nothing is thrown, believed, or waited for past the deadline.
- */
+/** Malformed and forged packets cause no exception, false result or missed deadline. */
 class HostileTest {
   private static final Duration LIMIT = Duration.ofSeconds(2);
 

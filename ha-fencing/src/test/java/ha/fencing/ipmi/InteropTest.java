@@ -144,7 +144,7 @@ class InteropTest {
     try (IpmiSim sim = IpmiSim.of(directory.resolve("sim"), rig.power)) {
       IpmiSettings settings = IpmiSettings.of("127.0.0.1", sim.port(), "admin", rig.passwordFile);
       IpmiDevice device = rig.device(settings);
-      // The first of all: ipmi_sim refuses suite 17, so that 3 is found by itself.
+      // ipmi_sim refuses suite 17, so the first call must fall back to suite 3.
       assertThat(device.off(Rig.TARGET, soon()).cause()).isEqualTo(Cause.OFF_CONFIRMED);
       assertThat(device.systemGuid(soon())).hasValue("a-guid-of-a-bmc\0".getBytes(US_ASCII));
       assertThat(rig.power.offs()).isEqualTo(1);
@@ -163,7 +163,7 @@ class InteropTest {
     try (IpmiSim sim = IpmiSim.of(directory.resolve("sim"), rig.power)) {
       IpmiDevice former =
           rig.device(IpmiSettings.of("127.0.0.1", sim.port(), "admin", rig.passwordFile));
-      // It keeps 16 bytes of whatever it is given, and the rest of what it had.
+      // ipmi_sim changes only the first 16 bytes of a password.
       FenceResult cut = former.changePassword(rig.secret("long", "twenty-bytes-exactly"), soon());
       assertThat(cut.cause()).isEqualTo(Cause.BAD_PASSWORD);
       assertThat(cut.detail()).contains("16 bytes or fewer", "the previous password was restored");
@@ -208,7 +208,7 @@ class InteropTest {
     assertThat(device.monitor(Rig.TARGET, soon()).cause()).isEqualTo(Cause.ON_CONFIRMED);
   }
 
-  /** A server whose power supply ignores what comes too soon. */
+  /** A server whose power supply ignores a power-on that comes too early. */
   private static final class Hasty implements PowerSwitch {
     private final AtomicInteger ons = new AtomicInteger();
     private volatile boolean on = true;

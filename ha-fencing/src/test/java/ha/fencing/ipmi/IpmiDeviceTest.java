@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Every cause that the client tells, against a BMC with the fault that leads to it. */
+/** Tests each failure cause of the client against a BMC with the corresponding fault. */
 class IpmiDeviceTest {
   private static final Duration SHORT = Duration.ofSeconds(2);
 
@@ -271,7 +271,7 @@ class IpmiDeviceTest {
     assertThat(rig.bmc.powerCommands()).isEqualTo(1);
   }
 
-  /** Three readings and the command take three seconds each; whatever is sent twice takes more. */
+  /** Three readings and the command take three seconds each. A retransmission would add more. */
   @Test
   void slowCommandsAreNotAskedTwice() {
     rig.faults(

@@ -37,8 +37,8 @@ public final class IpmiSim implements AutoCloseable {
   /**
    * Starts it and waits until it answers.
    *
-   * @param directory for its files; made if need be
-   * @param user who may do everything
+   * @param directory for its files; created if necessary
+   * @param user an administrator account
    * @param password of 20 bytes at most
    */
   public IpmiSim(
@@ -162,7 +162,7 @@ public final class IpmiSim implements AutoCloseable {
         String answer = asked == null ? "" : carriedOut(asked);
         out.write((answer + "\n").getBytes(StandardCharsets.US_ASCII));
       } catch (IOException e) {
-        // Closed, or who asked is gone.
+        // The socket was closed, or the client has disconnected.
       }
     }
   }

@@ -10,7 +10,7 @@ class MachineUuidTest {
   private static final MachineUuid MACHINE =
       MachineUuid.of("00112233-4455-6677-8899-AABBCCDDEEFF").orElseThrow();
 
-  /** The second is SMBIOS' own example for this very number. */
+  /** The second value is the SMBIOS specification's example for this UUID. */
   @ParameterizedTest
   @ValueSource(
       strings = {

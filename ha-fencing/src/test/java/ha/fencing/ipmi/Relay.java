@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 
-/** Stands between a client and a BMC and does what it likes to the answers. One client. */
+/** A proxy for one client that can modify the responses of a BMC. */
 final class Relay implements AutoCloseable {
   private final DatagramSocket front;
   private final DatagramSocket back;

@@ -87,7 +87,7 @@ class KernelCountdownTest {
     }
   }
 
-  /** On by default in hpwdt, it would raise an NMI one second after the machine was fed. */
+  /** hpwdt enables a pretimeout by default, which would raise an NMI one second after a feed. */
   @Test
   void nothingHappensBeforeTheTimeIsOver() throws IOException {
     Driver driver = new Driver("HPE iLO2+ HW Watchdog Timer", USUAL | PRETIMEOUT, 1, 9);
@@ -98,7 +98,7 @@ class KernelCountdownTest {
     assertThat(driver.running).isFalse();
   }
 
-  /** Intel's AMT tells its management; the others would count on a reset. */
+  /** Intel AMT only raises a management alert, but the other nodes would rely on a reset. */
   @Test
   void watchdogThatOnlyRaisesAnAlarmIsRefusedAndEnded() {
     Driver driver = new Driver("iamt_wdt", SET_TIMEOUT | KEEP_ALIVE_PING | ALARM_ONLY, 120, 0);

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class RealTimePriorityTest {
-  /** Places in a process's stat, proc(5), counted from its third field. */
+  /** Field indexes in a process's stat file (proc(5)), counted from the third field. */
   private static final int NICE = 16;
 
   private static final int POLICY = 38;
@@ -23,7 +23,7 @@ final class RealTimePriorityTest {
   private static final String ROUND_ROBIN = "2";
   private static final String GRANTED = "granted";
 
-  /** In a process of its own: what is claimed is not given back. */
+  /** Runs in a separate process, because the priority and the memory lock are never released. */
   @Test
   void whatIsNotRefusedIsInForce() throws IOException, InterruptedException {
     run(List.of());
@@ -63,7 +63,7 @@ final class RealTimePriorityTest {
     return said;
   }
 
-  /** Claims and compares with what the kernel says. */
+  /** Requests the priority and the memory lock, and checks them with the kernel. */
   public static void main(String[] args) throws IOException, InterruptedException {
     if (RealTimePriority.lockMemory().isEmpty()) {
       String status = Files.readString(Path.of("/proc/self/status"));
@@ -79,7 +79,7 @@ final class RealTimePriorityTest {
     Process child = new ProcessBuilder("cat", "/proc/self/stat").start();
     String stat = child.inputReader().readLine();
     require(fields(stat)[POLICY].equals("0"), "its child comes first: " + stat);
-    // Above 0 where the tests themselves were told to give way.
+    // The value is above 0 if the tests themselves run under nice.
     require(Integer.parseInt(fields(stat)[NICE]) >= 0, "its child is preferred: " + stat);
     AtomicReference<String> sibling = new AtomicReference<>("");
     Thread thread = Thread.ofPlatform().start(() -> sibling.set(ownStat()));
