@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The pages are sound to the programs that read them, and what they tell to type can be typed. */
+/** The manual pages have valid markup, and their example commands are valid. */
 class ManualTest {
   private static final String DATE = "2026-01-31";
 
