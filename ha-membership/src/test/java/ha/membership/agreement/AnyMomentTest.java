@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What holds at whatever moment something happens; single moments are in the scenarios. */
+/** Tests invariants for events at any moment. The scenarios cover specific moments. */
 final class AnyMomentTest {
-  /** Who was itself cut off calls nobody lost, in whatever order the links come back. */
+  /** An isolated node declares no peer lost, in whatever order the links return. */
   @Test
   void afterAnOutageOfAllLinksNobodyIsCalledLost() {
     for (int seed = 0; seed < 200; seed++) {
@@ -62,7 +62,7 @@ final class AnyMomentTest {
     }
   }
 
-  /** Nobody else is left to do it, and no ledger could have been written. */
+  /** No other node can do it, and no log entry could have been committed. */
   @Test
   void whoeverFencedAndDiedInTheMidstSwitchesTheOtherOnWhenItIsBackAlone() {
     for (int seed = 0; seed < 20; seed++) {
@@ -84,7 +84,7 @@ final class AnyMomentTest {
           .hasSize(2);
       assertThat(two.violations).isEmpty();
 
-      // Once both were together and no order can come late any more, nothing is owed.
+      // No power-on is pending once both have rejoined and no late power-off is possible.
       two.run(Turns.LATENESS.plusSeconds(1));
       second.powerOff();
       first.crash();
@@ -95,10 +95,7 @@ final class AnyMomentTest {
     }
   }
 
-  /**
-   * How long an attempt takes that fails is a matter of its device: the second ones of both came at
-   * one moment.
-   */
+  /** The duration of a failed attempt depends on the device, so both retries could coincide. */
   @Test
   void ofTwoWhoseDevicesFailAtFirstOneSurvivesToo() {
     for (int tenths = 0; tenths < 40; tenths++) {
@@ -128,8 +125,8 @@ final class AnyMomentTest {
   }
 
   /**
-   * A promise says the rank that its sender had then. It may pass on before the term is open, and
-   * both held the same one from then on: whenever the link was cut they fenced each other.
+   * A promise contains its sender's rank at that time, which can change before the term opens.
+   * Regression: both nodes then had the same rank, and fenced each other at every split.
    */
   @Test
   void theRanksDifferAlsoWhereATermOpensWhileTheyChangeHands() {

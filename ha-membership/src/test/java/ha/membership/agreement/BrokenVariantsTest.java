@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** That the simulation would notice: each rule left out leads to a violation within some seeds. */
+/** The simulation detects each omitted rule within a few seeds. */
 final class BrokenVariantsTest {
   private static final int MOST = 120;
 
-  /** Left out though the leader still hears it, carol may act until its lease has run out. */
+  /** Carol is excluded although the leader still hears her, and may act until her lease expires. */
   @ParameterizedTest
   @CsvSource({"false", "true"})
   void whoIsLeftOutHasNoLeaseAnyMoreWhenTheNewTermActs(boolean broken) {
@@ -35,7 +35,7 @@ final class BrokenVariantsTest {
     assertThat(broken || world.together(List.of(alice, world.host("bob")))).isTrue();
   }
 
-  /** The first seed is one shortly before the first that catches it, to save time. */
+  /** To save time, the search starts shortly before the first seed that detects the defect. */
   @ParameterizedTest
   @CsvSource({
     "IGNORE_LAST_MAN, 0",

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** How little a node has to do while nothing happens, and that it is awake when something may. */
+/** An idle node does little work, but wakes up in time for events. */
 final class CalmTest {
   private static World formed(Map<String, String> times, String nodes) {
     ClusterSettings settings =

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** One run: a cluster, a while of random faults, then healing and the demand that all is well. */
+/** One run: a period of random faults, then a repair after which the cluster must recover. */
 final class Chaos {
   private static final String[] NAMES = {"alice", "bob", "carol", "dave", "erin"};
 
@@ -83,7 +83,7 @@ final class Chaos {
     return world.violations.stream().findFirst();
   }
 
-  /** The nodes that the newest committed definitions name. */
+  /** The nodes in the latest committed configuration. */
   private List<Host> configured() {
     Electorate electorate = world.electorate();
     return hosts.stream().filter(host -> electorate.nodes().containsKey(host.name)).toList();
@@ -188,7 +188,7 @@ final class Chaos {
     world.at(Duration.ofMillis(random.nextInt(6000)), host::backUp);
   }
 
-  /** Whoever thinks that it may act has something written down. */
+  /** Every node that may act tries to append entries. */
   private void write() {
     for (Host host : hosts) {
       if (host.running() && host.mayAct() && !host.paused()) {
@@ -214,7 +214,7 @@ final class Chaos {
       host.disk.setFull(false);
       host.diskTime = Duration.ZERO;
     }
-    // What was fenced, crashed or left is switched on until all stay up.
+    // Restart fenced, crashed and stopped nodes until all stay up.
     keepUp();
   }
 

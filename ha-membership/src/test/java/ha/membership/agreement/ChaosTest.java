@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Random faults from seeds; what must never happen, and that all heals in the end. */
+/** Checks safety and eventual recovery under seeded random faults. */
 final class ChaosTest {
   private static final int SEEDS = Integer.getInteger("agreement.seeds", 150);
   private static final int FROM = Integer.getInteger("agreement.from", 0);
@@ -48,7 +48,7 @@ final class ChaosTest {
     }
   }
 
-  /** Whenever a daemon begins anew, it is of a newer version. */
+  /** Each daemon restarts with a newer version. */
   @Test
   void daemonsAreReplacedInTheMidstOfIt() {
     int raised = 0;

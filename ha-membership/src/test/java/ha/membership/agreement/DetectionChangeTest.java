@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The leader is cut off at the moment when it alone knows that the detection has changed. */
+/** The leader is isolated when only it knows that the failure detection timeout has changed. */
 final class DetectionChangeTest {
   private static World cutWhenChangedTo(Duration detection, String... nodes) {
     World world = new World(5, Set.of(), nodes);
@@ -54,7 +54,7 @@ final class DetectionChangeTest {
     assertThat(world.together(List.of(world.host("bob"), world.host("carol")))).isTrue();
   }
 
-  /** Longer by one fence delay: by their ranks alone both would fence at the same moment. */
+  /** The timeout grows by one fence delay, so the ranks alone would make both fence together. */
   @Test
   void ofTwoOneSurvives() {
     World world = cutWhenChangedTo(Duration.ofSeconds(2), "alice", "bob");
@@ -122,7 +122,7 @@ final class DetectionChangeTest {
     assertThat(world.leader()).isPresent();
   }
 
-  /** The other has an entry in its log of which it does not know what it will mean. */
+  /** The peer has the entry in its log, but does not know its effect yet. */
   @ParameterizedTest
   @CsvSource({"1s 1s, 2s 1s", "2s 1s, 1s 1s", "1s 1s, 3s 1s", "3s 1s, 1s 1s", "1s 4s, 2s 1s"})
   void ofTwoOneSurvivesWhereAPersonWroteIt(String before, String after) {
@@ -135,7 +135,7 @@ final class DetectionChangeTest {
     assertThat(world.all()).filteredOn(host -> host.powered).hasSize(1);
   }
 
-  /** Of a detection and a fence delay. */
+  /** Settings from a failure detection timeout and a fence delay. */
   private static ClusterSettings written(String times) {
     String[] both = times.split(" ");
     Map<String, String> keys = Map.of("detection", both[0], "fence-delay", both[1]);

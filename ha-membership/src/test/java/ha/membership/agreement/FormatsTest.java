@@ -72,7 +72,7 @@ final class FormatsTest {
     assertThat(format(bob)).isEqualTo(Build.NEWEST);
   }
 
-  /** The other is away, and may come back as it was. */
+  /** The peer is offline, and may return with its old version. */
   @Test
   void aloneNothingIsRaised() {
     formed(Host.NEW, Host.OLD);
@@ -104,7 +104,7 @@ final class FormatsTest {
         .contains("had 1 on bob is too old", "up to 0", "stored state has format " + Build.NEWEST);
   }
 
-  /** It alone may lead by the record that it was the last, and would write what it half knows. */
+  /** Its last-man record would let it lead, and write a log that it does not fully understand. */
   @Test
   void whoIsTooOldForItsOwnLedgerDoesNotLead() {
     formed(Host.NEW, Host.NEW);
@@ -136,7 +136,7 @@ final class FormatsTest {
     assertThat(bob.view().waitsFor()).endsWith(why);
   }
 
-  /** What daemons wrote and said before there were formats. */
+  /** Older daemons stored and sent no format number. */
   @Test
   void silenceIsTheFirstFormat() {
     Incarnation life = new Incarnation(1);

@@ -41,7 +41,7 @@ final class Host {
   Build build = NEW;
   boolean fencingWorks = true;
 
-  /** How long an attempt takes that fails; with none, as long as one that succeeds. */
+  /** The duration of a failed fence attempt. Zero means that of a successful one. */
   Duration failsAfter = Duration.ZERO;
 
   int fenceAttempts;
@@ -96,7 +96,7 @@ final class Host {
     return agreement().mayAct(world.clock(this));
   }
 
-  /** Whether it cannot act by itself: never was in an open term in this life, or said goodbye. */
+  /** Whether it cannot act alone: this incarnation was never in an open term, or is leaving. */
   boolean harmless() {
     return companions.isEmpty() || left || view().waitsFor().startsWith("leaving");
   }
@@ -144,7 +144,7 @@ final class Host {
     tick(process);
   }
 
-  /** Starts it if it does not run, with room on its disk: without, no daemon would begin. */
+  /** Starts the daemon if it is down. Frees disk space first, because the start needs it. */
   void backUp() {
     if (!running()) {
       disk.setFull(false);
@@ -166,7 +166,7 @@ final class Host {
     world.at(half.plusNanos(jitter), () -> tick(of));
   }
 
-  /** The process ends and with it what was not synced; the host may stay powered. */
+  /** Kills the process and drops unsynced data. The host may stay powered. */
   void crash() {
     if (agreement == null) {
       return;
@@ -400,7 +400,7 @@ final class Host {
         });
   }
 
-  /** From here the command is at the device, which carries it out whatever becomes of this host. */
+  /** The device now has the command, and executes it even if this host fails. */
   private void command(long of, AgreementEffect.FencePeer request, Host target) {
     fenceFrom = world.now();
     fenceAttempts++;

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Carol's side of being asked, message by message. */
+/** Tests carol's handling of proposals, message by message. */
 final class PromiseTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final NodeName BOB = new NodeName("bob");
@@ -143,7 +143,7 @@ final class PromiseTest {
         .containsExactly(new PeerMessage.Outcast(LIFE, Standing.LOST, newer));
   }
 
-  /** That life promised before it was written down, whatever became of the entry. */
+  /** That incarnation made a promise before the entry was written, committed or not. */
   @Test
   void aNewerLifeIsKnownFromAnEntryThatMayNotBeCommitted() {
     Incarnation newer = new Incarnation(7);
@@ -210,7 +210,7 @@ final class PromiseTest {
     assertThat(sent(ALICE, PeerMessage.Promise.class)).hasSize(1);
   }
 
-  /** Until then nothing may be begun here that the promise does not tell of. */
+  /** Until then, the node must start no operation that its promise did not report. */
   @Test
   void aNodeIsPledgedUntilWhomItPromisedIsLost() {
     hear();

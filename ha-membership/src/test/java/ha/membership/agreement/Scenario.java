@@ -22,11 +22,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A cluster in virtual time that is told what happens, one command a line, and answers with what
- * its nodes say and do meanwhile: {@code start alice bob}, {@code kill alice} (its daemon), {@code
- * off alice} (its power), {@code pause alice 900ms}, {@code heal}, {@code run 2s}, {@code leave
- * alice}, {@code snapshot alice}, {@code show}; the others have an example where they are carried
- * out. Where nodes are left out, all are meant.
+ * Drives a cluster in virtual time with one command per line, and returns the nodes' messages and
+ * actions. Commands include {@code start alice bob}, {@code kill alice} (the daemon), {@code off
+ * alice} (the power), {@code pause alice 900ms}, {@code heal}, {@code run 2s}, {@code leave alice},
+ * {@code snapshot alice} and {@code show}. The others are documented at their methods. A command
+ * without nodes applies to all.
  */
 final class Scenario {
   private static final Duration LONGEST = Duration.ofMinutes(2);
@@ -39,7 +39,7 @@ final class Scenario {
   private long began;
   private ClusterSettings settings = World.QUICK_BMCS;
 
-  /** Who says the same at once stands in one line. */
+  /** Nodes with the same message at the same time share one line. */
   private record Line(String time, List<String> who, String text) {
     @Override
     public String toString() {
@@ -48,7 +48,7 @@ final class Scenario {
     }
   }
 
-  /** Carries one line out; every line of the answer ends with a line break. */
+  /** Executes one line. Every line of the output ends with a line break. */
   String command(String line) {
     answer.clear();
     began = world.now();
@@ -89,14 +89,16 @@ final class Scenario {
     return answer.stream().map(Line::toString).collect(Collectors.joining());
   }
 
-  /** {@code nodes alice bob carol=0}: who is defined; carol has no vote, a witness only votes. */
+  /**
+   * {@code nodes alice bob carol=0}: configures the nodes; carol has no vote, a witness only votes.
+   */
   private void nodes(String[] names) {
     world = new World(5, Set.of(), settings, World.electorate(names));
     world.watcher = this::seen;
     acting = List.of();
   }
 
-  /** {@code cluster alice bob carol}: these are defined and have been together for a second. */
+  /** {@code cluster alice bob carol}: forms a cluster, and runs it for a second. */
   private void cluster(String[] names) {
     nodes(names);
     world.startAll();
@@ -110,7 +112,7 @@ final class Scenario {
     acting = acting.stream().filter(host -> !hosts.contains(host)).toList();
   }
 
-  /** {@code allow wrong-words}: persons may call a node off that is not, so two may lead. */
+  /** {@code allow wrong-words}: allows false fence confirmations, and therefore two leaders. */
   private void allow(String what) {
     switch (what) {
       case "forked-record" -> world.historyMayFork = true;
@@ -123,7 +125,7 @@ final class Scenario {
     }
   }
 
-  /** {@code closed bob}: bob's host says to all others that nobody listens at the daemon's port. */
+  /** {@code closed bob}: all other nodes learn that the port of bob's daemon is closed. */
   private void closed(NodeName node) {
     for (Host other : world.all()) {
       if (!other.name.equals(node)) {
@@ -132,7 +134,7 @@ final class Scenario {
     }
   }
 
-  /** {@code cut alice | bob carol}: nothing passes; {@code cut alice > bob}: not in this way. */
+  /** {@code cut alice | bob carol} cuts both directions, {@code cut alice > bob} only one. */
   private void cut(String sides) {
     boolean both = sides.contains("|");
     String[] two = sides.split("[|>]");
@@ -147,9 +149,9 @@ final class Scenario {
   }
 
   /**
-   * {@code until together alice bob}: in one open term, only these; {@code until suspended bob},
-   * {@code until off bob}, {@code until left bob}; {@code until fencing}: somebody wants somebody's
-   * power off. Answers how long it took.
+   * {@code until together alice bob}: exactly these are in one open term; {@code until suspended
+   * bob}, {@code until off bob}, {@code until left bob}; {@code until fencing}: a node requests a
+   * fence. Prints how long it took.
    */
   private void until(String[] words) {
     List<Host> who = some(Arrays.copyOfRange(words, 1, words.length));
@@ -167,7 +169,7 @@ final class Scenario {
     say(pass(LONGEST, holds) ? "after " + since() : "never");
   }
 
-  /** Lets time pass until something holds; whether it did. */
+  /** Advances the time until the condition is true. Returns false if that does not happen. */
   private boolean pass(Duration longest, BooleanSupplier holds) {
     long end = world.now() + longest.toNanos();
     while (!holds.getAsBoolean()) {
@@ -194,7 +196,7 @@ final class Scenario {
         .sum();
   }
 
-  /** {@code write hello}: whoever leads is to record it. Answers when it is acknowledged. */
+  /** {@code write hello}: the leader appends a note. Prints when it is acknowledged. */
   private void write(String text) {
     Host leader = world.leader().orElseThrow();
     leader.append(text);
@@ -203,7 +205,7 @@ final class Scenario {
     say(safe ? "acknowledged after " + since() : "not acknowledged");
   }
 
-  /** {@code record}: what was written and is committed. */
+  /** {@code record}: prints the committed notes. */
   private void record() {
     world.committed.forEach((index, entry) -> {
       Matcher note = NOTE.matcher(entry);
@@ -213,14 +215,14 @@ final class Scenario {
     });
   }
 
-  /** {@code define alice bob}: the leader records definitions with these nodes. */
+  /** {@code define alice bob}: the leader records a configuration with these nodes. */
   private void define(String[] names) {
     LedgerEntry entry =
         new LedgerEntry.DefinitionsApplied(World.EPOCH, String.join(" ", names), "a", "b");
     world.leader().orElseThrow().append("define", entry);
   }
 
-  /** {@code confirm alice bob}: a person tells alice that bob, as it is now, is off. */
+  /** {@code confirm alice bob}: confirms to alice that bob's current incarnation is off. */
   private void confirm(Host told, Host off) {
     Incarnation life =
         off.running() ? off.incarnation() : new Incarnation(world.wall().toEpochMilli());
@@ -247,7 +249,7 @@ final class Scenario {
   }
 
   /**
-   * {@code disk carol full}, {@code disk carol free}; {@code disk carol 2s}: each write takes so
+   * {@code disk carol full}, {@code disk carol free}; {@code disk carol 2s}: each write takes that
    * long.
    */
   private static void disk(Host host, String how) {
@@ -283,7 +285,7 @@ final class Scenario {
     return last.peer() + how + (last.ordered() ? ", by order" : "");
   }
 
-  /** What is worth a line in the answer. */
+  /** Adds the relevant effects to the output. */
   private void seen(Host host, AgreementEffect effect) {
     String text =
         switch (effect) {
@@ -329,7 +331,7 @@ final class Scenario {
     return seconds(Duration.ofNanos(world.now() - began));
   }
 
-  /** What became of a node is told once, by who knows it first. */
+  /** Describes a change of a node's state once, for the first node that commits it. */
   private String recorded(AgreementEffect.Committed one) {
     if (world.committed.containsKey(one.index())) {
       return "";

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Plays {@code src/test/scenarios/TOPIC/CASE.txt}: a line is a command of {@link Scenario}, what is
- * indented below it the answer. {@code -Drewrite=true} writes what is answered now; commit that
- * only if the difference is meant.
+ * Runs {@code src/test/scenarios/TOPIC/CASE.txt}. Each line is a {@link Scenario} command, followed
+ * by its indented output. {@code -Drewrite=true} regenerates the output; commit only intended
+ * differences.
  */
 final class ScenarioTest {
   private static final Path FOLDER = Path.of("src/test/scenarios");

@@ -10,7 +10,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What whoever leads is told of silences; alice leads at first. */
+/** Tests the heartbeat gaps that are reported to the leader. Alice leads at first. */
 final class SilencesTest {
   private final World world = new World(5, Set.of(), "alice", "bob", "carol");
 
@@ -73,7 +73,7 @@ final class SilencesTest {
     assertTold("carol", Silence.Kind.PAUSED, 2000);
   }
 
-  /** Who wakes hears the others one after the other, and says so in between. */
+  /** A resuming node hears its peers one by one, and reports the incomplete view in between. */
   @Test
   void aPauseBetweenLeaseAndDetectionCostsNobodyElseItsPlace() {
     ClusterSettings patient = world.settings.with(Duration.ofSeconds(3), Duration.ofMillis(800));
@@ -101,7 +101,7 @@ final class SilencesTest {
     assertThat(told()).anyMatch(one -> one.kind() == Silence.Kind.LOSSY);
   }
 
-  /** What a node says to those that rest does not go to its leader, and is not missed there. */
+  /** Heartbeats for resting peers do not go to the leader, which must not count them as lost. */
   @Test
   void amongManyLateBeatsAreNotTakenForLostOnes() {
     World many = new World(5, Set.of(), "a", "b", "c", "d", "e", "f", "g");

@@ -29,8 +29,8 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
- * Nodes, their disks, power and network in virtual time, and an observer who sees all of it and
- * checks after each step what must always hold.
+ * Simulates nodes with their disks, power and network in virtual time, and checks the invariants
+ * after each step.
  */
 final class World {
   static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
@@ -68,7 +68,7 @@ final class World {
   boolean tracing;
   boolean truthfulFences = true;
 
-  /** Persons' words may be wrong, so that two nodes lead. */
+  /** Allows false fence confirmations, and therefore two leaders. */
   boolean twoMayAct;
 
   /** Each host's first daemon is an old one, every later one is new. */
@@ -83,10 +83,10 @@ final class World {
   /** Broken: each node counts no vote but its own. */
   boolean countsItself;
 
-  /** Broken: members promise without saying how new their ledgers are. */
+  /** Broken: promises omit the log position. */
   boolean hidesLedgers;
 
-  /** Told what each host wants done, beats excepted. */
+  /** Receives each effect of each host, except heartbeats. */
   BiConsumer<Host, AgreementEffect> watcher = (host, effect) -> {};
 
   long steps;
@@ -120,7 +120,7 @@ final class World {
     }
   }
 
-  /** Equal votes for each, none for {@code NAME=0}; who is called witness is one. */
+  /** One vote per node, and none for {@code NAME=0}. A node named "witness" is a witness. */
   static Electorate electorate(String... names) {
     TreeMap<NodeName, Electorate.Voter> nodes = new TreeMap<>();
     for (String text : names) {
@@ -131,7 +131,7 @@ final class World {
     return new Electorate(nodes);
   }
 
-  /** What a node says of itself; nothing here depends on it. */
+  /** An empty node report. The agreement does not read it. */
   static JsonText report() {
     return JsonText.written("{}");
   }
@@ -140,7 +140,7 @@ final class World {
     return yaml -> Optional.of(electorate(yaml.split(" ")));
   }
 
-  /** By what is committed. */
+  /** The electorate of the committed configuration. */
   Electorate electorate() {
     return membership.electorate().orElse(seed);
   }
@@ -184,7 +184,9 @@ final class World {
     now = Math.max(now, end);
   }
 
-  /** Lets time pass until something holds; how long it took, empty if it never did. */
+  /**
+   * Advances the time until the condition is true. Returns the duration, or empty if it never is.
+   */
   Optional<Duration> runUntil(java.util.function.BooleanSupplier holds, Duration longest) {
     long start = now;
     while (now - start <= longest.toNanos() && violations.isEmpty()) {
@@ -307,7 +309,7 @@ final class World {
     ackedIndex = Math.max(ackedIndex, host.view().commit());
   }
 
-  /** What must hold at every moment. */
+  /** Checks the invariants. */
   void check() {
     steps++;
     Host acting = null;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DirectoryDiskTest {
-  /** As a file system without a journal left it after a loss of power. */
+  /** A file system without a journal left this state after a power loss. */
   @Test
   void whatCannotBeReadIsNamed(@TempDir Path directory) throws Exception {
     Path ledger =

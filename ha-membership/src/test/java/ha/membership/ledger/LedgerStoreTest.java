@@ -58,7 +58,7 @@ final class LedgerStoreTest {
         new Position(new Term(term), index), MembershipRecord.EMPTY, "{\"to\":" + index + "}");
   }
 
-  /** A life of a ledger that uses every kind of write. */
+  /** A sequence that uses every kind of write. */
   private static final List<DiskWrite> LIFE =
       List.of(
           promise(1),
@@ -72,7 +72,7 @@ final class LedgerStoreTest {
           new DiskWrite.Install(snapshot(9, 3)),
           append(10, 12, 3));
 
-  /** What a ledger holds, without the incarnation, which each opening draws anew. */
+  /** The stored state without the incarnation, which changes each time the store is opened. */
   private static String content(Durable durable) {
     return durable.meta().withIncarnation(Incarnation.UNKNOWN)
         + " "

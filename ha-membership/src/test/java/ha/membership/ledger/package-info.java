@@ -1,4 +1,4 @@
-/** What the ledger's files survive. */
+/** Tests the durability of the replicated log's files. */
 @NullMarked
 package ha.membership.ledger;
 

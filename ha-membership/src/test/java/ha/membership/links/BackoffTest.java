@@ -11,7 +11,7 @@ class BackoffTest {
   private final Backoff backoff = new Backoff(Duration.ofSeconds(10));
   private long now;
 
-  /** How often something is repeated that is asked for ten times a second. */
+  /** The number of allowed retransmissions if one is requested ten times a second. */
   private int repeats(Duration time, long reached) {
     int repeats = 0;
     for (long end = now + time.toNanos(); now < end; now += ASKED_EVERY) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Two nodes, and links that carry some datagrams and not others. */
+/** Two nodes, and links that carry some packets and not others. */
 @Timeout(180)
 @Execution(ExecutionMode.CONCURRENT)
 class BadPathTest {
@@ -89,7 +89,7 @@ class BadPathTest {
     }
   }
 
-  /** Where all was well, the only receipts are the long ones that do not pass any more. */
+  /** On a healthy link, the only receipts are the large ones, which are now dropped. */
   @Test
   void longMessagesPassALinkThatNarrowsInService() throws Exception {
     links(1);
@@ -112,7 +112,7 @@ class BadPathTest {
     try (TestNode a = open("a", "b", toB);
         TestNode b = open("b", "a", toA)) {
       await().atMost(SOON).until(() -> a.hears("b") && b.hears("a"));
-      // nothing that JGroups would put a message into, but all that shows that b lives
+      // Too small for JGroups messages, but large enough to show that b is alive.
       toB.getFirst().passUpTo(PathSize.LEAST / 3);
       for (int i = 0; i < 300; i++) {
         a.links.send(B, new byte[2_000]);

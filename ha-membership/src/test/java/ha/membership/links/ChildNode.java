@@ -11,7 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** A node in a process of its own, which beats until it is killed or its input ends. */
+/** A node in a process of its own, which sends heartbeats until it is killed or its input ends. */
 final class ChildNode {
   private ChildNode() {}
 

@@ -23,7 +23,7 @@ import org.jgroups.util.ByteArrayDataOutputStream;
 import org.jgroups.util.Util;
 import org.junit.jupiter.api.Test;
 
-/** What JGroups is handed of a peer's datagrams. */
+/** Tests which of a peer's packets are passed to JGroups. */
 class HaTransportTest implements WireEvents {
   private final PeerIdentity self = identity("a");
   private final List<String> received = new CopyOnWriteArrayList<>();

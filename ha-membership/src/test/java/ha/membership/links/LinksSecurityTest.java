@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Datagrams that must not get through, and what is said about them. */
+/** Tests that invalid packets are rejected and reported. */
 @Timeout(120)
 class LinksSecurityTest {
   private static final Duration SOON = Duration.ofSeconds(60);
@@ -152,14 +152,14 @@ class LinksSecurityTest {
       }
       dead.close();
       toB.capture(false);
-      // b was started anew and knows nothing of what it heard before
+      // b has restarted, and does not remember the earlier packets
       try (TestNode b = TestNode.open(config("test", "b", keys)).beating()) {
         toB.replay();
         await().atMost(SOON).until(() -> b.links.count(Verdict.UNPROVEN) >= 20);
         assertThat(b.beats).isEmpty();
         assertThat(b.messages).isEmpty();
         assertThat(b.links.status()).allMatch(s -> s.silence().isEmpty());
-        // nor do they keep out the living
+        // replayed packets do not block a running peer either
         try (TestNode a = TestNode.open(TestNode.config("test", "a", seen, keys)).beating()) {
           toB.replay();
           await().atMost(SOON).until(() -> b.hears("a") && a.hears("b"));

@@ -60,7 +60,7 @@ class LinksTest {
     }
   }
 
-  /** The daemon's threads come before all others, so there must not be one for each sender. */
+  /** The daemon's threads have the highest priority, so there must not be one per sender. */
   @Test
   void oneOfTheCallersThreadsDeliversWhatAllSay() throws Exception {
     cluster(3, 1);

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Datagrams of every kind, handed to a wire that does not read its sockets itself. */
+/** Passes packets of every kind to a wire that does not read its own sockets. */
 class PacketReceiverTest implements WireEvents {
   private static final int ROUNDS = 100_000;
 
@@ -63,7 +63,7 @@ class PacketReceiverTest implements WireEvents {
             self,
             TestNode.THREADS,
             this);
-    // the wire's thread does not run; what it was told at opening is done at once
+    // the wire's thread is not started; its initial tasks run immediately
   }
 
   @AfterEach
@@ -85,7 +85,7 @@ class PacketReceiverTest implements WireEvents {
         keys.sealing(), Datagram.clusterTag("test"), tag, Sender.newCipher());
   }
 
-  /** What that node seals with for this one. */
+  /** The secret with which that node encrypts packets for this one. */
   private PairSecret pairOf(String name) {
     return pairs.computeIfAbsent(
         name, n -> PairSecret.of(TestNode.nodeKey(n), TestNode.nodeKey("a").shown()).orElseThrow());
@@ -290,7 +290,7 @@ class PacketReceiverTest implements WireEvents {
     assertThat(peerB().identity()).isEqualTo(peer);
   }
 
-  /** As a daemon seals it that is from before there were keys of nodes. */
+  /** A hello from a daemon version without node keys. */
   private void keylessHello() throws Exception {
     byte[] hello =
         new Hello(
@@ -410,7 +410,7 @@ class PacketReceiverTest implements WireEvents {
     }
     assertThat(wire().reception().count(Verdict.SHED)).isGreaterThan(sent - 1000);
     assertThat(wire().reception().count(Verdict.FORGED)).isLessThan(1000);
-    // a proven session does not suffer
+    // a proven session is not affected
     now += 1_000_000_000L;
     prove();
     for (int i = 0; i < sent; i++) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The search for what a path carries, over a path and with a clock of the test's own. */
+/** Tests the discovery of the maximum packet size, with a fake path and clock. */
 class PathSizeTest {
   private static final int WHOLE = 1413;
   private static final long TICK = 200_000_000L;
@@ -19,7 +19,7 @@ class PathSizeTest {
   private int probes;
   private int longest;
 
-  /** A probe each second, in a hurry one each tick; the peer answers to every tick. */
+  /** Sends one probe per second, or one per tick while searching. The peer responds each tick. */
   private void run(int seconds) {
     for (int i = 0; i < TICKS_PER_SECOND * seconds; i++) {
       ticks++;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What is concluded of a link from the peer's receipts. */
+/** Tests the link state that is derived from the peer's receipts. */
 final class PathStateTest {
   private static final int WHOLE = 1413;
   private static final long SECOND = Duration.ofSeconds(1).toNanos();

@@ -40,7 +40,7 @@ class ProcessGoneTest {
         Process child = start(at("child").getFirst(), at("a").getFirst());
         try {
           await().atMost(SOON).until(() -> a.beats.size() > 10);
-          // not started yet, or started again, is not gone
+          // a process that has not started yet, or has restarted, is not reported as gone
           assertThat(a.hints(PeerHint.ProcessGone.class)).hasSize(kills - 1);
         } finally {
           child.destroyForcibly();

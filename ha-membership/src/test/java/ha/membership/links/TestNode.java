@@ -21,9 +21,9 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A node in this JVM that records what it hears and beats by itself if told to. */
+/** A node in this JVM that records what it receives, and can send heartbeats automatically. */
 final class TestNode implements AutoCloseable, LinksListener {
-  /** Something that came, and of whom. */
+  /** A received payload and its sender. */
   static final class Heard {
     final NodeName from;
     final Incarnation incarnation;

@@ -11,7 +11,7 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Stands in front of a node's link: passes datagrams on, keeps copies, can be cut. */
+/** A proxy in front of a node's link that can forward, capture and drop packets. */
 final class UdpRelay implements AutoCloseable {
   private final DatagramSocket socket;
   private final List<InetSocketAddress> targets;
@@ -38,17 +38,17 @@ final class UdpRelay implements AutoCloseable {
     cut = now;
   }
 
-  /** Drops this share of all datagrams. */
+  /** Drops this fraction of the packets. */
   void lose(double share) {
     loss = share;
   }
 
-  /** Drops all datagrams that are longer. */
+  /** Drops all packets that are larger than this. */
   void passUpTo(int bytes) {
     longest = bytes;
   }
 
-  /** How many datagrams came, whatever became of them. */
+  /** The number of received packets, including dropped ones. */
   long seen() {
     return seen.sum();
   }
