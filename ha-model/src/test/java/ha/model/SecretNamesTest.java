@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretNamesTest {
-  /** Of installed agents, of programs' variables and of our own. */
+  /** Names from installed agents, from environment variables and from our own keys. */
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class TurnsTest {
   private static final Duration STEP = Duration.ofMillis(50);
 
-  /** Whenever they asked: what comes between is the time that a BMC may take. */
+  /** Regardless of the request times, the gap between turns covers the BMC's latency. */
   @ParameterizedTest(name = "fence-delay {0} ms")
   @ValueSource(longs = {400, 1000, 2500, 20_000})
   void twoRanksNeverMeet(long fenceDelayMillis) {

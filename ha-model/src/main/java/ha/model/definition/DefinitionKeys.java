@@ -5,7 +5,7 @@ import ha.model.vm.VmKeyGroup;
 import java.util.Map;
 import java.util.Objects;
 
-/** The tables of everything that may stand in definitions, from {@code definitions.keys}. */
+/** The tables of all configuration keys, from {@code definitions.keys}. */
 public final class DefinitionKeys {
   private static final Map<String, Keys> TABLES = read();
 
@@ -21,7 +21,6 @@ public final class DefinitionKeys {
     return TABLES;
   }
 
-  /** The table of that name. */
   public static Keys of(String table) {
     return Objects.requireNonNull(TABLES.get(table), table);
   }

@@ -19,14 +19,15 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Everything the operator defined, valid as a whole: every name that is used is defined.
+ * A validated configuration, in which every referenced name is defined.
  *
  * @param clusterOptions options of the whole cluster, such as {@code no-quorum-policy}; see {@link
  *     OptionNames}
  * @param resources top-level resources in the order written
  * @param tags names for several resources
- * @param access who may do what beside root: {@code user:NAME} and {@code group:NAME}
- * @param alerts who is told when something happens, by name
+ * @param access the holders of each role in addition to root: {@code user:NAME} and {@code
+ *     group:NAME}
+ * @param alerts the alert recipients, by name
  * @param vms the typed VMs; {@code resources} includes the resources that they expand to
  */
 public record Definitions(
@@ -98,7 +99,7 @@ public record Definitions(
     return constraints.stream().filter(kind::isInstance).map(kind::cast);
   }
 
-  /** Every set of values, wherever it is written. */
+  /** All attribute sets in the configuration. */
   public Stream<AttributeSet> sets() {
     return Stream.of(
             Stream.of(clusterOptions, resourceDefaults, operationDefaults),
@@ -110,23 +111,20 @@ public record Definitions(
         .flatMap(List::stream);
   }
 
-  /** Every rule that is in no other one: those of sets, and those of locations. */
+  /** All top-level rules of attribute sets and location constraints. */
   public Stream<Rule> rules() {
     return Stream.concat(
         sets().flatMap(set -> set.rule().stream()),
         constraints.stream().flatMap(c -> c.rules().stream()).map(ScoredRule::rule));
   }
 
-  /**
-   * What a name in a constraint stands for that is no resource: all that a tag names, or all that
-   * are made from a template; empty if it is neither.
-   */
+  /** The resources that have this tag or use this template. Empty for other names. */
   public List<ResourceId> meantBy(ResourceId name) {
-    List<ResourceId> tagged = tags.get(name.value()); // Often asked for, and quickly found.
+    List<ResourceId> tagged = tags.get(name.value()); // A fast path for the frequent case.
     return tagged != null ? tagged : collectiveNames().getOrDefault(name, List.of());
   }
 
-  /** All names of which {@link #meantBy} knows the meaning. */
+  /** All tags and templates, with their resources. */
   public Map<ResourceId, List<ResourceId>> collectiveNames() {
     Map<ResourceId, List<ResourceId>> names = new LinkedHashMap<>();
     tags.forEach((tag, members) -> names.put(new ResourceId(tag), members));
@@ -141,12 +139,10 @@ public record Definitions(
     return names;
   }
 
-  /** The same with other options of the cluster. */
   public Definitions withClusterOptions(List<AttributeSet> sets) {
     return with(sets, nodes, operationDefaults);
   }
 
-  /** The same with other constraints. */
   public Definitions withConstraints(List<Constraint> others) {
     return withPlacement(resources, others);
   }
@@ -173,7 +169,7 @@ public record Definitions(
         vms);
   }
 
-  /** The same without the alerts, which affect no plan and whose URLs are secrets. */
+  /** Returns a copy without the alerts, which affect no plan and whose URLs are secrets. */
   public Definitions withoutAlerts() {
     return new Definitions(
         cluster,
@@ -191,7 +187,6 @@ public record Definitions(
         vms);
   }
 
-  /** The same with other defaults of operations. */
   public Definitions withOperationDefaults(List<AttributeSet> sets) {
     return with(clusterOptions, nodes, sets);
   }
@@ -207,7 +202,7 @@ public record Definitions(
     return found;
   }
 
-  /** The same without the nodes that only vote: what decisions about resources are made from. */
+  /** Returns a copy without witnesses, for planning. */
   public Definitions withoutWitnesses() {
     Set<NodeName> witnesses = witnesses();
     if (witnesses.isEmpty()) {
@@ -238,12 +233,12 @@ public record Definitions(
         vms);
   }
 
-  /** An option of the cluster as it is first set, whatever rule it stands under; empty: nowhere. */
+  /** The first value of a cluster option, regardless of its rule. Empty if it is not set. */
   public Optional<String> clusterOption(String name) {
     return AttributeSet.first(clusterOptions, name);
   }
 
-  /** An option of the cluster as it holds whatever any rule says, or else its default. */
+  /** The value of a cluster option that depends on no rule, or else its default. */
   public String clusterOptionWithoutRule(String name) {
     return AttributeSet.withoutRule(clusterOptions, name)
         .or(() -> DefinitionKeys.CLUSTER_OPTIONS.get(name).usual())

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A job and how far it has come.
+ * A job and its progress.
  *
  * @param changed when the current step began, or when the job ended
  * @param position the index of the current step, in the plan's steps or in its rollback

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What the steps of a job have found out.
+ * The results of a job's steps.
  *
  * @param differentBytes the result of a verification
  * @param measurements the results of a benchmark

@@ -15,15 +15,15 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** What the value of a key may be. */
+/** The value type of a configuration key. */
 public sealed interface Kind {
-  /** The value that {@code text} says, spelled as it is kept; empty if it says none. */
+  /** Parses {@code text} into its canonical spelling. Empty if it is invalid. */
   Optional<String> read(String text);
 
-  /** What belongs there, for people. */
+  /** A human-readable description of the valid values. */
   String expected();
 
-  /** As {@link #read}, but also what says it in other words that cannot be mistaken. */
+  /** Like {@link #read}, but also accepts unambiguous alternative spellings. */
   default Optional<String> readKindly(String text) {
     return read(text);
   }
@@ -33,7 +33,7 @@ public sealed interface Kind {
     return readKindly(text);
   }
 
-  /** Advice for who wrote {@code text}, which {@link #read} refuses; or empty. */
+  /** A suggested fix for a {@code text} that {@link #read} refuses. May be empty. */
   default String fix(String text) {
     return meant(text).map(value -> "write " + value).orElse("");
   }
@@ -77,7 +77,7 @@ public sealed interface Kind {
           + most.map(time -> " to " + Durations.text(time)).orElse("");
     }
 
-    /** Not a number without a unit: it may mean anything. */
+    /** Refuses a number without a unit, because it is ambiguous. */
     @Override
     public Optional<String> readKindly(String text) {
       return isNumber(text.strip()) ? Optional.empty() : Durations.meant(text).flatMap(this::read);
@@ -89,7 +89,7 @@ public sealed interface Kind {
         return "write " + text + "s if you mean seconds";
       }
       if (Durations.read(text).isPresent()) {
-        return ""; // Too short or too long: the limits say which.
+        return ""; // The value is out of range, and the message already shows the limits.
       }
       return Durations.meant(text)
           .map(time -> time.equals(text) ? "use a smaller number" : "write " + time)
@@ -121,7 +121,7 @@ public sealed interface Kind {
     }
   }
 
-  /** How many at most: a whole number from 0, or {@code INFINITY}. */
+  /** An upper limit: a whole number from 0, or {@code INFINITY}. */
   record Limit() implements Kind {
     @Override
     public Optional<String> read(String text) {
@@ -134,7 +134,7 @@ public sealed interface Kind {
     }
   }
 
-  /** A score, also by its words {@code always} and {@code never}. */
+  /** A score, including the words {@code always} and {@code never}. */
   record Preference() implements Kind {
     @Override
     public Optional<String> read(String text) {
@@ -206,12 +206,12 @@ public sealed interface Kind {
   }
 
   /**
-   * Text of a known form.
+   * Text in a specific format.
    *
-   * @param check throws where it has another one
+   * @param check throws if the format is wrong
    */
   record Form(Consumer<String> check, String expected, String example) implements Kind {
-    /** What passes a test. */
+    /** A format that is defined by a predicate. */
     public static Form of(Predicate<String> test, String expected, String example) {
       return new Form(
           text -> {
@@ -254,7 +254,7 @@ public sealed interface Kind {
     }
   }
 
-  /** A list or mapping, which whoever reads it knows. */
+  /** A list or mapping, which its own reader validates. */
   record Structure() implements Kind {
     @Override
     public Optional<String> read(String text) {
@@ -267,7 +267,7 @@ public sealed interface Kind {
     }
   }
 
-  /** Reads what a table says; whatever is no kind of single value is a structure. */
+  /** Parses a type from a key table. Anything other than a scalar type is a structure. */
   static Kind parse(String written) {
     int dots = written.indexOf("..");
     if (dots > 0 && (written.startsWith("number ") || written.startsWith("duration "))) {

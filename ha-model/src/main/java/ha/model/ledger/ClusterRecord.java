@@ -33,12 +33,13 @@ import java.util.stream.Stream;
  * @param position of the newest entry applied
  * @param term newest term that began, {@link Term#NONE} before the first
  * @param members of that term
- * @param revisions applied definitions, oldest first, the newest {@value #REVISIONS_KEPT} of them,
- *     fewer if they are long
+ * @param revisions applied configurations, oldest first, the newest {@value #REVISIONS_KEPT} of
+ *     them, fewer if they are long
  * @param attributes transient attributes by node, and {@link LastingAttributes} ones
  * @param fences newest last
  * @param history newest last
- * @param experience of silences; empty until one mattered or the detection fell
+ * @param experience the recorded heartbeat gaps; empty until a gap was significant or the failure
+ *     detection timeout was lowered
  * @param removals as of the newest revision
  * @param losses of nodes, newest last; only for reports
  * @param outageLog absent until the cluster records outages, which needs format 5
@@ -182,18 +183,18 @@ public record ClusterRecord(
     return revisions.isEmpty() ? Optional.empty() : Optional.of(revisions.getLast());
   }
 
-  /** Whether that life of {@code node} is to be fenced, and is not known to be off yet. */
+  /** Whether a fence of that incarnation is ordered and not yet confirmed. */
   public boolean isFenceOrdered(NodeName node, Incarnation incarnation) {
     return fences.stream()
         .anyMatch(f -> f.isFor(node, incarnation) && f.state() != FenceFact.State.CONFIRMED);
   }
 
-  /** What is known of {@code node}; {@link NodeFact#UNSEEN} if nothing. */
+  /** The state of {@code node}; {@link NodeFact#UNSEEN} if none is recorded. */
   public NodeFact node(NodeName node) {
     return nodes.getOrDefault(node, NodeFact.UNSEEN);
   }
 
-  /** The override with this key, if one is in force. */
+  /** The active override with this key. */
   public Optional<OverrideFact> override(String key) {
     return overrides.stream().filter(o -> o.override().key().equals(key)).findFirst();
   }
@@ -219,7 +220,7 @@ public record ClusterRecord(
                 && mark.writesLost().isPresent());
   }
 
-  /** How that operation failed on the node, if it did. */
+  /** The recorded failure of that operation on the node. */
   public Optional<FailureFact> failure(
       ResourceId resource, NodeName node, String operation, Duration interval) {
     return failures.stream().filter(f -> f.isOf(resource, node, operation, interval)).findFirst();
@@ -239,15 +240,15 @@ public record ClusterRecord(
         f.resource(), f.operation(), f.interval(), f.count(), f.last(), f.retryAt(), ban);
   }
 
-  /** The record after {@code entry}, which is at {@code at} in the log. Accepts any entry. */
+  /** The state after {@code entry}, which is at {@code at} in the log. Accepts any entry. */
   public ClusterRecord apply(Position at, LedgerEntry entry) {
     return new RecordUpdate(this).apply(at, EntryLimits.FIELDS.clamp(entry));
   }
 
   /**
-   * How often an operation failed on a node, and how last.
+   * The failure count and the last failure of an operation on a node.
    *
-   * @param retryAt when the resource may be tried there again in spite of it; absent: after cleanup
+   * @param retryAt when the resource may be retried on the node; absent if that needs a cleanup
    * @param streak failures in quick succession up to the last; absent if they are not limited
    * @param fenced the incarnation of the node that had to be fenced because of this failure
    */
@@ -279,7 +280,7 @@ public record ClusterRecord(
   public record TimeoutFact(
       ResourceId resource, NodeName node, int count, Instant last, String reason) {}
 
-  /** An override in force, who set it, when and why. */
+  /** An active override with its time, author and reason. */
   public record OverrideFact(
       OperatorOverride override,
       Instant since,
@@ -301,7 +302,7 @@ public record ClusterRecord(
   /**
    * One fencing, from order to confirmation.
    *
-   * @param by device, or person, that brought the latest news
+   * @param by the device or user that caused the latest state change
    * @param requestedBy absent if the cluster decided on the fence itself
    * @param poweredOff see {@link LedgerEntry.FenceConfirmed}
    */
@@ -327,13 +328,13 @@ public record ClusterRecord(
       return this.node.equals(node) && this.incarnation.equals(incarnation);
     }
 
-    /** Whether a device or a person made sure of what something else had brought about. */
+    /** Whether the node was already off, and a device or an administrator only confirmed that. */
     public boolean wasOffBefore() {
       return isConfirmedByPerson() || confirmedPowerOff().equals(Optional.of(false));
     }
 
     public boolean isConfirmedByPerson() {
-      return state == State.CONFIRMED && by.contains("@"); // No device has one in its name.
+      return state == State.CONFIRMED && by.contains("@"); // Device names never contain "@".
     }
 
     /** Whether the node is known to have had power until it was fenced. */
@@ -347,7 +348,7 @@ public record ClusterRecord(
           .filter(_ -> state == State.CONFIRMED);
     }
 
-    /** How far it got. */
+    /** The progress of a fence. */
     public enum State {
       ORDERED,
       FAILED,

@@ -34,7 +34,7 @@ public sealed interface LedgerEntry {
 
   Instant at();
 
-  /** First entry of a term: who leads and who takes part, each with its incarnation. */
+  /** The first entry of a term. It names the leader and the members with their incarnations. */
   record TermBegan(Instant at, Term term, NodeName leader, SortedMap<NodeName, Incarnation> members)
       implements LedgerEntry {
     public TermBegan {
@@ -43,9 +43,9 @@ public sealed interface LedgerEntry {
   }
 
   /**
-   * New definitions, as the YAML text that was applied.
+   * A new configuration, as the YAML text that was applied.
    *
-   * @param removals replace those of the record
+   * @param removals replaces the removals in the cluster state
    */
   record DefinitionsApplied(
       Instant at, String yaml, String author, String reason, List<Removal> removals)
@@ -54,20 +54,20 @@ public sealed interface LedgerEntry {
       removals = List.copyOf(removals);
     }
 
-    /** With no removed resource that may still be active. */
+    /** An entry without removed resources that may still be active. */
     public DefinitionsApplied(Instant at, String yaml, String author, String reason) {
       this(at, yaml, author, reason, List.of());
     }
   }
 
   /**
-   * A node said goodbye; nothing runs there any more but what it {@link NodeKeeps}. Of the life
-   * {@link Incarnation#UNKNOWN}: the node was added to a cluster that runs without it, so nothing
-   * of this cluster can run there before it has come.
+   * A node has shut down cleanly. Only the resources in {@link NodeKeeps} still run there. With
+   * {@link Incarnation#UNKNOWN}, the node was added to a running cluster, and cannot run any of its
+   * resources before it joins.
    */
   record NodeLeft(Instant at, NodeName node, Incarnation incarnation) implements LedgerEntry {}
 
-  /** A node that is about to leave leaves these running, because they are not managed. */
+  /** These unmanaged resources keep running on a node that is about to leave. */
   record NodeKeeps(
       Instant at, NodeName node, Incarnation incarnation, SortedSet<ResourceId> resources)
       implements LedgerEntry {
@@ -76,7 +76,7 @@ public sealed interface LedgerEntry {
     }
   }
 
-  /** That life of a node is reset by its own watchdog, or (empty) is not; see {@link NodeFact}. */
+  /** The watchdog timeout of an incarnation; empty without a watchdog. See {@link NodeFact}. */
   record NodeWatched(
       Instant at, NodeName node, Incarnation incarnation, Optional<Duration> resetWithin)
       implements LedgerEntry {}
@@ -84,7 +84,7 @@ public sealed interface LedgerEntry {
   /**
    * A node is gone without a clean shutdown.
    *
-   * @param how the reason, for people
+   * @param how a human-readable reason
    * @param loss absent in entries of older versions
    */
   record NodeLost(
@@ -98,7 +98,7 @@ public sealed interface LedgerEntry {
       this(at, node, incarnation, how, Optional.empty());
     }
 
-    /** When the node stopped working, as far as anybody knows. */
+    /** The best estimate of when the node stopped working. */
     public Instant began() {
       return loss.map(NodeLoss::began).orElse(at);
     }
@@ -157,7 +157,7 @@ public sealed interface LedgerEntry {
   /**
    * One more failure of an operation.
    *
-   * @param retryAt when the resource may be tried there again in spite of it; absent: after cleanup
+   * @param retryAt when the resource may be retried on the node; absent if that needs a cleanup
    * @param streak failures in quick succession, including this one; absent if they are not limited
    */
   record OperationFailed(
@@ -172,7 +172,7 @@ public sealed interface LedgerEntry {
       Optional<Instant> retryAt,
       Optional<Integer> streak)
       implements LedgerEntry {
-    /** One that waits for a person, if it bars the resource from the node. */
+    /** A failure without an automatic retry. */
     public OperationFailed(
         Instant at,
         ResourceId resource,
@@ -185,7 +185,7 @@ public sealed interface LedgerEntry {
       this(at, resource, node, operation, interval, exitCode, exitReason, fatal, Optional.empty());
     }
 
-    /** One that is not part of a streak. */
+    /** A failure that is not part of a streak. */
     public OperationFailed(
         Instant at,
         ResourceId resource,
@@ -226,14 +226,14 @@ public sealed interface LedgerEntry {
       implements LedgerEntry {}
 
   /**
-   * A monitor timed out and was asked again: no failure yet, see {@code timeouts-allowed}.
+   * A monitor timed out and was retried. This is not a failure yet; see {@code timeouts-allowed}.
    *
-   * @param reason the agent's words, and how pressed the node was
+   * @param reason the agent's message and the node's load
    */
   record MonitorTimedOut(Instant at, ResourceId resource, NodeName node, String reason)
       implements LedgerEntry {}
 
-  /** Failures forgotten: by {@code cleanup}, by success, or by expiry. */
+  /** Failures were cleared by {@code cleanup}, by a successful retry, or by expiry. */
   record FailuresCleared(
       Instant at, ResourceId resource, Optional<NodeName> node, String author, String reason)
       implements LedgerEntry {
@@ -242,7 +242,7 @@ public sealed interface LedgerEntry {
       return author.equals(CLUSTER);
     }
 
-    /** Whether failures of this resource, or instance, on this node are meant. */
+    /** Whether this clears the failures of that resource or instance on that node. */
     public boolean concerns(ResourceId failed, NodeName on) {
       boolean same = failed.equals(resource) || failed.base().equals(resource.value());
       return same && node.map(on::equals).orElse(true);
@@ -291,14 +291,13 @@ public sealed interface LedgerEntry {
     }
   }
 
-  /** From now on the cluster works in that format, which all its daemons know. */
+  /** The cluster switches to this format, which all its daemons support. */
   record FormatRaised(Instant at, int format) implements LedgerEntry {}
 
   /**
-   * What the cluster remembers of its silences from now on.
+   * Updates the cluster's record of heartbeat gaps.
    *
-   * @param from the detection that was in force, and {@code to} the one that follows; often the
-   *     same
+   * @param from the previous failure detection timeout; {@code to} is the new one, and often equal
    */
   record DetectionReviewed(
       Instant at, Experience experience, Duration from, Duration to, String reason)

@@ -13,22 +13,22 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What an operator ordered beyond the definitions. At most one of each {@link #key()}; the newer
- * replaces the older.
+ * An operator's setting that takes precedence over the configuration. A new override replaces an
+ * existing one with the same {@link #key()}.
  */
 public sealed interface OperatorOverride {
-  /** Identity: two overrides of one key exclude each other. */
+  /** Identifies the override. At most one override per key is active. */
   String key();
 
-  /** When it ends by itself (UTC). */
+  /** The expiry time (UTC). */
   Optional<Instant> expires();
 
-  /** Whether it has not ended by itself. */
+  /** Whether the override has not expired. */
   default boolean isInForce(Instant at) {
     return expires().map(at::isBefore).orElse(true);
   }
 
-  /** Nothing is to run on the node. */
+  /** No resource may run on the node. */
   record Standby(NodeName node, Optional<Instant> expires) implements OperatorOverride {
     @Override
     public String key() {
@@ -36,7 +36,7 @@ public sealed interface OperatorOverride {
     }
   }
 
-  /** Nothing is done to what runs on the node. */
+  /** The cluster does not manage the resources on the node. */
   record NodeMaintenance(NodeName node, Optional<Instant> expires) implements OperatorOverride {
     @Override
     public String key() {
@@ -44,7 +44,7 @@ public sealed interface OperatorOverride {
     }
   }
 
-  /** Nothing is done to anything. */
+  /** The cluster does not manage any resource. */
   record ClusterMaintenance(Optional<Instant> expires) implements OperatorOverride {
     @Override
     public String key() {
@@ -113,7 +113,7 @@ public sealed interface OperatorOverride {
     }
   }
 
-  /** Nothing is done to the resource. */
+  /** The cluster does not manage the resource. */
   record Unmanaged(ResourceId resource, Optional<Instant> expires) implements OperatorOverride {
     @Override
     public String key() {
@@ -164,13 +164,13 @@ public sealed interface OperatorOverride {
       return KIND + resource;
     }
 
-    /** Whether a constraint of that name stands for such an order. */
+    /** Whether the constraint with this ID represents a move. */
     public static boolean isKey(String constraint) {
       return constraint.startsWith(KIND);
     }
   }
 
-  /** A restart in progress: the resource is to be stopped; lifted once it is, everywhere. */
+  /** A restart in progress. It stops the resource, and is lifted once that is done on all nodes. */
   record Restart(ResourceId resource, Optional<Instant> expires) implements OperatorOverride {
     @Override
     public String key() {
@@ -213,9 +213,9 @@ public sealed interface OperatorOverride {
   }
 
   /**
-   * This site holds a ticket; without such an order it does not.
+   * Grants a ticket to this site. Without this override, the ticket is not granted.
    *
-   * @param standby it holds it, but what needs it is not to run for now
+   * @param standby true if the resources that need the ticket must not run for now
    */
   record Ticket(String ticket, boolean standby, Optional<Instant> expires)
       implements OperatorOverride {
@@ -231,7 +231,7 @@ public sealed interface OperatorOverride {
   }
 
   /**
-   * The node is to be fenced although it answers; lifted when it was.
+   * Requests a fence of a node even if it responds. Lifted after the fence.
    *
    * @param life the incarnation to fence; absent in requests of older versions
    * @param test whether the request only tests the fencing; absent in requests of older versions

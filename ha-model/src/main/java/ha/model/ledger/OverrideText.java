@@ -6,7 +6,7 @@ import ha.model.ResourceId;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What it means for users that an override is set or lifted. */
+/** Describes to users the effect of setting or lifting an override. */
 final class OverrideText {
   private OverrideText() {}
 

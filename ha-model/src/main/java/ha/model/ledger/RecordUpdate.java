@@ -32,10 +32,10 @@ final class RecordUpdate {
   private static final int FENCES_KEPT = 200;
   private static final int FINISHED_JOBS_KEPT = 30;
 
-  /** Characters of all revisions: a daemon has little memory, and its snapshot is one message. */
+  /** The total length limit of all revisions. Memory is small, and a snapshot is one message. */
   private static final long REVISIONS_LENGTH = 2L << 20;
 
-  /** As it was. */
+  /** The state before the entry. */
   private final ClusterRecord former;
 
   private Term term;
@@ -206,7 +206,7 @@ final class RecordUpdate {
 
   private void termBegan(LedgerEntry.TermBegan e) {
     if (e.term().wasOrderedAfter(term)) {
-      // Who leads by a person's word may not know that a newcomer has been with the others.
+      // A leader with forced quorum may not know that a new node has already joined the others.
       nodes = new TreeMap<>(nodes);
       nodes.values().removeIf(NodeFact::isNewcomer);
     }
@@ -260,7 +260,7 @@ final class RecordUpdate {
     }
   }
 
-  /** The oldest go while all together are too long; the newest and the one before it stay. */
+  /** Drops the oldest revisions until the total length fits. Always keeps the latest two. */
   private static List<Revision> shortened(List<Revision> all) {
     long length = all.stream().mapToLong(revision -> revision.yaml().length()).sum();
     int gone = 0;
@@ -271,7 +271,7 @@ final class RecordUpdate {
     return all.subList(gone, all.size());
   }
 
-  /** A late word about an earlier life changes nothing. */
+  /** Sets a node's state. Ignores a late entry about an earlier incarnation. */
   private void nodeIs(
       NodeName node, Incarnation incarnation, Standing standing, Instant at, String detail) {
     NodeFact known = known(node);
@@ -294,7 +294,7 @@ final class RecordUpdate {
     }
   }
 
-  /** What is said of one life of a node; late words of an earlier one change nothing. */
+  /** Updates a node's facts only if the incarnation is the recorded one. */
   private void sameLife(NodeName node, Incarnation incarnation, UnaryOperator<NodeFact> said) {
     NodeFact known = known(node);
     if (known.incarnation().equals(incarnation)) {
@@ -342,7 +342,7 @@ final class RecordUpdate {
         .orElseGet(() -> ordered(node, incarnation, at, reason));
   }
 
-  /** One more attempt at a fencing that was under way. */
+  /** Records another attempt of a fence in progress. */
   private void fenceTried(
       FenceFact before,
       FenceFact.State state,
@@ -464,7 +464,7 @@ final class RecordUpdate {
     return all.size() > keep ? List.copyOf(all.subList(all.size() - keep, all.size())) : all;
   }
 
-  /** The list with {@code item} at its end, instead of what it replaces. */
+  /** Removes the elements that match {@code former}, and appends {@code item}. */
   private static <T> List<T> replaced(List<T> list, Predicate<T> former, T item) {
     return appended(without(list, former), item, Integer.MAX_VALUE);
   }

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What becomes of one instance.
+ * The planned change of one instance.
  *
  * @param from where it is active now
  * @param to where it will be
  * @param activeOn every node where it is active now; more than one is a fault or a migration
- * @param blocked decided, but something must happen first that the cluster will not do by itself
- * @param reasons recorded when decided, the deciding one first
+ * @param blocked true if the change waits for something that the cluster does not do automatically
+ * @param reasons the decisive reason comes first
  * @param nodes for every node considered: its score and what contributed to it
  */
 public record Decision(
@@ -39,7 +39,7 @@ public record Decision(
     return reasons.stream().anyMatch(reason -> reason.rule().equals(AWAITS_MIGRATION));
   }
 
-  /** What changes. */
+  /** The kind of change. */
   public enum Kind {
     STAY,
     REMAIN_STOPPED,

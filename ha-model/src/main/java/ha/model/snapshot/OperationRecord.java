@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One operation in a node's history. What it means is said by {@link ha.model.history}. As JSON the
- * parts stand side by side in one object.
+ * One operation in a node's history. {@link ha.model.history} interprets it. In JSON, the
+ * components are flattened into one object.
  *
  * @param callId order of the calls on the node; -1 for one that is pending
  */
@@ -28,16 +28,16 @@ public record OperationRecord(
     @JsonUnwrapped Given given,
     @JsonUnwrapped Imported imported) {
 
-  /** One of which no more is known. */
+  /** A record without migration, parameter or import details. */
   public OperationRecord(
       OperationKey key, AgentRef agent, int callId, Answer answer, Timing timing) {
     this(key, agent, callId, answer, timing, Migration.NONE, Given.UNKNOWN, Imported.NOTHING);
   }
 
   /**
-   * What a node writes down of an operation that a plan ordered; still without its number.
+   * The record of a planned operation, still without its call ID.
    *
-   * @param began wall clock; absent if it never did
+   * @param began the wall-clock start time; absent if it never started
    * @param took absent if it has not ended
    */
   public static OperationRecord of(
@@ -70,48 +70,48 @@ public record OperationRecord(
         : "";
   }
 
-  /** Of an operation that a plan ordered and that never began. */
+  /** The record of a planned operation that never started. */
   public static OperationRecord cancelled(PlannedAction.Operation action, String why) {
     return of(action, Status.CANCELLED, -1, why, Optional.empty(), Optional.empty());
   }
 
   /**
-   * What the agent said.
+   * The agent's result.
    *
    * @param exitCode OCF numbers; meaningless unless {@code status} is {@link Status#DONE}
-   * @param expectedExitCode what the plan that ordered it expected, -1 for none
-   * @param exitReason the agent's own words
+   * @param expectedExitCode the code that the plan expected, or -1
+   * @param exitReason the agent's message
    */
   public record Answer(Status status, int exitCode, int expectedExitCode, String exitReason) {}
 
   /**
-   * When it was, by the node's clock (UTC).
+   * The times of the operation, by the node's clock (UTC).
    *
    * @param lastRun when it began
    * @param lastChange when its result last changed
    */
   public record Timing(
       Optional<Instant> lastRun, Optional<Instant> lastChange, Optional<Duration> executionTime) {
-    /** Of what began then, and ended once. */
+    /** The timing of an operation with a single result. */
     public static Timing of(Optional<Instant> began, Optional<Duration> took) {
       return new Timing(began, began, took);
     }
   }
 
-  /** From where to where, of {@code migrate_to} and {@code migrate_from}. */
+  /** The source and target of {@code migrate_to} and {@code migrate_from}. */
   public record Migration(Optional<NodeName> migrationSource, Optional<NodeName> migrationTarget) {
     public static final Migration NONE = new Migration(Optional.empty(), Optional.empty());
   }
 
   /**
-   * What tells whether it would be given the same parameters now. Digests are empty if unknown.
+   * Digests that detect parameter changes. A digest is empty if it is unknown.
    *
-   * @param parametersDigest of all parameters
-   * @param restartDigest of those whose change needs a restart
-   * @param restartParameters which those are; absent where the agent cannot take over changes
-   * @param openDigest of those that are no secrets, or the {@link GuestDigest} of a VM. If it
-   *     matches, other differences are ignored
-   * @param secretParameters which are secrets
+   * @param parametersDigest covers all parameters
+   * @param restartDigest covers the parameters whose change needs a restart
+   * @param restartParameters their names; absent if the agent cannot reload
+   * @param openDigest covers the non-secret parameters, or is the {@link GuestDigest} of a VM. If
+   *     it matches, other differences are ignored
+   * @param secretParameters the names of the secret parameters
    */
   public record Given(
       String parametersDigest,
@@ -128,11 +128,11 @@ public record OperationRecord(
   }
 
   /**
-   * What only the history of a Pacemaker cluster says.
+   * Details that only a Pacemaker history has.
    *
-   * @param lastFailure kept apart because it was not what was expected
-   * @param lockedSince when the resource was bound to the node because that left cleanly
-   * @param container in which the resource lived, where it was known by that alone
+   * @param lastFailure true for the separate record of the last unexpected result
+   * @param lockedSince when a clean shutdown locked the resource to the node
+   * @param container the resource's container, if only the history names it
    */
   public record Imported(
       boolean lastFailure, Optional<Instant> lockedSince, Optional<ResourceId> container) {
@@ -202,34 +202,34 @@ public record OperationRecord(
     return migration.migrationTarget();
   }
 
-  /** The same with its place in the order of the calls on its node. */
+  /** Returns a copy with this call ID. */
   public OperationRecord numbered(int number) {
     return new OperationRecord(key, agent, number, answer, timing, migration, given, imported);
   }
 
-  /** The same, where nobody knows whether it was before or after what other nodes did. */
+  /** Returns a copy whose order relative to operations on other nodes is unknown. */
   public OperationRecord undated() {
     Timing undated = new Timing(timing.lastRun(), Optional.empty(), timing.executionTime());
     return new OperationRecord(key, agent, callId, answer, undated, migration, given, imported);
   }
 
-  /** The same, as if it were not repeated. */
+  /** Returns a non-recurring copy. */
   public OperationRecord once() {
     OperationKey once = new OperationKey(resource(), operation(), Duration.ZERO);
     return new OperationRecord(once, agent, callId, answer, timing, migration, given, imported);
   }
 
-  /** The same with another answer. */
+  /** Returns a copy with another result. */
   public OperationRecord answered(Answer other) {
     return new OperationRecord(key, agent, callId, other, timing, migration, given, imported);
   }
 
-  /** The same, as if it had been given this. */
+  /** Returns a copy with other parameter digests. */
   public OperationRecord given(Given other) {
     return new OperationRecord(key, agent, callId, answer, timing, migration, other, imported);
   }
 
-  /** The same, which knows that a change of these parameters needs a restart. */
+  /** Returns a copy that lists the parameters whose change needs a restart. */
   public OperationRecord restartingFor(Collection<String> names, String digest) {
     return given(
         new Given(

@@ -54,7 +54,7 @@ public record Snapshot(
     return new Snapshot(quorate, nodes, tickets, formerConfigurations, others);
   }
 
-  /** The same without these nodes. */
+  /** Returns a copy without these nodes. */
   public Snapshot without(Set<NodeName> some) {
     TreeMap<NodeName, NodeState> rest = new TreeMap<>(nodes);
     rest.keySet().removeAll(some);

@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /** A file or block device on one node whose content is copied to a new volume. */
 public record DiskImage(NodeName node, String path, ImageFormat format) {
-  /** It is never guessed from the content, which a guest may have written. */
+  /** The format is never guessed from the content, which a guest may have written. */
   public enum ImageFormat {
     RAW,
     QCOW2,

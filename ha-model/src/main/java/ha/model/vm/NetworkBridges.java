@@ -2,7 +2,7 @@ package ha.model.vm;
 
 import java.util.regex.Pattern;
 
-/** Tells the bridges for VMs from those of libvirt's NAT networks and of containers. */
+/** Distinguishes the bridges for VMs from those of libvirt's NAT networks and of containers. */
 public final class NetworkBridges {
   private static final Pattern PRIVATE =
       Pattern.compile("virbr\\d+|docker\\d+|docker_gwbridge|br-[0-9a-f]{12}|podman\\d+");

@@ -26,11 +26,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the operator's file of definitions. All mistakes are found at once, each at its place, with
- * what was expected and how to put it right. Thread-safe.
+ * Reads a configuration file. Reports all errors in one pass, each with its position, the expected
+ * value and a suggested fix. Thread-safe.
  */
 public final class YamlReader {
-  /** Longest file, in characters or bytes. */
+  /** The maximum file size, in characters or bytes. */
   public static final int LONGEST = Bounds.CONFIGURATION.characters();
 
   private final CronValidator cron;
@@ -42,7 +42,7 @@ public final class YamlReader {
     this(CronValidator.SHAPE_ONLY);
   }
 
-  /** A reader that has cron expressions checked. */
+  /** A reader that validates cron expressions with {@code cron}. */
   public YamlReader(CronValidator cron) {
     this(cron, Optional.empty(), false);
   }
@@ -53,20 +53,20 @@ public final class YamlReader {
     this.lenient = lenient;
   }
 
-  /** The same reader, which refuses built-in agents that are not in the catalog. */
+  /** Returns a reader that refuses built-in agents that are not in the catalog. */
   public YamlReader knowing(AgentCatalog agents) {
     return new YamlReader(cron, Optional.of(agents), lenient);
   }
 
   /**
-   * The same reader, for definitions that are only to be thought about: what is wrong with them as
-   * a whole, such as a node that nothing can fence, is a warning.
+   * Returns a reader for configurations that are only analyzed. It reports errors of the
+   * configuration as a whole, such as a node that cannot be fenced, as warnings.
    */
   public YamlReader lenient() {
     return new YamlReader(cron, catalog, true);
   }
 
-  /** What a text defines, read {@link #lenient leniently}; empty if it cannot be read. */
+  /** Parses a configuration {@link #lenient leniently}. Empty if it cannot be read. */
   public static Optional<Definitions> definitionsIn(String fileLabel, String text) {
     return new YamlReader().lenient().read(fileLabel, text).definitions();
   }
@@ -86,7 +86,7 @@ public final class YamlReader {
   /**
    * Reads a file's text.
    *
-   * @param fileLabel what findings and positions call the file
+   * @param fileLabel the file name in findings and positions
    */
   public ReadResult read(String fileLabel, String text) {
     return text.length() > LONGEST

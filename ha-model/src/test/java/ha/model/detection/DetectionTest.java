@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a cluster goes through, day by day, and which detection it has then. */
+/** Tests how the failure detection timeout adapts from day to day. */
 final class DetectionTest {
   private Instant now = Instant.parse("2026-01-01T00:00:00Z");
   private Detection detection = new Detection(ClusterSettings.named("a"), Optional.empty());
@@ -48,7 +48,7 @@ final class DetectionTest {
     return Durations.text(detection.inForce());
   }
 
-  /** What is in force after each. */
+  /** The active timeout after each day. */
   private List<String> quietDays(int days) {
     List<String> seen = new ArrayList<>();
     for (int day = 0; day < days; day++) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What the record keeps, and for how long. */
+/** Tests the retention limits of the cluster state. */
 class ClusterRecordTest {
   private static ClusterRecord afterDefinitions(int times, int length) {
     ClusterRecord record = ClusterRecord.EMPTY;
@@ -34,7 +34,7 @@ class ClusterRecordTest {
         .isEqualTo(60L);
   }
 
-  /** Whoever reads the record when it starts has to hold it several times over. */
+  /** A starting daemon needs several times the size of the state in memory. */
   @Test
   void ofLongDefinitionsFewerAreKeptButAlwaysTheOneBefore() {
     assertThat(afterDefinitions(60, 500_000).revisions())
@@ -81,7 +81,7 @@ class ClusterRecordTest {
     return new LedgerEntry.TermBegan(Instant.EPOCH, term, new NodeName("alice"), new TreeMap<>());
   }
 
-  /** Whoever leads by a person's word may not know that the newcomer has been with the others. */
+  /** A leader with forced quorum may not know that the new node has already joined the others. */
   @Test
   void newcomersHoldNothingUntilSomebodyLeadsByAnOrder() {
     NodeName carol = new NodeName("carol");

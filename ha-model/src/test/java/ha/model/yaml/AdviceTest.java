@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who writes what the findings say to write is told of nothing more. */
+/** Applying the suggested fixes leaves no findings. */
 final class AdviceTest {
   private static final Pattern CONSTRAINT = Pattern.compile("- (order|together): \\[[^]]*]");
   private static final Pattern REVERSED =

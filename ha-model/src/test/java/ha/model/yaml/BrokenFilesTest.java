@@ -19,9 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Each file of {@code broken/} and, beside it, what is said of it; -Drewrite=true writes them anew.
- */
+/** Compares the findings for {@code broken/} with golden files. -Drewrite=true rewrites them. */
 class BrokenFilesTest {
   private static final Path FOLDER = Path.of("src", "test", "resources", "broken");
 

@@ -32,7 +32,7 @@ class DefinitionKeysTest {
         .containsExactlyInAnyOrderElementsOf(names);
   }
 
-  /** Whoever reads a key whose usual value is none would find out only when it is missing. */
+  /** An invalid default would otherwise be noticed only when the key is omitted. */
   @Test
   void whatUsuallyHoldsIsAValue() {
     DefinitionKeys.tables()

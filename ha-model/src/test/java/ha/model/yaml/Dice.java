@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Choices by seed. */
+/** Seeded random choices. */
 final class Dice {
   private final Random random;
 

@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Constraints by seed, free of cycles and contradictions: whatever comes first or follows stands
- * earlier in the file.
+ * Random constraints without cycles or contradictions, because their direction follows the order of
+ * the resources in the file.
  */
 final class RandomConstraints {
   private static final SourcePosition NONE = SourcePosition.NONE;

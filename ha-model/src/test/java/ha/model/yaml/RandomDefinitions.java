@@ -44,7 +44,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Definitions by seed: every record and every option turns up, in plain and in odd shapes. */
+/** Random configurations that cover every record and option, in common and unusual forms. */
 final class RandomDefinitions {
   private static final List<String> TEXTS =
       List.of(
@@ -208,7 +208,7 @@ final class RandomDefinitions {
             Optional.empty());
   }
 
-  /** With any of the keys that leave the cluster a choice. */
+  /** Settings with a random subset of the keys for the adaptive failure detection timeout. */
   private ClusterSettings bounded(String name) {
     Map<String, String> written = new TreeMap<>();
     for (String line :
@@ -391,7 +391,7 @@ final class RandomDefinitions {
     return operations;
   }
 
-  /** What fails to move may stay; nothing else may. */
+  /** {@code on-fail: stay} is valid only for {@code migrate_to}. */
   private SortedMap<String, String> operationOptions(String operation) {
     SortedMap<String, String> values = options(DefinitionKeys.OPERATION_OPTIONS);
     if (!operation.equals("migrate_to")) {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Rules by seed. */
+/** Random rules. */
 final class RandomRules {
   private final Dice dice;
   private int ids;

@@ -25,7 +25,7 @@ final class RoundTrip {
     assertThat(YamlWriter.write(back.definitions().orElseThrow())).isEqualTo(text);
   }
 
-  /** All there is to definitions but their places, as JSON. */
+  /** The configuration as JSON, without source positions. */
   static String withoutPositions(Definitions definitions) {
     return Json.pretty(definitions)
         .replaceAll("\"position\"\\s*:\\s*\\{\\s*\"file\"[^}]*}", "\"position\" : \"\"");

@@ -290,7 +290,7 @@ class YamlReaderTest {
     }
   }
 
-  /** Takes a good file apart, line by line and word by word: never an exception, never silence. */
+  /** A damaged file must cause neither an exception nor a failure without a finding. */
   @Test
   void damagedFilesNeverThrow() {
     String good = YamlWriter.write(RandomDefinitions.of(5));
@@ -314,7 +314,7 @@ class YamlReaderTest {
         .satisfies(finding -> assertThat(finding.toString()).hasSizeLessThan(1000));
   }
 
-  /** A name that no node may have is known all the same, and meant by names like it. */
+  /** A node with an invalid name is still used for suggestions about similar names. */
   @Test
   void deviceThatIsCalledLikeANodeWithAWrongNameIsToldOf() {
     String text =

@@ -29,13 +29,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Whether each agent can do what is asked of it, is given what it needs, and no two the same of
- * what is there once.
+ * Checks that each agent supports its use and gets its required parameters, and that no two
+ * resources share the values of unique parameters.
  */
 final class AgentChecks {
   private final ReadContext context;
 
-  /** Who has the values of a unique group. */
+  /** The resource that uses each combination of unique parameter values. */
   private final Map<Claim, Primitive> claimed = new HashMap<>();
 
   private record Claim(AgentRef agent, SortedMap<String, String> values) {}
@@ -107,7 +107,7 @@ final class AgentChecks {
     unique(primitive, parameters, schema.get());
   }
 
-  /** Values that depend on a rule may never meet; they are left to the agents. */
+  /** Skips values that depend on a rule, because they may never apply together. */
   private void unique(Primitive primitive, List<AttributeSet> parameters, AgentSchema schema) {
     SortedMap<String, SortedMap<String, String>> groups = new TreeMap<>();
     for (AgentSchema.Parameter parameter : schema.parameters()) {
@@ -196,8 +196,8 @@ final class AgentChecks {
   }
 
   /**
-   * Nodes that are reached through a resource (remote nodes, guests, containers) are planned for,
-   * but no daemon runs anything on them: told of, so that nobody waits for it.
+   * Warns about remote nodes, guests and containers. The scheduler plans for them, but no daemon
+   * runs resources there.
    */
   private void notRun(SourcePosition position, String what, String fix) {
     context.findings.warning(

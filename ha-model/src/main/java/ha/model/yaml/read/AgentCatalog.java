@@ -5,17 +5,17 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * The agents that are at hand and what they take, so that what is wrong is noticed early. Where
- * definitions are to be checked it is found with {@link java.util.ServiceLoader}.
+ * The available agents and their parameters, for validating a configuration. The implementation is
+ * found with {@link java.util.ServiceLoader}.
  */
 public interface AgentCatalog {
   /** Resource agents called by a bare name, such as {@code process}. */
   SortedSet<String> resourceAgents();
 
-  /** Built-in fence agents, such as {@code ipmi}; empty: they are not known. */
+  /** Built-in fence agents, such as {@code ipmi}. Empty if they are unknown. */
   SortedSet<String> fenceAgents();
 
-  /** What a resource agent takes, or empty where that is not known. May run a program. */
+  /** The parameters of a resource agent; empty if unknown. May run a program. */
   default Optional<AgentSchema> schema(AgentRef agent) {
     return Optional.empty();
   }

@@ -8,12 +8,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * What an agent takes, as far as a file can be checked for it.
+ * The properties of an agent against which a configuration is validated.
  *
- * @param parameters in the order in which they are listed to people
- * @param binding whether a mistake is an error; of agents whose version on the cluster's nodes may
- *     be another one, it is a warning
- * @param promotable whether the agent has promote and demote
+ * @param parameters in display order
+ * @param binding true if a violation is an error; it is a warning if the cluster's nodes may have
+ *     another version of the agent
+ * @param promotable whether the agent supports promote and demote
  */
 public record AgentSchema(List<Parameter> parameters, boolean binding, boolean promotable) {
   public AgentSchema {
@@ -25,7 +25,7 @@ public record AgentSchema(List<Parameter> parameters, boolean binding, boolean p
    *
    * @param unless the parameters that can replace this one, separated by "or"
    * @param uniqueGroup resources of the agent must differ in the parameters of one group
-   * @param check says what is wrong with a value; empty if it is good
+   * @param check returns the problem with a value; empty if it is valid
    */
   public record Parameter(
       String name,
@@ -41,13 +41,13 @@ public record AgentSchema(List<Parameter> parameters, boolean binding, boolean p
   }
 
   /**
-   * That a parameter does not take a value.
+   * Describes an invalid parameter value.
    *
-   * @param fix what to write instead, or empty where that is not known
+   * @param fix the suggested value; empty if there is none
    */
   public record WrongValue(String expected, String fix) {}
 
-  /** Also what is given by the name of a file that holds it. */
+  /** Finds a parameter by its name, or by the name of its secret-file variant. */
   Optional<Parameter> find(String name) {
     return parameters.stream()
         .filter(p -> p.name().equals(name))
@@ -59,7 +59,7 @@ public record AgentSchema(List<Parameter> parameters, boolean binding, boolean p
     return parameters.stream().map(Parameter::name).toList();
   }
 
-  /** The same, secrets by the names of what may stand in a file in their place. */
+  /** The parameter names, with each secret replaced by its secret-file variant. */
   List<String> writableNames() {
     return names().stream()
         .map(name -> SecretNames.isSecret(name) ? SecretNames.fileOf(name) : name)

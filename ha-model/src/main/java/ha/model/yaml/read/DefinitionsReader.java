@@ -30,13 +30,13 @@ public final class DefinitionsReader {
   private static final Keys ACCESS = DefinitionKeys.of("access");
   private static final Keys DEFAULTS = DefinitionKeys.of("defaults");
 
-  /** As useradd(8) and what directories of users allow. */
+  /** The names that useradd(8) and directory services allow. */
   private static final Pattern WHO =
       Pattern.compile("(user|group):[\\p{L}\\p{N}_][\\p{L}\\p{N}_.@\\\\-]*\\$?");
 
   private DefinitionsReader() {}
 
-  /** What was read, as far as it could be. */
+  /** Reads as much of the configuration as possible. */
   public static Optional<Definitions> read(ReadContext context, Yaml root) {
     return context
         .mapping(root, "the file", FILE.example())
@@ -44,7 +44,7 @@ public final class DefinitionsReader {
             file -> sections(context, context.fields(withoutEmpty(file), Fields.WHOLE_FILE, FILE)));
   }
 
-  /** A section that may be missing may be there with nothing in it. */
+  /** Drops optional sections that are present but empty. */
   private static Yaml.Mapping withoutEmpty(Yaml.Mapping mapping) {
     List<Yaml.Entry> entries =
         mapping.entries().stream()
@@ -108,7 +108,7 @@ public final class DefinitionsReader {
     return tags;
   }
 
-  /** Who may do what beside root. */
+  /** The users and groups that have each role, in addition to root. */
   private static SortedMap<AccessRole, List<String>> access(Fields fields) {
     SortedMap<AccessRole, List<String>> access = new TreeMap<>();
     for (AccessRole role : AccessRole.values()) {

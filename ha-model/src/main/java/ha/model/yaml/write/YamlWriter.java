@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Writes definitions as the operator's YAML, shortest spelling first. Reading the result gives
- * equal definitions, except for positions; equal definitions give equal text. It serves imports,
+ * Writes a configuration as YAML in its shortest form. Reading the result gives an equal
+ * configuration, except for positions, and equal configurations give equal text. It serves imports,
  * which have no typed VMs; {@link ha.model.vm.VmSpec#toYaml} writes those.
  */
 public final class YamlWriter {
@@ -40,7 +40,7 @@ public final class YamlWriter {
     this.wishes = Wishes.of(definitions);
   }
 
-  /** The file that says {@code definitions}. */
+  /** The YAML text of the configuration. */
   public static String write(Definitions definitions) {
     return Emitter.document(new YamlWriter(definitions).root());
   }
@@ -88,7 +88,7 @@ public final class YamlWriter {
     Optional<DetectionBounds> bounds = settings.bounds().filter(DetectionBounds::written);
     MappingWriter written = new MappingWriter("cluster").put("name", settings.name());
     if (!settings.range().equals(DetectionBounds.USUAL)) {
-      // Even the usual one: who names it has it fixed.
+      // Write even the default, because an explicit value makes the timeout fixed.
       written.map().put("detection", Durations.text(settings.detection()));
     }
     Map<String, Object> map =
@@ -106,14 +106,14 @@ public final class YamlWriter {
             .put("startup-wait", settings.startupWait())
             .put("last-man-standing", settings.lastMan())
             .map();
-    // Even the default: older releases have another one.
+    // Write even the default, because older releases have a different one.
     settings.writtenFenceDelay().ifPresent(delay -> map.put("fence-delay", Durations.text(delay)));
     SetWriter.options(
         map, definitions.clusterOptions(), ClusterReader.OPTIONS_ID, Score.ZERO, values -> true);
     return map;
   }
 
-  /** How many levels from the first on can be told at their nodes, in the order they come back. */
+  /** The number of leading levels that can be written at their nodes without changing the order. */
   private int levelsOfNodes() {
     Optional<NodeName> current = Optional.empty();
     int index = 0;
@@ -202,7 +202,7 @@ public final class YamlWriter {
     return resources;
   }
 
-  /** The locations, from the first constraint on, that stand at their resources. */
+  /** The leading location constraints, which are written at their resources. */
   private record Wishes(int count, Map<ResourceId, Map<String, Map<String, Object>>> byResource) {
 
     static Wishes of(Definitions definitions) {

@@ -7,7 +7,7 @@ import ha.model.yaml.YamlReader;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Ways to tie a machine to its file system, and that to its volume. */
+/** Tests constraints between a VM, its file system and its volume. */
 final class ConstraintGraphTest {
   private static final String RESOURCES =
       """
