@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What a Pacemaker cluster information base holds, in our terms.
+ * The content of a Pacemaker cluster information base (CIB), converted to our model.
  *
- * @param executionDate the moment for which it was to be decided, if the file names one
+ * @param executionDate the time to plan for, if the file sets one
  */
 public record Cib(Definitions definitions, Snapshot snapshot, Optional<Instant> executionDate) {
-  /** What sets say where no node is looked at, and no date. */
+  /** Evaluates attribute sets without a node and at the epoch. */
   public static SortedMap<String, String> values(List<AttributeSet> sets) {
     return AttributeSets.values(sets, RuleContext.at(Instant.EPOCH));
   }

@@ -15,14 +15,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * An alert agent with one of its recipients, or with none if it has none.
+ * An alert agent with one of its recipients, if it has any.
  *
- * @param id of the alert; of the recipient where there are several
- * @param parameters its instance attributes, the recipient's over the alert's
- * @param options its meta attributes, likewise
- * @param selected names of the elements in {@code select}
- * @param attributes those that {@code select_attributes} names
- * @param ruled some set depends on a rule, and was passed over
+ * @param id the alert's ID, or the recipient's if there are several
+ * @param parameters the instance attributes; the recipient's override the alert's
+ * @param options the meta attributes, merged in the same way
+ * @param selected the names of the elements in {@code select}
+ * @param attributes the names in {@code select_attributes}
+ * @param ruled true if a set was skipped because it depends on a rule
  */
 public record CibAlert(
     String id,
@@ -35,7 +35,7 @@ public record CibAlert(
     boolean ruled,
     SourcePosition position) {
 
-  /** All of a document. */
+  /** All alerts of a CIB. */
   static List<CibAlert> of(XmlElement cib, Supplier<ZoneId> zone) {
     List<CibAlert> all = new ArrayList<>();
     for (XmlElement configuration : cib.all("configuration")) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 record CibBundles(CibResources resources, CibSets sets) {
   private static final List<String> RUNTIMES = List.of("docker", "podman", "rkt");
 
-  /** The bundle; none where it has no container, or no way to reach what shall run in these. */
+  /** Empty if the bundle has no container, or if its primitive is not reachable by network. */
   Optional<Bundle> bundle(XmlElement e) {
     Optional<XmlElement> runtime =
         e.children().stream().filter(c -> RUNTIMES.contains(c.name())).findFirst();

@@ -11,18 +11,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Options of the whole cluster, in the order in which Pacemaker heeds them. */
+/** Reads the cluster options in Pacemaker's order of precedence. */
 final class CibClusterOptions {
   private static final String FIRST = "cib-bootstrap-options";
 
   private CibClusterOptions() {}
 
   /**
-   * Those of a configuration. One set counts before all others, whatever their scores. A former
-   * name of an option counts only where no set has the present one, and Pacemaker's defaults where
-   * there is neither.
+   * Reads the option sets. The bootstrap set takes precedence regardless of the scores. A legacy
+   * option name applies only if no set has the current name. Pacemaker's defaults come last.
    *
-   * @param three whether Pacemaker 3 wrote it
+   * @param three whether Pacemaker 3 wrote the CIB
    */
   static List<AttributeSet> of(XmlElement configuration, CibSets sets, boolean three) {
     List<AttributeSet> written =
@@ -53,7 +52,7 @@ final class CibClusterOptions {
     return CibOptionNames.present(name).isPresent();
   }
 
-  /** What of a set has such a name, under our names. */
+  /** The options whose names match, translated to our names. */
   private static AttributeSet only(AttributeSet set, Score priority, Predicate<String> names) {
     TreeMap<String, String> values = new TreeMap<>();
     set.values()
@@ -65,7 +64,7 @@ final class CibClusterOptions {
     return new AttributeSet(set.id(), priority, set.rule(), values);
   }
 
-  /** Pacemaker's defaults where ours are others; Pacemaker 3 fences several at a time as we do. */
+  /** Pacemaker's defaults that differ from ours. Pacemaker 3 fences concurrently, as we do. */
   private static AttributeSet defaults(boolean three) {
     TreeMap<String, String> values =
         new TreeMap<>(

@@ -116,7 +116,7 @@ final class CibConstraints {
         e.position());
   }
 
-  /** The kind of an order, which a score may stand for; that of a set is only its own. */
+  /** The kind of an ordering, which its score can imply. A set's kind applies only to that set. */
   private static OrderingKind kind(XmlElement order) {
     boolean optional = CibSets.score(order.attribute("score", "1")).value() == 0;
     return named(order).orElse(optional ? OrderingKind.OPTIONAL : OrderingKind.MANDATORY);
@@ -128,7 +128,7 @@ final class CibConstraints {
         .map(text -> Spelling.find(OrderingKind.class, text).orElse(OrderingKind.MANDATORY));
   }
 
-  /** Those before one that names part of a clone. */
+  /** The sets before the first one that names an ignored part of a clone. */
   private List<ResourceSet> whole(XmlElement e) {
     return e.all("resource_set").stream()
         .map(references::resolve)

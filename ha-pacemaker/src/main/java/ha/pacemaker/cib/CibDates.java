@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moments and conditions on the date as Pacemaker writes them. In rules, what names no zone is of
- * that of its nodes.
+ * Parses Pacemaker's times and date expressions. In rules, the default time zone is that of the
+ * nodes.
  */
 public final class CibDates {
   private static final Pattern MOMENT =
@@ -32,7 +32,7 @@ public final class CibDates {
   private final Supplier<ZoneId> local;
 
   /**
-   * @param local the nodes' zone; asked only if something depends on it, for it costs 0.1 s
+   * @param local the nodes' time zone; queried only if needed, because that takes 0.1 s
    */
   CibDates(Supplier<ZoneId> local) {
     this.local = local;
@@ -87,13 +87,13 @@ public final class CibDates {
         text, ordinal ? DateTimeFormatter.ISO_ORDINAL_DATE : DateTimeFormatter.BASIC_ISO_DATE);
   }
 
-  /** The moment in an attribute of a rule. Pacemaker reads a zone there only after a space. */
+  /** The time in an attribute of a rule. Pacemaker reads a zone there only after a space. */
   private Optional<Instant> moment(XmlElement e, String attribute) {
     return e.attribute(attribute)
         .flatMap(text -> iso(text.replaceFirst("(:\\d\\d)[+-]\\d\\d:?\\d\\d$", "$1"), local));
   }
 
-  /** A condition on the date. What cannot be read is as if it were not there. */
+  /** Parses a date expression. Invalid values are treated as absent. */
   Expression expression(XmlElement e) {
     Optional<Instant> start = moment(e, "start");
     Optional<Instant> end = moment(e, "end");
@@ -107,7 +107,7 @@ public final class CibDates {
     };
   }
 
-  /** As our rules name it: not at all if it is UTC. */
+  /** The time zone for our rules; empty for UTC. */
   private Optional<String> zone() {
     ZoneId zone = local.get();
     return zone.normalized().equals(ZoneOffset.UTC) ? Optional.empty() : Optional.of(zone.getId());
@@ -129,7 +129,7 @@ public final class CibDates {
     return range(start, end.map(t -> t.plusSeconds(1)));
   }
 
-  /** What is more than Pacemaker can count is nothing. */
+  /** A value outside Pacemaker's integer range is treated as zero. */
   private static long amount(String text) {
     long amount = OptionValues.amount(text);
     return Math.abs(amount) > Integer.MAX_VALUE ? 0 : amount;

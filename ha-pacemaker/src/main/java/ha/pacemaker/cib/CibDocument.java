@@ -13,14 +13,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * A CIB with everything that moving over from Pacemaker needs to know of it.
+ * A CIB with the additional details that the importer needs.
  *
- * @param cib what it says, in our terms
- * @param topology its fencing levels
- * @param leftovers what of its configuration is in neither
+ * @param cib the content, converted to our model
+ * @param topology the fencing levels
+ * @param leftovers the parts of the configuration that were not converted
  * @param ambiguities text that could also be read in another way
- * @param templates names of templates
- * @param start where it begins
+ * @param templates the names of the templates
+ * @param start the position of the root element
  */
 public record CibDocument(
     Cib cib,
@@ -42,9 +42,9 @@ public record CibDocument(
   /**
    * Reads a document.
    *
-   * @param file its name, for positions
-   * @param zone that of Pacemaker's nodes; asked only if a rule depends on it
-   * @throws IllegalArgumentException that says where and why, if it cannot be read
+   * @param file the file name, for positions
+   * @param zone the nodes' time zone; queried only if a rule depends on it
+   * @throws IllegalArgumentException with the position and cause, if the document is invalid
    */
   public static CibDocument read(String file, byte[] xml, Supplier<ZoneId> zone) {
     XmlElement root = XmlElement.parse(file, xml);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Refuses names that stand twice in a configuration: one of the two would be lost in silence. */
+/** Refuses duplicate names, because one of the elements would be lost silently. */
 final class CibDuplicates {
   private static final Set<String> PARTS = Set.of("primitive", "group");
 
@@ -14,8 +14,8 @@ final class CibDuplicates {
   CibDuplicates() {}
 
   /**
-   * Looks at nodes, resources, constraints and tags. A remote node may have the name of the
-   * resource that is its connection.
+   * Checks nodes, resources, constraints and tags. A remote node may have the same name as its
+   * connection resource.
    */
   static void refuse(XmlElement configuration) {
     CibDuplicates nodes = new CibDuplicates();
@@ -40,7 +40,7 @@ final class CibDuplicates {
     }
   }
 
-  /** Notes that this has the name, which nothing else may have. */
+  /** Registers a name, and throws if it is already in use. */
   void once(String name, XmlElement element) {
     XmlElement other = named.putIfAbsent(name, element);
     if (other != null) {

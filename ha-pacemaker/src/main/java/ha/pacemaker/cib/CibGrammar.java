@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 final class CibGrammar {
   private static final String SETS = "instance_attributes meta_attributes";
 
-  /** By parent. Of a child with {@code ?}, only the first one is read. */
+  /** The child elements, by parent. A trailing {@code ?} means that only the first one is read. */
   private static final Map<String, List<String>> CHILDREN = new HashMap<>();
 
   private static final Map<String, List<String>> ATTRIBUTES = new HashMap<>();

@@ -5,7 +5,7 @@ import ha.model.Name;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 
-/** Names that Pacemaker allows and we do not, spelled with the characters that we have. */
+/** Converts Pacemaker's names to our more restricted character set. */
 public final class CibIds {
   private CibIds() {}
 
@@ -21,7 +21,7 @@ public final class CibIds {
     return new DeviceId(spelled(written, 255));
   }
 
-  /** The same name if it is one; else with numbers for other characters, and cut. */
+  /** Replaces invalid characters with their hex codes, and shortens a name that is too long. */
   private static String spelled(String written, int longest) {
     StringBuilder spelled = new StringBuilder(written.length());
     for (int i = 0; i < written.length(); i++) {

@@ -43,7 +43,7 @@ final class CibLeftovers {
     e.attribute("template").ifPresent(usedTemplates::add);
   }
 
-  /** Why Pacemaker passes over a constraint, or reads no further in a list of resources. */
+  /** Why Pacemaker ignores a constraint, or the rest of a resource list. */
   private Optional<String> passedOver(XmlElement e) {
     boolean list = e.name().equals("resource_set") || e.name().equals("tag");
     String over = " is part of a clone; Pacemaker ignores it" + (list ? " and the rest" : "");
@@ -219,7 +219,7 @@ final class CibLeftovers {
     }
   }
 
-  /** Options under a former name, where another set or line has the present one. */
+  /** Reports options with a legacy name that are also set under the current name. */
   private void renamed(XmlElement options) {
     List<XmlElement> pairs =
         options.children().stream().flatMap(set -> set.all("nvpair").stream()).toList();

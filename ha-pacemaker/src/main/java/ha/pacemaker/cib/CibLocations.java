@@ -22,13 +22,11 @@ final class CibLocations {
   private final CibRules rules;
   private final CibParts parts;
 
-  /** Whether a rule for the role Started counts, as since Pacemaker 2.1.8. */
+  /** Whether a rule for the role Started applies, as it does since Pacemaker 2.1.8. */
   private final boolean startedCounts;
 
   /**
-   * Those of one CIB.
-   *
-   * @param featureSet that of the CIB; empty: that of a present Pacemaker
+   * @param featureSet the CIB's feature set; empty means a current Pacemaker
    */
   CibLocations(CibReferences references, CibRules rules, CibParts parts, String featureSet) {
     this.references = references;
@@ -37,7 +35,7 @@ final class CibLocations {
     this.startedCounts = featureSet.isEmpty() || FeatureSet.isSince(featureSet, 3, 19, 5);
   }
 
-  /** What one element says: a location for each of its sets, which have roles and scores. */
+  /** Returns one location for each resource set, because sets have their own roles and scores. */
   List<Constraint> read(XmlElement e) {
     Optional<Selector> named = selector(e);
     if (named.isPresent()) {
@@ -67,15 +65,15 @@ final class CibLocations {
   }
 
   /**
-   * One location.
+   * Reads one location.
    *
-   * @param said what has the role and the score: the element, or a set in it
+   * @param said the element or resource set that has the role and the score
    */
   private Constraint location(XmlElement e, String id, Selector selector, XmlElement said) {
     Optional<Role> role = said.attribute("role").flatMap(OperationOptions::role);
     Score score = CibSets.score(said.attribute("score").orElse(e.attribute("score", "0")));
     Optional<String> node = e.attribute("node");
-    // A role beside rules does not count: they have their own.
+    // With rules, the constraint's role is ignored, because each rule has its own.
     Optional<Role> promoted = role.filter(r -> r == Role.PROMOTED && node.isPresent());
     Discovery discovery =
         Spelling.find(Discovery.class, e.attribute("resource-discovery", ""))
@@ -113,7 +111,7 @@ final class CibLocations {
     return new Preference.ByRule(scored);
   }
 
-  /** The rule; one that never holds where its role is none that Pacemaker places. */
+  /** Returns the rule, or one that never matches if Pacemaker ignores rules with its role. */
   private Rule heeded(XmlElement said, Rule rule) {
     if (rule.role().equals(Optional.of(Role.STARTED)) && startedCounts) {
       return new Rule(rule.id(), rule.combine(), rule.expressions(), Optional.empty());
@@ -129,7 +127,7 @@ final class CibLocations {
     return new Rule(rule.id() + "-now", Combine.AND, conditions, rule.role());
   }
 
-  /** Until when a constraint counts: as long as one of the rules holds, which see no node. */
+  /** A constraint applies while any lifetime rule matches. These rules see no node attributes. */
   private Optional<Expression> lifetime(XmlElement e) {
     return e.first("lifetime")
         .map(lifetime -> {
@@ -142,7 +140,7 @@ final class CibLocations {
         });
   }
 
-  /** The rule where no node is looked at: no condition on one's attributes holds. */
+  /** The rule as evaluated without a node: every attribute condition is false. */
   private static Rule nodeless(Rule rule) {
     List<Expression> conditions = new ArrayList<>();
     for (Expression condition : rule.expressions()) {

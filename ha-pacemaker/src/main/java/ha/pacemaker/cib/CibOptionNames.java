@@ -4,9 +4,9 @@ import ha.model.definition.OptionNames;
 import java.util.Map;
 import java.util.Optional;
 
-/** Pacemaker's names of options, and ours. */
+/** Maps Pacemaker's option names to ours. */
 public final class CibOptionNames {
-  /** What Pacemaker 3.0.2 calls options of the cluster, by the names that they had before. */
+  /** Maps legacy cluster option names to those of Pacemaker 3.0.2. */
   private static final Map<String, String> PRESENT =
       Map.of(
           "stonith-enabled", "fencing-enabled",
@@ -47,18 +47,18 @@ public final class CibOptionNames {
 
   private CibOptionNames() {}
 
-  /** Our name of an option of the cluster; where we have none, Pacemaker's present one. */
+  /** Our name for a cluster option, or Pacemaker's current name if we have none. */
   static String cluster(String name) {
     String present = present(name).orElse(name);
     return CLUSTER.getOrDefault(present, present);
   }
 
-  /** The present name of an option of the cluster, if this is a former one. */
+  /** The current name for a legacy cluster option name. */
   static Optional<String> present(String name) {
     return Optional.ofNullable(PRESENT.get(name));
   }
 
-  /** Our name of a resource's option; the same where there is none. */
+  /** Our name for a resource option, or the given name if we have none. */
   public static String resource(String name) {
     return RESOURCE.getOrDefault(name, name);
   }

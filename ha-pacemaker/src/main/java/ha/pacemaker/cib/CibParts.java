@@ -14,15 +14,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is inside a clone or bundle. For constraints its name means the clone, once some node has
- * said something of it under that name; until then Pacemaker passes over them (measured with
- * 2.1.5).
+ * The resources inside clones and bundles. In a constraint, such a name refers to the clone once
+ * any node has a history under that name. Until then, Pacemaker ignores the constraint (measured
+ * with 2.1.5).
  */
 final class CibParts {
   /** Attributes of a constraint that name a resource. */
   private static final String[] NAMING = {"rsc", "with-rsc", "first", "then"};
 
-  /** Each part with what its name means. */
+  /** Maps each inner resource to the resource that its name refers to. */
   private final Map<String, String> wholes = new HashMap<>();
 
   private final Set<String> said;
@@ -32,9 +32,9 @@ final class CibParts {
   }
 
   /**
-   * Those of a configuration.
+   * Finds the inner resources of a CIB.
    *
-   * @param options the cluster's, which decide whose history counts
+   * @param options the cluster options, which determine whose history is used
    */
   static CibParts of(XmlElement cib, List<AttributeSet> options) {
     boolean fencing = OptionValues.flag(Cib.values(options), OptionNames.Cluster.FENCING, true);
@@ -52,14 +52,14 @@ final class CibParts {
   }
 
   /**
-   * Finds what is in an element.
+   * Collects the inner resources below an element.
    *
-   * @param whole the clone or bundle that it is in
+   * @param whole the enclosing clone or bundle
    */
   private void find(XmlElement e, @Nullable XmlElement whole) {
     boolean resource = e.name().equals("primitive") || e.name().equals("group");
     if (whole != null && resource) {
-      // What is in a bundle means its copies in the containers, which have no name of their own.
+      // A bundle's primitive refers to its instances in the containers, which have no other name.
       wholes.put(e.id(), whole.name().equals("bundle") ? e.id() : whole.id());
     }
     boolean copied =
@@ -67,17 +67,17 @@ final class CibParts {
     e.children().forEach(child -> find(child, copied ? e : whole));
   }
 
-  /** Whether the name is one of a part and means nothing. */
+  /** Whether this names an inner resource that Pacemaker ignores in constraints. */
   boolean unheeded(String name) {
     return wholes.containsKey(name) && !said.contains(name);
   }
 
-  /** What a constraint means by the name. */
+  /** The resource that this name refers to in a constraint. */
   ResourceId meant(String name) {
     return CibIds.resource(wholes.getOrDefault(name, name));
   }
 
-  /** Whether it is about one resource twice, or parts of one clone: of that nothing can be said. */
+  /** Whether both sides of the constraint are the same resource or belong to the same clone. */
   boolean withItself(XmlElement constraint) {
     return isSame(constraint.value("rsc"), constraint.value("with-rsc"))
         || isSame(constraint.value("first"), constraint.value("then"));
@@ -87,17 +87,17 @@ final class CibParts {
     return one != null && other != null && meant(one).equals(meant(other));
   }
 
-  /** What is named, up to the first part that means nothing, where Pacemaker gives up. */
+  /** Resolves the names up to the first ignored one, where Pacemaker stops reading. */
   List<ResourceId> heeded(Stream<String> names) {
     return names.takeWhile(name -> !unheeded(name)).map(this::meant).distinct().toList();
   }
 
-  /** What a set of a constraint names, read likewise. */
+  /** The members of a resource set; see {@link #heeded}. */
   List<ResourceId> members(XmlElement set) {
     return heeded(set.all("resource_ref").stream().map(XmlElement::id));
   }
 
-  /** The part because of which a constraint, a set of resources in one or a tag is passed over. */
+  /** The inner resource that makes Pacemaker ignore a constraint, resource set or tag. */
   Optional<String> unheededIn(XmlElement e) {
     for (String attribute : NAMING) {
       String named = e.value(attribute);

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Where things with an id stand in a CIB. */
+/** The source positions of the CIB elements that have an ID. */
 public final class CibPositions {
   private final Map<String, SourcePosition> byId = new HashMap<>();
   private final Map<String, Map<String, SourcePosition>> pairs = new HashMap<>();
@@ -28,22 +28,22 @@ public final class CibPositions {
     }
   }
 
-  /** Where the element with this id stands. */
+  /** The position of the element with this ID. */
   public Optional<SourcePosition> of(String id) {
     return Optional.ofNullable(byId.get(id));
   }
 
-  /** Where a name-value pair of a set stands; {@code name} as we or Pacemaker call it. */
+  /** The position of a name-value pair. {@code name} is our name or Pacemaker's. */
   public Optional<SourcePosition> pair(String set, String name) {
     return find(set, name).map(Map.Entry::getValue).or(() -> of(set));
   }
 
-  /** What a name-value pair of a set is called there; {@code name} as we call it. */
+  /** The CIB's spelling of the option that we call {@code name}. */
   public String written(String set, String name) {
     return find(set, name).map(Map.Entry::getKey).orElse(name);
   }
 
-  /** Of several names that mean the same, a former one counts last. */
+  /** Among equivalent names, a legacy name has the lowest precedence. */
   private Optional<Map.Entry<String, SourcePosition>> find(String set, String name) {
     return pairs.getOrDefault(set, Map.of()).entrySet().stream()
         .filter(pair -> pair.getKey().equals(name) || means(pair.getKey(), name))

@@ -40,25 +40,25 @@ public final class CibReader {
   }
 
   /**
-   * Reads a document as Pacemaker understands it on nodes whose clocks show UTC.
+   * Reads a document as Pacemaker would on nodes that use UTC.
    *
-   * @param file its name, for positions
-   * @throws IllegalArgumentException that says where and why, if it cannot be read
+   * @param file the file name, for positions
+   * @throws IllegalArgumentException with the position and cause, if the document is invalid
    */
   public static Cib read(String file, byte[] xml) {
     return read(file, xml, () -> ZoneOffset.UTC);
   }
 
   /**
-   * As {@link #read(String, byte[])}, on nodes in another time zone.
+   * Like {@link #read(String, byte[])}, on nodes in another time zone.
    *
-   * @param zone asked only if a rule depends on it
+   * @param zone queried only if a rule depends on it
    */
   public static Cib read(String file, byte[] xml, Supplier<ZoneId> zone) {
     return read(XmlElement.parse(file, xml), CibSets::counted, zone);
   }
 
-  /** Reads a document as its author meant it: with amounts that Pacemaker cannot count. */
+  /** Reads a document without limiting utilization values to Pacemaker's integer range. */
   static Cib asWritten(XmlElement cib, Supplier<ZoneId> zone) {
     return read(cib, UnaryOperator.identity(), zone);
   }
@@ -116,7 +116,7 @@ public final class CibReader {
         date);
   }
 
-  /** Names of remote nodes and guests, as far as connections and their histories tell. */
+  /** The remote and guest nodes that the connections and their histories name. */
   private Set<NodeName> remoteNames(Definitions definitions) {
     Set<NodeName> names = new HashSet<>(RemoteNodes.defined(definitions));
     definitions.nodes().values().stream()
@@ -147,7 +147,7 @@ public final class CibReader {
     return Stream.concat(written.orElse(List.of()).stream(), former.stream()).toList();
   }
 
-  /** A default that was an option of the cluster, and counts after all others. */
+  /** Converts a legacy cluster option to a default with the lowest precedence. */
   private static Optional<AttributeSet> formerly(
       Map<String, String> options, String option, String name) {
     return Optional.ofNullable(options.getOrDefault(option, options.get(option.replace('-', '_'))))

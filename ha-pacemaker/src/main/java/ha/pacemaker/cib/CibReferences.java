@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The elements of a configuration by their ids, for those that stand for another. */
+/** Indexes the elements of a configuration by ID, to resolve references. */
 final class CibReferences {
-  /** Their ids are names of something else, or may be the same as those of other elements. */
+  /** Elements whose ID is a reference or need not be unique. */
   private static final Set<String> NAMING = Set.of("node", "resource_ref", "obj_ref");
 
   private final Map<String, XmlElement> byId = new HashMap<>();
@@ -24,7 +24,7 @@ final class CibReferences {
     return Optional.ofNullable(byId.get(id)).filter(element -> element.name().equals(kind));
   }
 
-  /** What an element stands for by {@code id-ref}; itself if it stands for nothing. */
+  /** The target of the element's {@code id-ref}, or the element itself if there is none. */
   XmlElement resolve(XmlElement written) {
     String id = written.value("id-ref");
     return id == null ? written : find(written.name(), id).orElse(written);

@@ -24,14 +24,14 @@ import java.util.stream.Stream;
 /**
  * Reads resources.
  *
- * @param manyAreUnique whether clones with several instances on a node are globally unique if they
- *     do not say so, as in Pacemaker 3
+ * @param manyAreUnique whether clones with several instances on a node are globally unique by
+ *     default, as in Pacemaker 3
  */
 record CibResources(CibReferences references, CibSets sets, boolean manyAreUnique) {
-  /** Attributes of an operation that are no options. */
+  /** The attributes of an operation that are not options. */
   private static final Set<String> IDENTIFYING = Set.of("id", "name", "interval");
 
-  /** Roles of an operation that say no more than that the resource runs. */
+  /** Operation roles that mean only that the resource runs. */
   private static final Set<String> RUNNING = Set.of("started", "unpromoted", "slave");
 
   Map<ResourceId, ResourceDefinition> read(List<XmlElement> elements) {
@@ -72,7 +72,7 @@ record CibResources(CibReferences references, CibSets sets, boolean manyAreUniqu
     return Optional.empty();
   }
 
-  /** Whether a clone may have several instances on one node, and does not say what these are. */
+  /** Whether a clone allows several instances per node and does not set globally-unique. */
   private static boolean areMany(List<AttributeSet> options) {
     Map<String, String> values = Cib.values(options);
     return OptionValues.score(values, OptionNames.Resource.CLONE_NODE_MAX, 1) > 1
@@ -92,7 +92,7 @@ record CibResources(CibReferences references, CibSets sets, boolean manyAreUniqu
         e.position());
   }
 
-  /** Whether it says which agent it has; a template may be none. */
+  /** False if the resource refers to a missing template, so that its agent is unknown. */
   private boolean named(XmlElement e) {
     return e.attribute("template")
         .map(id -> references.find("template", id).isPresent())
@@ -115,14 +115,14 @@ record CibResources(CibReferences references, CibSets sets, boolean manyAreUniqu
         e.position());
   }
 
-  /** What the operation is for; what it does while the resource merely runs needs no role. */
+  /** The operation's role; empty for the roles in {@link #RUNNING}. */
   private static String roleOf(OperationDefinition operation) {
     return AttributeSet.first(operation.options(), OptionNames.Operation.ROLE)
         .filter(role -> !RUNNING.contains(role.toLowerCase(Locale.ROOT)))
         .orElse("");
   }
 
-  /** What a resource requires was once said of its start or promotion. */
+  /** In older CIBs, {@code requires} is an option of the start or promote operation. */
   private List<AttributeSet> options(
       XmlElement e, Optional<XmlElement> template, List<OperationDefinition> operations) {
     List<AttributeSet> options = new ArrayList<>(both(e, template, sets::options));
@@ -136,7 +136,7 @@ record CibResources(CibReferences references, CibSets sets, boolean manyAreUniqu
     return options;
   }
 
-  /** Its own sets of one kind, then the template's. */
+  /** The resource's own sets of one kind, followed by the template's. */
   private static List<AttributeSet> both(
       XmlElement e, Optional<XmlElement> template, Function<XmlElement, List<AttributeSet>> kind) {
     List<AttributeSet> own = kind.apply(e);
@@ -157,8 +157,8 @@ record CibResources(CibReferences references, CibSets sets, boolean manyAreUniqu
   }
 
   /**
-   * Its own, or the template's; those of both where both are written out and none stands for
-   * others.
+   * The operations of the resource, or else of its template. They are merged if both list
+   * operations and do not use {@code id-ref}.
    */
   private List<OperationDefinition> operations(XmlElement e, Optional<XmlElement> template) {
     Optional<XmlElement> own = e.first("operations");
@@ -180,7 +180,7 @@ record CibResources(CibReferences references, CibSets sets, boolean manyAreUniqu
     return halves(operations);
   }
 
-  /** What is said of migrating holds for each half of it that nothing is said of. */
+  /** Expands {@code migrate} to whichever of migrate_to and migrate_from is not configured. */
   private static List<OperationDefinition> halves(List<OperationDefinition> operations) {
     List<OperationDefinition> all = new ArrayList<>(operations.size());
     for (OperationDefinition op : operations) {
@@ -217,7 +217,7 @@ record CibResources(CibReferences references, CibSets sets, boolean manyAreUniqu
     });
     List<AttributeSet> options = new ArrayList<>(2);
     options.add(new AttributeSet(op.id() + "-attributes", Score.INFINITY, Optional.empty(), own));
-    options.addAll(sets.ofOperation(op).reversed()); // of its own sets the first counts first
+    options.addAll(sets.ofOperation(op).reversed()); // the first of its own sets takes precedence
     return new OperationDefinition(
         op.id(),
         op.required("name"),

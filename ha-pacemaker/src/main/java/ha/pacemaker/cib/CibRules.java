@@ -23,7 +23,7 @@ final class CibRules {
   private final CibReferences references;
   private final CibDates dates;
 
-  /** Those that are being read, one inside the other. */
+  /** The nested rules that are being read, to detect cycles. */
   private final Set<XmlElement> open = new HashSet<>();
 
   CibRules(CibReferences references, CibDates dates) {
@@ -31,11 +31,11 @@ final class CibRules {
     this.dates = dates;
   }
 
-  /** A rule, or the one that it stands for. */
+  /** Reads a rule, following {@code id-ref}. */
   Rule read(XmlElement written) {
     XmlElement rule = references.resolve(written);
     List<Expression> expressions = new ArrayList<>();
-    if (open.add(rule)) { // else it is in itself, which Pacemaker does not survive
+    if (open.add(rule)) { // false for a rule that contains itself, which crashes Pacemaker
       rule.children().forEach(child -> expression(child).ifPresent(expressions::add));
       open.remove(rule);
     }
@@ -66,7 +66,7 @@ final class CibRules {
     };
   }
 
-  /** Holds for one node only. */
+  /** An expression that matches only this node. */
   static Expression isNode(String name) {
     return new Expression.Attribute(
         "#uname", Comparison.EQUAL, Optional.of(name), ValueType.AUTO, ValueSource.LITERAL);

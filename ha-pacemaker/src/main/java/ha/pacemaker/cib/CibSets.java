@@ -14,21 +14,21 @@ import java.util.function.UnaryOperator;
 /**
  * Reads sets of name-value pairs.
  *
- * @param amount how an amount is read
+ * @param amount converts a utilization value
  */
 record CibSets(CibReferences references, CibRules rules, UnaryOperator<String> amount) {
-  /** The most of anything that Pacemaker can count. */
+  /** Pacemaker's maximum utilization value. */
   private static final long MOST = Integer.MAX_VALUE;
 
   /** Options of operations that Pacemaker does not look for in sets. */
   static final Set<String> ONLY_ATTRIBUTES = Set.of("enabled", "role");
 
-  /** An amount as Pacemaker counts it: what is more than 2³¹ − 1 is taken for that. */
+  /** Limits a value to 2³¹ − 1, as Pacemaker does. */
   static String counted(String amount) {
     return Long.toString(Math.clamp(OptionValues.amount(amount), -MOST, MOST));
   }
 
-  /** The sets of amounts within an element. */
+  /** The utilization sets of an element. */
   List<AttributeSet> amounts(XmlElement parent) {
     List<AttributeSet> sets = read(parent, "utilization", CibOptionNames::same);
     if (sets.isEmpty()) {
@@ -44,12 +44,12 @@ record CibSets(CibReferences references, CibRules rules, UnaryOperator<String> a
     return read(parent, "meta_attributes", CibOptionNames::resource);
   }
 
-  /** What an agent is given, or a node's attributes. */
+  /** The parameters of an agent, or the attributes of a node. */
   List<AttributeSet> parameters(XmlElement parent) {
     return read(parent, "instance_attributes", CibOptionNames::same);
   }
 
-  /** The sets of one kind within an element; of those with one score, the last counts first. */
+  /** An element's sets of one kind. With equal scores, the last set takes precedence. */
   private List<AttributeSet> read(XmlElement parent, String kind, UnaryOperator<String> names) {
     List<XmlElement> written = parent.all(kind);
     if (written.isEmpty()) {
@@ -63,8 +63,8 @@ record CibSets(CibReferences references, CibRules rules, UnaryOperator<String> a
   }
 
   /**
-   * The options of an operation, or of all operations; of sets with one score, the last counts
-   * first. What is in {@link #ONLY_ATTRIBUTES} counts as an attribute of the operation only.
+   * The options of an operation, or the operation defaults. With equal scores, the last set takes
+   * precedence. The options in {@link #ONLY_ATTRIBUTES} are dropped.
    */
   List<AttributeSet> ofOperation(XmlElement parent) {
     List<AttributeSet> sets = new ArrayList<>();
@@ -97,7 +97,7 @@ record CibSets(CibReferences references, CibRules rules, UnaryOperator<String> a
     }
   }
 
-  /** A score as Pacemaker reads it: what is none counts as zero. */
+  /** Parses a score as Pacemaker does: an invalid one is zero. */
   static Score score(String text) {
     String trimmed = text.strip();
     if (trimmed.equalsIgnoreCase("infinity") || trimmed.equalsIgnoreCase("+infinity")) {

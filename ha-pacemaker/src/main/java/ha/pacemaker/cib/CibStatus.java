@@ -88,7 +88,7 @@ record CibStatus(XmlElement cib, boolean fencing) {
         .anyMatch(op -> op.id().endsWith("_start_0"));
   }
 
-  /** What a node's state says of resources, one by one. */
+  /** The history elements of a node, one for each resource. */
   static Stream<XmlElement> histories(XmlElement node) {
     return node.all("lrm").stream()
         .flatMap(lrm -> lrm.all("lrm_resources").stream())
@@ -97,7 +97,7 @@ record CibStatus(XmlElement cib, boolean fencing) {
 
   // ---- membership
 
-  /** What is written of a remote node; the rest follows from its connection. */
+  /** The recorded state of a remote node. The rest is derived from its connection. */
   private static Standing remote(XmlElement e, boolean shutdown) {
     if (shutdown) {
       return Standing.LEAVING;
@@ -145,7 +145,7 @@ record CibStatus(XmlElement cib, boolean fencing) {
     return Standing.LEFT;
   }
 
-  /** Whether what it says counts without fencing: it takes part, or is reached by one that does. */
+  /** Whether the node's history is used when fencing is off: it is a member or a remote node. */
   static boolean isHeard(XmlElement node) {
     return OptionValues.flag(node.value("remote_node"), false)
         || (node.attribute("in_ccm").map(CibStatus::since).orElse(false)
@@ -197,7 +197,7 @@ record CibStatus(XmlElement cib, boolean fencing) {
     }
   }
 
-  /** Whether failures are counted for each operation; before, they were for each resource. */
+  /** Whether failures are counted per operation. Older versions count them per resource. */
   private boolean countsByOperation() {
     return FeatureSet.isSince(cib.attribute("crm_feature_set", ""), 3, 0, 13);
   }
@@ -252,7 +252,7 @@ record CibStatus(XmlElement cib, boolean fencing) {
             op.attribute("migrate_source").map(CibIds::node),
             op.attribute("migrate_target").map(CibIds::node)),
         new Given(
-            // Without one Pacemaker takes every definition for a changed one (measured with 2.1.5).
+            // Without a digest, Pacemaker treats the definition as changed (measured with 2.1.5).
             Fingerprint.pacemaker(op.attribute("op-digest", "")),
             digest(op, "op-restart-digest"),
             op.attribute("op-force-restart").map(CibStatus::names),
@@ -261,7 +261,7 @@ record CibStatus(XmlElement cib, boolean fencing) {
         new Imported(op.id().contains("last_failure"), lockedSince, container));
   }
 
-  /** What the fingerprint of open parameters leaves out. */
+  /** The parameters that the secure digest omits. */
   private static List<String> secrets(AgentRef agent, XmlElement op) {
     List<String> secrets =
         new ArrayList<>(op.attribute("op-secure-params").map(CibStatus::names).orElse(List.of()));

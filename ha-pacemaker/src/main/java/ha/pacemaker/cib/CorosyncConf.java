@@ -10,14 +10,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a {@code corosync.conf} says of the cluster.
+ * The cluster settings in a {@code corosync.conf}.
  *
- * @param clusterName if it names the cluster
- * @param links addresses of each node in the order of the links, by the node's name, where none is
- *     given by its first address
- * @param nodeIds names (or first addresses) by corosync's numbers
- * @param votes those that count more or less than one, by the same names
- * @param others settings that are none of these, such as {@code totem.token}, with their values
+ * @param clusterName present if the file names the cluster
+ * @param links each node's addresses in link order, by node name or else by first address
+ * @param nodeIds node names (or first addresses) by Corosync node ID
+ * @param votes the vote counts other than 1, by node
+ * @param others all other settings, such as {@code totem.token}
  */
 public record CorosyncConf(
     Optional<String> clusterName,
@@ -28,13 +27,13 @@ public record CorosyncConf(
 
   private static final String VOTES = "quorum_votes";
 
-  /** A setting, its name written with all sections it is in. */
+  /** A setting. Its name includes the enclosing sections. */
   public record Setting(String name, String value, SourcePosition position) {}
 
   /**
-   * Reads a file's text.
+   * Parses the text of a file.
    *
-   * @throws IllegalArgumentException that says where, if a line is none of such a file
+   * @throws IllegalArgumentException with the position, if a line is invalid
    */
   public static CorosyncConf read(String file, String text) {
     return new Reader(file).read(text);

@@ -67,9 +67,9 @@ final class CrmConstraints {
   }
 
   /**
-   * A constraint between resources: as many as it has names for, or sets of them.
+   * Reads the resources of a constraint: one for each of {@code names}, or else resource sets.
    *
-   * @param qualifier what is said of a resource after a colon
+   * @param qualifier the attribute for the suffix after a resource's colon
    */
   private static void between(
       XmlElement constraint, CrmWords words, List<String> names, String qualifier) {

@@ -18,14 +18,14 @@ final class CrmResourceSets {
   private final XmlElement constraint;
   private final String qualifier;
 
-  /** What the set that is being read has in common. */
+  /** The attributes of the current set. */
   private final Map<String, String> common = new LinkedHashMap<>();
 
   private final List<XmlElement> members = new ArrayList<>();
 
   /**
-   * @param constraint which gets the sets
-   * @param qualifier what is said of a resource after a colon: {@code role} or {@code action}
+   * @param constraint receives the sets
+   * @param qualifier the meaning of a suffix after a colon: {@code role} or {@code action}
    */
   CrmResourceSets(XmlElement constraint, String qualifier) {
     this.constraint = constraint;

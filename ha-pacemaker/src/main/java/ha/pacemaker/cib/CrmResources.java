@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Reads resources as crm shell writes them, and puts those into others that these name. */
+/** Reads resources in crm shell syntax, and nests them in the resources that refer to them. */
 final class CrmResources {
   private static final Pattern DESCRIPTION = Pattern.compile("description=(.*)");
   private static final Pattern OPERATIONS_ID = Pattern.compile("\\$(id|id-ref)=(.+)");
@@ -21,7 +21,7 @@ final class CrmResources {
   private static final Map<String, String> OPERATION_SETS =
       Map.of("op_params", PARAMETERS, "op_meta", "meta_attributes");
 
-  /** What an operation may have as attributes of its own; all else is for the agent. */
+  /** The attributes of an operation. All other pairs are agent parameters. */
   private static final Set<String> OF_OPERATION =
       Set.of(
           "interval",
@@ -35,12 +35,12 @@ final class CrmResources {
           "requires",
           "description");
 
-  /** Resources by their names, those in others too. */
+  /** All resources by name, including nested ones. */
   private final Map<String, XmlElement> all = new LinkedHashMap<>();
 
   private final CibDuplicates names = new CibDuplicates();
 
-  /** What each names that holds others, in their order. */
+  /** The children that each group, clone or bundle refers to, in order. */
   private final Map<XmlElement, List<Part>> parts = new LinkedHashMap<>();
 
   private record Part(String name, SourcePosition position) {}
@@ -197,7 +197,7 @@ final class CrmResources {
     CrmSets.into(bundle, words, SETS, "");
   }
 
-  /** An element called like the next word, with the pairs after it as its attributes. */
+  /** Reads an element that the next word names. The following pairs are its attributes. */
   private static XmlElement pairs(CrmWords words, String owner) {
     XmlElement part = words.element(words.next());
     part.set("id", owner + "-" + words.take("a part of a bundle"));

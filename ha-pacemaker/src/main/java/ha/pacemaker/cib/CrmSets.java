@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the name-value pairs of crm shell, and the rules that they and locations have. */
+/** Reads crm shell's name-value sets, and the rules of sets and locations. */
 final class CrmSets {
   private static final Pattern REFERENCE = Pattern.compile("\\$id-ref=(.+)");
   private static final Pattern ID = Pattern.compile("\\$id=(.+)");
@@ -24,10 +24,10 @@ final class CrmSets {
   private CrmSets() {}
 
   /**
-   * Reads sets as long as their words come.
+   * Reads consecutive sets.
    *
-   * @param kinds elements by the words that begin them
-   * @param unsaid that of a first set without such a word; empty: none
+   * @param kinds maps each introducing keyword to an element name
+   * @param unsaid the element name for a first set without a keyword; empty if that is not allowed
    */
   static void into(XmlElement owner, CrmWords words, Map<String, String> kinds, String unsaid) {
     if (!unsaid.isEmpty() && words.next().matches("rule|[@$].*|.*[=:].*")) {
@@ -44,7 +44,7 @@ final class CrmSets {
     return owner.id() + "-" + kind + (others == 0 ? "" : "-" + (others + 1));
   }
 
-  /** One set: an id, a score, rules and pairs, or what it stands for. */
+  /** Reads one set: either a reference, or an ID, a score, rules and pairs. */
   static XmlElement set(CrmWords words, String kind, String usualId) {
     XmlElement set = words.element(kind);
     if (takeId(set, words, usualId)) {
@@ -55,7 +55,7 @@ final class CrmSets {
     return set;
   }
 
-  /** Gives it an id of its own; or that of what it stands for, and then no more follows. */
+  /** Sets the element's ID or reference. Returns false for a reference, which has no content. */
   private static boolean takeId(XmlElement e, CrmWords words, String usualId) {
     Optional<Matcher> reference = words.match(REFERENCE);
     reference.ifPresentOrElse(
@@ -82,7 +82,7 @@ final class CrmSets {
     }
   }
 
-  /** Reads rules as long as they come. */
+  /** Reads consecutive rules. */
   static void rules(CrmWords words, XmlElement owner) {
     while (words.next().equalsIgnoreCase("rule")) {
       XmlElement rule = owner.add(words.element("rule"));

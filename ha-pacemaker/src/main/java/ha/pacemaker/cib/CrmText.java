@@ -9,9 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads a configuration in the words of crm shell, as {@code crm configure show} prints it, into
- * the elements that the same configuration has as XML. Its syntax is that of crm(8), section
- * "configure".
+ * Converts the output of {@code crm configure show} to the equivalent XML elements. The syntax is
+ * described in crm(8), section "configure".
  */
 final class CrmText {
   private static final Pattern NODE_ID = Pattern.compile("\\$id=(.+)|([\\w-]+):");
@@ -38,9 +37,9 @@ final class CrmText {
   }
 
   /**
-   * The element of the whole configuration.
+   * Returns the root element.
    *
-   * @throws IllegalArgumentException that says where and what was expected, if it cannot be read
+   * @throws IllegalArgumentException with the position and the expected input, on a syntax error
    */
   static XmlElement read(String file, String text) {
     SourcePosition start = new SourcePosition(file, 1, 1);
@@ -53,7 +52,7 @@ final class CrmText {
     return cib;
   }
 
-  /** That of Pacemaker 3.0, 2.1.8 or an older one; of 2.1.8 if the options do not tell. */
+  /** The feature set of Pacemaker 3.0, 2.1.8 or an older version. The default is 2.1.8. */
   private String featureSet() {
     String version =
         sections.values().stream()
@@ -198,7 +197,7 @@ final class CrmText {
         : Map.of("target-attribute", found.group("name"), "target-value", found.group("value"));
   }
 
-  /** What nothing is made of, by its name only. */
+  /** Skips an unsupported command, and keeps only its name. */
   private static XmlElement passedOver(String kind, SourcePosition at, CrmWords words) {
     XmlElement named = new XmlElement(kind, at).set("id", words.take("a name"));
     while (!words.isEmpty()) {

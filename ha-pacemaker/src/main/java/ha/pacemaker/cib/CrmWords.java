@@ -10,7 +10,7 @@ import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The words of one command of crm shell, taken one after the other. */
+/** A cursor over the words of one crm shell command. */
 final class CrmWords {
   private static final Pattern SCORE = Pattern.compile("([^:={}]+):");
 
@@ -32,20 +32,20 @@ final class CrmWords {
     return words.size() - at;
   }
 
-  /** The next word, which stays; empty at the end. */
+  /** Returns the next word without consuming it; empty at the end. */
   String next() {
     return isEmpty() ? "" : words.get(at).text();
   }
 
-  /** Where the next word stands, or the last one. */
+  /** The position of the next word, or of the last word at the end. */
   SourcePosition position() {
     return words.get(Math.min(at, words.size() - 1)).position();
   }
 
   /**
-   * Takes the next word.
+   * Consumes the next word.
    *
-   * @param expected what it has to be, for the message if there is none
+   * @param expected a description for the error if there is no word
    */
   String take(String expected) {
     if (isEmpty()) {
@@ -61,7 +61,7 @@ final class CrmWords {
     return is;
   }
 
-  /** Takes the next word if it is like this. */
+  /** Consumes the next word if it matches. */
   Optional<Matcher> match(Pattern word) {
     Matcher matcher = word.matcher(next());
     if (isEmpty() || !matcher.matches()) {
@@ -71,7 +71,7 @@ final class CrmWords {
     return Optional.of(matcher);
   }
 
-  /** Takes words as long as they are like this, and hands on their two groups. */
+  /** Consumes words while they match, and passes their two groups to {@code each}. */
   void pairs(Pattern word, BiConsumer<String, String> each) {
     Set<String> names = new HashSet<>();
     for (var pair = match(word); pair.isPresent(); pair = match(word)) {
@@ -86,12 +86,12 @@ final class CrmWords {
     return new IllegalArgumentException(at + ": '" + name + "' is set twice; remove one");
   }
 
-  /** An element that stands where the next word does. */
+  /** Creates an element at the position of the next word. */
   XmlElement element(String name) {
     return new XmlElement(name, position());
   }
 
-  /** Takes the last word if it is like this: {@code symmetrical=false}. */
+  /** Consumes the last word if it matches, for example {@code symmetrical=false}. */
   Optional<Matcher> last(Pattern word) {
     Matcher matcher = word.matcher(isEmpty() ? "" : words.getLast().text());
     if (isEmpty() || !matcher.matches()) {
@@ -102,8 +102,8 @@ final class CrmWords {
   }
 
   /**
-   * Takes a score, {@code 100:} or {@code -inf:}, or the name of an attribute that has it; whether
-   * there is one.
+   * Consumes a score, such as {@code 100:} or {@code -inf:}, or the name of a score attribute.
+   * Returns whether one was present.
    */
   boolean score(XmlElement into) {
     String said = match(SCORE).map(matcher -> matcher.group(1)).orElse("");
@@ -121,7 +121,7 @@ final class CrmWords {
     return true;
   }
 
-  /** The failure of a reader that finds something else here. */
+  /** The syntax error for an unexpected word at this position. */
   IllegalArgumentException wrong(String expected) {
     String found = isEmpty() ? "the command ends here" : "'" + next() + "'";
     return new IllegalArgumentException(

@@ -1,6 +1,6 @@
 package ha.pacemaker.cib;
 
-/** What a Pacemaker could do that wrote something: {@code 3.16.1}. */
+/** Compares Pacemaker feature set versions, such as {@code 3.16.1}. */
 final class FeatureSet {
   private FeatureSet() {}
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What people have in hand when they move a cluster, recognized by what stands in it. */
+/** The file formats that users bring to a migration, detected by content. */
 public enum FileFormat {
   DEFINITIONS(
       "already a cluster configuration file",
@@ -76,7 +76,7 @@ public enum FileFormat {
       "hactl import heartbeat FILE",
       "[\\w.-]+[ \\t](.*\\s)?(\\d+(\\.\\d+){3}(/\\S*)?(\\s|$)|[\\w.-]+::\\S)");
 
-  /** So much of a file tells what it is. */
+  /** Only this much of a file is examined. */
   private static final int BEGINNING = 1 << 16;
 
   private final String description;
@@ -89,18 +89,18 @@ public enum FileFormat {
     this.line = "^(" + line + ")";
   }
 
-  /** An XML document whose element is called so. */
+  /** A pattern for an XML document with one of these root elements. */
   private static String root(String names) {
     return "\\A\\s*+(?>(?:<\\?[^>]*>|<!--[\\s\\S]*?-->)\\s*)*+<(" + names + ")[\\s/>]";
   }
 
-  /** The format of a file with this content; the first whose line is in it, if any. */
+  /** The first format whose pattern matches the content. */
   public static Optional<FileFormat> of(byte[] content) {
     int length = Math.min(content.length, BEGINNING);
     return of(TextFile.readAny(Arrays.copyOf(content, length)));
   }
 
-  /** As {@link #of(byte[])}, of text. */
+  /** Like {@link #of(byte[])}, for text. */
   public static Optional<FileFormat> of(String text) {
     // Nearly all files are one of these, and patterns are slow when they are first used.
     if (text.startsWith("cluster:") || text.contains("\ncluster:")) {
@@ -124,15 +124,15 @@ public enum FileFormat {
         && lines.stream().allMatch(line -> line.matches("(@\\S++\\h++)?include[rmwba]?\\h.*"));
   }
 
-  /** What it is, in words that end a sentence. */
+  /** A noun phrase that describes the format in messages. */
   public String description() {
     return description;
   }
 
   /**
-   * What to type with such a file in hand.
+   * The command that processes such a file.
    *
-   * @param file its name as the shell takes it
+   * @param file the file name, quoted for the shell
    */
   public String command(String file) {
     return command.replace("FILE", file);

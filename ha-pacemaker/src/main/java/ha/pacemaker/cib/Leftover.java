@@ -3,8 +3,8 @@ package ha.pacemaker.cib;
 import ha.model.definition.SourcePosition;
 
 /**
- * Something in a CIB that the reader passes over.
+ * A part of a CIB that the reader ignores.
  *
- * @param text what it is
+ * @param text its description
  */
 public record Leftover(SourcePosition position, String text) {}

@@ -10,8 +10,8 @@ final class PosixRegex {
   private PosixRegex() {}
 
   /**
-   * The same expression for Java, which writes {@code [[:alpha:]]} as {@code [\p{Alpha}]} and knows
-   * more that begins with {@code (?}.
+   * Translates the expression to Java, which writes {@code [[:alpha:]]} as {@code [\p{Alpha}]} and
+   * gives {@code (?} a special meaning.
    */
   static String inJava(String expression) {
     return KIND.matcher(expression.replace("(?", "(\\?"))

@@ -12,9 +12,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** An element with its attributes, children and position; text is of no interest here. */
+/** An XML element with its attributes, children and position. Text content is not kept. */
 final class XmlElement {
-  /** Largest document, in bytes: some thousand resources on some dozen nodes take a tenth. */
+  /** The size limit in bytes. Thousands of resources on dozens of nodes need a tenth of it. */
   private static final int LARGEST = 512 << 20;
 
   private final String name;
@@ -27,7 +27,6 @@ final class XmlElement {
   private final int line;
   private final int column;
 
-  /** Without children as yet. */
   XmlElement(String name, String[] pairs, String file, int line, int column) {
     this.name = name;
     this.pairs = pairs;
@@ -36,12 +35,11 @@ final class XmlElement {
     this.column = column;
   }
 
-  /** Without attributes as yet. */
   XmlElement(String name, SourcePosition at) {
     this(name, new String[0], at.file(), at.line(), at.column());
   }
 
-  /** Gives it an attribute, or another value for one that it has. */
+  /** Adds or replaces an attribute. */
   XmlElement set(String attribute, String value) {
     int at = 0;
     while (at < pairs.length && !pairs[at].equals(attribute)) {
@@ -63,8 +61,7 @@ final class XmlElement {
   }
 
   /**
-   * Reads a document, or the same in the words of crm shell. Document types and entities are
-   * refused.
+   * Reads XML or crm shell syntax. Document types and entities are refused.
    *
    * @throws IllegalArgumentException with file, line and column if the document is not well-formed,
    *     too deep or too large
@@ -102,7 +99,7 @@ final class XmlElement {
     return attributes;
   }
 
-  /** Hands on name and value of each attribute, in the order written. */
+  /** Visits the name and value of each attribute, in document order. */
   void forEach(BiConsumer<String, String> attribute) {
     for (int i = 0; i < pairs.length; i += 2) {
       attribute.accept(pairs[i], pairs[i + 1]);
@@ -146,7 +143,7 @@ final class XmlElement {
 
   /** The children of this name. */
   List<XmlElement> all(String child) {
-    List<XmlElement> found = List.of(); // as most are
+    List<XmlElement> found = List.of(); // most results are empty
     for (int i = 0; i < children.size(); i++) {
       XmlElement c = children.get(i);
       if (c.name.equals(child)) {
@@ -173,12 +170,12 @@ final class XmlElement {
     return first(child).map(XmlElement::children).orElse(List.of());
   }
 
-  /** Of the root: what is in that section of the configuration. */
+  /** The elements in a configuration section. Call this on the root. */
   List<XmlElement> configured(String section) {
     return all("configuration").stream().flatMap(one -> one.inside(section).stream()).toList();
   }
 
-  /** Hands on itself and everything in it, in the order written. */
+  /** Visits this element and all its descendants, in document order. */
   void walk(Consumer<XmlElement> each) {
     each.accept(this);
     for (XmlElement child : children) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Takes over what a {@code corosync.conf} says besides the nodes' addresses. */
+/** Imports the settings of a {@code corosync.conf} other than the node addresses. */
 final class CorosyncSettings {
   private static final String TOKEN = "totem.token";
   private static final String DEVICE = "quorum.device.";
@@ -18,7 +18,7 @@ final class CorosyncSettings {
   private static final String SURVIVOR =
       "two-node clusters are handled automatically (last-man-standing)";
 
-  /** Why settings have no meaning here. */
+  /** The reasons why settings are not imported. */
   private static final Map<String, String> REASONS =
       Map.of(
           "totem.version", "ha has only one protocol version",
@@ -73,7 +73,7 @@ final class CorosyncSettings {
     }
   }
 
-  /** A third vote, which somebody has to set up anew. */
+  /** Reports that the quorum device must be replaced with a witness. */
   private void witness(Setting device) {
     String at = first(ADDRESS).map(setting -> " at " + setting.value()).orElse("");
     notes.toDo(

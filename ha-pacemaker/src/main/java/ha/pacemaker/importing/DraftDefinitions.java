@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Definitions in the making, spelled as in their file, and the notes about them. */
+/** A configuration under construction, in its YAML structure, with the import notes. */
 final class DraftDefinitions {
-  /** More than a resource wants to stay where it is. */
+  /** A score above the default stickiness. */
   static final int PREFERRED = 100;
 
   /** Keeps a resource where it runs when its preferred node comes back. */
@@ -44,12 +44,12 @@ final class DraftDefinitions {
     cluster.put("name", name);
   }
 
-  /** Resources go back to the node that they prefer only if it is the last one. */
+  /** Disables failback: a resource returns to its preferred node only if no other is left. */
   void stay() {
     cluster.put("default-stickiness", STICKY);
   }
 
-  /** After so long a silence a node is lost. */
+  /** Sets the failure detection timeout. */
   void detection(String duration) {
     cluster.put("detection", duration);
   }
@@ -82,7 +82,7 @@ final class DraftDefinitions {
     return valid ? node : named("host-" + node.replaceAll("[._]", "-")).replaceFirst("-+$", "");
   }
 
-  /** Adds a fence device for a node; the same one twice is one. */
+  /** Adds a fence device for a node, unless an identical one exists. */
   void device(String node, String name, String agent, Map<String, String> parameters) {
     Map<String, Object> device = new LinkedHashMap<>(parameters);
     device.put("agent", agent);
@@ -99,13 +99,13 @@ final class DraftDefinitions {
     return nodes.keySet();
   }
 
-  /** A name as close to this as names may be. */
+  /** The closest valid name. */
   static String named(String wanted) {
     String name = wanted.isEmpty() ? "unnamed" : wanted.replaceAll("[^A-Za-z0-9._-]", "-");
     return name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH));
   }
 
-  /** The same, and not told before. */
+  /** Reserves a valid name that is not in use yet. */
   String unused(String wanted) {
     String name = named(wanted);
     for (int i = 2; !taken.add(name); i++) {
@@ -114,7 +114,7 @@ final class DraftDefinitions {
     return name;
   }
 
-  /** A resource of one agent. */
+  /** A primitive resource. */
   static Map<String, Object> resource(String agent, Map<String, ?> parameters) {
     Map<String, Object> resource = new LinkedHashMap<>();
     resource.put("agent", agent);
@@ -149,7 +149,7 @@ final class DraftDefinitions {
     resources.put(name, group);
   }
 
-  /** Has the first run where the second does. */
+  /** Colocates the first resource with the second. */
   void together(String first, String second) {
     constraints.add(Map.of("together", List.of(first, second)));
   }
@@ -172,11 +172,11 @@ final class DraftDefinitions {
   }
 
   /**
-   * The definitions.
+   * Builds the configuration.
    *
    * @param start where the file begins
    * @param advice for each statement that the importer has not handled
-   * @throws IllegalArgumentException that says why, if they are none
+   * @throws IllegalArgumentException with the reason, if the configuration is invalid
    */
   Imported done(SourcePosition start, Function<InputStatement, String> advice) {
     statements.reportRest(advice);

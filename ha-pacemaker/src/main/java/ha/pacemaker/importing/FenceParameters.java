@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Takes over the parameters of one fence device. */
+/** Imports the parameters of one fence device. */
 final class FenceParameters {
-  /** What else is for whoever fences, not for the device. */
+  /** Parameters for the fencer rather than the device, in addition to {@code pcmk_*}. */
   private static final Set<String> OF_PACEMAKER = Set.of("stonith-timeout", "action", "delay");
 
   private static final String TIMEOUT = "timeout";
@@ -35,10 +35,8 @@ final class FenceParameters {
   private final SortedMap<String, String> taken = new TreeMap<>();
 
   /**
-   * None as yet.
-   *
-   * @param agent that of the device here
-   * @param successor if it was another one
+   * @param agent the agent of the imported device
+   * @param successor present if that agent replaces the original one
    */
   FenceParameters(
       Notes notes,
@@ -54,15 +52,15 @@ final class FenceParameters {
   }
 
   /**
-   * Takes all of them.
+   * Imports all parameters.
    *
-   * @param served nodes that the device is for, with what it calls them, or nothing
+   * @param served the device's nodes, each with its plug name or an empty string
    */
   SortedMap<String, String> take(SortedMap<String, String> given, Map<String, String> served) {
     boolean inFile = given.getOrDefault("passwd_method", "").equals("file");
     given.forEach((name, value) -> {
       if (ImportedDevices.isOfUse(name)) {
-        return; // The levels of the nodes say it, and the map below.
+        return; // The fencing levels and the host map below cover these.
       }
       String here =
           successor.map(former -> former.parameters().getOrDefault(name, "")).orElse(name);
@@ -104,7 +102,7 @@ final class FenceParameters {
     notes.leftOut(positions.apply(name), shown + " of fence device " + device + ": " + why, advice);
   }
 
-  /** What tells Pacemaker, not the agent, how to fence. */
+  /** Imports a parameter that Pacemaker reads, rather than the agent. */
   private void ofPacemaker(String name, String value) {
     switch (name) {
       case "action", "pcmk_host_argument" ->
@@ -146,7 +144,7 @@ final class FenceParameters {
     }
   }
 
-  /** How long a device may take; that for off counts first, since nodes are switched off. */
+  /** Imports a timeout. The power-off timeout takes precedence, because a fence is a power-off. */
   private void timeout(String name, String value) {
     Optional<String> time = Durations.readAny(value).flatMap(ImportedValues::duration);
     if (time.isEmpty() || taken.containsKey(TIMEOUT) || DeviceTrait.SELF_FENCING.appliesTo(agent)) {
@@ -171,7 +169,7 @@ final class FenceParameters {
         "put it in the file " + file + " (mode 0600) next to the configuration file");
   }
 
-  /** One device is for one disk; Pacemaker's may be for several, or for that of sbd itself. */
+  /** Our device has one disk. Pacemaker's can have several, or use the one configured for sbd. */
   private void disk() {
     List<String> disks = ImportedDevices.words(taken.getOrDefault("device", ""));
     if (disks.isEmpty()) {
@@ -195,7 +193,7 @@ final class FenceParameters {
     }
   }
 
-  /** What the device calls the nodes, if not by their names. */
+  /** Writes the host map if the device uses its own names for the nodes. */
   private void plugs(Map<String, String> served) {
     if (served.values().stream().allMatch(String::isEmpty)) {
       return;

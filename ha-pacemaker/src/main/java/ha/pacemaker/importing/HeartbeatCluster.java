@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Takes over what {@code ha.cf} says: nodes, how they hear each other, what switches them off. */
+/** Imports the nodes, links and fence devices of {@code ha.cf}. */
 final class HeartbeatCluster {
   private static final String IPMI = "external/ipmi";
 
@@ -25,7 +25,7 @@ final class HeartbeatCluster {
     this.draft = draft;
   }
 
-  /** Addresses of nodes, without a word on whose they are. */
+  /** The node addresses. The file does not state which node has which address. */
   List<String> addresses() {
     return addresses;
   }
@@ -120,9 +120,7 @@ final class HeartbeatCluster {
         .orElse("choose a fence agent: hactl agents list");
   }
 
-  /**
-   * {@code HOST PLUGIN ARGUMENTS}: what follows the plugin may be how to log in, and is not shown.
-   */
+  /** Imports {@code HOST PLUGIN ARGUMENTS}. The arguments may be credentials and are not shown. */
   private void device(SourcePosition at, List<String> values) {
     String plugin = values.size() < 2 ? "" : values.get(1);
     List<String> arguments = values.subList(Math.min(2, values.size()), values.size());

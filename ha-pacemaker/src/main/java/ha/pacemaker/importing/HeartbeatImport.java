@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Turns a cluster of Heartbeat into definitions: its resources from {@code haresources}, a group in
- * each line behind the node that it prefers, and its nodes from {@code ha.cf}. The syntax is that
- * of the commented samples which come with Heartbeat 3.
+ * Imports a Heartbeat cluster. The nodes come from {@code ha.cf}. Each line of {@code haresources}
+ * has a preferred node followed by a group of resources. The syntax follows the commented samples
+ * of Heartbeat 3.
  */
 public final class HeartbeatImport {
   private final DraftDefinitions draft = new DraftDefinitions("heartbeat");
@@ -20,11 +20,11 @@ public final class HeartbeatImport {
   private HeartbeatImport() {}
 
   /**
-   * The definitions.
+   * Imports the files.
    *
    * @param file the name of {@code haresources}, for positions
-   * @param haCf the name and text of {@code ha.cf}; empty: the nodes are those that are preferred
-   * @throws IllegalArgumentException that says why, if there is nothing to make them from
+   * @param haCf the name and text of {@code ha.cf}; if empty, the preferred nodes are used
+   * @throws IllegalArgumentException with the reason, if there is nothing to import
    */
   public static Imported of(String file, String haresources, Map<String, String> haCf) {
     HeartbeatImport heartbeat = new HeartbeatImport();

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What runs behind a script that {@code haresources} names: those of Heartbeat 3 hand their
- * arguments to an OCF agent of the same name.
+ * The agent for a script in {@code haresources}. The scripts of Heartbeat 3 pass their arguments to
+ * the OCF agent with the same name.
  *
- * @param agent what it is here
- * @param parameters names of its arguments, in their order
+ * @param agent the agent to use
+ * @param parameters the names of the script's arguments, in order
  */
 record HeartbeatScript(String agent, List<String> parameters) {
   private static final Map<String, HeartbeatScript> KNOWN =
@@ -38,13 +38,13 @@ record HeartbeatScript(String agent, List<String> parameters) {
     return Map.entry(type, new HeartbeatScript("ocf:heartbeat:" + type, List.of(parameters)));
   }
 
-  /** That with this name, if it takes so many arguments. */
+  /** The script with this name, if it accepts that many arguments. */
   static Optional<HeartbeatScript> of(String name, List<String> arguments) {
     return Optional.ofNullable(KNOWN.get(name))
         .filter(script -> arguments.size() <= script.parameters.size());
   }
 
-  /** The arguments by the names that they have as parameters. */
+  /** Maps the arguments to parameter names. */
   Map<String, String> named(List<String> arguments) {
     Map<String, String> named = new LinkedHashMap<>();
     for (int i = 0; i < Math.min(arguments.size(), parameters.size()); i++) {

@@ -6,9 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a fence device is told of each node, as Pacemaker reads it: {@code alice:1;bob:2,3}. Entries
- * end at a semicolon or blank, a value begins after the first colon or equals sign, and before
- * 3.0.2 a backslash took any character as it is. What is none of that is passed over.
+ * Parses a host map such as {@code alice:1;bob:2,3} as Pacemaker does. An entry ends at a semicolon
+ * or space, and its value starts after the first colon or equals sign. Before 3.0.2, a backslash
+ * escaped any character. Malformed entries are ignored.
  */
 final class HostMap {
   private static final Pattern ENTRY =

@@ -3,20 +3,20 @@ package ha.pacemaker.importing;
 import ha.model.definition.SourcePosition;
 
 /**
- * Something about an import that the operator should know.
+ * A note in the import report.
  *
- * @param position where it stands in the file that was imported
- * @param text what it is about, one sentence
+ * @param position the position in the imported file
+ * @param text a one-sentence description
  * @param advice what to do, or empty
  */
 public record ImportNote(Kind kind, SourcePosition position, String text, String advice) {
-  /** What became of it. */
+  /** How the setting was handled. */
   public enum Kind {
-    /** Something that only the operator can put in its place. */
+    /** The operator must replace it manually. */
     TO_DO,
-    /** It is not in the definitions. */
+    /** It was not imported. */
     LEFT_OUT,
-    /** It is there, said in another way. */
+    /** It was imported in a different form. */
     CHANGED,
     /** It is imported unchanged, but there is a better alternative. */
     SUGGESTION

@@ -17,7 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Takes Pacemaker's alerts over: one of ours for each recipient. */
+/** Imports Pacemaker's alerts, as one alert per recipient. */
 record ImportedAlerts(Notes notes) {
   private static final Keys KEYS = DefinitionKeys.of("alert").and(DefinitionKeys.of("alert agent"));
   private static final String USER = "hacluster";

@@ -22,15 +22,15 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** Takes over constraints, without what they say of things that are not there. */
+/** Imports constraints, and drops references to resources and nodes that do not exist. */
 record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
 
   /**
-   * Names that constraints may use.
+   * The names that constraints may use.
    *
-   * @param resources with members, clones, tags
-   * @param promotable resources that can be promoted; tags are taken to be
-   * @param devices what is a fence device now
+   * @param resources includes group members, clones and tags
+   * @param promotable the promotable resources; tags are assumed to be promotable
+   * @param devices the resources that became fence devices
    */
   record Known(
       Set<ResourceId> resources,
@@ -55,7 +55,7 @@ record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
     return taken;
   }
 
-  /** Makes a note, and is what is left of the constraint. */
+  /** Notes that the constraint is dropped, and returns empty. */
   private <T> Optional<T> leftOut(Constraint constraint, String why) {
     notes.leftOut(constraint.position(), "constraint " + constraint.id() + ": " + why);
     return Optional.empty();
@@ -73,7 +73,7 @@ record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
     return false;
   }
 
-  /** Whether it can ever be in that role; without a role, always. */
+  /** Whether the resource can have that role. True if no role is given. */
   private boolean suits(ResourceId resource, Optional<Role> role) {
     boolean promoting = role.map(Role::ofPromotable).orElse(false);
     return !promoting || known.promotable().contains(resource);
@@ -122,7 +122,7 @@ record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
     };
   }
 
-  /** Whether one of those that the location names can be in the role. */
+  /** Whether any resource of the location constraint can have the role. */
   private boolean suits(Location l, Optional<Role> role) {
     return !role.equals(Optional.of(Role.PROMOTED))
         || !(l.resources() instanceof Selector.Ids named)
@@ -236,7 +236,7 @@ record ImportedConstraints(Notes notes, ImportedRules rules, Known known) {
         : Optional.of(new OrderSets(o.id(), o.kind(), o.symmetrical(), sets, o.position()));
   }
 
-  /** Members of a set that are there, and can be in the role and do what the set is for. */
+  /** The members of a set that exist and support its role and action. */
   private List<ResourceId> members(Constraint constraint, ResourceSet set) {
     List<ResourceId> suited = new ArrayList<>();
     for (ResourceId member : set.members()) {

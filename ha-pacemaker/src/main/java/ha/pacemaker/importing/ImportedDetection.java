@@ -6,15 +6,15 @@ import ha.model.definition.SourcePosition;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The silence after which a node is lost, from the setting of another cluster manager. */
+/** Imports the failure detection timeout of another cluster manager. */
 final class ImportedDetection {
   private ImportedDetection() {}
 
   /**
-   * What to write as {@code detection}, if the silence was chosen to be longer than ours.
+   * The value for {@code detection}, if the imported timeout exceeds our default.
    *
-   * @param said the setting as it is written
-   * @param silence empty if it is no duration
+   * @param said the setting as written
+   * @param silence the timeout; empty if the value is not a duration
    */
   static Optional<String> of(
       Notes notes, SourcePosition at, String said, Optional<Duration> silence) {

@@ -26,16 +26,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Takes over fence devices, which Pacemaker has among its resources. */
+/** Imports fence devices, which Pacemaker configures as resources. */
 final class ImportedDevices {
   private static final String MAP = "pcmk_host_map";
   private static final String LIST = "pcmk_host_list";
   private static final String PRIORITY = "priority";
 
-  /** What a device waits before it fences: Pacemaker for it, or a fence agent itself. */
+  /** The parameters for a fence delay: Pacemaker's, and the fence agent's own. */
   private static final List<String> DELAYS = List.of("pcmk_delay_base", "delay");
 
-  /** Parameters that name the nodes of a device in agents that are no fence agents of today. */
+  /** The parameters with which legacy agents list the nodes of a device. */
   private static final List<String> OLD_LISTS =
       List.of("hostlist", "HOSTLIST", "nodelist", "hostname", "nodename");
 
@@ -44,7 +44,7 @@ final class ImportedDevices {
   private final Notes notes;
   private final CibPositions positions;
 
-  /** Names of nodes as they are defined, however they are spelled where devices name them. */
+  /** Maps a node name in any letter case to its configured spelling. */
   private final SortedMap<String, String> nodes = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
   private final SortedMap<DeviceId, FenceDeviceDefinition> devices = new TreeMap<>();
@@ -57,18 +57,18 @@ final class ImportedDevices {
   }
 
   /**
-   * How a device is used where no topology says it.
+   * How a device is used if there is no fencing topology.
    *
-   * @param nodes which it can fence, with what it calls them, or nothing; none: whichever it is
-   *     asked to
-   * @param delay what it waits before it fences, for all nodes or by node
+   * @param nodes the nodes that it fences, each with its plug name or an empty string; an empty map
+   *     means all nodes
+   * @param delay the fence delay, for all nodes or per node
    */
   record Use(DeviceId device, Map<String, String> nodes, int priority, String delay) {
     boolean isFor(NodeName node) {
       return nodes.isEmpty() || nodes.containsKey(node.value());
     }
 
-    /** How long a node has before this device fences it. */
+    /** This device's fence delay for a node. */
     Duration delayOf(NodeName node) {
       SortedMap<String, String> each = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
       each.putAll(HostMap.read(delay));
@@ -89,7 +89,7 @@ final class ImportedDevices {
     return resource.agent().standard().equals("fence");
   }
 
-  /** Takes a resource that is a fence device. */
+  /** Imports a fence device resource. */
   void add(Primitive resource) {
 
     Map<String, String> options = Cib.values(resource.options());
@@ -182,8 +182,8 @@ final class ImportedDevices {
   }
 
   /**
-   * Takes the watchdogs that reset nodes which nobody can reach, without a resource. Two nodes
-   * cannot rely on them, so there they count only where nothing else does.
+   * Imports watchdog fencing, which needs no resource in Pacemaker. A two-node cluster cannot rely
+   * on it, so it is imported there only if no other device exists.
    */
   void addWatchdogs(SourcePosition position, Collection<NodeName> members) {
     if (devices.containsKey(WATCHDOG) || (members.size() < 3 && !devices.isEmpty())) {
@@ -273,8 +273,8 @@ final class ImportedDevices {
   }
 
   /**
-   * Which of the nodes are to go on when they lose each other: those that devices fence later, with
-   * how many seconds.
+   * The node preferences for a network split. A node with a longer fence delay is preferred, and
+   * the value is the extra delay in seconds.
    */
   SortedMap<NodeName, Integer> preferences(Collection<NodeName> members) {
     SortedMap<NodeName, Integer> seconds = new TreeMap<>();

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 record ImportedLevels(Notes notes, ImportedDevices devices) {
   private static final int MOST_LEVELS = 9;
 
-  /** The levels of all nodes: as the topology says, else each device by itself. */
+  /** The levels of all nodes: from the topology, or else one level per device. */
   List<FencingLevel> of(List<FencingLevel> topology, Collection<NodeName> nodes) {
     List<FencingLevel> others = new ArrayList<>();
     SortedMap<NodeName, SortedMap<Integer, List<DeviceId>>> ofNodes = new TreeMap<>();

@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 
-/** Takes over options. */
+/** Imports cluster, resource and operation options. */
 record ImportedOptions(Notes notes, CibPositions positions) {
   private static final String OWN = "it is internal to Pacemaker";
 
-  /** Why options of Pacemaker's cluster have no meaning here. */
+  /** The reasons why Pacemaker's cluster options are not imported. */
   private static final Map<String, String> REASONS =
       Map.ofEntries(
           Map.entry("cluster-infrastructure", OWN),
@@ -48,12 +48,12 @@ record ImportedOptions(Notes notes, CibPositions positions) {
           Map.entry(
               "remove-after-stop", "ha always forgets a removed resource after it has stopped"));
 
-  /** What groups of ours are anyway. */
+  /** Options that are always true for our groups. */
   private static final Set<String> OF_GROUPS = Set.of("ordered", "collocated");
 
   private static final String OTHERWISE = "ha has no equivalent";
 
-  /** Takes an option of the cluster; its name is none of them. */
+  /** Imports a cluster option. The cluster name is handled separately. */
   void ofCluster(Pair pair, SortedMap<String, String> into) {
     String name = pair.name();
     Optional<Key> known = DefinitionKeys.CLUSTER_OPTIONS.find(name);
@@ -78,9 +78,9 @@ record ImportedOptions(Notes notes, CibPositions positions) {
   }
 
   /**
-   * Takes options of a resource; of those of clones only where they mean something.
+   * Imports resource options. Clone options are imported only for cloned resources.
    *
-   * @param owner whose they are, for notes: {@code resource web}
+   * @param owner the owner for notes, such as {@code resource web}
    */
   ValueTaker ofResource(String owner, boolean group, boolean cloned) {
     return (pair, into) -> {
@@ -100,7 +100,7 @@ record ImportedOptions(Notes notes, CibPositions positions) {
     };
   }
 
-  /** Takes options of an operation. */
+  /** Imports operation options. */
   ValueTaker ofOperation(String owner) {
     return (pair, into) -> {
       String here = pair.name().replace('_', '-');
@@ -130,7 +130,7 @@ record ImportedOptions(Notes notes, CibPositions positions) {
     }
   }
 
-  /** What an option of a resource is called here, if it was called {@code name} by Pacemaker. */
+  /** Our name for the Pacemaker resource option {@code name}. */
   static String renamed(String name) {
     String here = CibOptionNames.resource(name);
     boolean known =

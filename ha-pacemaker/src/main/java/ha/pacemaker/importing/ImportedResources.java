@@ -32,7 +32,7 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Takes over resources; those that are fence devices go their own way. */
+/** Imports resources, and passes fence devices to {@link ImportedDevices}. */
 final class ImportedResources {
   private static final Set<String> STANDARDS = Set.of("ocf", "systemd", "lsb", "service", "fence");
 
@@ -75,17 +75,17 @@ final class ImportedResources {
     return taken;
   }
 
-  /** Resources, members of groups, clones and what these copy. */
+  /** The names of all resources, including group members and the children of clones. */
   Set<ResourceId> names() {
     return names;
   }
 
-  /** Those that can be promoted, with everything in them. */
+  /** The promotable resources and their descendants. */
   Set<ResourceId> promotable() {
     return promotable;
   }
 
-  /** Nodes that come with a resource: one reached through it, or guests in it. */
+  /** The remote nodes and guests that resources define. */
   Set<NodeName> remoteNodes() {
     Set<NodeName> nodes = new TreeSet<>();
     for (ResourceDefinition resource : taken.values()) {
@@ -143,7 +143,7 @@ final class ImportedResources {
             p.position()));
   }
 
-  /** The options of a resource, which notes call by its kind and name. */
+  /** Imports the options of a resource. Notes identify it by {@code kind} and name. */
   private List<AttributeSet> options(String kind, ResourceDefinition r, boolean cloned) {
     var taker = options.ofResource(kind + r.id(), r instanceof Group, cloned);
     return sets.beside(r.options(), r.id() + "-options", Score.ZERO, r.position(), taker);

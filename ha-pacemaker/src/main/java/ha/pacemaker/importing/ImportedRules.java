@@ -18,19 +18,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Rules with the ids that our files give them, and without what these cannot say.
+ * Imports rules: assigns our IDs, and drops conditions that our format cannot express.
  *
- * @param nodeIds names of nodes by Pacemaker's ids of them
+ * @param nodeIds node names by Pacemaker node ID
  */
 record ImportedRules(Notes notes, Map<String, String> nodeIds) {
-  /** Holds always, also where no node is looked at. */
+  /** Always true, even when evaluated without a node. */
   private static final Expression TRUE =
       new Expression.DateRange(Optional.of(Instant.EPOCH), Optional.empty());
 
   private static final Keys FIELDS = DefinitionKeys.of("calendar").without("zone");
   private static final Keys SPANS = DefinitionKeys.of("calendar duration");
 
-  /** Whether a condition by itself keeps the rule from ever holding, as the reader writes it. */
+  /** Whether the rule can never match because it requires {@link Rule#NEVER}. */
   static boolean neverHolds(Rule rule) {
     return rule.combine() == Combine.AND
         && rule.expressions().stream()
@@ -89,7 +89,7 @@ record ImportedRules(Notes notes, Map<String, String> nodeIds) {
         a.attribute(), comparison, Optional.empty(), ValueType.AUTO, ValueSource.LITERAL);
   }
 
-  /** Nodes have no ids here but their names, and options have the names that we give them. */
+  /** Replaces node IDs with node names, and Pacemaker's option names with ours. */
   private Expression renamed(Expression.Attribute a, SourcePosition place) {
     if (a.valueSource() == ValueSource.OPTION) {
       return new Expression.Attribute(

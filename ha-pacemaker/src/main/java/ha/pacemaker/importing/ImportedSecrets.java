@@ -6,12 +6,12 @@ import java.util.Set;
 
 /** Which parameters of agents hold secrets. */
 final class ImportedSecrets {
-  /** Keys that fence agents take, and that are called like other keys. */
+  /** Secret keys of fence agents whose names do not look like secrets. */
   private static final Set<String> KEYS = Set.of("auth_key", "hexadecimal_kg");
 
   private ImportedSecrets() {}
 
-  /** Whether the value of this parameter is one. */
+  /** Whether the value of this parameter is a secret. */
   static boolean isOne(String parameter) {
     return SecretNames.isSecret(parameter)
         || KEYS.contains(parameter.toLowerCase(Locale.ROOT).replace('-', '_'));

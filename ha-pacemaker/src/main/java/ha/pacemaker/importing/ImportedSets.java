@@ -12,8 +12,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Sets of values in the shortest form that says the same: in the order in which they count, those
- * that always hold joined, with the ids that our files give them.
+ * Imports attribute sets in their shortest equivalent form: sorted by precedence, with
+ * unconditional sets merged, and with our IDs.
  */
 record ImportedSets(ImportedRules rules, CibPositions positions) {
 
@@ -25,14 +25,14 @@ record ImportedSets(ImportedRules rules, CibPositions positions) {
     }
   }
 
-  /** How one value is taken over. */
+  /** Imports one value. */
   @FunctionalInterface
   interface ValueTaker {
-    /** Puts it into {@code into} as our files say it, or makes a note. */
+    /** Adds the converted value to {@code into}, or adds a note. */
     void take(Pair pair, SortedMap<String, String> into);
   }
 
-  /** Sets of which the first stands plainly beside other keys, the others in a list. */
+  /** Imports sets of which the first is written inline with other keys, and the rest as a list. */
   List<AttributeSet> beside(
       List<AttributeSet> sets, String id, Score priority, SourcePosition place, ValueTaker taker) {
     List<AttributeSet> joined = joined(sets, place, taker);
@@ -46,7 +46,7 @@ record ImportedSets(ImportedRules rules, CibPositions positions) {
     return named;
   }
 
-  /** Sets that are a mapping if there is one that always holds, and a list otherwise. */
+  /** Imports sets that are written as a list, or as a mapping for one unconditional set. */
   List<AttributeSet> alone(
       List<AttributeSet> sets, String id, SourcePosition place, ValueTaker taker) {
     List<AttributeSet> joined = joined(sets, place, taker);
@@ -85,7 +85,7 @@ record ImportedSets(ImportedRules rules, CibPositions positions) {
     });
   }
 
-  /** In the order in which they count; their priorities say no more after that. */
+  /** Sorts the sets by precedence and merges them. Their priorities are then irrelevant. */
   private List<AttributeSet> joined(
       List<AttributeSet> sets, SourcePosition place, ValueTaker taker) {
     List<AttributeSet> ranked = new ArrayList<>(sets);

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Values of options as our files spell them. */
+/** Converts option values to our spelling. */
 final class ImportedValues {
   private ImportedValues() {}
 
-  /** The value that the option has here; empty if it says nothing that can be understood. */
+  /** The converted value; empty if it is invalid. */
   static Optional<String> of(Key option, String value) {
     String text = value.strip();
     return switch (option.kind()) {

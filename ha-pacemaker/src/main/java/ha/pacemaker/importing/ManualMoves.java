@@ -12,15 +12,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Constraints that are left where somebody moved a resource by hand: {@code crm_resource}, which
- * pcs and crmsh call too, makes one for each move and ban, and most are forgotten.
+ * Finds the constraints left by manual moves. {@code crm_resource}, which pcs and crmsh also call,
+ * creates one for each move and ban, and users usually forget them.
  */
 final class ManualMoves {
   private static final Pattern ID = Pattern.compile("cli-(ban|prefer|standby)-.*");
 
   private ManualMoves() {}
 
-  /** Those constraints that are to be taken over, with a note of each that was left by hand. */
+  /** Returns the constraints to import, and adds a note for each manual move or ban. */
   static List<Constraint> told(List<Constraint> constraints, Instant now, Notes notes) {
     List<Constraint> kept = new ArrayList<>();
     for (Constraint constraint : constraints) {
@@ -43,7 +43,7 @@ final class ManualMoves {
     return kept;
   }
 
-  /** When the last of its rules ends, if all do. */
+  /** The time at which the last rule expires, if all rules expire. */
   private static Optional<Instant> end(Location move) {
 
     List<Optional<Instant>> ends = move.rules().stream().map(rule -> end(rule.rule())).toList();
@@ -52,7 +52,7 @@ final class ManualMoves {
         : Optional.empty();
   }
 
-  /** When a rule ends that holds only before some moment. */
+  /** The time at which a rule expires, if it does. */
   private static Optional<Instant> end(Rule rule) {
     return rule.combine() == Rule.Combine.AND
         ? rule.expressions().stream().flatMap(ManualMoves::ends).min(Instant::compareTo)

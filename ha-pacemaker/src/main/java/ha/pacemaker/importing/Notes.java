@@ -7,7 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Collects notes; the same one at the same place is kept once. */
+/** Collects notes without duplicates. */
 final class Notes {
   private static final Comparator<ImportNote> ORDER =
       Comparator.comparing(ImportNote::kind)
@@ -37,7 +37,7 @@ final class Notes {
     all.add(new ImportNote(ImportNote.Kind.SUGGESTION, position, text, advice));
   }
 
-  /** All, by kind, then by place. */
+  /** All notes, sorted by kind and then by position. */
   List<ImportNote> sorted() {
     List<ImportNote> sorted = new ArrayList<>(all);
     sorted.sort(ORDER);

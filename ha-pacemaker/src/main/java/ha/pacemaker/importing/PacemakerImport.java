@@ -26,7 +26,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Turns a Pacemaker configuration into definitions of ours, with a note of all that changes. */
+/** Imports a Pacemaker configuration, with a note for each change. */
 public final class PacemakerImport {
   private static final String DEFAULTS = "pacemaker";
   private static final String WATCHDOGS = "fencing-watchdog-timeout";
@@ -37,7 +37,7 @@ public final class PacemakerImport {
   private final Notes notes = new Notes();
   private final SourcePosition start;
 
-  /** Names of nodes by Pacemaker's ids of them. */
+  /** Node names by Pacemaker node ID. */
   private final Map<String, String> nodeIds;
 
   private final ImportedSets sets;
@@ -60,10 +60,10 @@ public final class PacemakerImport {
   }
 
   /**
-   * The definitions.
+   * Imports the configuration.
    *
-   * @param corosync where the nodes' addresses are; without it their names are taken for these
-   * @param now what ended before is left out
+   * @param corosync provides the node addresses; without it, the node names are used
+   * @param now manual moves that expired before this time are dropped
    */
   public static Imported of(CibDocument document, Optional<CorosyncConf> corosync, Instant now) {
     return new PacemakerImport(document, corosync).run(now);
@@ -114,7 +114,7 @@ public final class PacemakerImport {
     return new Imported(definitions, notes.sorted());
   }
 
-  /** With a time for them Pacemaker counts on the nodes' own watchdogs, also without a device. */
+  /** With a watchdog timeout, Pacemaker uses watchdog fencing even without a device. */
   private void watchdogs() {
     written.clusterOptions().stream()
         .filter(set -> set.values().containsKey(WATCHDOGS))
@@ -257,7 +257,7 @@ public final class PacemakerImport {
     return nodes;
   }
 
-  /** Attributes that Pacemaker knows of itself begin with {@code #}. */
+  /** Pacemaker's built-in attributes start with {@code #}. */
   private static void attribute(ImportedSets.Pair pair, SortedMap<String, String> into) {
     if (!pair.name().equals("#id") && !pair.name().equals("#is_dc")) {
       into.put(pair.name(), pair.value());
@@ -277,7 +277,7 @@ public final class PacemakerImport {
     return found.orElseGet(() -> List.of(node.name().value()));
   }
 
-  /** What Corosync knows of a node, which it may call by its address. */
+  /** Looks up a node in Corosync's settings, which may identify it by its address. */
   private <T> Optional<T> ofNode(NodeDefinition node, Function<CorosyncConf, Map<String, T>> map) {
     String name = node.name().value();
     return corosync.flatMap(conf -> {

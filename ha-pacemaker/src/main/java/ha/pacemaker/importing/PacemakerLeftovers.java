@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What outside of the file still asks Pacemaker, or was left in it by such a program, and would
- * keep a cluster of ours from failing over.
+ * Reports external programs that still call Pacemaker, and the constraints that they left. Both
+ * would prevent a failover.
  */
 final class PacemakerLeftovers {
   private static final String BY_HANDLER = "drbd-fence-by-handler";
 
-  /** By agent: what has to be told to ask this cluster, and how. */
+  /** By agent: the program that must be reconfigured, and how. */
   private static final Map<String, String[]> ASKERS =
       Map.of(
           "ocf:linbit:drbd",

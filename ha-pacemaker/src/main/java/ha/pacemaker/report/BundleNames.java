@@ -9,7 +9,7 @@ import ha.policy.facts.BundleParts;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Names under which the interchangeable parts of bundles are compared: a star for what differs. */
+/** Normalizes the names of interchangeable bundle parts. A star replaces the varying part. */
 final class BundleNames {
   private final Map<String, String> patterns = new TreeMap<>();
   private final Map<String, String> guests = new TreeMap<>();
@@ -38,12 +38,12 @@ final class BundleNames {
     }
   }
 
-  /** The resource without what tells it from others like it. */
+  /** The resource name without its instance-specific part. */
   String base(ResourceId id) {
     return patterns.getOrDefault(id.value(), id.base());
   }
 
-  /** The node; of a container also where that is. */
+  /** The node name. For a guest, it includes the container's host. */
   String place(Plan plan, NodeName node) {
     String guest = guests.get(node.value());
     if (guest == null) {

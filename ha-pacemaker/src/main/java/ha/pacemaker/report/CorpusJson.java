@@ -41,7 +41,7 @@ public final class CorpusJson {
     return line(test, definitions, snapshot, plan, List.of(), List.of());
   }
 
-  /** The same, with what was assumed for it and the starts that will fail. */
+  /** The line for a plan, with its assumptions and the starts that will fail. */
   public static String line(
       String test,
       Definitions definitions,
@@ -207,7 +207,7 @@ public final class CorpusJson {
     };
   }
 
-  /** The number of an instance is dropped; that in the name of what nobody defines is not one. */
+  /** Drops the instance number. A suffix in the name of an unconfigured resource is kept. */
   private String nameOf(Plan plan, ResourceId id) {
     if (numbered.isEmpty()) {
       plan.placement().stream()

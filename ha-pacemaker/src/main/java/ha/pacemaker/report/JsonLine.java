@@ -8,7 +8,7 @@ import java.util.Map;
 final class JsonLine {
   private JsonLine() {}
 
-  /** An object of name, value, name, value …, in that order; more can be put into it. */
+  /** A mutable, ordered object from alternating names and values. */
   static Map<String, Object> object(Object... pairs) {
     Map<String, Object> object = new LinkedHashMap<>();
     for (int i = 0; i < pairs.length; i += 2) {
@@ -54,7 +54,7 @@ final class JsonLine {
 
   private static void string(StringBuilder out, String text) {
     out.append('"');
-    int from = 0; // what comes before has been written
+    int from = 0; // start of the unwritten text
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (c >= ' ' && c != '"' && c != '\\') {

@@ -10,7 +10,7 @@ import ha.model.plan.PlannedAction;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Which instances are promoted or demoted for good, not only on the way. */
+/** Finds the instances whose role changes permanently, rather than as an intermediate step. */
 final class RoleChanges {
   private final Set<ResourceId> promoted = new HashSet<>();
   private final Set<Demotion> demotions = new HashSet<>();

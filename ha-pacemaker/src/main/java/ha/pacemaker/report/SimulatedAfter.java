@@ -22,12 +22,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What Pacemaker's simulation still shows after a transition although it is not there any more:
- * what ran in a guest that ended without coming back (no operation of its own is simulated), what
- * stopped before a recurring operation of it was cancelled (the cancellation is taken for a
- * result), and, where history keeps each operation, what stopped while a start was pending (which
- * stays the newest). Plans are compared with what the simulation shows, so it is added for the
- * comparison.
+ * The resources that Pacemaker's simulation wrongly shows as active after a transition. They are
+ * added to our result, because plans are compared with that simulation.
+ *
+ * <ul>
+ *   <li>Resources in a guest that stopped and did not restart. No operation is simulated for them.
+ *   <li>Resources that stopped before a recurring operation was canceled. The cancellation is
+ *       treated as a result.
+ *   <li>Resources that stopped while a start was pending, if the history keeps each operation. The
+ *       start remains the latest entry.
+ * </ul>
  */
 final class SimulatedAfter {
   private final Plan plan;
@@ -123,7 +127,7 @@ final class SimulatedAfter {
     return new Placement(decision.resource(), decision.base(), Optional.of(node), role);
   }
 
-  /** What is demoted on the way was promoted. */
+  /** An instance that the plan demotes was promoted before. */
   private Role roleBefore(Decision decision) {
     return demoted.contains(decision.resource())
         ? Role.PROMOTED
@@ -134,7 +138,7 @@ final class SimulatedAfter {
     return in(stopped, decision, node) && in(starting, decision, node);
   }
 
-  /** Histories may know an instance by the name without its number. */
+  /** A history may omit the instance number. */
   private static boolean in(Set<Place> places, Decision decision, NodeName node) {
     return places.contains(new Place(decision.resource(), node))
         || places.contains(new Place(decision.base(), node));

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What counts where several places say something else. */
+/** Tests the precedence of conflicting settings. */
 class CibReaderTest {
   @Test
   void whatHasTheNameOfAnotherIsRefusedWithBothPlaces() {
@@ -90,7 +90,7 @@ class CibReaderTest {
         .containsEntry("no-quorum-policy", "freeze");
   }
 
-  /** Pacemaker looks for the former name in all sets only after the present one in all. */
+  /** Pacemaker searches all sets for the current name before it tries the legacy name. */
   @Test
   void theFormerNameOfAnOptionCountsWhereThePresentOneIsMissing() {
     Cib cib =

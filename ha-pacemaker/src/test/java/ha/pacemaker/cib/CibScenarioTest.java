@@ -14,8 +14,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Plans for small CIBs of our own, with what only a CIB can say so far: beside each file the plan.
- * {@code -Drewrite=true} writes the plans.
+ * Compares the plans for small CIBs with golden files. The CIBs use features that our own format
+ * does not have yet. {@code -Drewrite=true} regenerates the plans.
  */
 final class CibScenarioTest {
   private static final Path FOLDER = Path.of("src/test/cib");

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** Which copy of what runs in a bundle's containers the history of each container is about. */
+/** Tests the mapping from each container's history to an instance of the bundle's primitive. */
 class HistoryInContainersTest {
   private static final String STARTED =
       "<lrm_rsc_op id=\"s\" operation=\"start\" call-id=\"1\" rc-code=\"0\" op-status=\"0\""

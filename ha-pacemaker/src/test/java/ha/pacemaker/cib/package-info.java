@@ -1,4 +1,4 @@
-/** Reading files of Pacemaker, also those that mean harm. */
+/** Tests of reading Pacemaker's files, including malicious ones. */
 @NullMarked
 package ha.pacemaker.cib;
 

@@ -23,7 +23,7 @@ public final class Comparison {
     this.got = got;
   }
 
-  /** Where the two differ; empty if they agree in all four. */
+  /** The differences in placement, actions, graph and order. */
   public static List<Difference> between(JsonNode want, JsonNode got) {
     Comparison comparison = new Comparison(want, got);
     if (got.has("error")) {

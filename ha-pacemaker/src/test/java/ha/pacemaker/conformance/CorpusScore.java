@@ -4,7 +4,7 @@ import ha.pacemaker.conformance.Difference.Kind;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/** In which of the four a result agrees with the expectation. */
+/** The aspects in which a result matches the expectation. */
 record CorpusScore(boolean placement, boolean actions, boolean graph, boolean order) {
 
   static CorpusScore of(JsonNode want, JsonNode got) {

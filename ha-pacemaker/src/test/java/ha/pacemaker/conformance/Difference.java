@@ -3,22 +3,22 @@ package ha.pacemaker.conformance;
 import java.util.Locale;
 
 /**
- * One thing in which a plan differs from what is wanted.
+ * One difference between a plan and the expected plan.
  *
- * @param text a sign, {@code -} for what is missing and {@code +} for what is too much, and what
+ * @param text the item, prefixed with {@code -} if it is missing or {@code +} if it is unexpected
  */
 public record Difference(Kind kind, String text) {
-  /** What can differ, the worst first. */
+  /** The kinds of difference, most severe first. */
   public enum Kind {
     /** No plan. */
     ERROR,
-    /** What is active where in the end. */
+    /** The final placement. */
     PLACEMENT,
     /** The summary of what changes. */
     ACTIONS,
     /** The operations. */
     GRAPH,
-    /** What has to be done before what. */
+    /** The ordering of the operations. */
     ORDER
   }
 

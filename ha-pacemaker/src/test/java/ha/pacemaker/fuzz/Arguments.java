@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the command line asks for.
+ * The command-line options.
  *
- * @param from situations to change; none: situations are drawn
+ * @param from the CIBs to mutate; if empty, random ones are generated
  * @param keep where differences are written
  * @param most how many of one kind of difference are shown
  * @param corpus where to write a scheduler corpus for {@code from}, instead of comparing plans
@@ -37,9 +37,9 @@ record Arguments(
       """;
 
   /**
-   * Reads them.
+   * Parses the arguments.
    *
-   * @throws IllegalArgumentException with what is wrong
+   * @throws IllegalArgumentException with the reason, if they are invalid
    */
   static Arguments read(String... args) {
     long first = 1;

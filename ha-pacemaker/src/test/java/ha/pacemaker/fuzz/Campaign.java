@@ -17,9 +17,9 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.w3c.dom.Document;
 
-/** Many situations, and what the two made of them. */
+/** Compares both schedulers on many CIBs. */
 final class Campaign {
-  /** How often a situation is tried while it shrinks. */
+  /** The maximum number of attempts to shrink a CIB. */
   private static final int TRIES = 600;
 
   private final Arguments arguments;
@@ -39,7 +39,7 @@ final class Campaign {
     this.understood = Understood.all();
   }
 
-  /** The exit status: 1 if there are differences that nobody understands yet. */
+  /** Returns the exit status: 1 if there are unexplained differences. */
   int run() throws IOException {
     if (!Peer.present()) {
       out.println("skipped: crm_simulate (Debian package pacemaker-cli-utils) is not here");
@@ -99,7 +99,7 @@ final class Campaign {
     }
   }
 
-  /** Whether this one is to be shown. */
+  /** Counts a result, and returns whether it should be shown. */
   private synchronized boolean count(Situation situation, Verdict verdict) {
     if (verdict.refused()) {
       refused++;
@@ -132,7 +132,7 @@ final class Campaign {
     Verdict of = arguments.shrink() ? Verdict.of(small, peer) : verdict;
     String report = Report.text(situation.name(), small, of);
     synchronized (this) {
-      // A small one may show what it is.
+      // The shrunk CIB may match a known difference.
       Optional<Understood> one = Understood.of(understood, small, of.differences());
       if (one.isPresent()) {
         unknown--;

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 
-/** A CIB as a tree: what is in it, and how to put more into it. */
+/** Queries and edits the XML tree of a CIB. */
 final class CibTree {
   private static final String EMPTY =
       """
@@ -164,7 +164,7 @@ final class CibTree {
     return section("constraints");
   }
 
-  /** Everything that constraints may speak of: not what is inside of something else. */
+  /** The top-level resources, which constraints may refer to. */
   List<Element> tops() {
     return Xml.children(resources()).stream()
         .filter(e -> !e.getTagName().equals("template"))
@@ -201,7 +201,7 @@ final class CibTree {
     return element;
   }
 
-  // What happened.
+  // Operation history.
 
   /** The history of a resource on a node; made if there is none. */
   Element history(Element state, Element primitive, String name) {
@@ -221,7 +221,7 @@ final class CibTree {
         });
   }
 
-  /** Adds what came of an operation, as a node keeps it; status -1 is one under way. */
+  /** Adds an operation result to a node's history. Status -1 means pending. */
   Element ran(Element history, String operation, int interval, int rc, int expected, int status) {
     int call =
         Xml.children(history).stream()
@@ -262,7 +262,7 @@ final class CibTree {
         String.valueOf(LONG_AGO + call));
   }
 
-  /** Of what does not recur only the last is kept; of what recurs also a failure. */
+  /** Only the last non-recurring operation is kept. A recurring one also keeps a failure. */
   private static String entryId(Element history, String key, int interval) {
     String name = history.getAttribute("id");
     if (interval == 0) {

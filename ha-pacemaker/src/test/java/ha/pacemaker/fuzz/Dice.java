@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Chance that repeats: one seed, one sequence of throws. */
+/** A repeatable random number generator. */
 final class Dice {
   private final SplittableRandom random;
 
@@ -12,7 +12,7 @@ final class Dice {
     this.random = new SplittableRandom(seed);
   }
 
-  /** True in so many of a hundred throws. */
+  /** True with this probability, in percent. */
   boolean percent(int chance) {
     return random.nextInt(100) < chance;
   }
@@ -32,7 +32,7 @@ final class Dice {
     return choices.get(random.nextInt(choices.size()));
   }
 
-  /** So many of them, in their order; all if there are fewer. */
+  /** A random subset of at most {@code count} choices, in their original order. */
   <T> List<T> some(List<T> choices, int count) {
     List<T> left = new ArrayList<>(choices);
     while (left.size() > count) {

@@ -5,7 +5,7 @@ import java.util.List;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 
-/** What a situation has in it, so that agreement can be told for each. */
+/** Classifies a CIB by its features, so that agreement can be reported for each feature. */
 final class Families {
   private Families() {}
 

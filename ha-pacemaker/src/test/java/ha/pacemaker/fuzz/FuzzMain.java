@@ -6,7 +6,7 @@ import java.io.IOException;
 public final class FuzzMain {
   private FuzzMain() {}
 
-  /** Ends with 1 if there are differences that nobody understands yet, 2 after wrong arguments. */
+  /** Exits with 1 if there are unexplained differences, and 2 for invalid arguments. */
   public static void main(String[] args) throws IOException {
     Arguments arguments;
     try {

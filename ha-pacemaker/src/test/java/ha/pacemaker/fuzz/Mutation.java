@@ -5,7 +5,7 @@ import java.util.function.Predicate;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 
-/** Changes a situation in one to three places, by seed. */
+/** Makes one to three seeded random changes to a CIB. */
 final class Mutation {
   private static final List<String> SCORES =
       List.of("INFINITY", "-INFINITY", "0", "1", "-1", "100", "-100", "1000", "200000");
@@ -81,7 +81,7 @@ final class Mutation {
     return mutation.document;
   }
 
-  /** False if there is nothing to which the change drawn could be done. */
+  /** Applies a random change. Returns false if it does not apply to this CIB. */
   private boolean change() {
     return switch (dice.between(0, 34)) {
       case 0, 1 -> score();
@@ -290,7 +290,7 @@ final class Mutation {
     return true;
   }
 
-  /** How much a node has, or a resource needs. */
+  /** Changes a utilization value. */
   private boolean amount() {
     List<Element> amounts =
         all(e ->

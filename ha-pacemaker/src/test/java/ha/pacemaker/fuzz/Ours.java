@@ -12,12 +12,12 @@ import tools.jackson.databind.ObjectMapper;
 
 /** Our scheduler. */
 final class Ours {
-  /** What both take for now if the situation does not say. */
+  /** The current time for both schedulers if the CIB sets none. */
   static final Instant SOME_DAY = Instant.parse("2026-01-01T00:00:00Z");
 
   private Ours() {}
 
-  /** Our plan, or an object with {@code error}: that we refuse it, or a fault of ours. */
+  /** Our plan, or an object with {@code error} if we refuse the CIB or fail. */
   static JsonNode decide(Document cib) {
     ObjectMapper mapper = new ObjectMapper();
     try {

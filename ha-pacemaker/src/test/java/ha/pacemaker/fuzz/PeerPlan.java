@@ -18,8 +18,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /**
- * What {@code crm_simulate} says (its output as XML, and the file of its graph), in the form in
- * which plans are compared: that of {@code CorpusJson}.
+ * Converts the XML output and the graph of {@code crm_simulate} to the comparison format of {@code
+ * CorpusJson}.
  */
 final class PeerPlan {
   private static final Pattern INSTANCE = Pattern.compile("(.+):\\d+");
@@ -164,7 +164,7 @@ final class PeerPlan {
     line.put("precedence", precedence(index, after));
   }
 
-  /** Empty for what is no operation, but only holds others together. */
+  /** Empty for a pseudo-action. */
   private Map<String, Object> operation(Element action) {
     String op = action.getAttribute("operation");
     Element attributes = Xml.child(action, "attributes").orElse(action);
@@ -193,7 +193,7 @@ final class PeerPlan {
     return entry;
   }
 
-  /** The number in a name that nobody defines is no instance's. */
+  /** A numeric suffix of an unconfigured resource is not an instance number. */
   private String baseOf(String op, Element primitive) {
     String name = primitive.getAttribute("id");
     String base = base(name);

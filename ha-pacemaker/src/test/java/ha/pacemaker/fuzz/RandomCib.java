@@ -5,7 +5,7 @@ import java.util.List;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 
-/** Small clusters drawn by a seed: nodes, options and resources here, the rest by others. */
+/** Generates the nodes, options and resources of a random CIB. Other classes add the rest. */
 final class RandomCib {
   private final Dice dice;
   private final CibTree tree = CibTree.empty();

@@ -3,7 +3,7 @@ package ha.pacemaker.fuzz;
 import java.util.List;
 import org.w3c.dom.Element;
 
-/** Constraints between what a CIB has, drawn by dice. */
+/** Adds random constraints to a CIB. */
 final class RandomConstraints {
   private final CibTree tree;
   private final Dice dice;
@@ -18,7 +18,6 @@ final class RandomConstraints {
     this.nodes = tree.nodeNames();
   }
 
-  /** Adds so many. */
   static void add(CibTree tree, Dice dice, int count) {
     RandomConstraints constraints = new RandomConstraints(tree, dice);
     if (constraints.tops.isEmpty() || constraints.nodes.isEmpty()) {
@@ -62,7 +61,7 @@ final class RandomConstraints {
     return dice.pick("INFINITY", "INFINITY", "INFINITY", "-INFINITY", "100", "-100", "1", "-1");
   }
 
-  /** Earlier things are what later ones stand on: circles say little. */
+  /** Later resources mostly depend on earlier ones, because cycles make poor test cases. */
   private List<Element> pair() {
     List<Element> pair = dice.some(tops, 2);
     return pair.size() == 2 && dice.percent(5) ? pair.reversed() : pair;
@@ -97,7 +96,7 @@ final class RandomConstraints {
     }
   }
 
-  /** Of two orders for one pair Pacemaker takes the first alone. */
+  /** Pacemaker uses only the first of two orderings for the same pair. */
   private boolean ordered(Element first, Element then) {
     return Xml.children(tree.constraints()).stream()
         .filter(c -> c.getTagName().equals("rsc_order"))

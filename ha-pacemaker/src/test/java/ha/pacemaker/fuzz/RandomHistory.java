@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
-/** What happened in a cluster that was drawn: most things run well, some do not. */
+/** Adds a random history to a CIB, in which most resources are healthy. */
 final class RandomHistory {
   private static final String FENCING = "stonith";
   private final CibTree tree;
@@ -35,7 +35,7 @@ final class RandomHistory {
     }
     String home = dice.from(history.nodes);
     for (Element primitive : tree.primitives()) {
-      // What stands together is often found together.
+      // Adjacent resources often run on the same node.
       home = dice.percent(60) ? home : dice.from(history.nodes);
       history.add(primitive, home);
     }

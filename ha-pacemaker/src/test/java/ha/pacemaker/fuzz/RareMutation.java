@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 
-/** Changes what only few situations have: health, locks, half migrations, what is under way. */
+/** Mutations for rare features: node health, locks, partial migrations and pending operations. */
 final class RareMutation {
   private static final List<String> TASKS = List.of("start", "stop", "promote", "demote");
   private final Document document;
@@ -18,7 +18,7 @@ final class RareMutation {
     this.dice = dice;
   }
 
-  /** False if there is nothing to which the change drawn could be done. */
+  /** Applies a random change. Returns false if it does not apply to this CIB. */
   boolean change() {
     return switch (dice.between(0, 14)) {
       case 0 -> health();
@@ -65,7 +65,7 @@ final class RareMutation {
     return true;
   }
 
-  /** A node left in good order, and what ran there waits for it. */
+  /** A node has shut down cleanly, and its resources are locked to it. */
   private boolean shutdownLock() {
     if (histories().isEmpty()) {
       return false;
@@ -90,7 +90,7 @@ final class RareMutation {
     return true;
   }
 
-  /** Its history begins with a success of this task. */
+  /** Replaces the history with one successful operation. */
   private void from(Element history, String task) {
     Xml.children(history).forEach(Xml::remove);
     tree.ran(history, task, 0, 0, 0, 0);
@@ -100,7 +100,7 @@ final class RareMutation {
     return (Element) history.getParentNode().getParentNode().getParentNode();
   }
 
-  /** It was to go live from the node where its history is to another, and came so far. */
+  /** Adds a live migration to another node, at a random stage. */
   private boolean migration() {
     List<Element> movable = histories().stream().filter(h -> definition(h).isPresent()).toList();
     if (movable.isEmpty()) {
@@ -267,7 +267,7 @@ final class RareMutation {
     return true;
   }
 
-  /** What a set of values says holds only sometimes or somewhere. */
+  /** Adds a time or node rule to an attribute set. */
   private boolean rule() {
     List<Element> sets =
         Xml.named(document, "instance_attributes", "meta_attributes", "cluster_property_set")
@@ -291,7 +291,7 @@ final class RareMutation {
     return true;
   }
 
-  /** An operation of any kind failed just now, in one of the ways in which they can. */
+  /** Adds a random failure of a random operation. */
   private boolean failure() {
     if (histories().isEmpty()) {
       return false;

@@ -9,7 +9,7 @@ import java.util.Set;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 
-/** Takes out of a situation what is not needed for the two to differ in the same way. */
+/** Removes the parts of a CIB that are not needed to reproduce a difference. */
 final class Shrinker {
   private static final Set<String> KEPT =
       Set.of("cib", "configuration", "crm_config", "nodes", "resources", "constraints", "status");
@@ -29,7 +29,7 @@ final class Shrinker {
     this.left = most;
   }
 
-  /** The smallest situation found in so many tries. */
+  /** The smallest CIB found within {@code most} attempts. */
   static Document shrink(
       Document cib, Verdict verdict, Peer peer, List<Understood> understood, int most)
       throws IOException {
@@ -46,7 +46,7 @@ final class Shrinker {
     return shrinker.best;
   }
 
-  /** What counts as the same difference: the first of the worst kind, without its names. */
+  /** Identifies a difference by the first item of the most severe kind, without names. */
   static String signature(Verdict verdict) {
     Difference first =
         verdict.differences().stream().min((a, b) -> a.kind().compareTo(b.kind())).orElseThrow();
@@ -68,7 +68,7 @@ final class Shrinker {
         && Understood.of(understood, cib, verdict.differences()).isEmpty();
   }
 
-  /** Tries without parts of the list, ever smaller ones; of elements with these names, or all. */
+  /** Tries to remove ever smaller chunks of the elements with these names, or of all elements. */
   private void pass(String... names) throws IOException {
     int size = Math.max(1, removable(best, names).size() / 2);
     while (size >= 1 && left > 0) {
@@ -99,7 +99,7 @@ final class Shrinker {
     return Xml.all(document, e -> !KEPT.contains(e.getTagName()));
   }
 
-  /** Removes it and what speaks of it. */
+  /** Removes an element and all references to it. */
   private static void remove(Document document, Element element) {
     Set<String> names = new HashSet<>();
     Xml.all(element)

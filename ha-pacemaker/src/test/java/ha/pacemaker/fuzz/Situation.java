@@ -5,14 +5,14 @@ import java.nio.file.Path;
 import org.w3c.dom.Document;
 
 /**
- * A situation to be decided.
+ * One test input.
  *
- * @param name of the files that are kept
- * @param source what the file from which it comes is named after; empty where it was drawn
+ * @param name the base name of the saved files
+ * @param source the first word of the source file's name; empty for a random CIB
  */
 record Situation(String name, String source, Document cib) {
 
-  /** That of the seed. */
+  /** The input for a seed. */
   static Situation of(Arguments arguments, long seed) throws IOException {
     if (arguments.from().isEmpty()) {
       return new Situation(String.valueOf(seed), "", RandomCib.of(seed));
@@ -21,7 +21,7 @@ record Situation(String name, String source, Document cib) {
       Path file = arguments.from().get((int) seed);
       return new Situation(stem(file), kind(file), Xml.read(file));
     }
-    // Neighbouring seeds take distant files.
+    // Consecutive seeds select unrelated files.
     Path file = new Dice(seed).from(arguments.from());
     return new Situation(stem(file) + "-" + seed, kind(file), Mutation.of(Xml.read(file), ~seed));
   }

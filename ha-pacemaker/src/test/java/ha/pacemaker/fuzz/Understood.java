@@ -17,12 +17,12 @@ import javax.xml.xpath.XPathFactory;
 import org.w3c.dom.Document;
 
 /**
- * A difference that we know and keep.
+ * A known and accepted difference.
  *
  * @param name one word
- * @param cib XPath: what the situation has if it is this one
- * @param lines what each line of the difference looks like
- * @param why a sentence
+ * @param cib an XPath expression that the CIB must match
+ * @param lines a pattern that each line of the difference must match
+ * @param why the reason, in one sentence
  */
 record Understood(String name, String cib, Pattern lines, String why) {
   private static final String FILE = "/understood-differences.txt";
@@ -57,7 +57,7 @@ record Understood(String name, String cib, Pattern lines, String why) {
         Objects.requireNonNull(values.get("why"), block));
   }
 
-  /** The one of the list that explains all that differs. */
+  /** The first known difference that explains all these differences. */
   static Optional<Understood> of(
       List<Understood> list, Document cib, List<Difference> differences) {
     return list.stream().filter(one -> one.explains(cib, differences)).findFirst();

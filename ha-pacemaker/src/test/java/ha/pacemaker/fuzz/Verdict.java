@@ -10,9 +10,9 @@ import org.w3c.dom.Document;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What the two make of one situation.
+ * The results of both schedulers for one CIB.
  *
- * @param refused whether the peer takes it for no situation at all
+ * @param refused whether Pacemaker rejected the CIB
  */
 record Verdict(
     boolean refused, List<Difference> differences, Optional<JsonNode> peer, JsonNode ours) {

@@ -24,7 +24,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import org.xml.sax.SAXException;
 
-/** Short words for trees of XML. */
+/** Helpers for XML trees. */
 final class Xml {
   private Xml() {}
 

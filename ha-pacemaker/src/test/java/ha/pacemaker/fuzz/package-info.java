@@ -1,4 +1,4 @@
-/** Situations by seed, decided by us and by Pacemaker's scheduler: where do the two differ? */
+/** Compares our scheduler with Pacemaker's on seeded random CIBs. */
 @NullMarked
 package ha.pacemaker.fuzz;
 

@@ -18,7 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of fence devices. */
+/** Tests the import of fence devices. */
 class FenceImportTest {
   private static final String THREE =
       "<node id='1' uname='alice'/><node id='2' uname='bob'/><node id='3' uname='carol'/>";
@@ -187,7 +187,7 @@ class FenceImportTest {
     assertThat(yaml(two)).doesNotContain("watchdog");
   }
 
-  /** A delay before a node is fenced says that it is to go on. */
+  /** A delay before a node is fenced means that this node should survive a split. */
   @Test
   void whoIsFencedLaterIsPreferred() {
     Imported each =

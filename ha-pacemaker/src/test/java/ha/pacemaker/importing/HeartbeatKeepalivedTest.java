@@ -10,7 +10,7 @@ import ha.model.yaml.write.YamlWriter;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Clusters of Heartbeat and keepalived become definitions without an error in them. */
+/** Heartbeat and keepalived clusters are imported as valid configurations. */
 class HeartbeatKeepalivedTest {
   private static final String HA_CF =
       """

@@ -226,7 +226,7 @@ class PacemakerImportTest {
         .parameters();
   }
 
-  /** The import and the check of what it wrote name the same way out. */
+  /** The import report and the check of its result suggest the same fix. */
   @ParameterizedTest
   @ValueSource(strings = {"fence_crosslink", "fence_rcd_serial"})
   void fenceAgentThatProvesNothingIsNamedWithWhatToTake(String type) {
