@@ -13,13 +13,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Carries a plan out as far as its waits allow. */
+/** Finds deadlocks in a plan. */
 public final class Endless {
   private Endless() {}
 
   /**
-   * What would never begin, with what it waits for, and what is left undone for that reason; empty
-   * for a plan that comes to its end.
+   * The actions that can never start, with their predecessors, and those dropped because of a
+   * cycle. Empty if the plan can complete.
    */
   public static List<String> waits(Plan plan) {
     Stream<String> undone =

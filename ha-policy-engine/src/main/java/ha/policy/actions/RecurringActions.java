@@ -36,7 +36,7 @@ public final class RecurringActions {
     recurring.cancelUnwanted();
   }
 
-  /** Monitors for the role "stopped" run wherever the resource shall not be. */
+  /** Schedules monitors for the role "stopped" on the nodes where the resource must not run. */
   private void elsewhere(Resource r) {
     if (!r.unique || r.blocked || r.heldFor != null) {
       return;

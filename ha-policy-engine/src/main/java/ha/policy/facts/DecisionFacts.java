@@ -45,56 +45,56 @@ public final class DecisionFacts {
   /** Every resource by index, parts included. */
   public final List<Resource> all = new ArrayList<>();
 
-  /** Those of them that have an agent. */
+  /** The primitives in {@link #all}. */
   public final List<Resource> primitives = new ArrayList<>();
 
-  /** What a definition means by a name; parts of clones stand for their clone. */
+  /** Resources by their configured name. The name of a clone's child maps to the clone. */
   public final Map<String, Resource> byName = new LinkedHashMap<>();
 
   public final Bundles bundles = new Bundles();
   public final Set<Problem> problems = new LinkedHashSet<>();
   public boolean haveFenceDevice;
 
-  /** Something needs fencing and there is no device: nothing is touched. */
+  /** True if fencing is required but there is no device. All resources are then unmanaged. */
   public boolean nothingToFenceWith;
 
-  /** Operations of history that still run at intervals, by {@code instance|operation|ms|node}. */
+  /** The active recurring operations, by {@code instance|operation|ms|node}. */
   public final Map<String, ActiveRecurring> recurring = new LinkedHashMap<>();
 
-  /** Which of these are to be given anew all the same. */
+  /** The keys of active recurring operations that must be rescheduled. */
   public final Set<String> repeated = new HashSet<>();
 
-  /** What nodes remember and shall forget. */
+  /** The histories and failures to delete. */
   public final List<Obsolete> obsolete = new ArrayList<>();
 
   public final Fingerprints fingerprints = new Fingerprints();
 
-  /** Whose history each node has, in the order read. */
+  /** The history of each resource on each node, in reading order. */
   public final List<History> histories = new ArrayList<>();
 
   final List<MigrationHolds.FailedSource> failedMigrations = new ArrayList<>();
 
-  /** Rules that see only the time. */
+  /** The rule context that has only the time. */
   public final RuleContext rules;
 
-  /** Nodes have to be let at their disks before anything may run there. */
+  /** True if a node must be unfenced (given disk access) before it may run resources. */
   public final boolean unfences;
 
   /**
-   * That a node has a history of a resource.
+   * The history of a resource on a node.
    *
-   * @param agent which agent it last ran there
-   * @param life operations since it last became active there, oldest first
+   * @param agent the agent of the latest operation
+   * @param life the operations since it last became active there, oldest first
    */
   public record History(Resource resource, Node node, AgentRef agent, List<OperationRecord> life) {}
 
-  /** What a node remembers of a resource and shall forget: its failures only, or all. */
+  /** A resource whose failures, or whose whole history, must be deleted on a node. */
   public record Obsolete(Resource resource, Node node, boolean failuresOnly, Reason why) {}
 
   /**
-   * An operation that runs at intervals on a node.
+   * A recurring operation on a node.
    *
-   * @param begun ordered, and nothing was heard of it yet
+   * @param begun true if it was requested but has no result yet
    */
   public record ActiveRecurring(
       Resource resource, String operation, Duration interval, Node node, boolean begun) {}

@@ -101,8 +101,8 @@ final class FailureReaction {
   }
 
   /**
-   * It goes on where it is, and so does what it stands on, until its failure is forgotten; not
-   * where it must end anyway.
+   * Keeps the resource and its dependencies on the node until the failure is cleared, unless the
+   * resource must stop anyway.
    */
   private static void stay(DecisionFacts facts, Resource r, Node node, OperationResults reader) {
     boolean stopRequested =

@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the two halves of a live migration say together. */
+/** Interprets the results of {@code migrate_to} and {@code migrate_from} together. */
 final class MigrationHistory {
-  /** Where a domain is that its source has sent. */
+  /** The location of a VM after its source has sent it. */
   enum Arrival {
-    /** It arrived; what is left at the source is a formality. */
+    /** The VM has arrived. Only the stop on the source remains. */
     ELSEWHERE,
     /** Sent, but the target has not answered. */
     UNDECIDED,
-    /** The target knows nothing of it: it was not even tried there, or the target was reborn. */
+    /** The target has no history for the VM: nothing ran there, or the target has restarted. */
     STAYS,
     /** It did not arrive. */
     HERE
@@ -27,7 +27,7 @@ final class MigrationHistory {
     return op.migrationTarget().map(facts::node).orElse(null);
   }
 
-  /** A migration is under way; of a source that is lost nobody knows how far it came. */
+  /** Handles a migration in progress. If the source is lost, the progress is unknown. */
   static void pending(DecisionFacts facts, Resource r, Node source, OperationRecord op) {
     Node target = target(facts, op);
     if (target != null && target.online && source.unclean) {
@@ -38,7 +38,7 @@ final class MigrationHistory {
     }
   }
 
-  /** The source says that it has sent the domain. */
+  /** Handles a successful {@code migrate_to}. */
   static Arrival sent(DecisionFacts facts, Resource r, Node source, OperationRecord op) {
     Node target = target(facts, op);
     if (target == null) {
@@ -73,8 +73,8 @@ final class MigrationHistory {
   }
 
   /**
-   * The source could not send it; half of it may be at the target, unless that knows nothing of it
-   * or knows something newer.
+   * Handles a failed {@code migrate_to}. A partial VM may be on the target, unless the target has
+   * no history for it or has a newer result.
    */
   static void sendingFailed(DecisionFacts facts, Resource r, Node source, OperationRecord op) {
     Node target = target(facts, op);
@@ -92,7 +92,7 @@ final class MigrationHistory {
     }
   }
 
-  /** The target could not take it; the source may still have it. */
+  /** Handles a failed {@code migrate_from}. The VM may still be on the source. */
   static void receivingFailed(DecisionFacts facts, Resource r, Node target, OperationRecord op) {
     Node source = op.migrationSource().map(facts::node).orElse(null);
     if (source == null || !source.online || unknown(r, source)) {
@@ -119,12 +119,12 @@ final class MigrationHistory {
         .reduce((first, second) -> second);
   }
 
-  /** Whether the node remembers nothing that ended. */
+  /** Whether the node's history has no completed operation for the resource. */
   private static boolean unknown(Resource r, Node node) {
     return history(r, node).noneMatch(MigrationHistory::ended);
   }
 
-  /** Whether the node has a newer operation than this one, other than finding it at work. */
+  /** Whether the node has a newer result, other than a monitor that found the resource active. */
   private static boolean leftSince(Resource r, Node node, OperationRecord than, Node thanOn) {
     return history(r, node)
         .filter(op -> ended(op) && !foundActive(op))
@@ -143,7 +143,7 @@ final class MigrationHistory {
     return op.status() != Status.PENDING;
   }
 
-  /** Of one node, operations are numbered; of two nodes, only the time tells. */
+  /** Compares by call ID on the same node, and by time across nodes. */
   private static boolean newer(OperationRecord op, OperationRecord than, boolean sameNode) {
     if (sameNode) {
       return op.callId() > than.callId();

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Compares the parameters of an operation of history with those that are defined now. */
+/** Compares the parameters of a recorded operation with the configured ones. */
 public final class ParameterComparison {
-  /** At the end of a secret parameter: all whose names begin so. */
+  /** A trailing wildcard in the name of a secret parameter. */
   public static final String ANY = "*";
 
   private static final String TIMEOUT = "CRM_meta_timeout";
@@ -27,7 +27,7 @@ public final class ParameterComparison {
     this.facts = facts;
     this.r = r;
     this.op = op;
-    // Pacemaker compares whatever does not recur with what a start is given now.
+    // Pacemaker compares every non-recurring operation with the current start parameters.
     boolean asStart =
         op.interval().isZero() && Fingerprint.isPacemaker(op.given().parametersDigest());
     String operation = asStart ? "start" : op.operation();
@@ -35,22 +35,22 @@ public final class ParameterComparison {
     this.given = OperationOptions.given(facts, r, node, extra, host);
   }
 
-  /** What a change amounts to. */
+  /** The effect of a parameter change. */
   public enum Verdict {
     SAME,
-    /** Only a restart makes up for it. */
+    /** The change requires a restart. */
     RESTART,
     OTHER
   }
 
-  /** What is different, secrets aside. */
+  /** Classifies the change, ignoring secrets. */
   public static Verdict of(
       DecisionFacts facts, Resource r, Node node, OperationRecord op, Optional<Node> host) {
     ParameterComparison comparison = new ParameterComparison(facts, r, node, op, host);
     return comparison.openOnesAreSame() ? Verdict.SAME : comparison.verdict();
   }
 
-  /** Whether anything is different, secrets included; false where nothing is known. */
+  /** Whether any parameter differs, including secrets. False if the digest is unknown. */
   static boolean differs(
       DecisionFacts facts, Resource r, Node node, OperationRecord op, Optional<Node> host) {
     return Fingerprint.isKnown(op.given().parametersDigest())
@@ -93,7 +93,7 @@ public final class ParameterComparison {
     return op.interval().isZero() && !extra.isEmpty() ? Verdict.RESTART : Verdict.OTHER;
   }
 
-  /** Pacemaker's fingerprint of a recurring operation holds its timeout too. */
+  /** Pacemaker's digest of a recurring operation includes its timeout. */
   private SortedMap<String, String> withTimeout() {
     if (op.interval().isZero() || !Fingerprint.isPacemaker(op.given().parametersDigest())) {
       return given;

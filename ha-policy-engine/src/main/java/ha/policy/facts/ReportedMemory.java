@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Memory that a resource needs by the word of its agent, where the definitions do not say it: an
- * agent that reads it from a configuration leaves it, in bytes, as an attribute of its node.
+ * The memory requirement that an agent reports, for resources that configure none. The agent reads
+ * it from the resource's own config file, and sets a node attribute in bytes.
  */
 public final class ReportedMemory {
-  /** The kind of capacity that this is about. */
+  /** The name of the capacity. */
   public static final String KIND = "memory";
 
-  /** Nobody counts a node's memory in MiB and has a PiB, or in bytes and has less than a GiB. */
+  /** A node's memory is in bytes from this value on: no node has a PiB, or less than a GiB. */
   public static final long LEAST_IN_BYTES = 1L << 30;
 
   private static final long MEBIBYTE = 1L << 20;

@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Failures that bar a resource from a node for a while only: whoever counted them has said when it
- * is tried there again. It is, if it would take nothing away from another node.
+ * Handles failures that ban a resource from a node until a recorded retry time. The resource is
+ * retried only if that does not move it away from another node.
  */
 public final class Retries {
   private Retries() {}
 
-  /** When it may be tried there again; empty if that waits for a person, or nothing failed. */
+  /** The earliest retry time on the node. Empty if a cleanup is needed or nothing failed. */
   public static Optional<Instant> at(DecisionFacts facts, Resource r, Node node) {
     List<FailureCount> failures = FailCounts.failures(r, node);
-    // Asked of each resource on each node, so the usual answer must cost nothing.
+    // This runs for each resource on each node, so the common case must be cheap.
     if (failures.isEmpty() || failures.stream().noneMatch(f -> f.retryAt().isPresent())) {
       return Optional.empty();
     }
@@ -27,7 +27,7 @@ public final class Retries {
         : failures.stream().flatMap(f -> retryAt(facts, f).stream()).max(Comparator.naturalOrder());
   }
 
-  /** When it will be tried there again, as things are. */
+  /** The future retry time on the node, if the resource is waiting for a node. */
   public static Optional<Instant> next(DecisionFacts facts, Resource r, Node node) {
     return isWaiting(facts, r) && !isDue(facts, r, node) ? at(facts, r, node) : Optional.empty();
   }
@@ -47,7 +47,7 @@ public final class Retries {
     return failure.retryAt().map(at -> failure.last().isAfter(facts.now) ? facts.now : at);
   }
 
-  /** Whether that moment has come. */
+  /** Whether the retry time has been reached. */
   public static boolean isDue(DecisionFacts facts, Resource r, Node node) {
     return at(facts, r, node).filter(at -> !at.isAfter(facts.now)).isPresent();
   }
@@ -61,8 +61,8 @@ public final class Retries {
   }
 
   /**
-   * Whether it has been tried again, and has run there for as long as it had to wait: its failures
-   * are a thing of the past. What fails again before that has to wait longer.
+   * Whether the resource has run for as long as its retry delay since the retry, so that its
+   * failures can be cleared. If it fails earlier, the next delay is longer.
    */
   public static boolean hasSucceeded(DecisionFacts facts, Resource r, Node node) {
     return at(facts, r, node).isPresent()
@@ -71,7 +71,7 @@ public final class Retries {
         && alike(r).stream().anyMatch(p -> isTried(p, node) && p.pendingStart != node);
   }
 
-  /** What bars one of several that are alike from a node bars all of them. */
+  /** A ban of one anonymous clone instance applies to all instances. */
   private static boolean runsAgain(Resource r, Node node) {
     return alike(r).stream().anyMatch(p -> isTried(p, node));
   }
@@ -80,7 +80,7 @@ public final class Retries {
     return r.active.contains(node) && !r.failed;
   }
 
-  /** Whether it, or an instance like it, waits for a node: nobody loses what is tried. */
+  /** Whether the resource or an equivalent instance needs a node, so a retry interrupts nothing. */
   private static boolean isWaiting(DecisionFacts facts, Resource r) {
     return alike(r).stream().anyMatch(p -> p.active.stream().allMatch(n -> mustLeave(facts, p, n)));
   }
@@ -90,7 +90,7 @@ public final class Retries {
         || (r.failed && FailCounts.recorded(facts, r, node) >= r.migrationThreshold);
   }
 
-  /** The resource; of a clone whose instances are alike, all of them. */
+  /** All equivalent instances of an anonymous clone, or else only the resource. */
   private static List<Resource> alike(Resource r) {
     return r.cloneOf()
         .filter(clone -> !clone.unique)

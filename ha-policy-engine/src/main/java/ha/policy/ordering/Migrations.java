@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Phases: which moves may be done live, and, once the orderings are applied, which are: {@code
- * migrate_to} on the source, {@code migrate_from} on the target, then the stop on the source.
+ * Phases: marks the moves that could be live, and after the ordering turns the remaining ones into
+ * {@code migrate_to} on the source, {@code migrate_from} on the target and a stop on the source.
  */
 public final class Migrations {
   private final ActionGraph graph;
@@ -56,11 +56,11 @@ public final class Migrations {
         && graph.assigned(r) != source
         && r.dangling.isEmpty()
         && r.role.isActive()
-        && graph.nextRole(r) == r.role // one that is promoted or demoted begins anew
+        && graph.nextRole(r) == r.role // a role change requires a restart
         && (r.active.size() == 1 || partial);
   }
 
-  /** Turns those moves into migrations that may still be. */
+  /** Turns the marked moves into migrations where that is still possible. */
   public static void apply(ActionGraph graph) {
     Migrations migrations = new Migrations(graph);
     graph.migrating.removeIf(r -> !migrations.possible(r));
@@ -146,7 +146,7 @@ public final class Migrations {
       boolean within = other != null && other.parent == r.parent;
       boolean groupFirst = r.parent != null && r.parent.isGroup() && !within;
       boolean trade = ordering.flags.length == 0 && !first.operation.equals("monitor");
-      if (groupFirst || trade) { // its group may have to go first, and two may change places
+      if (groupFirst || trade) { // its group may have to move first, or two may swap nodes
         graph.order(first, to, Flag.GIVES_WAY);
       } else {
         before(first, to, ordering);
@@ -168,7 +168,7 @@ public final class Migrations {
     graph.order(from, start);
   }
 
-  /** An instance of a clone does not begin before all have been looked for. */
+  /** A clone instance starts only after all instances have been probed. */
   private List<Action> probes(Resource r) {
     return r.cloneOf().stream()
         .flatMap(clone -> clone.primitives().stream())
@@ -177,8 +177,8 @@ public final class Migrations {
   }
 
   /**
-   * A group or clone starts when it has stopped; but what migrates stops only after it came. So the
-   * start waits for the stops of the other parts instead.
+   * A group or clone starts after it has stopped, but a migrating member stops only after it has
+   * arrived. The start therefore waits for the stops of the other members instead.
    */
   private void startsBeforeItStopped(Resource whole) {
     Action start = graph.milestone(whole, "start");
@@ -194,7 +194,7 @@ public final class Migrations {
     }
   }
 
-  /** A group whose members move live starts and stops for those who wait for that. */
+  /** Requires the milestones of a group whose members migrate, for actions that wait for them. */
   private void passes(Resource group) {
     for (String name : List.of("stop", "stopped", "start", "running")) {
       graph.milestone(group, name).require(Reason.of("move", group + " moves"));

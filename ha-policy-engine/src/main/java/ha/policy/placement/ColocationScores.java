@@ -131,14 +131,14 @@ final class ColocationScores {
         : Optional.empty();
   }
 
-  /** What is only held where it is, for what stands on it, is in order. */
+  /** A resource that is only held in place for its dependents still satisfies the colocation. */
   private static boolean serves(Resource primitive) {
     return !primitive.blocked || primitive.held != null;
   }
 
   /**
-   * A finite score counts wherever an instance is, one by one, until it would leave no node. In the
-   * order of the nodes: which instance has which number may differ from plan to plan.
+   * Applies a finite score for each instance, until that would leave no node. Goes in node order,
+   * because instance numbers can differ between plans.
    */
   private void followEach(Resource dependent, Resource clone, Colocation c) {
     List<Resource> instances = new ArrayList<>(clone.copies());

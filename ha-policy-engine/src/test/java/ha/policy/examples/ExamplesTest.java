@@ -29,8 +29,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * What becomes of each example when its nodes start, and when each of them is lost. {@code
- * -Drewrite=true} writes what the engine says now; commit that only if the difference is meant.
+ * Plans each example for a cold start and for the loss of each node. {@code -Drewrite=true}
+ * regenerates the golden files; commit only intended differences.
  */
 final class ExamplesTest {
   private static final Path EXAMPLES = Path.of("../config-examples");
@@ -41,7 +41,7 @@ final class ExamplesTest {
 
   private static final int MOST_PLANS = 12;
 
-  /** Attributes that agents set which ask hosts, with the values of the examples. */
+  /** The attributes of agents that query other hosts, with the values that the examples expect. */
   private static final Map<String, TreeMap<String, String>> HOSTS =
       Map.of(
           "ocf:pacemaker:ping", new TreeMap<>(Map.of("pingd", "200")),
@@ -117,10 +117,7 @@ final class ExamplesTest {
       throw new AssertionError("no end of plans after " + text);
     }
 
-    /**
-     * Every copy that runs is fit for promotion, as agents of replicas in sync say; and where hosts
-     * are asked, all answer.
-     */
+    /** Sets the attributes of a healthy cluster: all replicas are in sync and all hosts respond. */
     private void scores() {
       for (ResourceDefinition definition : definitions.resources().values()) {
         if (definition instanceof Clone clone) {
@@ -155,7 +152,7 @@ final class ExamplesTest {
       }
     }
 
-    /** What happens, in steps: all of one line may happen at once. */
+    /** Prints the plan in steps. The actions in one line can run in parallel. */
     private void waves(Plan plan) {
       int[] step = new int[plan.actions().size()];
       for (int index : SnapshotAfterPlan.inOrder(plan)) {

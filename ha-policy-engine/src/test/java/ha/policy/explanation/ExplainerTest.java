@@ -24,7 +24,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Whatever the engine decides can be explained; {@code hactl}'s puzzles hold the words. */
+/** Every decision can be explained. The puzzles of {@code hactl} check the wording. */
 class ExplainerTest {
   private static final Path SCENARIOS = Path.of("src/test/scenarios");
 
@@ -49,7 +49,7 @@ class ExplainerTest {
     }
   }
 
-  /** What is wrong has a cause; no sentence has a hole. */
+  /** Checks that each problem has a cause, and that no sentence has a missing value. */
   private static void saysEnough(Answer answer) {
     List<Cause> causes =
         Stream.concat(

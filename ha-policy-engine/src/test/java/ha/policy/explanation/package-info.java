@@ -1,4 +1,4 @@
-/** Tests of answers to why something is as it is. */
+/** Tests of the explanations of decisions. */
 @NullMarked
 package ha.policy.explanation;
 

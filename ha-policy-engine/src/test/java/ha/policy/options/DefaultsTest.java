@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What the engine takes where an option is missing is what the reference says. */
+/** The policy engine's defaults match the reference. */
 class DefaultsTest {
   @Test
   void optionsOfTheClusterHaveTheDeclaredDefaults() {

@@ -13,14 +13,13 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
- * The same input gives the same bytes in every JVM. What could differ between JVMs does: the order
- * of {@code Set.of} and {@code Map.of} is drawn at each start, identity hashes by another rule,
- * with one processor or two.
+ * The same input gives the same bytes in every JVM. The test varies the iteration order of {@code
+ * Set.of} and {@code Map.of}, the identity hash algorithm and the number of CPUs.
  */
 final class EveryJvmDecidesTheSameTest {
   private static final int SEEDS = Integer.getInteger("jvm-seeds", 100);
 
-  /** Rules by which HotSpot draws identity hashes: random, from addresses, one after another. */
+  /** HotSpot's identity hash algorithms: random, address-based and sequential. */
   private static final List<Integer> IDENTITY_HASHES = List.of(0, 1, 3);
 
   @Test

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What holds for every plan, on clusters drawn by seed. */
+/** Checks the invariants of plans on seeded random clusters. */
 final class PlanPropertyTest {
   private static final int SEEDS = Integer.getInteger("seeds", 600);
   private static final long FIRST = Long.getLong("first-seed", 1);
@@ -84,7 +84,7 @@ final class PlanPropertyTest {
     }
   }
 
-  /** Where the last that is known is a stop that failed. */
+  /** The resources and nodes whose last known result is a failed stop. */
   private static Set<String> stuck(Scenario scenario) {
     Set<String> stuck = new HashSet<>();
     scenario.world.machines.forEach((name, machine) -> {

@@ -7,7 +7,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Prints one fingerprint of everything that is decided for many drawn clusters. */
+/** Prints one fingerprint of the plans for many random clusters. */
 final class PlansOfManySeeds {
   private PlansOfManySeeds() {}
 

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Small clusters drawn by a seed: the same seed, the same cluster. */
+/** Generates a small random cluster from a seed. */
 final class RandomScenario {
   private final Random random;
   private final List<String> lines = new ArrayList<>();
@@ -22,7 +22,7 @@ final class RandomScenario {
     return scenario.lines;
   }
 
-  /** The same in trouble: everything has a history, stops fail, orders go in all directions. */
+  /** A random cluster with histories, failed stops and orderings in all directions. */
   static List<String> troubled(long seed) {
     RandomScenario scenario = new RandomScenario(seed);
     scenario.draw();

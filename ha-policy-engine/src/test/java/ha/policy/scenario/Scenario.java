@@ -418,7 +418,7 @@ public final class Scenario {
     return resources.values().stream().flatMap(r -> r.primitives().stream()).toList();
   }
 
-  /** Whatever has no history on a member was looked for there and not found. */
+  /** Adds a "not running" probe for each resource that has no history on a member. */
   private void probed() {
     world.machines.forEach((name, machine) -> {
       for (ResourceDefinition.Primitive p : primitives()) {

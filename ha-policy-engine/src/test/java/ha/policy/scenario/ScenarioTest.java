@@ -16,8 +16,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Golden scenarios: {@code src/test/scenarios/TOPIC/CASE.txt}. {@code -Drewrite=true} writes what
- * the engine says now; commit that only if the difference is meant.
+ * Golden scenarios: {@code src/test/scenarios/TOPIC/CASE.txt}. {@code -Drewrite=true} regenerates
+ * them; commit only intended differences.
  */
 final class ScenarioTest {
   private static final Path FOLDER = Path.of("src/test/scenarios");

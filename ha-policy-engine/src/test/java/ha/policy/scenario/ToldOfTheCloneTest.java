@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What agents of a clone's instances are told of the clone, by the names that scripts know. */
+/** Tests the clone variables that agents receive, under the names that OCF scripts use. */
 final class ToldOfTheCloneTest {
   private static final String PREFIX = "OCF_RESKEY_CRM_meta_";
 

@@ -40,7 +40,6 @@ public final class World {
 
   private int calls;
 
-  /** What the engine sees of it. */
   public Snapshot snapshot() {
     SortedMap<NodeName, NodeState> nodes = new TreeMap<>();
     machines.forEach((name, m) -> {

@@ -1,4 +1,4 @@
-/** Imagined events. */
+/** Tests of simulated events. */
 @NullMarked
 package ha.policy.whatif;
 
