@@ -54,7 +54,7 @@ class SpawnTest {
     assertThat(process.waitFor()).isEqualTo(3);
   }
 
-  /** A service that held the lock of the ledger, or a port, would keep the next daemon out. */
+  /** A service that inherited the log's lock or a port would block the next daemon. */
   @Test
   void noFileOfOursAndNoBlockedSignalIsInherited() throws Exception {
     Path ours = Files.createFile(directory.resolve("ours"));
