@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Two servers become a cluster, over loopback; machines and people are made up. */
+/** Two fake servers form a cluster over loopback, with scripted user input. */
 class ConversationTest {
   private final FakeMachine alice = new FakeMachine("alice", 1);
   private final FakeMachine bob = new FakeMachine("bob", 2);

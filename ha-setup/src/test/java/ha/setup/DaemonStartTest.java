@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
 
-/** What is said of a daemon that does not start. */
+/** Tests the messages for a daemon that fails to start. */
 class DaemonStartTest {
   private static DaemonStart where(String journal) {
     Commands commands =

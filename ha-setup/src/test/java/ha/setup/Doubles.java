@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Machines and people that tests make up. */
+/** Fake hosts and users. */
 final class Doubles {
   private Doubles() {}
 
@@ -156,7 +156,7 @@ final class Doubles {
     }
   }
 
-  /** Somebody who answers by a part of the question, and remembers what was said. */
+  /** A fake user who matches questions by a substring, and records all output. */
   static final class FakePerson implements Dialogue {
     final List<String> heard = Collections.synchronizedList(new ArrayList<>());
     final List<String> asked = Collections.synchronizedList(new ArrayList<>());

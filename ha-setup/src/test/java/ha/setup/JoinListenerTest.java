@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
-/** Who comes in, over loopback. */
+/** Tests which clients the join listener accepts, over loopback. */
 class JoinListenerTest {
   private static final HostFacts BOB = Machines.of("bob");
 

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A machine that is a directory, and programs that say what they are told to. */
+/** A fake host that consists of a directory and scripted programs. */
 record FakeMachine(Path root, Map<String, String> programs) implements Commands {
   static FakeMachine in(Path root) {
     return new FakeMachine(root, new TreeMap<>());
@@ -21,7 +21,7 @@ record FakeMachine(Path root, Map<String, String> programs) implements Commands 
     return new FactSource(root, this);
   }
 
-  /** What a command line says that begins so. */
+  /** Sets the output of the commands that start with {@code line}. */
   FakeMachine says(String line, String output) {
     programs.put(line, output);
     return this;

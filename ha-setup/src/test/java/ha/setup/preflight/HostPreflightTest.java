@@ -206,7 +206,7 @@ class HostPreflightTest {
     Files.createDirectories(state);
     Files.setPosixFilePermissions(state, PosixFilePermissions.fromString("rwx------"));
     try (LedgerStore ledger = LedgerStore.open(DirectoryDisk.open(state), Instant.EPOCH)) {
-      // So it is while the daemon waits for the other servers: the set-up may go on.
+      // This is the state while the daemon waits for the other servers, so setup may continue.
       assertThat(look().facts().former().ledger()).isFalse();
       var applied = new LedgerEntry.DefinitionsApplied(Instant.EPOCH, CLUSTER, "root@alice", "");
       ledger.perform(new DiskWrite.Append(List.of(new LogEntry(1, new Term(1), applied)), 1));

@@ -130,7 +130,7 @@ class LinkTrialNetworkTest {
         });
   }
 
-  /** As where a switch keeps two networks apart. */
+  /** Simulates a switch that separates the two networks. */
   @Test
   void machinesThatDoNotSeeEachOtherAreToldApartFromAFirewall()
       throws IOException, InterruptedException {

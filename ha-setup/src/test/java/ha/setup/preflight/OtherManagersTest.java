@@ -20,7 +20,7 @@ class OtherManagersTest {
   private static final String RUNNING =
       "LoadState=loaded\nActiveState=active\nUnitFileState=enabled\nWantedBy=multi-user.target\n";
 
-  /** As systemd shows what /etc/init.d/drbd becomes. */
+  /** The properties of the unit that systemd generates from /etc/init.d/drbd. */
   private static final String SCRIPT =
       """
       LoadState=loaded
