@@ -4,15 +4,15 @@ import ha.model.key.Spelling;
 import java.util.Optional;
 
 /**
- * What the command line asks for.
+ * The command-line options.
  *
- * @param from first seed
- * @param one only this seed
- * @param nodes 0: by chance
+ * @param from the first seed
+ * @param one the only seed to run
+ * @param nodes the number of nodes; 0 means random
  * @param witness the last of three nodes is a witness
- * @param variants all broken variants, each until it is caught
- * @param rough hours on bad machines, in which nobody is to be fenced
- * @param shrink whether to cut schedules of violations down
+ * @param variants run each broken variant until it is detected
+ * @param rough simulate hours on unreliable hosts, where no node should be fenced
+ * @param shrink whether to minimize the fault schedule of a violation
  */
 record Arguments(
     long seeds,
@@ -39,9 +39,9 @@ record Arguments(
       """;
 
   /**
-   * Reads them.
+   * Parses the arguments.
    *
-   * @throws IllegalArgumentException with what is wrong
+   * @throws IllegalArgumentException with the reason, if they are invalid
    */
   static Arguments read(String... args) {
     long seeds = 100;
@@ -85,7 +85,7 @@ record Arguments(
         keepGoing);
   }
 
-  /** The command line that shows one of the seeds again, with everything that happens. */
+  /** The command line that repeats one seed with a trace. */
   String again(long seed) {
     return "simulate --seed "
         + seed
@@ -122,7 +122,7 @@ record Arguments(
         return number;
       }
     } catch (NumberFormatException e) {
-      // Said below, with everything else that is no number in range.
+      // Reported below, like a number that is out of range.
     }
     throw new IllegalArgumentException(
         args[index - 1] + " " + text + ": a number from " + least + " to " + most + " is expected");

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
-/** Many simulations, and what is to be said of them. */
+/** Runs many simulations and reports the results. */
 final class Campaign {
   private static final int PROGRESS_EVERY = 50;
   private static final int SHRINKING_RUNS = 400;
@@ -29,7 +29,7 @@ final class Campaign {
     this.out = out;
   }
 
-  /** Exit status. */
+  /** Returns the exit status. */
   int run(String... args) {
     Arguments arguments;
     try {
@@ -140,7 +140,7 @@ final class Campaign {
     out.println("  again: " + arguments.again(run.seed()));
   }
 
-  /** Simulates seed after seed until {@code goesOn}, asked for one run at a time, says no. */
+  /** Simulates seeds until {@code goesOn} returns false. Its calls are serialized. */
   private static void eachSeed(Arguments arguments, Variant variant, Predicate<Run> goesOn) {
     AtomicLong next = new AtomicLong(arguments.from());
     AtomicBoolean going = new AtomicBoolean(true);

@@ -105,7 +105,7 @@ final class OutageRun {
 
   // ---- checks --------------------------------------------------------------------------------
 
-  /** Detection + fence delay + fence time + start times + a margin. */
+  /** Failure detection timeout + fence delay + fence time + start times + a margin. */
   private Duration takeoverTime() {
     return takeoverTime(true);
   }

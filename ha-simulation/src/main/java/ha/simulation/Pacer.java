@@ -33,7 +33,7 @@ record Pacer(Timeline timeline, RunVerdict verdict) {
     return current;
   }
 
-  /** The same, but a problem that remains violates liveness. */
+  /** Like {@link #await}, but reports a remaining problem as a liveness violation. */
   void require(Duration limit, String since, Supplier<Optional<String>> problem) {
     await(limit, problem)
         .filter(_ -> verdict.promisesRecovery())

@@ -4,7 +4,7 @@ import ha.model.plan.Plan;
 import ha.model.plan.PlanText;
 import java.util.List;
 
-/** A plan in a few words, for a verdict. */
+/** A short description of a plan, for a violation message. */
 final class PlanWords {
   private static final int MOST = 12;
 

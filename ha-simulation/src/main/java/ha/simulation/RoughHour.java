@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.stream.LongStream;
 
 /**
- * A fresh cluster on bad machines: every few minutes one of them stands still for 2 s, and
- * datagrams are lost. Nothing dies, so every fence is needless.
+ * Simulates a new cluster on unreliable hosts: one freezes for 2 s every few minutes, and packets
+ * are lost. No host fails, so every fence is unnecessary.
  */
 final class RoughHour {
   private static final Duration FORMED = Duration.ofSeconds(35);
@@ -26,10 +26,10 @@ final class RoughHour {
   private static final Duration FREEZE = Duration.ofSeconds(2);
 
   /**
-   * What is tried.
+   * One scenario.
    *
-   * @param times what the definitions say of them
-   * @param borne how many may be fenced in an hour
+   * @param times the timing settings in the configuration
+   * @param borne the maximum acceptable number of fences per hour
    */
   record Trial(List<String> times, int lossPercent, int borne) {
     static final Trial LOSSY = new Trial(List.of(), 10, 0);
@@ -40,15 +40,15 @@ final class RoughHour {
   }
 
   /**
-   * What came of it.
+   * The result of a trial.
    *
-   * @param detection the longest that any node has in the end
+   * @param detection the longest failure detection timeout of any node at the end
    */
   record Ending(int freezes, long fences, Duration detection, Optional<Violation> violation) {}
 
   private RoughHour() {}
 
-  /** Prints a line for each trial; exit status. */
+  /** Prints a line for each trial, and returns the exit status. */
   static int table(Arguments arguments, PrintStream out) {
     boolean well = true;
     String line = "%-40s %5s %8s %7s %13s  %s%n";

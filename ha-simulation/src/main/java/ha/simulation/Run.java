@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What came of one simulation.
+ * The result of one simulation.
  *
  * @param simulated virtual time
- * @param recovery from the moment when all was mended until all was well; zero if it never was
+ * @param recovery the time from the repair to full recovery; zero if the cluster did not recover
  * @param lines the trace, if it was kept
  */
 record Run(

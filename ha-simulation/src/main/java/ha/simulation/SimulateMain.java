@@ -6,7 +6,7 @@ import java.io.PrintStream;
 public final class SimulateMain {
   private SimulateMain() {}
 
-  /** Ends with exit status 1 after a violation, 2 after wrong arguments. */
+  /** Exits with status 1 after a violation, and 2 for invalid arguments. */
   public static void main(String[] args) {
     PrintStream out = System.out;
     System.exit(new Campaign(out).run(args));

@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 
 /** One run: a cluster boots, has one lasting outage, then random faults, and must recover. */
 final class Simulation {
-  /** Within this the cluster must be well once everything is mended; see docs. */
+  /** The time limit for recovery after all faults are repaired; see the manual. */
   static final Duration LIVENESS = Duration.ofMinutes(4);
 
   private static final Duration TIDY = Duration.ofSeconds(10);
@@ -53,11 +53,11 @@ final class Simulation {
   private Duration recovery = Duration.ZERO;
 
   /**
-   * What to simulate.
+   * The parameters of a run.
    *
-   * @param nodes 0: by chance
-   * @param witness two nodes, and a third daemon that only votes; {@code nodes} does not count
-   * @param schedule instead of the seed's own
+   * @param nodes the number of nodes; 0 means random
+   * @param witness two nodes and a witness; {@code nodes} is then ignored
+   * @param schedule replaces the seed's random faults
    */
   record Order(
       long seed,
@@ -77,7 +77,7 @@ final class Simulation {
       this(seed, nodes, witness, variant, traced, schedule, RunKind.SERVICES);
     }
 
-    /** The same with these faults. */
+    /** Returns a copy with these faults. */
     Order with(List<Fault> faults) {
       return new Order(seed, nodes, witness, variant, traced, Optional.of(faults), kind);
     }
@@ -316,7 +316,7 @@ final class Simulation {
     };
   }
 
-  /** All is well: nothing more is to be decided or fenced, and a write succeeds. */
+  /** Checks that the recovered cluster plans and fences nothing more, and accepts a write. */
   private void quiet() {
     long fences = world.fences();
     pacer.advance(Duration.ofSeconds(2));
@@ -333,18 +333,18 @@ final class Simulation {
     if (world.fences() != fences) {
       verdict.report("S8", "a node of a healthy cluster is fenced");
     }
-    // A plan may just be in the making, because time alone can change one.
+    // A plan may be in progress, because the passage of time alone can change it.
     pacer.require(SimulatedDaemon.LONGEST_PLAN, "it was well", health::whyNotWell);
   }
 
-  /** What is settled stays so when the same question is asked again. */
+  /** Checks that a new plan for a settled cluster is empty. */
   private void askAgain(SimulatedDaemon leader) {
     if (ServiceCheck.view(leader).orElseThrow().settled()) {
       Position asked = leader.core().controller().record().position();
       leader.wake();
       pacer.advance(SimulatedDaemon.LONGEST_PLAN);
       if (!leader.core().controller().record().position().equals(asked)) {
-        return; // Somebody has ordered something else meanwhile.
+        return; // Another request has changed the state in the meantime.
       }
       Plan plan = ServiceCheck.view(leader).map(LeaderView::plan).orElse(Plan.EMPTY);
       if (!plan.actions().isEmpty()) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The system as it is, or broken in one way. */
+/** The unmodified system, or the system with one deliberate defect. */
 record Variant(String name, Set<Unsafe> unsafe, Set<Weakness> weaknesses) {
   static final Variant SOUND =
       new Variant("sound", EnumSet.noneOf(Unsafe.class), EnumSet.noneOf(Weakness.class));
@@ -22,7 +22,7 @@ record Variant(String name, Set<Unsafe> unsafe, Set<Weakness> weaknesses) {
     return new Variant(weakness.name(), EnumSet.noneOf(Unsafe.class), EnumSet.of(weakness));
   }
 
-  /** Every way to break it. */
+  /** All variants with a defect. */
   static List<Variant> broken() {
     return Stream.concat(
             Arrays.stream(Unsafe.values()).map(Variant::of),

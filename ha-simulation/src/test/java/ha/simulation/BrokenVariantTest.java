@@ -10,10 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * The simulator notices what is broken on purpose; {@code bin/simulate --variants} does it for
- * every variant.
- */
+/** The simulator detects deliberate defects. {@code bin/simulate --variants} checks all of them. */
 final class BrokenVariantTest {
   private static final int MOST = 60;
 
@@ -31,7 +28,7 @@ final class BrokenVariantTest {
     throw new AssertionError(name + " is not noticed by " + MOST + " seeds from " + first);
   }
 
-  /** The first seed is one shortly before the first that notices it, to save time. */
+  /** To save time, the search starts shortly before the first seed that detects the defect. */
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "FENCE_IS_NOT_WAITED_FOR, 1",

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The first minutes of it; {@code bin/simulate --rough} does the hour. */
+/** Runs only the first minutes. {@code bin/simulate --rough} runs the whole hour. */
 final class RoughHourTest {
   private static Ending run(Trial trial, int nodes) {
     Ending ending = RoughHour.run(trial, 1, nodes, Duration.ofMinutes(4), Duration.ofSeconds(50));

@@ -1,4 +1,4 @@
-/** Tests of the simulator, and by it. */
+/** Tests of the simulator, and tests that use it. */
 @NullMarked
 package ha.simulation;
 

@@ -20,9 +20,9 @@ import java.util.Optional;
 /**
  * One cluster to simulate.
  *
- * @param nodes in the order of their names
- * @param duties every primitive that the definitions name, in their order
- * @param rules which of them need which
+ * @param nodes sorted by name
+ * @param duties all primitives, in configuration order
+ * @param rules their dependencies
  */
 public record Blueprint(
     List<NodeName> nodes,
@@ -39,7 +39,7 @@ public record Blueprint(
     rules = List.copyOf(rules);
   }
 
-  /** How often a primitive is to run. */
+  /** The number of instances of a primitive. */
   public enum Spread {
     /** On one node. */
     ONCE,
@@ -54,7 +54,7 @@ public record Blueprint(
   /**
    * A primitive.
    *
-   * @param handle what operators name to order something about it
+   * @param handle the name that operator requests use for it
    */
   public record Duty(String id, String handle, Spread spread) {}
 
@@ -138,12 +138,12 @@ public record Blueprint(
     return duties.stream().filter(d -> d.id().equals(base)).findFirst();
   }
 
-  /** Reads as the daemon does. */
+  /** Parses a configuration as the daemon does. */
   public static ReadResult read(String yaml) {
     return READER.read("cluster.yaml", yaml);
   }
 
-  /** Reads each text once; what a simulation's daemons share without noticing. */
+  /** A cache of parsed configurations that the daemons of one simulation share. */
   public static final class Library {
     private final Map<String, ReadResult> read = new HashMap<>();
 

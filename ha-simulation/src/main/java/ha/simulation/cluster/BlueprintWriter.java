@@ -8,9 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Writes definitions of a small cluster: which resources, how many nodes and how fast, by chance.
- */
+/** Generates the configuration of a small cluster with random resources, size and timing. */
 public final class BlueprintWriter {
   private static final List<String> NAMES = List.of("alice", "bob", "carol", "dave", "erin");
 
@@ -256,7 +254,7 @@ public final class BlueprintWriter {
     needs.add(new Need("site-server", "site-address", false, true));
   }
 
-  /** As GFS2 stands on its lock manager, and that on Corosync. */
+  /** Models GFS2, which depends on its lock manager, which depends on Corosync. */
   private void stack(List<String> constraints) {
     line("  stack:");
     line("    group:");

@@ -4,16 +4,15 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * One thing that goes wrong, or that a person does.
+ * One fault or administrator action.
  *
- * @param at since the random faults began
- * @param a the machine it is about
- * @param b another one, where two are needed
- * @param span how long it lasts
- * @param salt decides whatever else is to be decided
+ * @param at the time since the random faults started
+ * @param a the affected host
+ * @param b a second host, if one is needed
+ * @param span the duration
+ * @param salt the source of all other random choices
  */
 public record Fault(Kind kind, Duration at, int a, int b, Duration span, long salt) {
-  /** What can happen. */
   public enum Kind {
     POWER_LOSS(3),
     STAYS_DEAD(1),
@@ -106,12 +105,12 @@ public record Fault(Kind kind, Duration at, int a, int b, Duration span, long sa
       return weight;
     }
 
-    /** Whether a person does it. */
+    /** Whether this is an administrator action. */
     public boolean isOrder() {
       return compareTo(STANDBY) >= 0;
     }
 
-    /** After which nothing can be promised, so that few seeds have it. */
+    /** Whether the fault voids the guarantees. Only a few seeds include such faults. */
     boolean isRare() {
       return switch (this) {
         case RESOURCE_BY_HAND, DISK_RESTORED, CONFIRM_FALSELY -> true;
@@ -154,7 +153,7 @@ public record Fault(Kind kind, Duration at, int a, int b, Duration span, long sa
     }
   }
 
-  /** A number out of {@link #salt}, from 0 to {@code bound} - 1; another for each part. */
+  /** A number from 0 to {@code bound} - 1, derived from {@link #salt} and {@code part}. */
   int chosen(int bound, int part) {
     return (int) Math.floorMod((salt >>> (8 * part)) & 0xffff, (long) bound);
   }

@@ -11,7 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
-/** Draws a schedule: some kinds of faults only, at a rate that differs from seed to seed. */
+/** Generates a fault schedule. Each seed has its own subset of fault kinds and its own rate. */
 public final class FaultPlanner {
   private static final double RARE = 0.04;
 
@@ -42,19 +42,23 @@ public final class FaultPlanner {
     this.settings = settings;
   }
 
-  /** Faults in the order of their moments, all before {@code end}. */
+  /** Returns faults in chronological order, all before {@code end}. */
   public static List<Fault> plan(Dice dice, ClusterSettings settings, Duration end) {
     FaultPlanner planner = new FaultPlanner(dice, settings);
     return planner.plan(planner.kinds(), List.of(500L, 1500L, 4000L, 9000L), end);
   }
 
-  /** The same for a cluster with a volume. Faults are rarer, so that the VM runs between them. */
+  /**
+   * The schedule for a cluster with a volume. Faults are rarer, so that the VM runs between them.
+   */
   public static List<Fault> planForVolume(Dice dice, ClusterSettings settings, Duration end) {
     FaultPlanner planner = new FaultPlanner(dice, settings);
     return planner.plan(planner.volumeKinds(), List.of(3000L, 8000L, 15_000L), end);
   }
 
-  /** The same for a cluster with several VMs. Most of these faults are no reason to stop a VM. */
+  /**
+   * The schedule for a cluster with several VMs. Most of these faults are no reason to stop a VM.
+   */
   public static List<Fault> planForVms(Dice dice, Definitions definitions, Duration end) {
     List<Kind> enabled = new ArrayList<>();
     for (Kind kind : Kind.values()) {

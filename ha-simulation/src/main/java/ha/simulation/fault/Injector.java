@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Makes the faults of a schedule happen, and mends all at the end. */
+/** Injects the faults of a schedule, and repairs them at the end. */
 public final class Injector {
   /** Starts the name of the counter of each kind of fault. */
   public static final String COUNTER_PREFIX = "fault ";
@@ -246,7 +246,7 @@ public final class Injector {
     });
   }
 
-  /** The whole room is dark; machines come back one after the other. */
+  /** All hosts lose power, and boot one after another. */
   private void allPowerLoss(Fault fault) {
     int place = 0;
     for (Machine machine : world.machines()) {
@@ -257,7 +257,7 @@ public final class Injector {
     }
   }
 
-  /** All lose power, and come back while they cannot hear each other. */
+  /** All hosts lose power, and boot while they cannot reach each other. */
   private void bootApart(Fault fault) {
     for (Machine one : world.machines()) {
       one.powerOff("the room is dark");
@@ -307,7 +307,7 @@ public final class Injector {
         }
       }
       default -> {
-        // Flaps a few times, each shorter than detection or a little longer.
+        // Flaps several times, each time for less or slightly more than the detection timeout.
         Duration period = Duration.ofMillis(300L + fault.chosen(2500, 0));
         for (int i = 0; i < 5; i++) {
           after(period.multipliedBy(i), () -> cutFor(a, b, period.dividedBy(2), true));
@@ -345,7 +345,7 @@ public final class Injector {
     });
   }
 
-  /** Nobody hears anybody, and the links do not all come back in the same millisecond. */
+  /** Cuts all links, and restores them at slightly different times. */
   private void allLinks(Fault fault) {
     int place = 0;
     for (Machine one : world.machines()) {

@@ -46,7 +46,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** People with {@code hactl}: they order, and remember what was acknowledged. */
+/** Simulates administrators who use {@code hactl} and track the acknowledged changes. */
 public final class Operators {
   private static final String AUTHOR = "root@";
   private static final String WHY = "simulated";
@@ -245,7 +245,7 @@ public final class Operators {
 
   /** {@code hactl fence confirm NODE}. */
   public void confirm(Machine at, Machine off) {
-    // The word counts from when it is given, whoever takes it down and when.
+    // The confirmation applies from now on, regardless of when it is recorded.
     world.observer().vouched(off);
     keepOff(at, off, new Order.FenceConfirmOrder(off.name(), "I looked"), _ -> !off.isPowered());
   }
@@ -304,7 +304,7 @@ public final class Operators {
     keptOff.clear();
   }
 
-  /** Whatever was ordered and would keep something from running is taken back. */
+  /** Lifts all overrides that would keep a resource from running. */
   public void tidyUp(Machine at) {
     round++;
     unanswered = 0;
@@ -312,7 +312,8 @@ public final class Operators {
     String why = "all is well again";
     Optional<Instant> never = Optional.empty();
     order(at, new Order.MaintenanceOrder(Optional.empty(), Optional.empty(), false, never, why));
-    // Only what stands: orders for each of many nodes would take a slow leader longer than a round.
+    // Only active overrides: with many nodes, a slow leader could not handle one request per node
+    // within a round.
     commanding(at).daemon().stream()
         .flatMap(daemon -> daemon.core().controller().record().overrides().stream())
         .map(ClusterRecord.OverrideFact::override)
@@ -353,12 +354,12 @@ public final class Operators {
     }
   }
 
-  /** Whether an answer to the last tidying up is still to come. */
+  /** Whether a request of the last tidy-up is still unanswered. */
   public boolean isWaiting() {
     return round > 0 && unanswered > 0;
   }
 
-  /** Orders to move something that stand. */
+  /** The active move overrides. */
   public static Stream<OperatorOverride.Move> moves(ClusterRecord record) {
     return record.overrides().stream()
         .map(ClusterRecord.OverrideFact::override)
@@ -366,7 +367,7 @@ public final class Operators {
         .map(OperatorOverride.Move.class::cast);
   }
 
-  /** Orders that keep the cluster from what it would do otherwise, and are to be taken back. */
+  /** The overrides that restrict the cluster and must be lifted. */
   public static Stream<OperatorOverride> standing(ClusterRecord record, Definitions definitions) {
     Set<ResourceId> configured =
         Blueprint.duties(definitions).stream()
@@ -387,7 +388,7 @@ public final class Operators {
             });
   }
 
-  /** A move ends by a leader's clock; by that of the present one it may be far away. */
+  /** The expiry of a move was set by one leader's clock, and may be far ahead on another's. */
   private void shorten(Machine at, OperatorOverride.Move move) {
     if (vms.isInCharge()) {
       order(at, new Order.CancelOrder(move.key(), WHY));
@@ -444,7 +445,7 @@ public final class Operators {
     call(at, Endpoints.ORDER, new OrderRequest(order), reply -> {});
   }
 
-  /** Who is told on the witness that nothing is commanded from there goes to another machine. */
+  /** The host on which to run a command. A witness refuses commands, so another host is used. */
   private Machine commanding(Machine near) {
     Set<NodeName> witnesses = world.blueprint().definitions().witnesses();
     return Stream.concat(

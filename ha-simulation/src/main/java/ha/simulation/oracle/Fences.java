@@ -48,12 +48,12 @@ final class Fences {
     this.verdict = verdict;
   }
 
-  /** A daemon's present life is in an open term. */
+  /** Records that a daemon's current incarnation is in an open term. */
   void tookPart(SimulatedDaemon daemon) {
     tookPart.putIfAbsent(daemon.life(), world.timeline().nowNanos());
   }
 
-  /** A term with these lives is open for one of its members; the others may not know it yet. */
+  /** Records that one member has opened a term. The other members may not know that yet. */
   void opened(SimulatedDaemon daemon, Map<NodeName, Incarnation> members) {
     tookPart(daemon);
     long now = world.timeline().nowNanos();

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Where something may be active, as far as anybody can know without being there: from the begin of
- * its start until it was stopped, was looked for in vain, or its machine was read to be off.
+ * Tracks where a resource may be active, as far as other nodes can know. That lasts from the
+ * beginning of its start until it stops, a probe finds it stopped, or its host is confirmed off.
  */
 final class Holders {
   private final TreeMap<String, SortedSet<Integer>> places = new TreeMap<>();

@@ -12,25 +12,23 @@ import java.util.Map;
 import java.util.function.BiPredicate;
 
 /**
- * What somebody has in hand, or a node where it may be: it counts as what it was taken for. That
- * holds for a start from the moment when it is planned: an order that is on its way when the
- * maintenance ends cannot be called back, and the next plan puts right what came of it.
+ * Excuses starts whose dependency is in maintenance or on a node in maintenance, and therefore
+ * keeps its last known state. The excuse applies from the time of planning: a command in transit
+ * cannot be recalled when the maintenance ends, and the next plan corrects the result.
  */
 final class LeftAlone {
   private final Blueprint blueprint;
   private final Duration underWay;
   private final BiPredicate<String, NodeName> mayHold;
 
-  /** Starts that were planned on the strength of it, and until when such a plan was in force. */
+  /** The starts that were planned with this excuse, and until when their plan was current. */
   private final Map<Start, Long> untilNanos = new HashMap<>();
 
   private record Start(Need need, NodeName node) {}
 
   /**
-   * Nothing is planned yet.
-   *
-   * @param underWay how long an order may take until it is carried out
-   * @param mayHold whether a resource was started on a node, and not seen stopped there since
+   * @param underWay the maximum time until a command is executed
+   * @param mayHold whether a resource was started on a node and not seen stopped there since
    */
   LeftAlone(Blueprint blueprint, Duration underWay, BiPredicate<String, NodeName> mayHold) {
     this.mayHold = mayHold;
@@ -38,7 +36,7 @@ final class LeftAlone {
     this.underWay = underWay;
   }
 
-  /** From now on this plan counts, which was made on that record. */
+  /** Registers the current plan, which was made from {@code record}. */
   void decided(Plan plan, ClusterRecord record, long nowNanos) {
     untilNanos.replaceAll((start, until) -> Math.min(until, nowNanos));
     for (PlannedAction action : plan.actions()) {
@@ -51,7 +49,7 @@ final class LeftAlone {
     }
   }
 
-  /** Whether a start on {@code node} may do without what it needs. */
+  /** Whether a start on {@code node} may proceed without its dependency. */
   boolean excuses(Need need, NodeName node, ClusterRecord newest, long nowNanos) {
     Long until = untilNanos.get(new Start(need, node));
     boolean planned = until != null && until > nowNanos - underWay.toNanos();

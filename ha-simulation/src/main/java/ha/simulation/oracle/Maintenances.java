@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What each machine knows of the maintenance of the cluster, and since when. */
+/** Tracks since when each host has known that the cluster is in maintenance mode. */
 final class Maintenances {
   private final TreeMap<Integer, Known> known = new TreeMap<>();
 
@@ -16,12 +16,12 @@ final class Maintenances {
     return record.override("maintenance");
   }
 
-  /** A daemon without memory of it begins. */
+  /** Called when a new daemon starts, which does not know about the maintenance yet. */
   void forget(Machine machine) {
     known.remove(machine.index());
   }
 
-  /** That is what the machine's record says now. */
+  /** Updates the host's knowledge from its current cluster state. */
   void learnt(Machine machine, ClusterRecord record, long nowNanos) {
     Known before = known.remove(machine.index());
     order(record)
@@ -29,7 +29,7 @@ final class Maintenances {
         .ifPresent(now -> known.put(machine.index(), now));
   }
 
-  /** Whether the machine has known for longer than that of one that is still in force. */
+  /** Whether the host has known about the active maintenance for more than {@code longer}. */
   boolean isKnown(Machine machine, ClusterRecord newest, Duration longer, long nowNanos) {
     Known here = known.get(machine.index());
     return here != null

@@ -33,7 +33,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Checks the rules as things happen; keeps the first violation. */
+/** Checks the safety rules after each event, and keeps the first violation. */
 public final class Oracle implements WorldObserver {
   private static final int DECISIONS_PER_CHECK = 16;
   private static final String PROMOTED = "!promoted";
@@ -131,7 +131,7 @@ public final class Oracle implements WorldObserver {
     }
     ofItsTerm(daemon, term, action);
     takenOver(daemon.machine(), action, base);
-    // What arrives by a migration runs already; the looking was due before it was sent.
+    // A migrated resource already runs. The probes were required before it was sent.
     if (!action.operation().equals("migrate_from")) {
       probed(daemon, term, action.resource().base());
     }
@@ -252,7 +252,7 @@ public final class Oracle implements WorldObserver {
     }
   }
 
-  /** The newest that anybody has had: what was planned on it may outlive whoever planned it. */
+  /** The latest state that any node has had. A plan based on it can outlive its leader. */
   private ClusterRecord newestRecord() {
     return world.machines().stream()
         .flatMap(m -> m.daemon().stream())
@@ -285,14 +285,14 @@ public final class Oracle implements WorldObserver {
       }
     }
     machine.instance(base).looked(world.timeline().nowNanos());
-    // A look that could not tell counts, too: what it leaves open is taken for running.
+    // An inconclusive probe also counts, because the resource is then assumed to run.
     if (outcome.status() == Status.DONE || action.operation().equals("monitor")) {
       String name = action.resource().base();
       machine.daemon().ifPresent(d -> known.add(knowledge(machine.name(), d.life(), name)));
     }
   }
 
-  // ---- lives, terms, records: S4, S5 ---------------------------------------------------------
+  // ---- incarnations, terms, cluster state: S4, S5 --------------------------------------------
 
   @Override
   public void born(SimulatedDaemon daemon) {

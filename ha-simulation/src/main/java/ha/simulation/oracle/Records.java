@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What was committed and acknowledged, anywhere. */
+/** Tracks the committed states and acknowledged revisions of all nodes. */
 final class Records {
   private static final int REMEMBERED = 200;
 
@@ -21,7 +21,7 @@ final class Records {
     return !record.position().equals(seen.put(daemon, record.position()));
   }
 
-  /** How a node's record differs from what others had at the same place. */
+  /** Reports if a node's cluster state differs from another node's at the same log position. */
   Optional<String> compare(SimulatedDaemon daemon, ClusterRecord record) {
     long index = record.position().index();
     ClusterRecord other = committed.putIfAbsent(index, record);
@@ -44,7 +44,7 @@ final class Records {
     acknowledged.put(revision.number(), revision);
   }
 
-  /** What a leader's record lacks of what was acknowledged. */
+  /** Reports an acknowledged revision that is missing from a leader's state. */
   Optional<String> lacks(ClusterRecord record) {
     if (acknowledged.isEmpty()) {
       return Optional.empty();

@@ -3,7 +3,7 @@ package ha.simulation.oracle;
 import java.time.Duration;
 
 /**
- * A rule that did not hold.
+ * A violation of a safety or liveness rule.
  *
  * @param at since the simulation began
  */

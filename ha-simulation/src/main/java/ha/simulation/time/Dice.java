@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Chance that repeats: each part of the world has dice of its own. */
+/** A repeatable random number generator. Each part of the simulation has its own. */
 public final class Dice {
   private final SplittableRandom random;
 
@@ -16,7 +16,7 @@ public final class Dice {
     this.random = random;
   }
 
-  /** Dice whose throws do not depend on further throws of these. */
+  /** A new generator that is independent of later calls to this one. */
   public Dice split() {
     return new Dice(random.split());
   }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/** What is to happen, ordered by moment and, at one moment, by who asked first. */
+/** The event queue, ordered by virtual time and then by insertion. */
 public final class Timeline {
   private final PriorityQueue<Entry> queue =
       new PriorityQueue<>(
@@ -24,7 +24,7 @@ public final class Timeline {
     return Duration.ofNanos(nowNanos);
   }
 
-  /** How many things have happened. */
+  /** The number of events scheduled so far. */
   public long sequence() {
     return sequence;
   }
@@ -34,12 +34,12 @@ public final class Timeline {
     at(nowNanos + Math.max(0, delay.toNanos()), what);
   }
 
-  /** Does {@code what} at a moment; at once if that is past. */
+  /** Schedules {@code what} for that time, or immediately if the time has passed. */
   public void at(long atNanos, Runnable what) {
     queue.add(new Entry(Math.max(nowNanos, atNanos), sequence++, what));
   }
 
-  /** Lets the next thing happen unless it comes after {@code untilNanos}; whether one did. */
+  /** Runs the next event unless it is after {@code untilNanos}. Returns whether one ran. */
   public boolean advance(long untilNanos) {
     Entry next = queue.peek();
     if (next == null || next.atNanos() > untilNanos) {

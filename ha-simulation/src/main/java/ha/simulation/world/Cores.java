@@ -20,7 +20,7 @@ import ha.simulation.cluster.Blueprint;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Makes cores as the daemon does at its start. */
+/** Creates a {@link NodeCore} as the daemon does at startup. */
 final class Cores {
   private Cores() {}
 

@@ -3,7 +3,7 @@ package ha.simulation.world;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** How often things happened. */
+/** Named event counters. */
 public final class Counters {
   private final TreeMap<String, Long> counts = new TreeMap<>();
 

@@ -1,6 +1,6 @@
 package ha.simulation.world;
 
-/** What is true of one resource on one machine. */
+/** The true state of one resource on one host. */
 public final class Instance {
   private boolean active;
   private boolean promoted;
@@ -11,7 +11,7 @@ public final class Instance {
   private boolean died;
   private long lookedNanos = Long.MAX_VALUE;
 
-  /** Whether it may touch its data: from the begin of a start to the end of a stop. */
+  /** Whether it may access its data: from the beginning of a start to the end of a stop. */
   public boolean isActive() {
     return active || rising > 0 || detachedStart != 0;
   }
@@ -35,7 +35,7 @@ public final class Instance {
     }
   }
 
-  /** Whether it runs, all the way. */
+  /** Whether it is fully started. */
   public boolean isUp() {
     return active;
   }
@@ -45,22 +45,22 @@ public final class Instance {
     return promoted || promoting > 0;
   }
 
-  /** Whether it is promoted, all the way. */
+  /** Whether it is fully promoted. */
   public boolean isUpPromoted() {
     return active && promoted;
   }
 
-  /** Whether somebody started it behind the cluster's back. */
+  /** Whether it was started manually, outside the cluster. */
   public boolean isByHand() {
     return byHand && active;
   }
 
-  /** Whether it ended by itself, and nobody looked, or nobody did before that moment. */
+  /** Whether it has crashed, and no operation noticed that before this time. */
   public boolean isDeadUnseen(long beforeNanos) {
     return died && lookedNanos > beforeNanos;
   }
 
-  /** Somebody looks at it, or does something to it. */
+  /** Records that an operation has observed the resource. */
   public void looked(long nowNanos) {
     if (died) {
       lookedNanos = Math.min(lookedNanos, nowNanos);

@@ -119,12 +119,12 @@ public final class Machine {
     return daemon == other;
   }
 
-  /** What is true, by service. */
+  /** The true state of each service. */
   public SortedMap<String, Instance> truth() {
     return Collections.unmodifiableSortedMap(truth);
   }
 
-  /** What is true of it, or was when power was lost, if that was not before this moment. */
+  /** The resource's true state, or its last state if power was lost since {@code sinceNanos}. */
   public Optional<Instance> lately(String resource, long sinceNanos) {
     boolean justLost = !powered && !fenced && offNanos >= sinceNanos;
     return Optional.ofNullable((justLost ? truthAtLoss : truth).get(resource));
@@ -149,7 +149,7 @@ public final class Machine {
     return powerNumber;
   }
 
-  /** The number of this daemon's life. */
+  /** The incarnation for a new daemon. */
   Incarnation named(Incarnation drawn) {
     boolean reuses = world.has(Weakness.LIFE_IS_REUSED) && lastLife.isPresent();
     Incarnation life = reuses ? lastLife.get() : drawn;
@@ -188,7 +188,7 @@ public final class Machine {
     return frozenUntilNanos;
   }
 
-  /** The whole machine stands still, as a virtual one does whose host is busy. */
+  /** Freezes the whole host, like a VM on an overloaded hypervisor. */
   public void freeze(Duration span) {
     if (powered) {
       note("stands still for " + span);
@@ -197,7 +197,7 @@ public final class Machine {
     }
   }
 
-  /** The daemon will stand still the moment it is told to start something. */
+  /** The daemon will pause when it receives its next start command. */
   public void pauseMidway(Duration span) {
     pauseMidway = span;
   }
@@ -209,12 +209,12 @@ public final class Machine {
     }
   }
 
-  /** The daemon will be killed the moment it has switched another machine off. */
+  /** The daemon will be killed as soon as it has powered off another host. */
   public void dieHavingFenced() {
     diesHavingFenced = true;
   }
 
-  /** That is now. */
+  /** Called when this host has powered off another one. */
   void hasFenced() {
     if (diesHavingFenced) {
       diesHavingFenced = false;
@@ -222,7 +222,7 @@ public final class Machine {
     }
   }
 
-  /** Whatever stands still here goes on. */
+  /** Ends all freezes and pauses. */
   public void unfreeze() {
     frozenUntilNanos = 0;
     pauseMidway = Duration.ZERO;
@@ -280,7 +280,7 @@ public final class Machine {
     return fenced && !powered;
   }
 
-  /** Another machine has its power cut. */
+  /** Cuts the power because another host fences this one. */
   void fence() {
     if (resetting) {
       world.counters().count(FENCED_TWICE);
@@ -302,7 +302,7 @@ public final class Machine {
     resetting = false;
   }
 
-  /** Power goes, now. */
+  /** Cuts the power immediately. */
   public void powerOff(String why) {
     if (!powered) {
       return;
@@ -365,7 +365,7 @@ public final class Machine {
     }
   }
 
-  /** The daemon's process is killed; what it started lives on. The init system starts it again. */
+  /** Kills the daemon, but not its resources. The init system restarts it. */
   public void killDaemon(Duration restart) {
     if (daemon != null) {
       note("daemon killed");
@@ -379,7 +379,7 @@ public final class Machine {
     }
   }
 
-  /** The daemon ended by itself. */
+  /** Handles an exit of the daemon. */
   void daemonEnded(boolean failed) {
     if (daemon != null) {
       daemon.die(false);
@@ -391,13 +391,13 @@ public final class Machine {
     }
   }
 
-  /** The init system is told to stop the daemon in an orderly way. */
+  /** Stops the daemon cleanly through the init system. */
   public void unwant() {
     wanted = false;
     daemon().ifPresent(SimulatedDaemon::leave);
   }
 
-  /** The init system is told to run the daemon. */
+  /** Starts the daemon through the init system. */
   public void want() {
     wanted = true;
     if (powered && daemon == null) {
@@ -405,14 +405,14 @@ public final class Machine {
     }
   }
 
-  // ---- what people and accidents do ----------------------------------------------------------
+  // ---- crashes and manual actions ------------------------------------------------------------
 
-  /** Something that runs here ends by itself. */
+  /** Crashes a resource on this host. */
   public void kill(String resource) {
     rig.dies(resource);
   }
 
-  /** Somebody starts something here without telling the cluster. */
+  /** Starts a resource manually, outside the cluster. */
   public void startByHand(String resource) {
     if (powered && !instance(resource).isActive()) {
       note("somebody starts " + resource + " by hand");
@@ -421,7 +421,7 @@ public final class Machine {
     }
   }
 
-  /** Whatever was started by hand is stopped again. */
+  /** Stops all manually started resources. */
   public void endByHand() {
     truth.forEach((resource, instance) -> {
       if (instance.isByHand()) {
@@ -459,7 +459,7 @@ public final class Machine {
     return diskDelay;
   }
 
-  /** What the disk holds now, as a copy. */
+  /** A copy of the disk's current content. */
   public MemoryDisk backup() {
     MemoryDisk copy = new MemoryDisk();
     try {
@@ -474,7 +474,7 @@ public final class Machine {
     return copy;
   }
 
-  /** Somebody restores an old state of the disk while nothing runs here. */
+  /** Restores an old copy of the disk, unless the daemon is running. */
   public void restore(MemoryDisk old) {
     if (daemon == null) {
       disk = old;

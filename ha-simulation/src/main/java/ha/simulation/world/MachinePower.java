@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** What switches a machine's power, with a network of its own. */
+/** The BMC of a host. It has its own network. */
 public final class MachinePower {
   private static final Duration PATIENCE = Duration.ofSeconds(4);
 
@@ -29,30 +29,28 @@ public final class MachinePower {
 
   /** How it can fail. */
   public enum Fault {
-    /** Does nothing, says nothing. */
+    /** Ignores commands and does not respond. */
     DEAD,
     /** Takes seconds for each answer. */
     SLOW,
-    /** Says yes to commands and does nothing. */
+    /** Accepts commands but does not execute them. */
     LYING,
-    /** Does what it is told; its answers are lost. */
+    /** Executes commands, but its responses are lost. */
     MUTE,
-    /** Says yes at once, and switches off seconds later, unless told to switch on by then. */
+    /** Accepts a power-off but executes it seconds later, unless a power-on arrives first. */
     LATE,
-    /** Says yes, and does only what it is told a second time. */
+    /** Accepts all commands, but executes only every second one. */
     FORGETFUL,
     /** Reports a running machine as off, but never twice in a row to the same node. */
     FALSE_OFF
   }
 
-  /** What it can be told. */
   enum Command {
     OFF,
     ON,
     STATUS
   }
 
-  /** Its answer. */
   enum Reply {
     ACCEPTED,
     IS_ON,
@@ -73,13 +71,13 @@ public final class MachinePower {
     this.latency = dice.chance(0.7) ? Duration.ofMillis(longest) : dice.millis(0, longest);
   }
 
-  /** Fails so until a moment. */
+  /** Activates the fault until the given time. */
   public void fail(Fault fault, long untilNanos) {
     faults.put(fault, untilNanos);
     machine.note("its BMC is " + fault);
   }
 
-  /** Whether a machine's commands do not reach it. */
+  /** Cuts or restores the path from a host to this BMC. */
   public void cut(Machine from, boolean isCut) {
     if (isCut) {
       cutFrom.add(from.index());
@@ -88,7 +86,7 @@ public final class MachinePower {
     }
   }
 
-  /** Ends all faults, and what they have held up. */
+  /** Ends all faults, and drops the commands that they have delayed. */
   public void heal() {
     faults.clear();
     cutFrom.clear();
@@ -112,7 +110,7 @@ public final class MachinePower {
     return faults.getOrDefault(fault, 0L) > world.timeline().nowNanos();
   }
 
-  /** Sends a command; the answer comes, or nothing comes for a while and then {@code empty}. */
+  /** Sends a command. {@code answer} gets the reply, or empty after a timeout. */
   void ask(Machine from, Command command, Consumer<Optional<Reply>> answer) {
     boolean reached = !has(Fault.DEAD) && !cutFrom.contains(from.index());
     Duration work = work();
@@ -127,7 +125,7 @@ public final class MachinePower {
               work,
               () -> {
                 if (before != healed) {
-                  // What was stuck in a slow controller is gone with its fault.
+                  // The repair has dropped the commands that were queued in the BMC.
                   if (answered) {
                     answer.accept(Optional.empty());
                   }
@@ -166,7 +164,7 @@ public final class MachinePower {
             });
   }
 
-  /** One thing after the other: who is slow has a queue. */
+  /** The processing time of a command. A slow BMC queues its commands. */
   private Duration work() {
     long now = world.timeline().nowNanos();
     Duration work = has(Fault.SLOW) ? dice.millis(500, 5000) : dice.millis(10, 90);

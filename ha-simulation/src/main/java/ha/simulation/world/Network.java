@@ -10,9 +10,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Between machines. Beats are datagrams: lost, late, doubled, out of order. Messages between two
- * living daemons arrive in order, once, and late where the path is bad; they are lost with either
- * daemon, and with a cut that lasts.
+ * The network between the hosts. Heartbeats can be lost, delayed, duplicated or reordered. Messages
+ * between two running daemons arrive once and in order, but late on a bad path. They are lost if
+ * either daemon dies or the path stays cut.
  */
 public final class Network {
   private static final Duration RETRY = Duration.ofMillis(200);
@@ -28,7 +28,7 @@ public final class Network {
   private double duplication;
   private Duration slowness = Duration.ZERO;
 
-  /** Messages from one life of a daemon to one life of another. */
+  /** The messages from one daemon incarnation to another. */
   private static final class Stream {
     final SimulatedDaemon from;
     final SimulatedDaemon to;
@@ -57,7 +57,7 @@ public final class Network {
     return cuts.getOrDefault(path(from, to), 0) == 0;
   }
 
-  /** Cuts one direction; as often as it was cut it must be mended. */
+  /** Cuts one direction. Each cut needs its own call of {@link #mend}. */
   public void cut(Machine from, Machine to) {
     cuts.merge(path(from, to), 1, Integer::sum);
   }
@@ -79,7 +79,7 @@ public final class Network {
     rejects.computeIfPresent(path(from, to), (p, n) -> n <= 1 ? null : n - 1);
   }
 
-  /** Mends all. */
+  /** Repairs all network faults. */
   public void heal() {
     rejects.clear();
     cuts.clear();
@@ -88,17 +88,17 @@ public final class Network {
     slowness = Duration.ZERO;
   }
 
-  /** Share of datagrams that are lost. */
+  /** Sets the fraction of packets that are lost. */
   public void setLoss(double share) {
     loss = share;
   }
 
-  /** Share of datagrams that come twice. */
+  /** Sets the fraction of packets that are duplicated. */
   public void setDuplication(double share) {
     duplication = share;
   }
 
-  /** Most that a datagram is late. */
+  /** Sets the maximum extra delay of a packet. */
   public void setSlowness(Duration most) {
     slowness = most;
   }
@@ -140,7 +140,7 @@ public final class Network {
     }
   }
 
-  /** The host says that nobody listens there. */
+  /** Reports a closed port if the host has no daemon. */
   private void gone(SimulatedDaemon to, Machine host) {
     if (host.daemon().isEmpty()) {
       to.step(new CoreEvent.ForAgreement(new AgreementEvent.ProcessGone(host.name())));

@@ -17,7 +17,7 @@ final class SimulatedBlackBox {
     last = Optional.of(new Note(1, at, life, "", line.kind(), line.text()));
   }
 
-  /** What a daemon that begins tells of the one before it. */
+  /** The event with which a new daemon reports how its predecessor ended. */
   Optional<CoreEvent> open(Instant now) {
     Optional<Note> former = last;
     last = Optional.empty();

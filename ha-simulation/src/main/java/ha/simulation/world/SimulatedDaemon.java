@@ -32,9 +32,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One life of a daemon: the real core, and edges that are simulated. */
+/** One incarnation of a daemon: the real core with simulated I/O adapters. */
 public final class SimulatedDaemon {
-  /** Until a plan is there; with few resources it takes a millisecond. */
+  /** The maximum planning time. With few resources, a real plan takes a millisecond. */
   public static final Duration LONGEST_PLAN = Duration.ofSeconds(1);
 
   private final World world;
@@ -57,7 +57,7 @@ public final class SimulatedDaemon {
   private List<CoreEffect> late = List.of();
   private long alarms;
 
-  /** As in the daemon's loop: no tick until then, unless something comes that is no beat. */
+  /** As in the real loop, ticks are skipped until then, as long as only heartbeats arrive. */
   private Optional<MonoTime> calmUntil = Optional.empty();
 
   private Incarnation life;
@@ -87,7 +87,7 @@ public final class SimulatedDaemon {
         thinking.chance(0.3) ? thinking.between(20, LONGEST_PLAN.toMillis()) : 2;
   }
 
-  /** Opens the ledger and draws a life's number; empty if the disk does not let it. */
+  /** Opens the log and creates a new incarnation. Empty if the disk fails. */
   static Optional<SimulatedDaemon> start(World world, Machine machine, Dice dice) {
     try {
       LedgerStore store = LedgerStore.open(machine.disk(), machine.wall());
@@ -123,7 +123,7 @@ public final class SimulatedDaemon {
     selfFencing.ifPresent(watchdog -> watchdog.use(current));
   }
 
-  /** The configuration that the daemon's edges use. */
+  /** The configuration that the daemon's I/O adapters use. */
   public Definitions definitions() {
     return definitions;
   }
@@ -140,7 +140,7 @@ public final class SimulatedDaemon {
     return core;
   }
 
-  /** The life that its messages carry. */
+  /** The incarnation in this daemon's messages. */
   public Incarnation life() {
     return life;
   }
@@ -153,7 +153,6 @@ public final class SimulatedDaemon {
     return dead;
   }
 
-  /** Whether it does not run at the moment. */
   public boolean isPaused() {
     return world.timeline().nowNanos() < pausedUntilNanos;
   }
@@ -189,7 +188,7 @@ public final class SimulatedDaemon {
     }
   }
 
-  /** The process does not run for a while. */
+  /** Pauses the process. */
   public void pause(Duration span) {
     machine.note("daemon pauses for " + span.toMillis() + " ms");
     pausedUntilNanos = Math.max(pausedUntilNanos, world.timeline().nowNanos() + span.toNanos());
@@ -201,12 +200,12 @@ public final class SimulatedDaemon {
     }
   }
 
-  /** The next event takes so long: what comes of it is done then, and nothing else meanwhile. */
+  /** Makes the next event take this long. It blocks the daemon, and its effects come at the end. */
   public void holdUp(Duration span) {
     heldUp = span;
   }
 
-  /** The process runs again. */
+  /** Resumes the process. */
   void unpause() {
     heldUp = Duration.ZERO;
     pausedUntilNanos = 0;
@@ -240,7 +239,7 @@ public final class SimulatedDaemon {
     }
   }
 
-  /** Something that happens to this process; waits while it is paused. */
+  /** Runs an action in this process, or queues it while the process is paused. */
   void post(Runnable what) {
     if (dead) {
       return;
@@ -262,7 +261,7 @@ public final class SimulatedDaemon {
 
   // ---- the core ------------------------------------------------------------------------------
 
-  /** Whether the executor may begin what this term ordered. */
+  /** Whether the executor may start an operation that was requested in this term. */
   boolean permits(Term term) {
     return core.controller().term().equals(term) && core.mayAct(machine.mono());
   }
@@ -454,9 +453,9 @@ public final class SimulatedDaemon {
         });
   }
 
-  // ---- people --------------------------------------------------------------------------------
+  // ---- administrator actions -----------------------------------------------------------------
 
-  /** Somebody calls the API here. */
+  /** Calls this daemon's API. */
   public void call(ApiCall call, Consumer<ApiReply> answer) {
     long id = ++callNumbers;
     calls.put(id, answer);
@@ -469,14 +468,14 @@ public final class SimulatedDaemon {
     deliver(new CoreEvent.ForAgreement(new AgreementEvent.Append(Long.MAX_VALUE, List.of(entry))));
   }
 
-  /** Somebody stops the daemon in an orderly way. */
+  /** Requests a clean shutdown. */
   public void leave() {
     machine.note("is asked to leave");
     world.guests().shutsDown(this);
     deliver(new CoreEvent.LeaveRequested());
   }
 
-  /** As if the moment asked for had come. */
+  /** Delivers the wake-up event immediately. */
   public void wake() {
     deliver(new CoreEvent.WokenUp());
   }

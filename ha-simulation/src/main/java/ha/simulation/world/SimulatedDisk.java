@@ -15,7 +15,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-/** One daemon's writes: one after the other, each taking its time. */
+/** Performs one daemon's disk writes sequentially, each with a delay. */
 final class SimulatedDisk {
   private final World world;
   private final SimulatedDaemon daemon;
@@ -62,7 +62,7 @@ final class SimulatedDisk {
     }
   }
 
-  /** The disk is not slow any more, nor with the write that is under way. */
+  /** Completes the current write immediately, because the disk is no longer slow. */
   void hurry() {
     if (busy) {
       perform(writes);
@@ -93,7 +93,7 @@ final class SimulatedDisk {
     begin();
   }
 
-  /** The write under way gets as far as chance wants; with the power goes what was not synced. */
+  /** Interrupts the current write at a random point. A power loss also drops unsynced data. */
   void die(boolean powerLost) {
     MemoryDisk disk = daemon.machine().disk();
     AgreementEffect.Persist cut = waiting.peek();

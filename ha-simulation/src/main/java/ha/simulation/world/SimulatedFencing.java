@@ -35,7 +35,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** One daemon's fencing: the real machine, and simulated devices. */
+/** One daemon's fencing: the real state machine, and simulated devices. */
 final class SimulatedFencing {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration MOMENT = Duration.ofMillis(1);
@@ -125,7 +125,7 @@ final class SimulatedFencing {
                 order.reason())));
   }
 
-  /** No proof to the oracle: nothing may be taken over on this alone. */
+  /** The oracle does not accept this reading as proof, because it alone permits no takeover. */
   void read(AgreementEffect.ReadPower asked) {
     MonoTime deadline = daemon.machine().mono().plus(asked.within());
     readSustained(
@@ -180,7 +180,7 @@ final class SimulatedFencing {
     step(new FenceEvent.Withdrawn(order.request(), order.back()));
   }
 
-  /** What the BMC was told it does all the same; nobody asks it any more. */
+  /** Stops calling the BMC, which still executes the commands that it has received. */
   void breakOff(CoreEffect.BreakOffFence order) {
     step(new FenceEvent.BrokenOff(order.request(), order.why()));
   }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** What happened, as lines for people and as a number for comparing runs. */
+/** The events of a run, as readable lines and as a hash for comparing runs. */
 public final class Trace {
   private final Timeline timeline;
   private final boolean kept;
@@ -28,7 +28,7 @@ public final class Trace {
     detail(who, what);
   }
 
-  /** Adds a line that is for people only. */
+  /** Adds a line that does not affect the hash. */
   public void detail(String who, String what) {
     if (kept) {
       double seconds = timeline.nowNanos() / 1e9;

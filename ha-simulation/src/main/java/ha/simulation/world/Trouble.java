@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** How agents of one machine misbehave, each until a moment. */
+/** The temporary faults of the agents on one host. */
 public final class Trouble {
   /** Ways to misbehave. */
   public enum Kind {
@@ -17,7 +17,7 @@ public final class Trouble {
     /** The stop fails even if the service is not running. */
     STOP_ALWAYS_FAILS,
     STOP_HANGS,
-    /** What was stopped is in use for so long yet; the agent waits for that. */
+    /** A stopped resource's device stays in use for a while, and the agent waits for it. */
     DEVICE_HELD,
     LOOK_UNKNOWN,
     LOOK_HANGS,
@@ -34,12 +34,11 @@ public final class Trouble {
 
   private final Map<Kind, Span> spans = new EnumMap<>(Kind.class);
 
-  /** {@code resource} empty: all. */
+  /** Activates a fault. An empty {@code resource} means all resources. */
   public void set(Kind kind, String resource, long untilNanos) {
     spans.put(kind, new Span(resource, untilNanos));
   }
 
-  /** Ends all of it. */
   public void clear() {
     spans.clear();
   }
@@ -48,7 +47,7 @@ public final class Trouble {
     return !left(kind, resource, nowNanos).isZero();
   }
 
-  /** For how long it still goes on; zero if it does not. */
+  /** The remaining duration of the fault; zero if it is not active. */
   Duration left(Kind kind, String resource, long nowNanos) {
     Span span = spans.get(kind);
     if (span == null || (!span.resource().isEmpty() && !span.resource().equals(resource))) {

@@ -1,14 +1,12 @@
 package ha.simulation.world;
 
-/** Ways in which a daemon's edges could be wrong; used only to see whether that is noticed. */
+/** Deliberate defects in a daemon's I/O adapters, to test that the simulation detects them. */
 public enum Weakness {
   /** The executor does not ask whether the node may act. */
   EXECUTOR_ASKS_NOBODY,
-  /** The executor runs what an older term ordered. */
+  /** The executor runs commands from an older term. */
   EXECUTOR_IGNORES_TERM,
-  /**
-   * Queued operations are not dropped when authority ends, nor asked about when their turn comes.
-   */
+  /** Queued operations are neither dropped when the lease ends nor checked before they start. */
   QUEUE_SURVIVES,
   /** A fence counts as done when it was ordered. */
   FENCE_IS_NOT_WAITED_FOR,
@@ -16,25 +14,25 @@ public enum Weakness {
   FENCE_TRUSTS_COMMAND,
   /** One reading of off confirms a fence, even before a power-off was sent. */
   FENCE_TRUSTS_ONE_READING,
-  /** A device that does not answer is taken for one of a node without power. */
+  /** An unresponsive device is treated as proof that its node is off. */
   FENCE_TRUSTS_SILENCE,
-  /** A fence answers with what was read at an earlier fencing. */
+  /** A fence reuses the power reading of an earlier fence. */
   FENCE_REMEMBERS_OFF,
   /** A failed stop is reported as success. */
   STOP_FAILURE_IS_OK,
-  /** A look that could not tell says "not running". */
+  /** An inconclusive monitor reports "not running". */
   UNKNOWN_IS_NOT_RUNNING,
   /** A node counts no vote but its own. */
   COUNTS_ONLY_ITSELF,
-  /** A member promises without saying how new its ledger is. */
+  /** A member's promise omits its log position. */
   PROMISE_HIDES_LEDGER,
-  /** Of two nodes that lost each other both fence at once. */
+  /** After a split, both nodes fence immediately. */
   NO_FENCE_DELAY,
-  /** What a member promises with is a report from its first minute. */
+  /** A member's promise contains an outdated report from just after its start. */
   REPORT_IS_STALE,
   /** A write is called durable before it is. */
   DISK_ANSWERS_EARLY,
-  /** A restarted daemon uses the number of its former life again. */
+  /** A restarted daemon reuses its previous incarnation number. */
   LIFE_IS_REUSED,
   /** The monotonic clock stands still while the machine is paused. */
   CLOCK_SLEEPS,

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
-/** All there is in one simulation. One thread. */
+/** The whole state of one simulation. Used by one thread. */
 public final class World {
   /** Where the wall clocks of all machines begin. */
   static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
@@ -50,18 +50,18 @@ public final class World {
   private int format = Build.NEWEST;
 
   /**
-   * What a world is made with.
+   * The parameters of a world.
    *
-   * @param weaknesses edges that are broken on purpose
-   * @param unsafe rules of agreement that are left out on purpose
+   * @param weaknesses deliberate defects in the I/O adapters
+   * @param unsafe rules of the agreement protocol that are deliberately omitted
    */
   public record Setup(
       Blueprint blueprint, Set<Weakness> weaknesses, Set<Unsafe> unsafe, boolean traced) {}
 
   /**
-   * Machines without power.
+   * Creates a world in which all hosts are off.
    *
-   * @param observer given the world, makes its observer
+   * @param observer creates the observer for the world
    */
   public World(Setup setup, Dice dice, Function<World, WorldObserver> observer) {
     this.blueprint = setup.blueprint();
@@ -170,7 +170,7 @@ public final class World {
     return List.copyOf(machines);
   }
 
-  /** The machine at this place; counted round. */
+  /** The host with this index, modulo the number of hosts. */
   public Machine machine(int index) {
     return machines.get(Math.floorMod(index, machines.size()));
   }
@@ -188,7 +188,7 @@ public final class World {
     return library;
   }
 
-  /** Whether this edge is broken on purpose. */
+  /** Whether this deliberate defect is enabled. */
   public boolean has(Weakness weakness) {
     return weaknesses.contains(weakness);
   }
@@ -215,7 +215,7 @@ public final class World {
     return ++numbers;
   }
 
-  /** The engine, watched. */
+  /** The scheduler, which reports each plan to the observer. */
   Decider decider() {
     return (definitions, facts, at) -> {
       Snapshot snapshot = has(Weakness.FORGET_CAUSED_FENCES) ? withoutCausedFences(facts) : facts;

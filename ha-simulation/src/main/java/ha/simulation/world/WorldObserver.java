@@ -10,9 +10,9 @@ import ha.model.plan.PlannedAction;
 import ha.model.snapshot.Snapshot;
 import java.time.Instant;
 
-/** Sees what really happens, and judges it. */
+/** Observes and checks the true events of a simulation. */
 public interface WorldObserver {
-  /** A daemon of a machine began its life. */
+  /** A new daemon has started. */
   void born(SimulatedDaemon daemon);
 
   /** A daemon took a step. */
@@ -24,20 +24,20 @@ public interface WorldObserver {
   /** A daemon was told to run an agent. */
   void ordered(SimulatedDaemon daemon, PlannedAction.Operation action, boolean retreat);
 
-  /** An agent is about to run for a daemon, which was permitted. */
+  /** An operation was permitted, and its agent is about to run. */
   void operationBegins(
       SimulatedDaemon daemon, Term term, PlannedAction.Operation action, boolean retreat);
 
-  /** An agent has run; {@code outcome} is what it reported, the machine holds what is true. */
+  /** An agent has finished. {@code outcome} is its report, and the host has the true state. */
   void operationEnded(Machine machine, PlannedAction.Operation action, Outcome outcome);
 
-  /** Something began or ended to be active somewhere. */
+  /** A resource became active or inactive on some host. */
   void activityChanged(String resource);
 
   /** A daemon orders a node to be fenced. */
   void fenceOrdered(SimulatedDaemon daemon, NodeName node);
 
-  /** A machine's power goes by a fence command that another one had given at that moment. */
+  /** A host loses power through a fence command that was sent at {@code orderedNanos}. */
   void fenced(Machine machine, Machine by, long orderedNanos);
 
   /** A BMC powers a machine on, by a command that another machine sent at that moment. */
@@ -58,13 +58,13 @@ public interface WorldObserver {
   /** A fencer read that the machine is off. */
   void readOff(Machine machine);
 
-  /** A person says that a machine is off; it may not be. */
+  /** An administrator confirms that a host is off, which may be false. */
   void vouched(Machine machine);
 
-  /** A daemon ended by its own will. */
+  /** A daemon has shut down cleanly. */
   void left(SimulatedDaemon daemon, boolean recorded);
 
-  /** A change of the definitions was acknowledged. */
+  /** A configuration change was acknowledged. */
   void acknowledged(Revision revision);
 
   /** A decision was made. */

@@ -114,7 +114,7 @@ final class LeftAloneTest {
         new LedgerEntry.OverrideSet(Instant.EPOCH, override, "root", "test"));
   }
 
-  /** The order may be on its way while the maintenance ends. */
+  /** The command may be in transit when the maintenance ends. */
   @Test
   void aStartPlannedDuringMaintenanceIsExcusedForAWhile() {
     decidedAt(10, startsApp(), IN_MAINTENANCE);
