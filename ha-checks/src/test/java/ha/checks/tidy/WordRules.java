@@ -29,11 +29,11 @@ record WordRules(Pattern word, String advice, List<Pattern> exceptions) implemen
           Pattern.compile("mast" + "er|sla" + "ve|ston" + "ith", Pattern.CASE_INSENSITIVE),
           "say promoted/unpromoted, leader or fence (docs/concepts/glossary.md)",
           List.of(
-              // Name the words once, to say what they are called here.
+              // These map the words to our terms.
               Pattern.compile("docs/concepts/glossary\\.md"),
               Pattern.compile("docs/development/contributing\\.md"),
-              // Read what Pacemaker, Heartbeat and keepalived wrote, and what its users write out
-              // of habit.
+              // These cover the files of Pacemaker, Heartbeat and keepalived, and their users'
+              // terms.
               Pattern.compile(".*/(cib|pacemaker|importing|corpus)/.*"),
               Pattern.compile("docs/(guides/migrate-from-pacemaker|tutorials/xen-on-drbd)\\.md"),
               Pattern.compile("docs/reference/(pcs-and-crm|scheduler-differences)\\.md"),
