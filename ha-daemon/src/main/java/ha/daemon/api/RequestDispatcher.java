@@ -146,7 +146,7 @@ final class RequestDispatcher {
     }
   }
 
-  // ---- questions -----------------------------------------------------------------------------
+  // ---- queries -------------------------------------------------------------------------------
 
   private Record question(
       Endpoint<?, ?> endpoint, String query, ApiView s, List<ProgressEvent> lately) throws Refusal {
@@ -245,7 +245,7 @@ final class RequestDispatcher {
             .toList());
   }
 
-  // ---- orders --------------------------------------------------------------------------------
+  // ---- operator requests ---------------------------------------------------------------------
 
   private Considered order(OrderRequest request, ApiCall call, ApiView s) throws Refusal {
     Order order = request.order();

@@ -39,13 +39,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Controllers that are told what happens, one command a line, and answer with what they have done.
+ * Drives controllers with one command per line, and returns their actions.
  *
- * <p>First comes what is defined, in the words of the definitions: {@code resource web: {agent:
- * dummy}}, {@code constraint order: [db, web]}, {@code cluster fencing: false}; {@code nodes alice
- * bob} begins. Then {@code lead alice bob} (a term of both, led by alice), {@code alone alice} (she
- * is in no term, and may not act), {@code leave alice}, {@code run 2s}, {@code show}; the others
- * have an example where they are carried out.
+ * <p>The configuration comes first: {@code resource web: {agent: dummy}}, {@code constraint order:
+ * [db, web]}, {@code cluster fencing: false}. {@code nodes alice bob} creates the cluster. Later
+ * commands include {@code lead alice bob} (a term of both, led by alice), {@code alone alice} (she
+ * is in no term and may not act), {@code leave alice}, {@code run 2s} and {@code show}. The other
+ * commands are documented at their methods.
  */
 final class Scenario {
   private final List<String> resources = new ArrayList<>();
@@ -55,7 +55,7 @@ final class Scenario {
   private Together cluster = new Together("", List.of());
   private long began;
 
-  /** Carries one line out; every line of the answer ends with a line break. */
+  /** Executes one line. Every line of the output ends with a line break. */
   String command(String line) {
     cluster.story.clear();
     began = cluster.nanos();
@@ -119,7 +119,7 @@ final class Scenario {
     }
   }
 
-  /** A resource that is defined already is replaced; {@code apply} puts that in force. */
+  /** Replaces an existing resource. {@code apply} activates the change. */
   private static void redefine(List<String> lines, String line) {
     String name = line.substring(0, line.indexOf(':') + 1);
     lines.removeIf(l -> l.startsWith(name));
@@ -237,7 +237,7 @@ final class Scenario {
     cluster.lead(members.getFirst(), members.subList(1, members.size()).toArray(NodeName[]::new));
   }
 
-  /** {@code disowned alice}: the others hold her for off. */
+  /** {@code disowned alice}: the other nodes treat alice as confirmed off. */
   private void disowned(String node) {
     step(node, new AgreementEffect.Disowned("confirmed off"));
     step(node, new AgreementEffect.Suspended("this life is confirmed off"));
@@ -252,7 +252,7 @@ final class Scenario {
    * {@code order standby alice}, {@code order maintenance} (of all, or {@code alice}), {@code order
    * unmanaged web}, {@code order stopped web}, {@code order restart web}, {@code order move web
    * alice bob}, {@code order behind disk bob 7} (a replica), {@code order fence alice}. With {@code
-   * for 5s} it ends by itself; {@code dated 2h}: given by a clock that was so far behind.
+   * for 5s} it expires. With {@code dated 2h}, its author's clock was two hours behind.
    */
   private void order(String[] words) {
     Optional<Instant> end = option(words, "for").map(wall()::plus);
@@ -290,18 +290,18 @@ final class Scenario {
     return at < 0 ? Optional.empty() : Optional.of(time(words[at + 1]));
   }
 
-  /** {@code cleanup web}: its failures are forgotten. */
+  /** {@code cleanup web}: clears its failures. */
   private void cleanup(ResourceId resource) {
     commit(new LedgerEntry.FailuresCleared(wall(), resource, Optional.empty(), "root", ""));
   }
 
-  /** {@code exits 1 start web on alice}: from now on; {@code mended}: nothing fails any more. */
+  /** {@code exits 1 start web on alice}: sets the exit code, until {@code mended} resets all. */
   private void exits(String[] words) {
     String what = String.join(" ", Arrays.copyOfRange(words, 2, words.length));
     cluster.exits.put(what, Integer.parseInt(words[1]));
   }
 
-  /** {@code during migrate_to web on alice: leave bob}: once, in the midst of that. */
+  /** {@code during migrate_to web on alice: leave bob}: runs once, during that operation. */
   private void during(String[] what) {
     cluster.during.merge(
         what[0],
@@ -318,7 +318,7 @@ final class Scenario {
     step(node, new CoreEvent.AttributeSet(attribute[0], Optional.of(attribute[1])));
   }
 
-  /** {@code former alice bob}: in former lives alice led both, and bob was fenced. */
+  /** {@code former alice bob}: in earlier incarnations, alice led both, and bob was fenced. */
   private void former(List<NodeName> both) {
     Incarnation life = new Incarnation(0);
     TreeMap<NodeName, Incarnation> lives = new TreeMap<>();
@@ -329,7 +329,7 @@ final class Scenario {
             wall(), both.getLast(), life, "pdu", "cluster", "read back"));
   }
 
-  /** {@code left bob}, {@code off bob}: that is on record now. */
+  /** Records the node as lost. */
   private void lost(NodeName node) {
     commit(new LedgerEntry.NodeLost(wall(), node, cluster.incarnation(node), "not heard"));
   }
@@ -342,13 +342,13 @@ final class Scenario {
             : new LedgerEntry.NodeLeft(wall(), node, life));
   }
 
-  /** {@code fencing bob fails}: the attempt that bob, who leads, has under way. */
+  /** {@code fencing bob fails}: ends the current fence attempt of the leader bob. */
   private void fenceEnded(String leader, FenceProgress end) {
     long request = Stage.of(CoreEffect.Fence.class, cluster.effects).getLast().request();
     cluster.step(new NodeName(leader), new CoreEvent.FenceProgressed(request, end));
   }
 
-  /** {@code show}: what runs where, what a node that left keeps, and which orders are in force. */
+  /** {@code show}: the placement, the resources kept by nodes that left, and the overrides. */
   private void show() {
     for (NodeName name : names) {
       var keeps = cluster.record().node(name).keeps();

@@ -41,17 +41,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/**
- * Controllers that hear each other, with agents that do what they are told, and the real engine.
- */
+/** Connected controllers with fake agents and the real policy engine. */
 public final class Together {
   /** The value in {@link #exits} for an operation that gets no answer. */
   static final int TIMES_OUT = -1;
 
   /**
-   * What was done or said.
+   * An action or log message.
    *
-   * @param nanos when; negative where that does not matter
+   * @param nanos its time; negative if that does not matter
    */
   record Happening(long nanos, String text) {}
 
@@ -61,7 +59,7 @@ public final class Together {
 
   final List<Happening> story = new ArrayList<>();
 
-  /** Exit codes of what does not do as it is told, by {@code monitor web on alice}. */
+  /** Forced exit codes, with keys such as {@code monitor web on alice}. */
   public final TreeMap<String, Integer> exits = new TreeMap<>();
 
   final List<ControllerEffect> effects = new ArrayList<>();
@@ -98,7 +96,7 @@ public final class Together {
     return Objects.requireNonNull(nodes.get(name));
   }
 
-  /** What leaders would do and hold back, for people. */
+  /** Descriptions of the leaders' deferred actions. */
   List<String> heldBack() {
     return nodes.values().stream()
         .flatMap(node -> node.leaderView(now()).stream())
@@ -130,12 +128,12 @@ public final class Together {
   void restart(NodeName name) {
     Incarnation next = new Incarnation(incarnation(name).number() + 1);
     incarnations.put(name, next);
-    // Through the form in which it is stored.
+    // A round trip through the stored format.
     ClusterRecord stored = Json.read(Json.text(node(name).record()), ClusterRecord.class);
     nodes.put(name, new Controller(name, next, stored, Samples::read, now()));
   }
 
-  /** A term of these, led by the first. */
+  /** Starts a term with these members. */
   public void lead(NodeName leader, NodeName... others) {
     term = term.next();
     TreeMap<NodeName, AgreementEffect.Member> members = new TreeMap<>();
@@ -144,7 +142,7 @@ public final class Together {
     all.add(leader);
     all.forEach(n -> {
       lives.put(n, incarnation(n));
-      // Through the form in which it travels.
+      // A round trip through the wire format.
       JsonText report = JsonText.written(Json.text(node(n).report()));
       members.put(n, new AgreementEffect.Member(incarnation(n), report));
     });
@@ -179,7 +177,7 @@ public final class Together {
     return mono.nanos();
   }
 
-  /** What goes without saying, or was said before, is left out. */
+  /** Records a log message, unless it is routine or a repetition. */
   private void told(NodeName name, String text) {
     String line = name + ": " + text;
     boolean known = story.stream().anyMatch(one -> one.text().equals(line));
@@ -188,7 +186,7 @@ public final class Together {
     }
   }
 
-  /** Whatever is under way ends. */
+  /** Runs all pending work. */
   public void settle() {
     while (!waiting.isEmpty()) {
       waiting.remove().run();

@@ -170,12 +170,12 @@ public final class AgentAdapter implements AutoCloseable {
         goodStarts::attributes);
   }
 
-  /** What this node lacks of what resources need, as its agents find out in a short time. */
+  /** The missing prerequisites that this node's agents find within a short timeout. */
   public List<Lack> lacks(NodeNeeds needs) {
     return prerequisites.preview(needs, validations());
   }
 
-  /** Has the executor told something, after all that it was told before. */
+  /** Queues a call to the executor. Calls run in order. */
   public void tell(Consumer<Executor> what) {
     requests.execute(() -> what.accept(executor));
   }
