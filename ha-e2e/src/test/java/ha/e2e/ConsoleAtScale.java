@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ConsoleAtScale {
   private static final int RESOURCES = 300;
 
-  /** Processor time of the page's thread is what a busy machine does not falsify. */
+  /** Measures the CPU time of the page's thread, which does not depend on the host's load. */
   private static void measure(Browser browser, String what, Runnable doing) {
     double before = browser.threadSeconds();
     doing.run();
