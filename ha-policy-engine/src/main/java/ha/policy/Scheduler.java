@@ -55,23 +55,22 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Decides what runs where and what has to be done for it, in stages. Each gives a value, and sees
- * of the stages before it their values only: what a method may know is what its parameters are.
+ * Computes the placement of the resources and the actions that reach it. Each stage returns a value
+ * and sees only the values of earlier stages, which it gets as parameters.
  *
  * <ol>
- *   <li>{@link ha.policy.facts}: {@link DecisionFacts}, what is there and what failed
- *   <li>{@link ha.policy.placement}: {@link Placements}, from the facts, where everything shall be
- *   <li>{@link ha.policy.actions}: {@link ActionGraph}, from both, what may have to be done
- *   <li>{@link ha.policy.ordering}: in the same graph, what waits for what, and what follows: which
- *       actions are required, and which are impossible
- *   <li>{@link ha.policy.plan}: the plan, with the reasons that all stages left
+ *   <li>{@link ha.policy.facts}: {@link DecisionFacts}, the current state and the failures
+ *   <li>{@link ha.policy.placement}: {@link Placements}, the target node of each resource
+ *   <li>{@link ha.policy.actions}: {@link ActionGraph}, the candidate actions
+ *   <li>{@link ha.policy.ordering}: the dependencies in that graph, and from them the required and
+ *       the impossible actions
+ *   <li>{@link ha.policy.plan}: the plan, with the reasons from all stages
  * </ol>
  *
- * <p>Actions and orderings take turns: some actions exist only because of one. Of the facts three
- * things are settled late, by calls into their package: whether a node that is reached through a
- * connection is there (placement, when that has its place); that a node must be fenced (actions and
- * ordering, when something cannot be stopped on it or its connection is lost); and the list of
- * problems, to which every stage adds.
+ * <p>The action and ordering stages alternate, because some orderings create actions. Later stages
+ * update three facts through the facts package. Placement determines whether a remote node is
+ * online, once its connection is placed. Actions and ordering mark a node for fencing if a resource
+ * cannot stop there or its connection is lost. Every stage adds problems.
  *
  * <p>Pure: the same arguments give the same plan, byte for byte, on every node and in every JVM.
  */
@@ -95,7 +94,7 @@ public final class Scheduler {
                 act(RetryPermits.place(permits -> place(facts.get(), bans, permits)))));
   }
 
-  /** What is there: nodes, resources, what runs where, what failed. */
+  /** Derives the state of the nodes and resources, including failures. */
   private static DecisionFacts understand(
       Definitions definitions,
       Snapshot snapshot,
@@ -114,7 +113,7 @@ public final class Scheduler {
     return facts;
   }
 
-  /** Where everything shall be: wishes first, then the places, most important resources first. */
+  /** Applies the preferences, then assigns nodes to the resources in order of priority. */
   private static Placements place(DecisionFacts facts, List<CannotRun> bans, RetryPermits permits) {
     Placements places = new Placements(facts);
     Locations.apply(places);

@@ -152,13 +152,13 @@ public final class Resource {
 
   public @Nullable String blockReason;
 
-  /** What history says of the nodes. */
+  /** The node scores that follow from the history. */
   public final Scores scores;
 
-  /** The role to come, as far as it follows from that and from the operator's wishes. */
+  /** The next role, if the history or the configuration already determines it. */
   public Optional<NextRole> next = Optional.empty();
 
-  /** Options of the operations that were asked for. */
+  /** A cache of the operations' options. */
   public final IdentityHashMap<OperationDefinition, Map<String, String>> operationOptions =
       new IdentityHashMap<>(2);
 
