@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Agents at work on one machine. They outlive the daemon that started them, but not the power. */
+/** The running agents of one host. They survive their daemon, but not a power loss. */
 final class Rig {
   private final World world;
   private final Machine machine;
@@ -45,7 +45,7 @@ final class Rig {
     return trouble;
   }
 
-  /** Runs one agent; {@code whenDone} hears what it reports. */
+  /** Runs one agent, and passes its result to {@code whenDone}. */
   void run(PlannedAction.Operation action, Consumer<Outcome> whenDone) {
     Run run = new Run(action);
     running.add(run);
@@ -87,7 +87,7 @@ final class Rig {
     whenDone.accept(reported(run.action, outcome));
   }
 
-  /** What the daemon hears, where its edges are broken on purpose. */
+  /** The result that the daemon receives, which a {@link Weakness} may falsify. */
   private Outcome reported(PlannedAction.Operation action, Outcome outcome) {
     boolean stop = action.operation().equals("stop");
     if (stop && !outcome.isOk() && world.has(Weakness.STOP_FAILURE_IS_OK)) {
@@ -101,7 +101,7 @@ final class Rig {
     return outcome;
   }
 
-  /** A daemon that starts ends what its predecessor left running; nobody hears of the outcome. */
+  /** A new daemon kills the agents that its predecessor left running. Their results are lost. */
   void endStrays() {
     for (Run run : List.copyOf(running)) {
       running.remove(run);
@@ -146,7 +146,7 @@ final class Rig {
     world.observer().activityChanged(Blueprint.service(action));
   }
 
-  /** Killed at its deadline, or with its daemon's successor: half of its work may be done. */
+  /** Handles an agent that a timeout or a new daemon has killed. Its work may be partly done. */
   private Outcome broken(Run run) {
     PlannedAction.Operation action = run.action;
     Instance instance = machine.instance(action.resource());
@@ -268,7 +268,7 @@ final class Rig {
     return action.agent().has(AgentTrait.VIRTUAL_MACHINE);
   }
 
-  /** The moment of a live migration at which the source stops for good and the target goes on. */
+  /** The switchover of a live migration: the source stops, and the target continues. */
   private boolean handOver(Run run) {
     PlannedAction.Operation action = run.action;
     Machine target = world.machine(action.migrationTarget().orElseThrow());
@@ -289,7 +289,7 @@ final class Rig {
     return possible;
   }
 
-  /** Something ends by itself. */
+  /** Crashes a resource. */
   void dies(String resource) {
     Instance instance = machine.instance(resource);
     if (instance.isUp()) {

@@ -28,9 +28,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** One daemon's executor: the real machine, and simulated agents. */
+/** One daemon's executor: the real state machine, and simulated agents. */
 final class SimulatedExecutor {
-  /** As on a machine with four processors. */
+  /** The limit on a host with four CPUs. */
   private static final int LIMIT = 8;
 
   private static final Duration MOMENT = Duration.ofMillis(1);
@@ -207,7 +207,7 @@ final class SimulatedExecutor {
     }
   }
 
-  /** A promotable's agent says how suitable its node is. */
+  /** Sets the promotion score, as the agent of a promotable resource does. */
   private void scores(PlannedAction.Operation action, Outcome outcome) {
     boolean replica = action.agent().has(AgentTrait.DRBD);
     if (!replica && !action.agent().toString().contains("stateful")) {
