@@ -265,6 +265,7 @@ type Finding = {
 type ManagedVolume = {
   name: string;
   bytes: number;
+  extraDisks?: { bytes: number }[];
   complete: boolean;
   replicas: { node: string }[];
   verify: { last: { at: Instant; differentBytes: number } | null };
@@ -309,7 +310,13 @@ type Answers = {
   volumes: { volumes: Volume[] };
   config: Revision & { yaml: string };
   "config/revisions": { revisions: Revision[] };
-  "config/apply": { findings: Finding[]; diff: string; plan: PlanSummary };
+  "config/apply": {
+    findings: Finding[];
+    diff: string;
+    plan: PlanSummary;
+    vms?: { name: string; changes: string[]; edited: boolean }[];
+    omittedVms?: string[];
+  };
   "managed-volumes": { volumes: ManagedVolume[] };
   "vms/plan-resize": { base: number; yaml: string; memoryBytes: number; cpus: number };
   "node-alerts": {

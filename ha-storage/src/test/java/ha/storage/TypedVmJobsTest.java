@@ -63,6 +63,7 @@ final class TypedVmJobsTest {
           """;
 
   private final TestLeader leader = new TestLeader();
+  private HypervisorType hypervisor = HypervisorType.KVM;
 
   @Test
   void createsWhatIsMissingOnlyOnce() throws Refusal {
@@ -308,6 +309,65 @@ final class TypedVmJobsTest {
     assertThat(finish().state()).isEqualTo(JobState.DONE);
   }
 
+  @Test
+  void onlyAResizeWorksWithOneNode() throws Refusal {
+    create();
+    submit(ChangeVm.of(WEB, Map.of(), List.of("disks.data")));
+    finish();
+    leader.members.remove(BOB);
+    for (ChangeVm change :
+        List.of(
+            set("discard", "true"),
+            new ChangeVm(WEB, new TreeMap<>(), List.of(), Optional.of("data"), false))) {
+      assertThatThrownBy(() -> submit(change)).hasMessageContaining("bob is offline");
+    }
+    submit(new VmResizeRequest(WEB, Optional.of(GIB), Optional.of(1)).asChange());
+    assertThat(finish().state()).isEqualTo(JobState.DONE);
+    assertThat(leader.job().plan().steps()).flatExtracting(JobStep::nodes).containsOnly(ALICE);
+  }
+
+  @Test
+  void aRejectedRevisionDoesNotRestartTheVm() throws Refusal {
+    create();
+    List<VmRecord> before = leader.record.vms();
+    leader.configure(YAML + "    raw: <typo/>\n    restart-serial: 1\n");
+    assertThat(apply(true).orElseThrow().plan().steps())
+        .extracting(JobStep::action)
+        .contains(JobAction.STOP_VM);
+    failAt(JobAction.VALIDATE_VM);
+    assertThat(leader.context().states(WEB)).contains(State.STARTED);
+    assertThat(leader.record.overrides()).isEmpty();
+    assertThat(leader.record.vms()).isEqualTo(before);
+    assertThat(JobProblems.ofVms(leader.record, leader.context().definitions()))
+        .singleElement()
+        .asString()
+        .contains("I/O error");
+  }
+
+  @Test
+  void listingTheVolumeChangesOnlyTheRecord() throws Refusal {
+    create();
+    leader.configure(
+        YAML.replace(
+                "vms:",
+                "  web-disk: {agent: drbd, with: {resource: web-disk}, promotable: {notify:"
+                    + " true}}\n"
+                    + "vms:")
+            + "    volume: web-disk\n");
+    apply(true);
+    assertThat(finish().plan().steps())
+        .extracting(JobStep::action)
+        .containsExactly(JobAction.VALIDATE_VM, JobAction.RECORD_VM);
+    assertThat(due()).isEmpty();
+  }
+
+  @Test
+  void aXenHostNamesTheMissingKey() throws Refusal {
+    leader.configure(YAML);
+    hypervisor = HypervisorType.XEN;
+    assertThat(apply(true).orElseThrow().cause()).contains("set 'hypervisor: xen'");
+  }
+
   private void create() throws Refusal {
     leader.configure(YAML);
     apply(true);
@@ -395,9 +455,9 @@ final class TypedVmJobsTest {
         .job();
   }
 
-  private static VmHost host(Optional<String> imageObstacle) {
+  private VmHost host(Optional<String> imageObstacle) {
     return new VmHost(
-        HypervisorType.KVM,
+        hypervisor,
         List.of(),
         Optional.empty(),
         Optional.of(

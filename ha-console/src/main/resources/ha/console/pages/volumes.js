@@ -17,7 +17,7 @@ import { signed } from "../parts/signs.js";
 
 const GIB = 2 ** 30;
 
-/** @typedef {{ verb: string, volume?: string }} VolumeTask */
+/** @typedef {{ verb: string, volume?: string, severalDisks?: boolean }} VolumeTask */
 
 /** @param {{ status: ClusterStatus }} props */
 export function Volumes({ status }) {
@@ -52,7 +52,10 @@ function VolumeTable({ status, open }) {
   const admin = may("ADMIN");
   return answered(asked, ([managed, replicated]) => {
     if (!managed.volumes.length) return nothing("The cluster has created no volumes.");
-    const rows = managed.volumes.map(({ name, bytes, complete, replicas, verify: { last } }) => {
+    const rows = managed.volumes.map((volume) => {
+      const { name, complete, replicas, extraDisks = [] } = volume;
+      const { last } = volume.verify;
+      const sizes = [volume, ...extraDisks].map(({ bytes }) => Number((bytes / GIB).toFixed(2)));
       const { current = [], inSync = true } =
         replicated.volumes.find((v) => v.resource === name) ?? {};
       const behind = replicas.map((r) => r.node).filter((node) => !current.includes(node));
@@ -61,11 +64,11 @@ function VolumeTable({ status, open }) {
         !status.leader ||
         instances.some((i) => i.state === "UNKNOWN" || i.caveat === "NOT_MONITORED");
       const buttons = ["Grow", "Verify", "Remove"].map((verb) =>
-        dialogButton(verb, () => open({ verb, volume: name })),
+        dialogButton(verb, () => open({ verb, volume: name, severalDisks: sizes.length > 1 })),
       );
       return [
         resourceLink(name),
-        `${Number((bytes / GIB).toFixed(2))} GiB`,
+        `${sizes.join(" + ")} GiB`,
         !complete
           ? signed("doubtful", "incomplete")
           : instances.some((i) => i.caveat === "FROZEN")
@@ -98,7 +101,7 @@ function VolumeTable({ status, open }) {
 }
 
 /** @param {VolumeTask & { onStarted: () => void }} props */
-function VolumeForm({ verb, volume, onStarted }) {
+function VolumeForm({ verb, volume, severalDisks, onStarted }) {
   const [values, setValues] = useState({ name: volume ?? "", size: "", nodes: "", group: "" });
   const input = (/** @type {Content} */ label, /** @type {keyof typeof values} */ key) =>
     field(label, values[key], (text) => setValues({ ...values, [key]: text }));
@@ -116,6 +119,12 @@ function VolumeForm({ verb, volume, onStarted }) {
   };
   const fields = [
     removes && el("p.grave", "All data on both replicas is deleted. This cannot be undone."),
+    sized &&
+      severalDisks &&
+      el(
+        "p",
+        "This grows only the first disk. To grow another disk, change its size in the configuration.",
+      ),
     creates && input("Name", "name"),
     sized && input(creates ? "Size in GiB" : "New total size in GiB", "size"),
     creates && [

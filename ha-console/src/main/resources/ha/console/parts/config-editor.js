@@ -121,23 +121,38 @@ export function Rollback({ to, base, onClose }) {
 export function Review({ change, showLine, onApplied }) {
   const [reason, setReason] = useState("");
   const [sent, setSent] = useState(/** @type {boolean | Error} */ (false));
+  const form = useRef(/** @type {HTMLElement | null} */ (null));
+  const [typed, setTyped] = useState("");
   const { file, yaml, base } = change;
-  const send = (/** @type {boolean} */ dryRun) =>
+  const send = (
+    /** @type {boolean} */ dryRun,
+    /** @type {string[] | undefined} */ removeVms = undefined,
+  ) =>
     post("config/apply", {
       file,
       yaml,
       base,
       dryRun,
+      removeVms,
       reason: [change.reason, reason].filter(Boolean).join(": "),
     });
   const preview = useAnswer(() => send(true));
   const { answer } = preview;
-  const ready = answer?.diff && !firstError(answer) && sent !== true && !silentSince.value;
-  const onSubmit = (/** @type {Event} */ event) => {
+  const omitted = answer?.omittedVms?.join(", ");
+  const confirmed = !omitted || typed === omitted;
+  const ready =
+    answer?.diff && !firstError(answer) && confirmed && sent !== true && !silentSince.value;
+  const onSubmit = async (/** @type {Event} */ event) => {
     event.preventDefault();
     if (!ready) return;
     setSent(true);
-    send(false).then(
+    try {
+      for (const vm of answer.vms ?? []) if (vm.edited) await validateVm(vm.name, yaml);
+    } catch (refusal) {
+      return setSent(/** @type {Error} */ (refusal));
+    }
+    if (!form.current) return; // The user canceled during the validation.
+    send(false, answer.omittedVms).then(
       (result) => {
         const error = firstError(result);
         if (error) setSent(new Error(error.message));
@@ -150,17 +165,25 @@ export function Review({ change, showLine, onApplied }) {
   const onClick = (/** @type {MouseEvent} */ event) => event.detail > 1 && event.preventDefault();
   return el(
     "form",
-    { onSubmit },
+    { onSubmit, ref: form },
     el(
       "div.preview",
       { "aria-live": "polite", tabIndex: 0, role: "group", "aria-label": "Effect" },
       answered(preview, (result) => [
         result.findings.map((one) => finding(one, showLine)),
         !firstError(result) &&
-          (result.diff ? [effect(result.plan), diff(result.diff)] : nothing("No changes.")),
+          (result.diff
+            ? [effect(result.plan), result.vms?.map(vmChanges), diff(result.diff)]
+            : nothing("No changes.")),
       ]),
     ),
     field("Reason, for the history (optional)", reason, setReason),
+    omitted &&
+      field(
+        ["To shut down and remove the omitted VMs, type ", el("strong", omitted)],
+        typed,
+        setTyped,
+      ),
     el("div", { role: "alert" }, sent instanceof Error && refused(sent)),
     el(
       "div.buttons",
@@ -169,6 +192,24 @@ export function Review({ change, showLine, onApplied }) {
     ),
   );
 }
+
+/** Lets the hypervisors check a VM. @param {string} name @param {string} yaml */
+const validateVm = (name, yaml) =>
+  post("jobs/start", {
+    request: { type: "ApplyVm", name, yaml, automatic: false },
+    dryRun: true,
+    reason: "",
+  });
+
+/** @param {{ name: string, changes: string[] }} vm */
+const vmChanges = ({ name, changes }) =>
+  changes.length > 0 && [
+    el("h3", `VM ${name}`),
+    el(
+      "ul.plain",
+      changes.map((text) => el("li", text)),
+    ),
+  ];
 
 /** @param {Answers["config/apply"]} answer */
 const firstError = ({ findings }) => findings.find((one) => one.severity === "ERROR");

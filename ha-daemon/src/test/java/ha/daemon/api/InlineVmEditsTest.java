@@ -9,8 +9,10 @@ import ha.api.ApplyRequest;
 import ha.api.Endpoints;
 import ha.api.NodeLacks;
 import ha.api.NodeLacks.Lack;
+import ha.api.RequestError;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.runtime.config.ConfigLoader;
+import ha.membership.agreement.Build;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
@@ -145,5 +147,30 @@ final class InlineVmEditsTest extends HandlerScene {
       assertThat(ConfigLoader.read("f", yaml, agents).definitions()).as(yaml).isEmpty();
       assertThat(ConfigLoader.recorded(yaml)).isPresent();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "libvirt, on-poweroff: stop",
+    "xen, start-wait: 1s",
+    "libvirt, start-wait-for: guest-agent"
+  })
+  void newParametersNeedUpgradedNodes(String agent, String parameter) {
+    String yaml = InlineVmSamples.yaml(agent);
+    inForce = read(yaml);
+    String body =
+        Json.text(
+            new ApplyRequest(
+                "f",
+                yaml.replace("with: {", "with: {" + parameter + ", "),
+                true,
+                Optional.empty(),
+                ""));
+    assertThat(
+            error(call(Endpoints.APPLY, "", body, leadingIn(Build.TYPED_VMS - 1)))
+                .is(RequestError.UPGRADE_REQUIRED))
+        .isTrue();
+    assertThat(answer(call(Endpoints.APPLY, "", body, leading()), ApplyAnswer.class).valid())
+        .isTrue();
   }
 }

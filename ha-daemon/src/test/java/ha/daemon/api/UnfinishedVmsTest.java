@@ -2,6 +2,7 @@ package ha.daemon.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.ApplyRequest;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.daemon.controller.plan.PlanInputs;
@@ -12,6 +13,7 @@ import ha.model.json.Json;
 import ha.model.ledger.LedgerEntry;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
+import ha.model.snapshot.OcfExitCode;
 import ha.model.vm.VmPlatform;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
@@ -77,6 +79,24 @@ class UnfinishedVmsTest extends HandlerScene {
     Definitions config = read(CONFIG).orElseThrow();
     assertThat(UnfinishedVms.apply(config, record, Stream.of(SHOP, new ResourceId("shop-disk:0"))))
         .isEqualTo(config);
+  }
+
+  @Test
+  void onlyAStoppedResourceWithARecordBecomesTypedWithoutAJob() {
+    var spec = read(CONFIG).orElseThrow().vms().firstEntry().getValue();
+    inForce = read(YAML + "  shop: {agent: libvirt, with: {config: /shop.xml}}\n");
+    String body = Json.text(new ApplyRequest("f", CONFIG, true, Optional.empty(), ""));
+    assertThat(error(call(Endpoints.APPLY, "", body, leading())).message()).contains("vm convert");
+    commit(
+        new LedgerEntry.VmChanged(
+            AT,
+            SHOP,
+            Optional.of(
+                InlineVms.record(
+                    SHOP, spec, new VmPlatform("pc-q35-7.2", "EPYC", List.of()), VOLUME))));
+    assertThat(reply(call(Endpoints.APPLY, "", body, leading())).succeeded()).isTrue();
+    onBob = List.of(Ended.well("shop", "libvirt", "start", 1, OcfExitCode.OK));
+    assertThat(error(call(Endpoints.APPLY, "", body, leading())).message()).contains("hactl stop");
   }
 
   private Plan plan() {

@@ -37,6 +37,10 @@ public record VmSpec(
   /** The agent parameter that names the {@link VmRecord} of a resource. */
   public static final String PARAMETER = "vm";
 
+  /** The agent parameters that the record replaces. */
+  public static final List<String> REPLACED_PARAMETERS =
+      List.of("config", "definition", "name", "connection");
+
   public static final String MEMORY = "memory";
   public static final String CPUS = "cpus";
   public static final String RAW = "raw";

@@ -5,7 +5,9 @@ import ha.model.yaml.read.CloneReader;
 import ha.model.yaml.syntax.Yaml;
 import ha.model.yaml.syntax.YamlEdit;
 import ha.model.yaml.syntax.YamlEdit.UnsafeEdit;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -73,5 +75,21 @@ public record ResourceEntry(List<String> path, Yaml value, List<String> names) {
             .flatMap(key ->
                 entry.value().entries(key).stream()
                     .flatMap(member -> located(resource.at(key), member))));
+  }
+
+  /** A YAML mapping as nested maps, for {@link YamlEdit#put}. */
+  public static Map<String, Object> mapping(Yaml value, String... except) {
+    Map<String, Object> map = new LinkedHashMap<>();
+    value.entries().forEach(entry -> map.put(entry.key(), data(entry.value())));
+    List.of(except).forEach(map::remove);
+    return map;
+  }
+
+  private static Object data(Yaml value) {
+    return switch (value) {
+      case Yaml.Scalar scalar -> scalar.isNull() ? Map.of() : scalar.text();
+      case Yaml.Sequence list -> list.items().stream().map(ResourceEntry::data).toList();
+      case Yaml.Mapping map -> mapping(map);
+    };
   }
 }

@@ -32,23 +32,17 @@ record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
   VmHost inspect() throws IOException, InterruptedException {
     boolean dom0 = tools.host().read("/proc/xen/capabilities").orElse("").contains("control_d");
     HypervisorType type = query.hypervisor().orElse(dom0 ? HypervisorType.XEN : HypervisorType.KVM);
+    if (type == HypervisorType.KVM && dom0) {
+      return onlyProblem(HypervisorType.XEN, Optional.of("a Xen host has no KVM"));
+    }
     if (query.vmRecord().isPresent()) {
-      return new VmHost(
-          type,
-          List.of(),
-          VmStepRunner.obstacle(tools.host(), query.vmRecord().get()),
-          Optional.empty(),
-          List.of(),
-          Optional.empty(),
-          Optional.empty());
+      return onlyProblem(type, VmStepRunner.obstacle(tools.host(), query.vmRecord().get()));
     }
     Optional<DiskImage> image = query.image().filter(file -> file.node().equals(node));
     List<String> missing = missingPackages(type, image.isPresent() || !query.images().isEmpty());
     Optional<String> problem = Optional.empty();
     Optional<HypervisorFacts> facts = Optional.empty();
-    if (type == HypervisorType.KVM && dom0) {
-      problem = Optional.of("it runs Xen, so the VM needs the setting 'hypervisor: xen'");
-    } else if (type == HypervisorType.KVM && !tools.succeeds("test", "-c", "/dev/kvm")) {
+    if (type == HypervisorType.KVM && !tools.succeeds("test", "-c", "/dev/kvm")) {
       problem = Optional.of("/dev/kvm does not exist");
     } else if (!missing.contains(LIBVIRT)) {
       try {
@@ -73,6 +67,11 @@ record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
             : Optional.empty(),
         isoBytes(type),
         missing.isEmpty() ? images() : new TreeMap<>());
+  }
+
+  private static VmHost onlyProblem(HypervisorType type, Optional<String> problem) {
+    return new VmHost(
+        type, List.of(), problem, Optional.empty(), List.of(), Optional.empty(), Optional.empty());
   }
 
   private SortedMap<String, InspectedImage> images() throws IOException, InterruptedException {

@@ -17,7 +17,6 @@ import ha.model.yaml.ReadResult;
 import ha.model.yaml.ResourceEntry;
 import ha.model.yaml.YamlReader;
 import ha.model.yaml.syntax.Finding;
-import ha.model.yaml.syntax.Yaml;
 import ha.model.yaml.syntax.YamlEdit;
 import ha.model.yaml.syntax.YamlEdit.UnsafeEdit;
 import ha.vm.InlineVms;
@@ -68,10 +67,11 @@ public record VmEntry(JobContext context, ResourceId name) {
       }
       Map<String, Object> entry = new LinkedHashMap<>(spec.toYaml());
       entry.put("live-migration", "false"); // The default of a resource, but not of a VM.
-      entry.putAll(mapping(old.value(), "agent"));
+      entry.putAll(ResourceEntry.mapping(old.value(), "agent"));
       old.value()
           .get("with")
-          .ifPresent(with -> entry.put("with", mapping(with, VmParameters.DEFINITION)));
+          .ifPresent(
+              with -> entry.put("with", ResourceEntry.mapping(with, VmParameters.DEFINITION)));
       entry.remove("with", Map.of());
       entry.remove("live-migration", "true");
       entry.remove("depends-on", spec.volume(name).value());
@@ -154,21 +154,6 @@ public record VmEntry(JobContext context, ResourceId name) {
 
   private static List<String> child(List<String> path, Object key) {
     return Stream.concat(path.stream(), Stream.of(key.toString())).toList();
-  }
-
-  private static Map<String, Object> mapping(Yaml value, String... except) {
-    Map<String, Object> map = new LinkedHashMap<>();
-    value.entries().forEach(entry -> map.put(entry.key(), data(entry.value())));
-    List.of(except).forEach(map::remove);
-    return map;
-  }
-
-  private static Object data(Yaml value) {
-    return switch (value) {
-      case Yaml.Scalar scalar -> scalar.isNull() ? Map.of() : scalar.text();
-      case Yaml.Sequence list -> list.items().stream().map(VmEntry::data).toList();
-      case Yaml.Mapping map -> mapping(map);
-    };
   }
 
   private List<String> path() {

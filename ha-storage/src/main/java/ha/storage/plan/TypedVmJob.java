@@ -3,6 +3,7 @@ package ha.storage.plan;
 import ha.api.Refusal;
 import ha.api.job.VolumeRequest.CreateVm;
 import ha.api.job.VolumeRequest.StorageTarget;
+import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
@@ -33,6 +34,11 @@ import java.util.stream.Stream;
 
 /** Turns the changes from the {@link VmPlanner} into a job that both nodes can run. Use it once. */
 final class TypedVmJob {
+  /** These changes need only one node, because they may be what lets all VMs fit on it. */
+  private static final List<VmChange> RESIZE =
+      List.of(new VmChange.SettingChange(VmSpec.MEMORY), new VmChange.SettingChange(VmSpec.CPUS));
+
+  private final Preflight preflight;
   private final JobContext context;
   private final JobDraft draft;
   private final ResourceId name;
@@ -40,6 +46,7 @@ final class TypedVmJob {
   private final VmPlanner planner;
   private final List<VmChange> changes;
   private final StorageTarget target;
+  private final List<NodeName> nodes;
   private final VmHosts hosts;
   private final DiskChanges disks;
   private final List<DiskChanges.NewDisk> newDisks = new ArrayList<>();
@@ -72,11 +79,13 @@ final class TypedVmJob {
     } else if (planner.volume().isPresent()) {
       new KnownVolumes(preflight).idle(spec.volume(name));
     }
-    hosts =
-        new VmHosts(
-            preflight,
-            planner.volume().isPresent() ? planner.volume().get().nodes() : preflight.pair(target));
+    List<NodeName> pair =
+        planner.volume().isPresent() ? planner.volume().get().nodes() : preflight.pair(target);
+    List<NodeName> online = pair.stream().filter(context.members()::contains).toList();
+    nodes = creates || online.isEmpty() || !RESIZE.containsAll(changes) ? pair : online;
+    hosts = new VmHosts(preflight, nodes, Optional.of(spec.hypervisor()));
     disks = new DiskChanges(context, preflight);
+    this.preflight = preflight;
   }
 
   List<VmChange> changes() {
@@ -94,8 +103,10 @@ final class TypedVmJob {
     VmOptions.requireStorable(List.of(vm, volume));
     disks.reserved().forEach(draft::record);
 
-    VmSteps job =
-        new VmSteps(VmTarget.of(vm, deletedDisk)).on(volume.nodes(), JobAction.VALIDATE_VM);
+    volume.nodes().stream()
+        .filter(node -> !nodes.contains(node))
+        .forEach(node -> draft.warnings.add(node + " is offline, and has not checked the change."));
+    VmSteps job = new VmSteps(VmTarget.of(vm, deletedDisk)).on(nodes, JobAction.VALIDATE_VM);
     if (creates && spec.flag("ssh-setup")) {
       job.steps.addAll(JobPlans.setUpSsh(volume).steps());
     }
@@ -134,7 +145,7 @@ final class TypedVmJob {
       job.byLeader(JobAction.STOP_VM, JobAction.START_VM, JobAction.WAIT_UNTIL_VM_STARTED);
     }
     if (deletedDisk.isPresent() || !vm.devices().equals(planner.record().orElseThrow().devices())) {
-      job.on(volumes.getFirst().nodes(), JobAction.UPDATE_GUEST);
+      job.on(nodes, JobAction.UPDATE_GUEST);
     }
     if (deletedDisk.isPresent()) {
       job.steps.addAll(disks.completion());
@@ -229,6 +240,9 @@ final class TypedVmJob {
               ? name + " has no detached disk named '" + disk + "'"
               : "a disk cannot be deleted while another one is added or grown",
           "check the disks with: hactl vm show " + name);
+    }
+    for (NodeName node : volume.nodes()) {
+      preflight.host(node);
     }
     // Another resource may use the device of a detached disk.
     new VolumeResources(context, volume).requireNoUsersExcept(List.of(name));

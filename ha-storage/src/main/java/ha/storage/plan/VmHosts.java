@@ -39,7 +39,8 @@ final class VmHosts {
   private final SortedMap<NodeName, VmHost> hosts = new TreeMap<>();
   private final SortedMap<NodeName, HypervisorFacts> facts = new TreeMap<>();
 
-  VmHosts(Preflight preflight, List<NodeName> nodes) throws Refusal {
+  VmHosts(Preflight preflight, List<NodeName> nodes, Optional<HypervisorType> wanted)
+      throws Refusal {
     for (NodeName node : nodes) {
       VmHost host =
           preflight
@@ -47,6 +48,13 @@ final class VmHosts {
               .vm()
               .orElseThrow(() ->
                   unsuitable(node + " has not reported its hypervisor", Fix.hactl("upgrade")));
+      if (host.hypervisor() == HypervisorType.XEN
+          && wanted.equals(Optional.of(HypervisorType.KVM))) {
+        throw unsuitable(
+            node
+                + " runs Xen, but the VM is configured for KVM; set 'hypervisor: xen' in its entry"
+                + " under 'vms', or use hactl vm create --hypervisor xen");
+      }
       hosts.put(node, host);
       facts.put(node, usable(node, host));
     }

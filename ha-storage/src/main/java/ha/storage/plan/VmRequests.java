@@ -66,7 +66,7 @@ record VmRequests(JobContext context, Preflight preflight, JobDraft draft) {
     new VmJobs(context.record()).requireIdle(name);
     List<NodeName> nodes =
         existing.isPresent() ? existing.get().nodes() : preflight.pair(request.target());
-    VmHosts hosts = new VmHosts(preflight, nodes);
+    VmHosts hosts = new VmHosts(preflight, nodes, request.hypervisor());
     hosts.requireFreeName(name);
     hosts.requireMemory(request.memoryBytes());
     VmPlatform platform = hosts.platform(request.cpuModel());

@@ -72,7 +72,11 @@ final class ApplyRunner {
   }
 
   ApplyRunner allowing(RemovalOptions removals) {
-    removeVms.addAll(removals.vms);
+    return allowing(removals.vms);
+  }
+
+  ApplyRunner allowing(List<ResourceId> removed) {
+    removeVms.addAll(removed);
     return this;
   }
 

@@ -209,6 +209,14 @@ public record ResourceEditCommands(Context context) {
         }
         edits.unset(resource, key);
       }
+      if (!edits.removedVms().isEmpty() && !context.json()) {
+        String warning =
+            "This moves "
+                + resource
+                + " from the section 'vms' to 'resources', where it gets no live or pending"
+                + " changes. To avoid that, use hactl vm set.";
+        context.print(context.page().add(Line.WARNING, warning));
+      }
       return false;
     }
   }

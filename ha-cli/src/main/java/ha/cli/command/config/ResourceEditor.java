@@ -2,7 +2,9 @@ package ha.cli.command.config;
 
 import ha.api.ApiError.Kind;
 import ha.api.ApplyRequest;
+import ha.api.Endpoints;
 import ha.api.RequestError;
+import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.Session;
@@ -14,6 +16,7 @@ import ha.model.ledger.Revision;
 import ha.model.message.Fix;
 import ha.model.yaml.syntax.YamlEdit;
 import ha.model.yaml.syntax.YamlEdit.UnsafeEdit;
+import ha.vm.TypedVms;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 
@@ -37,14 +40,27 @@ public record ResourceEditor(Context context, RequestOptions options, PreviewOpt
     Revision current = new Session(context).revision(Optional.empty());
     ResourceEdits edits = edits(current);
     boolean alwaysAsk = apply(change, edits);
-    return applyText(current, edits.text(), verb + " resource " + name, alwaysAsk, committed);
+    return submit(
+        runner(current).allowing(edits.removedVms()),
+        edits.text(),
+        verb + " resource " + name,
+        alwaysAsk,
+        committed);
   }
 
   /** Applies an edited text of the current revision, and returns the exit code. */
   public int applyText(
       Revision current, String text, String summary, boolean alwaysAsk, Runnable committed) {
+    return submit(runner(current), text, summary, alwaysAsk, committed);
+  }
+
+  private ApplyRunner runner(Revision base) {
+    return new ApplyRunner(context, options, preview, Optional.of(base.number()));
+  }
+
+  private int submit(
+      ApplyRunner runner, String text, String summary, boolean alwaysAsk, Runnable committed) {
     DefinitionsFile file = new DefinitionsFile(ApplyRequest.EDITED, text);
-    ApplyRunner runner = new ApplyRunner(context, options, preview, Optional.of(current.number()));
     String reason = summary + (options.reason().isEmpty() ? "" : ": " + options.reason());
     try {
       return runner.run(file, runner.dryRun(file), reason, alwaysAsk, committed);
@@ -69,16 +85,22 @@ public record ResourceEditor(Context context, RequestOptions options, PreviewOpt
   }
 
   /** The text of a revision after the change. */
-  public static String edited(Revision current, ResourceChange change) {
+  public String edited(Revision current, ResourceChange change) {
     ResourceEdits edits = edits(current);
     apply(change, edits);
     return edits.text();
   }
 
-  private static ResourceEdits edits(Revision current) {
+  private ResourceEdits edits(Revision current) {
     return new ResourceEdits(
         YamlEdit.of(current.yaml())
-            .orElseThrow(() -> manualEdit("the configuration is not valid YAML")));
+            .orElseThrow(() -> manualEdit("the configuration is not valid YAML")),
+        new GeneratedResources(this::typedVms));
+  }
+
+  private TypedVms typedVms() {
+    ManagedVolumeList state = new Session(context).ask(Endpoints.MANAGED_VOLUMES);
+    return new TypedVms(state.vms(), state.volumes());
   }
 
   private static boolean apply(ResourceChange change, ResourceEdits edits) {

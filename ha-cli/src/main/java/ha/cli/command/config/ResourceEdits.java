@@ -2,8 +2,10 @@ package ha.cli.command.config;
 
 import ha.api.ApiError.Kind;
 import ha.api.RequestError;
+import ha.api.job.VolumeError;
 import ha.cli.CommandFailure;
 import ha.cli.command.support.SimilarNames;
+import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
 import ha.model.definition.ParameterKeys;
 import ha.model.message.Fix;
@@ -12,6 +14,7 @@ import ha.model.yaml.ResourceEntry;
 import ha.model.yaml.syntax.Yaml;
 import ha.model.yaml.syntax.YamlEdit;
 import ha.model.yaml.syntax.YamlEdit.UnsafeEdit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,10 +26,18 @@ public final class ResourceEdits {
   private static final String GROUP = ResourceEntry.GROUP;
   private static final String WITH = "with";
 
+  private final GeneratedResources generated;
+  private final List<ResourceId> removedVms = new ArrayList<>();
   private YamlEdit edit;
 
-  ResourceEdits(YamlEdit edit) {
+  ResourceEdits(YamlEdit edit, GeneratedResources generated) {
+    this.generated = generated;
     this.edit = edit;
+  }
+
+  /** The VMs that have left the section {@code vms}. */
+  List<ResourceId> removedVms() {
+    return List.copyOf(removedVms);
   }
 
   String text() {
@@ -60,12 +71,17 @@ public final class ResourceEdits {
   /** Adds a top-level resource with one key per line. */
   public void addAsBlock(String name, Map<String, Object> definition) throws UnsafeEdit {
     requireFree(name);
-    for (Map.Entry<String, Object> entry : definition.entrySet()) {
-      edit = edit.put(List.of(RESOURCES, name, entry.getKey()), entry.getValue());
-    }
+    edit = GeneratedResources.put(edit, List.of(RESOURCES, name), definition);
   }
 
   public void setParameter(String name, String key, String value) throws UnsafeEdit {
+    if (GeneratedResources.isVm(edit, name) && VmSpec.REPLACED_PARAMETERS.contains(key)) {
+      if (value.strip().equals(generated.parameters(name).getOrDefault(key, "").strip())) {
+        return;
+      }
+      edit = generated.withInlineVm(edit, name);
+      removedVms.add(new ResourceId(name));
+    }
     ResourceEntry resource = require(name);
     edit = edit.put(resource.at(WITH, spelling(resource, key)), value);
   }
@@ -82,6 +98,15 @@ public final class ResourceEdits {
     Optional<Yaml> with =
         resource.value().get(WITH).filter(parameters -> parameters.has(parameter));
     Optional<List<String>> option = optionPath(resource, key);
+    if (with.isEmpty() && option.isEmpty() && GeneratedResources.isVm(edit, name)) {
+      throw new CommandFailure(
+          Kind.USAGE,
+          RequestError.INVALID_ARGUMENT,
+          "the VM '" + name + "' does not set '" + key + "'",
+          Fix.advice(
+              "to override a default of the section 'vms', set a value, such as --option"
+                  + " live-migration=false"));
+    }
     if (with.isPresent() == option.isPresent()) {
       String problem =
           with.isPresent()
@@ -129,13 +154,17 @@ public final class ResourceEdits {
    * @return true if constraints or tags were changed too
    */
   public boolean remove(String name) throws UnsafeEdit {
-    List<String> path = require(name).path();
-    if (path.getFirst().equals(VmSpec.SECTION)) {
+    Optional<String> owner = GeneratedResources.ownerOf(edit, name);
+    if (owner.isPresent()) {
       throw new CommandFailure(
-          Kind.USAGE,
-          RequestError.INVALID_ARGUMENT,
-          "'" + name + "' is a VM of the section 'vms'",
-          Fix.hactl("vm", "remove", name));
+          Kind.INVALID,
+          VolumeError.VOLUME_IN_USE,
+          "the volume '" + name + "' is still used by " + owner.get(),
+          Fix.hactl("vm", "remove", owner.get()));
+    }
+    if (GeneratedResources.isVm(edit, name)) {
+      edit = generated.withVolume(edit, name);
+      removedVms.add(new ResourceId(name));
     }
     YamlEdit withoutResource = require(name).removedFrom(edit);
     edit = ResourceEntry.withoutReferences(edit, withoutResource);
@@ -157,7 +186,12 @@ public final class ResourceEdits {
     return ResourceEntry.find(edit, name);
   }
 
-  private ResourceEntry require(String name) {
+  /** Adds the entry of a VM's volume if the name is that of the volume or of its clone. */
+  private ResourceEntry require(String name) throws UnsafeEdit {
+    Optional<String> owner = GeneratedResources.ownerOf(edit, name);
+    if (owner.isPresent()) {
+      edit = generated.withVolume(edit, owner.get());
+    }
     return find(name)
         .orElseThrow(() ->
             SimilarNames.notFound("resource", name, List.copyOf(ResourceEntry.allNames(edit))));

@@ -104,16 +104,17 @@ final class AdoptVmCommand implements Callable<Integer> {
     }
     Revision current = new Session(context).revision(Optional.empty());
     String yaml =
-        ResourceEditor.edited(
-            current,
-            edits -> {
-              edits.addAsBlock(name.value(), resource);
-              if (hosts.isPresent()) {
-                edits.setParameter(name.value(), VmParameters.HOSTS, hosts.get());
-              }
-              edits.setParameter(name.value(), VmParameters.DEFINITION, vm.text());
-              return true;
-            });
+        new ResourceEditor(context, options, preview)
+            .edited(
+                current,
+                edits -> {
+                  edits.addAsBlock(name.value(), resource);
+                  if (hosts.isPresent()) {
+                    edits.setParameter(name.value(), VmParameters.HOSTS, hosts.get());
+                  }
+                  edits.setParameter(name.value(), VmParameters.DEFINITION, vm.text());
+                  return true;
+                });
     return submit(current, yaml, xen);
   }
 

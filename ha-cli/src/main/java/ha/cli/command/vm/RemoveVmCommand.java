@@ -76,11 +76,11 @@ final class RemoveVmCommand implements Callable<Integer> {
     VmJobClient jobs = new VmJobClient(context, options, preview);
     RemoveVm request = new RemoveVm(name, delete.stream().map(ManagedVolume::id).toList());
     Optional<String> planned =
-        jobs.plannedYaml(request)
-            .filter(_ -> vm.spec().isPresent() || !new Session(context).status().maintenance());
+        jobs.plannedYaml(request).filter(_ -> !new Session(context).status().maintenance());
     String yaml =
-        planned.orElseGet(
-            () -> ResourceEditor.edited(new Session(context).revision(Optional.empty()), removal));
+        planned.orElseGet(() ->
+            new ResourceEditor(context, options, preview)
+                .edited(new Session(context).revision(Optional.empty()), removal));
     if (preview.dryRun()) {
       return new ResourceEditor(context, options, preview).review(yaml, false, () -> ExitCode.OK);
     }

@@ -268,6 +268,9 @@ public final class ApplyHandler {
         "'resync-min-rate' or 'resync-max-rate'",
         s);
     requireFormat(Build.TYPED_VMS, !next.vms().isEmpty(), "'vms'", s);
+    for (String key : VmEdits.newParametersIn(next)) {
+      requireFormat(Build.TYPED_VMS, true, "the parameter '" + key + "'", s);
+    }
     requireFormat(Build.ALERTS, !next.alerts().isEmpty(), "'alerts'", s);
     requireFormat(
         Build.WEBHOOK_FORMATS,

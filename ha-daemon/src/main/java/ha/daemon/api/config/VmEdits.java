@@ -9,6 +9,8 @@ import ha.api.VmErrors;
 import ha.daemon.api.view.ApiView;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
+import ha.model.definition.ResourceDefinition;
+import ha.model.snapshot.GuestDigest;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import ha.storage.job.VmJobs;
@@ -80,6 +82,20 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, L
     return new VmEdits(previews, omitted, risks);
   }
 
+  /** The parameters of VMs that the agents do not know before format 7. */
+  static Set<String> newParametersIn(Definitions next) {
+    Set<String> keys = new TreeSet<>();
+    for (ResourceDefinition resource : next.resources().values()) {
+      resource.withParameters((primitive, sets) -> {
+        if (GuestDigest.appliesTo(primitive.agent())) {
+          sets.forEach(set -> keys.addAll(set.values().keySet()));
+        }
+      });
+    }
+    keys.retainAll(Set.of("on-poweroff", "start-wait", "start-wait-for"));
+    return keys;
+  }
+
   /** Adds what the scheduler's plan cannot know, because jobs will do it. */
   PlanSummary addedTo(PlanSummary plan, Definitions next, ApiView view) {
     List<PlanSummary.Step> steps = new ArrayList<>(plan.steps());
@@ -121,15 +137,23 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, L
 
   /** These changes would reach the scheduler before any job, and stop the running guest. */
   private static void requireSameVm(ResourceId name, VmSpec spec, ApiView view) throws Refusal {
-    if (view.definitions()
-        .filter(now -> !now.vms().containsKey(name) && ConfiguredVm.named(now, name).isPresent())
-        .isPresent()) {
+    VmRecord vm = view.record().vm(name).orElse(null);
+    boolean inline =
+        view.definitions()
+            .filter(
+                now -> !now.vms().containsKey(name) && ConfiguredVm.named(now, name).isPresent())
+            .isPresent();
+    // A VM that has left the section keeps its record, and can return while it is stopped.
+    if (inline
+        && (vm == null
+            || !view.isSettled()
+            || view.reports().values().stream()
+                .anyMatch(report -> ResourceChanges.mayRun(name, report)))) {
+      String command = vm == null ? "run: hactl vm convert " : "first run: hactl stop ";
       throw new Refusal(
           VmErrors.invalidChange(
-              name,
-              "it exists in the section 'resources'; to move it, run: hactl vm convert " + name));
+              name, "it exists in the section 'resources'; to move it, " + command + name));
     }
-    VmRecord vm = view.record().vm(name).orElse(null);
     if (vm != null
         && (vm.hypervisor() != spec.hypervisor() || !vm.volume().equals(spec.volume(name)))) {
       throw new Refusal(

@@ -140,7 +140,7 @@ public final class JobRequests {
       return;
     }
     Map<NodeName, InventoryQuery> queries = new TreeMap<>();
-    for (NodeName node : plan.volumes().getFirst().nodes()) {
+    for (NodeName node : plan.steps().getFirst().nodes()) {
       queries.put(
           node,
           new InventoryQuery(

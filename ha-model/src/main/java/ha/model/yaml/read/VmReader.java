@@ -139,8 +139,17 @@ final class VmReader {
 
   private void checkParameters(Yaml.Mapping with) {
     Fields parameters = new Fields(context, with, "with", Keys.NONE);
-    for (String key : List.of(VmSpec.PARAMETER, "config", "definition", "name", "connection")) {
-      refuse(parameters, key, "cannot be set for a VM of the section 'vms'");
+    refuse(parameters, VmSpec.PARAMETER, "is set by the cluster");
+    for (String key : VmSpec.REPLACED_PARAMETERS) {
+      parameters.refuse(
+          FindingCode.CONFIG_MISPLACED_KEY,
+          key,
+          "'" + key + "' cannot be set for a VM of the section 'vms'",
+          "",
+          "use the key 'raw' for settings of the guest, or move the VM to the section 'resources'"
+              + " with: hactl resource set NAME "
+              + key
+              + "=VALUE");
     }
   }
 

@@ -1,0 +1,142 @@
+package ha.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.api.ApplyAnswer;
+import ha.api.ApplyRequest;
+import ha.api.Endpoints;
+import ha.api.PlanSummary;
+import ha.api.job.JobMessages.ManagedVolumeList;
+import ha.model.ResourceId;
+import ha.model.definition.Definitions;
+import ha.model.ledger.Revision;
+import ha.model.vm.VmPlatform;
+import ha.model.vm.VmRecord;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.VerifyState;
+import ha.model.yaml.YamlReader;
+import ha.vm.InlineVms;
+import ha.vm.VmRenderer;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** {@code hactl resource} for a VM that {@code hactl vm create} has written to {@code vms}. */
+class TypedVmResourcesTest extends CommandTest {
+  private static final ResourceId WEB = new ResourceId("web");
+  private static final String YAML =
+      """
+      cluster: {name: test, fencing: false}
+      nodes:
+        alice: {links: [10.0.0.1]}
+        bob: {links: [10.0.0.2]}
+      vms:
+        web:
+          hypervisor: xen
+          memory: 4GiB
+          disks: {root: {size: 1GiB, image: /d.raw, format: raw, image-node: alice}}
+          networks: {lan: {bridge: br0}}
+          storage: {nodes: [alice, bob]}
+          prefers: {bob: 5}
+      constraints:
+        - order: [web-disk, web]
+      """;
+  private static final ManagedVolume VOLUME =
+      new ManagedVolume(
+          new ResourceId("web-disk"),
+          "0123456789abcdef",
+          1 << 30,
+          1 << 30,
+          100,
+          7900,
+          Stream.of(Samples.ALICE, Samples.BOB)
+              .map(
+                  node -> new ManagedVolume.Backing(node, "10.0.9.1", "ha", "lv", Optional.empty()))
+              .toList(),
+          Optional.empty(),
+          true,
+          VerifyState.NONE,
+          Optional.empty());
+  private static final VmRecord VM =
+      InlineVms.record(
+          WEB,
+          read(YAML).vms().firstEntry().getValue(),
+          new VmPlatform("pvh", "", List.of()),
+          VOLUME);
+
+  @BeforeEach
+  void daemonAcceptsEverything() {
+    daemon().on(Endpoints.CONFIG, _ -> new Revision(12, Samples.NOW, YAML, "root", ""));
+    daemon()
+        .on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(VOLUME), List.of(VM)));
+    daemon()
+        .on(
+            Endpoints.APPLY,
+            request ->
+                new ApplyAnswer(
+                    12,
+                    new YamlReader().read("f", request.yaml()).findings(),
+                    "+changed\n",
+                    PlanSummary.EMPTY,
+                    Optional.of(13L).filter(_ -> !request.dryRun()),
+                    Optional.of("7.41")));
+  }
+
+  @Test
+  void parametersAndOptionsKeepTheVmTyped() {
+    String yaml = applied("set", "web", "check-memory=false", "--option", "priority=3").yaml();
+    assertThat(read(yaml).vms()).isEqualTo(read(YAML).vms());
+    assertThat(applied("set", "web", "definition=" + VmRenderer.render(VM)).yaml()).isEqualTo(YAML);
+  }
+
+  @Test
+  void anotherDefinitionMakesItAResource() {
+    ApplyRequest request =
+        applied("set", "web", "definition=" + VmRenderer.render(VM) + "tsc_mode = 1\n");
+    assertThat(request.removeVms()).containsExactly(WEB);
+    assertThat(read(request.yaml()).vms()).isEmpty();
+    assertThat(request.yaml())
+        .contains(
+            "agent: xen",
+            "tsc_mode",
+            "bob=10.0.9.1",
+            "depends-on: [web-disk]",
+            "live-migration: true",
+            "on-fail: stay",
+            "prefers",
+            "order:");
+    assertThat(applied("set", "web", "config=/web.cfg", "--unset", "definition").yaml())
+        .doesNotContain("definition");
+  }
+
+  @Test
+  void theVolumeCanBeChanged() {
+    assertThat(applied("set", "web-disk", "--option", "priority=3").yaml())
+        .contains("volume: web-disk", "only-on: [alice, bob]", "priority: 3");
+  }
+
+  @Test
+  void aRemovalKeepsTheVolume() {
+    assertThat(run().hactl("resource", "remove", "web-disk", "--yes").err())
+        .contains("hactl vm remove web");
+    ApplyRequest request = applied("remove", "web");
+    assertThat(request.removeVms()).containsExactly(WEB);
+    assertThat(request.yaml()).contains("web-disk:").doesNotContain("web:", "order:");
+  }
+
+  private ApplyRequest applied(String verb, String... arguments) {
+    Run run =
+        run()
+            .hactl(
+                Stream.concat(Stream.of("resource", verb, "--yes"), Stream.of(arguments))
+                    .toArray(String[]::new));
+    assertThat(run.code()).as(run.out() + run.err()).isZero();
+    return daemon().received(ApplyRequest.class).getLast();
+  }
+
+  private static Definitions read(String yaml) {
+    return YamlReader.definitionsIn("f", yaml).orElseThrow();
+  }
+}
