@@ -1,6 +1,7 @@
 package ha.daemon.http;
 
 import ha.api.ApiError;
+import ha.api.Endpoints;
 import ha.daemon.api.AccessControl;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
@@ -34,7 +35,10 @@ public record ListenerBackend(
     Optional<ApiError> error = refusal(call).isEmpty() ? call.boundsError() : Optional.empty();
     return error
         .map(e -> CompletableFuture.completedFuture(ApiReply.failed(e)))
-        .orElseGet(() -> loop.apply(call));
+        .orElseGet(() ->
+            call.isTo(Endpoints.APPLY) && adminRefusal(call).isEmpty()
+                ? new ValidatedApply(loop, definitions.get()).send(call)
+                : loop.apply(call));
   }
 
   /** The caller's current role. */
