@@ -64,7 +64,6 @@ nav:
           - docs/guides/operations/jobs.md
           - docs/guides/operations/maintenance.md
           - docs/guides/operations/power-failure.md
-          - docs/guides/operations/ups.md
           - docs/guides/operations/nodes.md
           - docs/guides/operations/upgrade.md
           - docs/guides/operations/backup.md
@@ -120,7 +119,6 @@ nav:
           - docs/development/adr/0001-record-architecture-decisions.md
           - docs/development/adr/0002-dependencies.md
           - docs/development/adr/0003-deterministic-core.md
-          - docs/development/adr/0004-beats-beside-jgroups.md
           - docs/development/adr/0005-agreement.md
           - docs/development/adr/0006-telling-ocfs2-of-a-departure.md
           - docs/development/adr/0007-rolling-upgrade.md
