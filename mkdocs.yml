@@ -119,6 +119,7 @@ nav:
           - docs/development/adr/0001-record-architecture-decisions.md
           - docs/development/adr/0002-dependencies.md
           - docs/development/adr/0003-deterministic-core.md
+          - docs/development/adr/0004-beats-beside-jgroups.md
           - docs/development/adr/0005-agreement.md
           - docs/development/adr/0006-telling-ocfs2-of-a-departure.md
           - docs/development/adr/0007-rolling-upgrade.md
