@@ -72,6 +72,22 @@ final class ReplicaSafetyTest {
     assertFoundOnlyWith(Weakness.REMOVAL_FORGETS_ORDER, "S7", fault(Kind.ROLLBACK, 1, 0, 30));
   }
 
+  @Test
+  void theVmRunsAgainAfterTheSourceOfAResynchronizationHasFailed() {
+    List<Fault> faults =
+        List.of(fault(Kind.REPLICATION_CUT, 1, 0, 15), fault(Kind.REPLICA_DISK_FAILS, 18, 0, 30));
+
+    assertThat(
+            LongStream.rangeClosed(1, MAX_SEEDS)
+                .mapToObj(seed -> new Simulation(order(seed, Variant.SOUND).with(faults)).run())
+                .filter(run ->
+                    run.violation().isPresent() || run.counters().of("accepted replicas") > 0)
+                .findFirst()
+                .orElseThrow()
+                .violation())
+        .isEmpty();
+  }
+
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3, 4})
   void randomFaultsLoseNoWrite(long seed) {

@@ -43,6 +43,7 @@ public final class ModelReplica {
   boolean waitsForFencing;
   boolean waitsForData;
   boolean resyncPaused;
+  private boolean failedDuringResync;
 
   /** A promotion waits for the handler. It blocks other changes, and outlives its command. */
   boolean promoting;
@@ -117,9 +118,15 @@ public final class ModelReplica {
 
   /** The disk returns errors, so DRBD detaches it without updating its metadata. */
   public void failDisk() {
+    failedDuringResync |= disk == UP_TO_DATE && peerDisk == INCONSISTENT;
     backing.broken = true;
     change(() -> disk = DISKLESS);
     link.exchange();
+  }
+
+  /** Whether this disk has ever failed while it was the source of a resynchronization. */
+  public boolean hasFailedDuringResync() {
+    return failedDuringResync;
   }
 
   /** The disk works again, with its old content. It stays detached. */

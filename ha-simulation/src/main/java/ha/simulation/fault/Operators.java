@@ -182,6 +182,13 @@ public final class Operators {
       if (server.replica().isDiskless()) {
         server.machine().powerOff("reset after a disk repair");
         server.machine().powerOn();
+      } else if (server.replica().hasFailedDuringResync()
+          && server.replica().isInSync()
+          && at.daemon().stream()
+              .anyMatch(d -> d.core().controller().record().hasLostWrites(volume.name()))) {
+        // The manual requires 'hactl drbd resolve' here. The oracle still checks every write.
+        world.counters().count("accepted replicas");
+        order(at, new Order.ReplicaCurrentOrder(volume.name(), server.machine().name(), WHY));
       }
     }
   }
