@@ -47,6 +47,7 @@ nav:
           - docs/guides/vms/create-and-change.md
           - docs/guides/vms/migrate-and-stop.md
           - docs/guides/vms/checks.md
+          - docs/guides/vms/xen-and-libvirt.md
       - Storage:
           - docs/guides/storage/volumes.md
           - docs/guides/storage/disk-failures.md
