@@ -9,6 +9,7 @@ import ha.api.PlanSummary;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.BlueprintWriter;
 import ha.simulation.world.Machine;
+import ha.simulation.world.Trouble;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,11 @@ import org.junit.jupiter.api.Test;
 /** A standby does not stop a VM if its preview showed a live migration. */
 final class OutdatedPreviewTest {
   private final ScriptedCluster cluster = new ScriptedCluster(1, 2, OutdatedPreviewTest::withVm);
+  private final Machine source =
+      cluster.world.machines().stream()
+          .filter(m -> m.instance("vm").isUp())
+          .findFirst()
+          .orElseThrow();
 
   private static Blueprint withVm(Blueprint random) {
     Blueprint base = BlueprintWriter.withVolume(random);
@@ -32,11 +38,6 @@ final class OutdatedPreviewTest {
 
   @Test
   void theRequestNeedsANewPreview() {
-    Machine source =
-        cluster.world.machines().stream()
-            .filter(m -> m.instance("vm").isUp())
-            .findFirst()
-            .orElseThrow();
     OrderRequest outdated = previewStandby(source);
     cluster.ask(Endpoints.ORDER, previewStandby(cluster.world.machine(source.index() + 1)));
 
@@ -46,5 +47,15 @@ final class OutdatedPreviewTest {
 
     assertThat(cluster.ask(Endpoints.ORDER, previewStandby(source)).succeeded()).isTrue();
     cluster.await("the stop", () -> !source.instance("vm").isUp());
+  }
+
+  @Test
+  void theRequestIsRefusedWhileTheVmIsNotProbed() {
+    source.trouble().set(Trouble.Kind.LOOK_HANGS, "vm", Long.MAX_VALUE);
+    source.killDaemon(Duration.ofMillis(100));
+    cluster.pacer.advance(Duration.ofSeconds(30));
+
+    assertThat(cluster.ask(Endpoints.ORDER, previewStandby(source)).body())
+        .contains("still checking whether vm runs");
   }
 }

@@ -1,6 +1,7 @@
 package ha.daemon.api.request;
 
 import ha.api.ApiError;
+import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.api.PlanSummary;
 import ha.api.Refusal;
@@ -18,10 +19,12 @@ import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.message.Fix;
 import ha.model.plan.Plan;
+import ha.model.plan.PlannedAction;
 import ha.model.vm.VmOperation.VmMigration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -29,6 +32,10 @@ import java.util.stream.Collectors;
  * already be dead, and the next leader would then never see a plan with these migrations.
  */
 public final class PromisedMigrations {
+  private static final Fix RETRY =
+      Fix.advice(
+          "repeat the request to see a new preview, or add --yes to accept the interruption");
+
   private PromisedMigrations() {}
 
   /**
@@ -45,7 +52,9 @@ public final class PromisedMigrations {
     Plan plan =
         PlanSummaries.planAfter(request.entries(), view.definitions().orElseThrow(), view, decider);
     if (asked.acceptedDowntime().isPresent()) {
-      refuseOtherDowntime(asked.acceptedDowntime().get(), plan, view);
+      Set<String> vms = vms(view);
+      refuseOtherDowntime(asked.acceptedDowntime().get(), vms, plan, view);
+      refuseUnprobed(asked.order(), vms, plan);
     }
     List<LedgerEntry> entries = new ArrayList<>();
     for (VmMigration migration : PreparedPlan.migrationsIn(plan)) {
@@ -57,13 +66,44 @@ public final class PromisedMigrations {
     return new ToRecord(entries, request.definitions(), request.answer());
   }
 
-  private static void refuseOtherDowntime(List<ResourceId> accepted, Plan plan, ApiView view)
-      throws Refusal {
-    Set<String> vms =
-        view.definitions().orElseThrow().primitives().stream()
-            .filter(resource -> resource.agent().has(AgentTrait.VIRTUAL_MACHINE))
-            .map(resource -> resource.id().base())
-            .collect(Collectors.toSet());
+  private static Set<String> vms(ApiView view) {
+    return view.definitions().orElseThrow().primitives().stream()
+        .filter(resource -> resource.agent().has(AgentTrait.VIRTUAL_MACHINE))
+        .map(resource -> resource.id().base())
+        .collect(Collectors.toSet());
+  }
+
+  /** After a daemon restart, a preview treats a running VM as stopped until its probe answers. */
+  private static void refuseUnprobed(Order order, Set<String> vms, Plan plan) throws Refusal {
+    Set<String> notFound = new TreeSet<>(vms);
+    plan.decisions().stream()
+        .filter(decision -> !decision.activeOn().isEmpty())
+        .forEach(decision -> notFound.remove(decision.resource().base()));
+    for (PlannedAction action : plan.actions()) {
+      if (action instanceof PlannedAction.Operation probe
+          && probe.key().probes()
+          && notFound.contains(probe.resource().base())
+          && mayMove(order, probe)) {
+        throw new Refusal(
+            ApiError.Kind.CONFLICT,
+            RequestError.CLUSTER_STATE_CHANGED,
+            "the cluster is still checking whether %s runs on %s, so the request could interrupt it; nothing was changed"
+                .formatted(probe.resource(), probe.node()),
+            RETRY);
+      }
+    }
+  }
+
+  private static boolean mayMove(Order order, PlannedAction.Operation probe) {
+    return switch (order) {
+      case Order.StandbyOrder standby -> standby.node().equals(probe.node());
+      case Order.MigrateOrder move -> move.resource().equals(probe.base());
+      case Order _ -> false;
+    };
+  }
+
+  private static void refuseOtherDowntime(
+      List<ResourceId> accepted, Set<String> vms, Plan plan, ApiView view) throws Refusal {
     List<ResourceId> unexpected =
         PlanSummaries.of(plan, view).downtime().stream()
             .map(PlanSummary.Downtime::resource)
@@ -76,8 +116,7 @@ public final class PromisedMigrations {
           "the request would now interrupt "
               + Phrases.list(unexpected)
               + ", which its preview did not show; nothing was changed",
-          Fix.advice(
-              "repeat the request to see a new preview, or add --yes to accept the interruption"));
+          RETRY);
     }
   }
 
