@@ -6,19 +6,20 @@ import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.simulation.cluster.Blueprint;
-import ha.simulation.cluster.BlueprintWriter;
 import ha.simulation.world.Machine;
+import ha.simulation.world.Trouble;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A standby that is reversed or loses its target does not restart the VM. */
 final class InterruptedStandbyTest {
-  private final ScriptedCluster cluster = new ScriptedCluster(1, 2, BlueprintWriter::withVolume);
+  private final ScriptedCluster cluster = ScriptedCluster.withVm();
   private final Machine source =
       cluster.world.machines().stream()
           .filter(machine -> machine.instance("vm").isUp())
@@ -51,6 +52,35 @@ final class InterruptedStandbyTest {
     cluster.losePower(target, Duration.ZERO);
 
     assertEndsOn(target);
+  }
+
+  @Test
+  void theProbeOfTheArrivedVmTimesOut() {
+    long slowUntil = cluster.world.timeline().now().plusSeconds(60).toNanos();
+    target.trouble().set(Trouble.Kind.LOOK_HANGS, "vm", slowUntil);
+    restartDaemonWhen(() -> target.instance("vm").isUp(), target);
+    standby(source, true);
+
+    assertEndsOn(target);
+  }
+
+  @Test
+  void theDaemonOfTheSourceDiesDuringItsCleanup() {
+    restartDaemonWhen(() -> operations.contains("stop vm"), source);
+    standby(source, true);
+
+    assertEndsOn(target);
+  }
+
+  private void restartDaemonWhen(BooleanSupplier condition, Machine machine) {
+    if (condition.getAsBoolean()) {
+      machine.killDaemon(Duration.ofMillis(100));
+    } else {
+      cluster
+          .world
+          .timeline()
+          .after(Duration.ofMillis(1), () -> restartDaemonWhen(condition, machine));
+    }
   }
 
   private void standby(Machine machine, boolean on) {

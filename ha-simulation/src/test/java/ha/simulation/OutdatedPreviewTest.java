@@ -6,8 +6,6 @@ import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.api.PlanSummary;
-import ha.simulation.cluster.Blueprint;
-import ha.simulation.cluster.BlueprintWriter;
 import ha.simulation.world.Machine;
 import ha.simulation.world.Trouble;
 import java.time.Duration;
@@ -16,19 +14,12 @@ import org.junit.jupiter.api.Test;
 
 /** A standby does not stop a VM if its preview showed a live migration. */
 final class OutdatedPreviewTest {
-  private final ScriptedCluster cluster = new ScriptedCluster(1, 2, OutdatedPreviewTest::withVm);
+  private final ScriptedCluster cluster = ScriptedCluster.withVm();
   private final Machine source =
       cluster.world.machines().stream()
           .filter(m -> m.instance("vm").isUp())
           .findFirst()
           .orElseThrow();
-
-  private static Blueprint withVm(Blueprint random) {
-    Blueprint base = BlueprintWriter.withVolume(random);
-    String yaml =
-        base.yaml().replace("dummy, with: {service: vm}", "xen, with: {config: /etc/xen/vm.cfg}");
-    return Blueprint.of(yaml, base.rules(), base.hardware());
-  }
 
   private OrderRequest previewStandby(Machine node) {
     Order order = new Order.StandbyOrder(node.name(), true, Optional.empty(), "");

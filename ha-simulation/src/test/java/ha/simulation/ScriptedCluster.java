@@ -52,6 +52,20 @@ final class ScriptedCluster {
     awaitHealth();
   }
 
+  /** Two nodes with a resource {@code vm} that has a VM agent and a volume. */
+  static ScriptedCluster withVm() {
+    return new ScriptedCluster(
+        1,
+        2,
+        random -> {
+          Blueprint base = BlueprintWriter.withVolume(random);
+          String yaml =
+              base.yaml()
+                  .replace("dummy, with: {service: vm}", "xen, with: {config: /etc/xen/vm.cfg}");
+          return Blueprint.of(yaml, base.rules(), base.hardware());
+        });
+  }
+
   SimulatedDaemon leader() {
     return health.leader().orElseThrow();
   }

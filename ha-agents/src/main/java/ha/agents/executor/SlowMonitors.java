@@ -43,15 +43,16 @@ final class SlowMonitors {
   }
 
   /**
-   * Counts an unanswered probe of a resource that was last seen active on this node, and returns
-   * whether to repeat it. A substitute is not possible, because a new daemon does not know the
-   * role.
+   * Counts an unanswered probe of a resource that was last seen on this node or migrated to it, and
+   * returns whether to repeat it. A substitute is not possible, because a new daemon does not know
+   * the role.
    */
   boolean retriesProbe(PlannedAction.Operation action, AgentResult result) {
     AgentResult last = confirmed.get(action.resource());
     return action.key().probes()
         && isUnanswered(action, result)
-        && (last instanceof Ok
+        && (action.expectedExitCode() == OcfExitCode.OK
+            || last instanceof Ok
             || last instanceof Promoted
             || inherited.contains(action.resource().base()))
         && unansweredProbes.merge(action.resource(), 1, Integer::sum) < MAX_PROBE_ATTEMPTS;

@@ -5,6 +5,7 @@ import ha.model.Term;
 import ha.model.definition.AgentRef;
 import ha.model.plan.PlannedAction;
 import ha.model.plan.Reason;
+import ha.model.snapshot.OcfExitCode;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +44,9 @@ public record PlainOrders(
             interval,
             timeout,
             timeOpen,
-            0,
+            operation.equals("monitor") && interval.isZero()
+                ? OcfExitCode.NOT_RUNNING
+                : OcfExitCode.OK,
             new TreeMap<>(parameters),
             new TreeMap<>(),
             new TreeMap<>(),

@@ -99,8 +99,10 @@ public final class Probes {
     }
     Action probe = graph.operation(r, "monitor", node);
     probe.require(Reason.of("probe", new NothingKnown(r.base(), node.name)));
+    boolean sentHere =
+        r.finishingStep != null && r.heldFor != null && r.heldFor.target().equals(node.name);
     probe.expectedExitCode =
-        !r.active.contains(node)
+        !r.active.contains(node) && !sentHere
             ? OcfExitCode.NOT_RUNNING
             : r.role == Role.PROMOTED ? OcfExitCode.RUNNING_PROMOTED : OcfExitCode.OK;
     Runnability.check(graph, probe);

@@ -27,7 +27,7 @@ public final class SpareStops {
 
   private static void stop(ActionGraph graph, Resource vm, Node node) {
     Action stop = graph.operation(vm, "stop", node);
-    stop.require(Reason.of("failed", "the probe of " + vm + " on " + node + " got no answer"));
+    stop.require(Reason.of("failed", "the state of " + vm + " on " + node + " is unknown"));
     graph.order(List.of(stop), graph.actions(vm, "start"));
     graph.order(List.of(stop), graph.actions(vm, "migrate_to"));
     for (Action other : graph.actions()) {

@@ -3,6 +3,7 @@ package ha.daemon.controller.state;
 import ha.model.OperationKey;
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
+import ha.model.definition.AgentTrait;
 import ha.model.history.InstanceHistory;
 import ha.model.history.OperationOutcome;
 import ha.model.snapshot.OcfExitCode;
@@ -47,12 +48,14 @@ public record InterruptedOperation(ResourceId resource, AgentRef agent, String o
    */
   public OperationRecord asFailedProbe() {
     boolean mayBePromoted = operation.equals("promote") || operation.equals("demote");
+    // Like an unanswered probe, this does not restart a VM that runs on another node.
+    boolean vmStop = operation.equals("stop") && agent.has(AgentTrait.VIRTUAL_MACHINE);
     return new OperationRecord(
         new OperationKey(resource, "monitor", Duration.ZERO),
         agent,
         0,
         new OperationRecord.Answer(
-            Status.DONE,
+            vmStop ? Status.UNKNOWN : Status.DONE,
             mayBePromoted ? OcfExitCode.FAILED_PROMOTED : OcfExitCode.GENERIC_ERROR,
             OcfExitCode.NOT_RUNNING,
             operation + " did not complete before the daemon restarted"),
