@@ -83,6 +83,14 @@ final class HealthyVmTest {
   }
 
   @Test
+  void aMigrationOverAFailedReplicationLinkFencesNoHost() {
+    Run run = passing(fault(Kind.REPLICATION_CUT, 1, 0), fault(Kind.STANDBY, 1, 0));
+
+    assertThat(run.counters().of("moves declined")).isZero();
+    assertThat(run.counters().of("fenced")).isZero();
+  }
+
+  @Test
   void aSlowToolMarksNoNodeWithoutAReplica() {
     List<Fault> faults = List.of(fault(Kind.REPLICATION_CUT, 1, 0), fault(Kind.SLOW_HOST, 1, 1));
     passing(

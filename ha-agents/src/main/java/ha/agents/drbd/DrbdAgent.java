@@ -270,6 +270,9 @@ public final class DrbdAgent implements ResourceAgent {
         rule = said instanceof Ok ? Optional.empty() : Optional.of(said.reason());
       }
       refusal = rule.orElse("drbdadm primary succeeded, but the role has not changed");
+      if (new TwoPrimaries(call, drbd).hasLostSource(state, peers)) {
+        break;
+      }
     }
     monitor(call);
     return AgentResult.failed("not promoted: " + refusal);

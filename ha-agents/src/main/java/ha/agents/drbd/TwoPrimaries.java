@@ -4,6 +4,7 @@ import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.Operation;
 import ha.model.definition.MigrationVolumes;
+import ha.model.snapshot.Standing;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +21,15 @@ record TwoPrimaries(AgentCall call, Drbd drbd) {
     return call.environment().containsKey(MigrationVolumes.BESIDE_SOURCE) && state.hasPrimaryPeer()
         ? drbd.allowTwoPrimaries(true)
         : AgentResult.OK;
+  }
+
+  /**
+   * Whether a promotion for a migration is cut off from a source that is still a member. It must
+   * not wait for the link: the source suspends its I/O meanwhile, and soon has this node fenced.
+   */
+  boolean hasLostSource(DrbdState state, DrbdPeers peers) {
+    return call.environment().containsKey(MigrationVolumes.BESIDE_SOURCE)
+        && peers.apart(state).containsValue(Standing.MEMBER);
   }
 
   /** Also needed after losing the peer: it boots without the option, and could not reconnect. */

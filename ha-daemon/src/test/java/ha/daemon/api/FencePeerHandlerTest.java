@@ -50,6 +50,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -301,6 +302,28 @@ final class FencePeerHandlerTest {
     }
     assertThat(text()).contains("connected to bob again");
     assertThat(record.overrides()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Secondary/Unknown,is canceled",
+    "Secondary,is canceled",
+    "Primary/Unknown,connected to bob again"
+  })
+  void onlyASecondaryCancelsItsPromotionForAMigration(String role, String message)
+      throws Exception {
+    ProgramFiles.write(
+        only("curl").resolve("drbdadm"),
+        "rwx------",
+        "#!/bin/sh\n[ \"$*\" = 'role r0' ] && echo %s || echo Connected\n".formatted(role));
+    ApiReply refusal =
+        ApiReply.failed(
+            ApiError.Kind.REFUSED, RequestError.MIGRATION_LINK_LOST, "bob has priority");
+    try (ApiServer _ =
+        ApiServer.start(socket(), "alice", _ -> CompletableFuture.completedFuture(refusal))) {
+      assertThat(end(begin("curl"))).as(() -> text()).isEqualTo(KEEP_WAITING);
+    }
+    assertThat(text()).contains(message);
   }
 
   /** DRBD 9 has one connection per peer, and another peer may stay disconnected. */

@@ -1,8 +1,10 @@
 package ha.simulation.world;
 
+import ha.api.ApiError;
 import ha.api.Endpoints;
 import ha.api.FencePeerAnswer;
 import ha.api.FencePeerRequest;
+import ha.api.RequestError;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.model.json.Json;
@@ -63,11 +65,20 @@ final class FencePeerScript {
   private void await(SimulatedDaemon daemon, List<ApiReply> reply, Duration left) {
     if (reply.isEmpty() && !daemon.isDead() && left.isPositive()) {
       after(POLL, () -> await(daemon, reply, left.minus(POLL)));
+    } else if (reply.stream().anyMatch(this::cancelsPromotion)) {
+      server.machine().note("fence-peer: the promotion is canceled");
+      after(POLL, () -> exit.accept(false));
     } else if (reply.isEmpty() || !reply.getFirst().succeeded()) {
       retry(RETRY);
     } else {
       answered(reply.getFirst().read(FencePeerAnswer.class));
     }
+  }
+
+  private boolean cancelsPromotion(ApiReply reply) {
+    return !reply.succeeded()
+        && reply.read(ApiError.class).is(RequestError.MIGRATION_LINK_LOST)
+        && !server.replica().isPrimary();
   }
 
   private void answered(FencePeerAnswer answer) {

@@ -19,6 +19,7 @@ import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
+import ha.model.definition.MigrationVolumes;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.ledger.LedgerEntry;
@@ -230,7 +231,9 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     if (!new Claims(situation, definitions).keepsVolume(resource, node, peer)) {
       throw new Refusal(
           Kind.REFUSED,
-          RequestError.FENCE_PEER_REFUSED,
+          preparesMigration(resource, node)
+              ? RequestError.MIGRATION_LINK_LOST
+              : RequestError.FENCE_PEER_REFUSED,
           "both replicas are promoted, and " + peer + " has priority",
           Fix.hactl("status"));
     }
@@ -320,6 +323,13 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     return report.history().stream()
         .filter(r -> r.resource().base().equals(resource.base()))
         .toList();
+  }
+
+  private boolean preparesMigration(ResourceId resource, NodeName node) {
+    return situation.reports().getOrDefault(node, NodeReport.EMPTY).inFlight().stream()
+        .filter(operation -> isPromotion(operation, resource))
+        .anyMatch(promotion ->
+            promotion.action().environment().containsKey(MigrationVolumes.BESIDE_SOURCE));
   }
 
   private static boolean isPromotion(InFlight operation, ResourceId resource) {
