@@ -97,6 +97,13 @@ final class HealthyVmTest {
         new Simulation.Order(1, 3, false, Variant.SOUND, false, Optional.of(faults), RunKind.VMS));
   }
 
+  @Test
+  void monitorsContinueOnAHostWithASlowClock() {
+    passing(
+        new Simulation.Order(
+            10_280, 0, false, Variant.SOUND, false, Optional.empty(), RunKind.VMS));
+  }
+
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2})
   void randomEventsStopNoHealthyVm(long seed) {

@@ -120,11 +120,21 @@ final class SimulatedExecutor {
       case ExecutorEffect.Tell(OperationResult result) -> told(result);
       case ExecutorEffect.EndWatch(ResourceId resource) ->
           drbd.values().forEach(agent -> agent.endWatch(resource));
-      case ExecutorEffect.WakeAt(MonoTime moment) ->
-          daemon.later(
-              moment.since(daemon.machine().mono()).plus(MOMENT),
-              () -> step(new ExecutorEvent.Woken()));
+      case ExecutorEffect.WakeAt(MonoTime moment) -> wakeAt(moment);
     }
+  }
+
+  /** A real timer uses the host's own clock, so it is never early if that clock is slow. */
+  private void wakeAt(MonoTime moment) {
+    daemon.later(
+        moment.since(daemon.machine().mono()).plus(MOMENT),
+        () -> {
+          if (daemon.machine().mono().before(moment)) {
+            wakeAt(moment);
+          } else {
+            step(new ExecutorEvent.Woken());
+          }
+        });
   }
 
   // ---- agents ----------------------------------------------------------------------------------
