@@ -82,9 +82,10 @@ final class HealthyVmTest {
     passing(fault(Kind.SLOW_AGENTS, 1, 0), fault(Kind.MIGRATE, 2, 1, 1), fault(Kind.STANDBY, 6, 1));
   }
 
-  @Test
-  void aMigrationOverAFailedReplicationLinkFencesNoHost() {
-    Run run = passing(fault(Kind.REPLICATION_CUT, 1, 0), fault(Kind.STANDBY, 1, 0));
+  @ParameterizedTest
+  @ValueSource(strings = {"STANDBY", "HOST_REBOOT"})
+  void aMigrationOverAFailedReplicationLinkFencesNoHost(Kind cause) {
+    Run run = passing(fault(Kind.REPLICATION_CUT, 1, 0), fault(cause, 1, 0));
 
     assertThat(run.counters().of("moves declined")).isZero();
     assertThat(run.counters().of("fenced")).isZero();

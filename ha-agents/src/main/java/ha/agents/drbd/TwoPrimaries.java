@@ -24,12 +24,13 @@ record TwoPrimaries(AgentCall call, Drbd drbd) {
   }
 
   /**
-   * Whether a promotion for a migration is cut off from a source that is still a member. It must
-   * not wait for the link: the source suspends its I/O meanwhile, and soon has this node fenced.
+   * Whether a promotion for a migration is cut off from a source that is still running. It must not
+   * wait for the link: the source suspends its I/O meanwhile, and soon has this node fenced.
    */
   boolean hasLostSource(DrbdState state, DrbdPeers peers) {
     return call.environment().containsKey(MigrationVolumes.BESIDE_SOURCE)
-        && peers.apart(state).containsValue(Standing.MEMBER);
+        && peers.apart(state).values().stream()
+            .anyMatch(source -> source == Standing.MEMBER || source == Standing.LEAVING);
   }
 
   /** Also needed after losing the peer: it boots without the option, and could not reconnect. */
