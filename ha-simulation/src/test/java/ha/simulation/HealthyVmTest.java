@@ -99,6 +99,13 @@ final class HealthyVmTest {
   }
 
   @Test
+  void aSlowProbeDoesNotStopAVmThatArrivedWithoutALeader() {
+    passing(
+        new Simulation.Order(
+            12_278, 0, false, Variant.SOUND, false, Optional.empty(), RunKind.VMS));
+  }
+
+  @Test
   void monitorsContinueOnAHostWithASlowClock() {
     passing(
         new Simulation.Order(

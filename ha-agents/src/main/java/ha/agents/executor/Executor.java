@@ -128,7 +128,7 @@ public final class Executor implements AutoCloseable {
     post(new ExecutorEvent.VmStorageChanged(resources));
   }
 
-  /** Sets the resources that the previous daemon on this node left active. */
+  /** Adds resources that the previous daemon or an incoming migration may have left active. */
   public void inherit(List<ResourceId> resources) {
     post(new ExecutorEvent.LeftActive(resources));
   }

@@ -30,7 +30,7 @@ public sealed interface ExecutorEvent {
   /** From now on, these are the base names of the storage resources that VMs depend on. */
   record VmStorageChanged(Set<String> resources) implements ExecutorEvent {}
 
-  /** The previous daemon on this node left these resources active. */
+  /** The previous daemon or an incoming migration may have left these resources active. */
   record LeftActive(List<ResourceId> resources) implements ExecutorEvent {}
 
   /** Nothing more is to begin. */

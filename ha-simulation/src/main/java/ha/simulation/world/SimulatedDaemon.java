@@ -326,6 +326,7 @@ public final class SimulatedDaemon {
       case CoreEffect.TermBegan e -> executor.termBegan(e.term());
       case CoreEffect.RunAgent e -> executor.run(e);
       case CoreEffect.CancelRecurring e -> executor.cancelRecurring(e);
+      case CoreEffect.MayArrive e -> executor.mayArrive(e.resource());
       case CoreEffect.CancelQueued ignored -> executor.cancelQueued();
       case CoreEffect.OfAgreement(AgreementEffect.ReadPower e) -> fences.read(e);
       case CoreEffect.OfAgreement(AgreementEffect.CheckPeerPower e) -> fences.checkPeer(e);

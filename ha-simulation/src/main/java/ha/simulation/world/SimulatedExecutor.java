@@ -58,6 +58,10 @@ final class SimulatedExecutor {
     step(new ExecutorEvent.RecurringCancelled(order.operation()));
   }
 
+  void mayArrive(ResourceId resource) {
+    step(new ExecutorEvent.LeftActive(List.of(resource)));
+  }
+
   void monitorReplicaNow() {
     drbd.values().forEach(HostedDrbdAgent::monitorNow);
   }

@@ -53,6 +53,9 @@ public sealed interface CoreEffect {
   /** Cancels local operations that are queued but not started. */
   record CancelQueued() implements OfController {}
 
+  /** A live migration may activate the resource on this node without a local operation. */
+  record MayArrive(ResourceId resource) implements OfController {}
+
   /**
    * Powers a node off, on, or off and on; {@link CoreEvent.FenceProgressed} follows. During {@code
    * delay}, the power state is only read, and a node that is already off is confirmed. A device

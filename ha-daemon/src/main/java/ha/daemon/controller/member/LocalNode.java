@@ -244,6 +244,7 @@ public final class LocalNode {
         case ControllerMessage.ExpectArrival o -> {
           forget(o.resource(), step);
           arrivals.expect(o.arrival());
+          step.add(new CoreEffect.MayArrive(o.resource()));
         }
       }
     }
