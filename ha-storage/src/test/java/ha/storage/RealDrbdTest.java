@@ -283,8 +283,7 @@ final class RealDrbdTest {
     assertThat(assertDone().result().differentBytes()).contains(0L);
     assertThat(host(BOB).must("lvm pvs --noheadings -o pv_name")).isEqualTo("/dev/vdc");
     assertThat(host(BOB).must("dmesg")).doesNotContain("disk(");
-    // These disks keep their write caches at a power loss. The lab scenario "disk-moves" has
-    // others.
+    // These disks never lose unflushed writes. The lab scenario "disk-moves" tests that.
     assertThat(String.join("\n", host(BOB).commands))
         .containsSubsequence(
             "--atomic", "sync /dev/vdc", "--interval=1", "sync /dev/vdc", "vgreduce");

@@ -33,12 +33,14 @@ record ExtentCopy(Lvm lvm, String volumeGroup) {
           return true;
         });
     Thread.ofPlatform().daemon().name("pvmove").start(sleeper);
-    StorageTools.await(() -> sleeper.isDone() || !mirrors().isEmpty());
-    if (sleeper.state() == Future.State.FAILED) {
-      throw new IOException(sleeper.exceptionNow().getMessage(), sleeper.exceptionNow());
-    }
     try {
+      StorageTools.await(() -> sleeper.isDone() || !mirrors().isEmpty());
+      if (sleeper.state() == Future.State.FAILED) {
+        throw new IOException(sleeper.exceptionNow().getMessage(), sleeper.exceptionNow());
+      }
       complete();
+    } catch (IOException e) {
+      throw abort(e);
     } finally {
       sleeper.cancel(true);
     }
@@ -63,7 +65,21 @@ record ExtentCopy(Lvm lvm, String volumeGroup) {
     for (Lvm.LvmRow leftover : temporaryVolumes("v")) {
       lvm.remove(leftover);
     }
-    complete();
+    try {
+      complete();
+    } catch (IOException e) {
+      throw abort(e);
+    }
+  }
+
+  /** Otherwise LVM would complete the move at the next boot, without a flush. */
+  private IOException abort(IOException cause) throws InterruptedException {
+    try {
+      lvm.remap("pvmove", "--abort");
+      return cause;
+    } catch (IOException e) {
+      return new IOException(cause.getMessage() + "; run 'pvmove --abort' before you reboot this node", e);
+    }
   }
 
   private List<Lvm.LvmRow> mirrors() throws IOException, InterruptedException {
