@@ -22,6 +22,7 @@ INSTALLED = layout.LAB / "installed"
 SHARE = layout.LAB / "share"  # /mnt on both hosts
 DISKS = ("vda", "vdb")
 DISK_BYTES = 8 << 30
+MAPPINGS = 1 << 20
 GUESTS = {"tiny": "--memory 192M --cpus 1 --disk 128M", "debian": "--memory 512M --cpus 1 --disk 2G"}
 
 INTERFACES = """\
@@ -141,6 +142,9 @@ class StockLab(Lab):  # type: ignore[misc]
         self.guest = guest
         if guest == "debian":
             self.guest_boot_timeout = 1800
+            # User-Mode Linux can need one mapping for each page. Otherwise it kills QEMU in a migration.
+            if int(Path("/proc/sys/vm/max_map_count").read_text()) < MAPPINGS:
+                raise LabError(f"this guest needs more memory mappings; run: sysctl vm.max_map_count={MAPPINGS}")
 
     def boot_fresh_hosts(self) -> None:
         self.end()
