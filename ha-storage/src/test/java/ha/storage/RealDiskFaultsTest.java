@@ -59,6 +59,10 @@ final class RealDiskFaultsTest {
   private static final String FILE = "/etc/drbd.d/web.res";
   private static final String HANG = "dmsetup suspend --nolockfs --noudevsync ha-web";
   private static final String RESUME = "dmsetup resume --nolockfs --noudevsync ha-web";
+
+  /** DRBD logs only five errors in five seconds. */
+  private static final String AWAIT_LOG = "sleep 5";
+
   private static final int BAD_BLOCK = 250;
   private static final String GOOD = "0 32768 linear /dev/vdb 2048";
   private static final String BAD_SECTOR =
@@ -216,11 +220,12 @@ final class RealDiskFaultsTest {
   @Test
   @Order(7)
   void aResyncThatHitsABadSectorFailsNoWrite() throws Exception {
+    alice.must(AWAIT_LOG);
     bob.must("drbdmeta --force 100 v08 /dev/ha/web internal create-md; drbdadm attach web");
-    recover();
+    recoverDuringResync();
     awaitState("Diskless/Inconsistent");
     startWrite(1, "third");
-    recover();
+    recoverDuringResync();
     assertThat(requestSucceeded()).isTrue();
     awaitState("PausedSyncS");
     assertThat(monitor(1)).contains("bad sectors");
@@ -302,6 +307,12 @@ final class RealDiskFaultsTest {
   private void recover() throws InterruptedException {
     awaitState("ds:Diskless/");
     monitor(1);
+  }
+
+  private void recoverDuringResync() throws InterruptedException {
+    recover();
+    alice.must(AWAIT_LOG);
+    monitor(5);
   }
 
   private String attribute() {

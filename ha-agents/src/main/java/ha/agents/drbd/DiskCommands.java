@@ -42,16 +42,18 @@ record DiskCommands(AgentCall call, String resource, int minor, MonoTime deadlin
         .isPresent();
   }
 
-  /**
-   * True if the kernel log shows no failed write since the last attach. Only the log has that fact.
-   */
-  boolean loggedNoWriteError() throws InterruptedException {
+  /** True if the disk was detached because of a read. Only the kernel log has that fact. */
+  boolean failedOnlyToRead() throws InterruptedException {
+    return run(List.of("dmesg")).filter(log -> showsOnlyReadErrors(log, minor)).isPresent();
+  }
+
+  /** DRBD limits the rate of these messages, so a log without any error proves nothing. */
+  static boolean showsOnlyReadErrors(String log, int minor) {
     String device = "drbd" + minor + ": ";
-    return run(List.of("dmesg"))
-        .filter(log ->
-            log.lastIndexOf(device + "local WRITE IO error")
-                <= log.lastIndexOf(device + "disk( Diskless -> Attaching )"))
-        .isPresent();
+    String recent = log.substring(log.lastIndexOf(device + "disk( Diskless -> Attaching )") + 1);
+    return (recent.contains(device + "local READ IO error")
+            || recent.contains(device + "read: error="))
+        && !recent.contains(device + "local WRITE IO error");
   }
 
   /** A disk that returns has a new device number, which its logical volumes do not follow. */

@@ -20,6 +20,11 @@ final class LastCopy {
   /** A disk can retry a bad sector for minutes before it reports the error. */
   private static final Duration SAME_ERROR = Duration.ofMinutes(4);
 
+  /**
+   * DRBD logs five errors in this time. After an earlier attach, the next one could go unlogged.
+   */
+  private static final Duration LOG_INTERVAL = Duration.ofSeconds(5);
+
   private static final Duration RESYNC_RETRY = Duration.ofMinutes(10);
 
   /** A problem to report. Its name is the value of {@code fault} in the replica's attribute. */
@@ -81,9 +86,13 @@ final class LastCopy {
     }
     // Even while suspended, DRBD acknowledges a write that has reached only an Inconsistent peer.
     // The log is rate-limited, so it proves nothing after a failure of the whole disk.
-    if (resyncing && (wasMissing || !commands.loggedNoWriteError())) {
+    if (resyncing && (wasMissing || !commands.failedOnlyToRead())) {
       failWaitingRequests(commands);
       return LastCopyFault.MISSED_WRITES;
+    }
+    if (resyncing
+        && suspendedSince.filter(since -> now.before(since.plus(LOG_INTERVAL))).isPresent()) {
+      return LastCopyFault.NO_DISK;
     }
     if (attachedAt.isPresent()) {
       if (resyncing && state.isConnected() && pausedSince.isEmpty()) {

@@ -36,7 +36,8 @@ final class TextMatchRule implements Rule {
   private static final Pattern FOREIGN =
       Pattern.compile(
           ".*/(O2cbKernel|CommandRunner|Drbd|DiskHead|Umount|IpTool|ScriptChannel|LinkTrialSocket"
-              + "|FailureOutput|Kind|WebhookReader|FileFormat|HostInspector|ReplicaComparison)\\.java");
+              + "|FailureOutput|Kind|WebhookReader|FileFormat|HostInspector|ReplicaComparison"
+              + "|DiskCommands)\\.java");
 
   @Override
   public Stream<Finding> check(Project project) {
