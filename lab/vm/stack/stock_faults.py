@@ -16,7 +16,7 @@ from stack.volume_faults import PATIENCE, VOLUME, is_healthy
 from stack.xen_tutorial import VM, Run
 
 CORE = ("vm-kvm", "disk-hangs", "cable-cut", "both-crash", "disk-returns")
-BACKING_DEVICE = f"$(ls /dev/*/{VOLUME})"
+BACKING_DEVICE = f"$(drbdadm sh-ll-dev {VOLUME}/0)"
 DETACHED_SECONDS = 10  # A replica is also Diskless for a moment while it starts.
 
 

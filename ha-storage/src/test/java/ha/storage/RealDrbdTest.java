@@ -289,7 +289,9 @@ final class RealDrbdTest {
             "--atomic", "sync /dev/vdc", "--interval=1", "sync /dev/vdc", "vgreduce");
 
     host(BOB).changeAddress("192.168.9.12");
-    host(BOB).must("drbdadm detach web");
+    // A growth cannot roll back while its disk is failing.
+    String tag = "ha.volume=" + leader.record.volume(WEB).orElseThrow().id();
+    host(BOB).must("lvm lvcreate -y -n web_grow -L 4m --addtag " + tag + " ha; drbdadm detach web");
     submit(new VolumeRequest.ReplaceDisk(WEB, BOB, disk("/dev/vdb")));
     runUntil(JobAction.WRITE_CONFIGURATION);
     // As the cluster would after a reboot at this point.

@@ -8,7 +8,10 @@ import java.util.Optional;
 /** Detects a resynchronization that does not advance although the replicas are connected. */
 final class ResyncStall {
   /** Shorter than the pause after which the agent retries a source with a bad sector. */
-  static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Duration LIMIT = Duration.ofMinutes(5);
+
+  /** A replica is also diskless for a moment while it starts. */
+  private static final Duration DISKLESS_LIMIT = Duration.ofSeconds(15);
 
   private MonoTime since;
   private long outOfSyncKib = -1;
@@ -23,7 +26,9 @@ final class ResyncStall {
       since = now;
     }
     outOfSyncKib = state.map(DrbdStatistics::outOfSyncKib).orElse(-1L);
-    return since.plus(LIMIT).before(now);
+    // The agent can attach a disk again if it is the last copy.
+    boolean failed = state.filter(one -> one.isDiskless() && one.isPeerUpToDate()).isPresent();
+    return since.plus(failed ? DISKLESS_LIMIT : LIMIT).before(now);
   }
 
   /** A guest's writes change the counter even while the resynchronization is paused. */

@@ -257,10 +257,8 @@ public final class StepRunner {
           .ifPresent(resync -> progress(resync.percentInSync()));
       if (stall.isStalled(state, MonoClock.SYSTEM.now())) {
         throw new IOException(
-            "the resynchronization has not advanced for "
-                + ResyncStall.LIMIT.toMinutes()
-                + " minutes; a disk may have failed or have unreadable blocks, so check the kernel"
-                + " logs of both nodes and see docs/DISK-FAILURES.md"
+            "the resynchronization has stopped; a disk may have failed or have unreadable blocks,"
+                + " so check the kernel logs of both nodes and see docs/DISK-FAILURES.md"
                 + plan.replaced()
                     .map(old -> "; the old replica " + old.path() + " was not deleted")
                     .orElse(""));
@@ -311,17 +309,19 @@ public final class StepRunner {
     }
   }
 
-  /** The old disk has probably failed, so an error does not make the job fail. */
+  /**
+   * This includes the leftovers of earlier attempts and of a failed growth. The old disk has
+   * probably failed, so an error does not make the job fail.
+   */
   private void deleteReplaced() throws InterruptedException {
-    ManagedVolume.Backing old = plan.replaced().orElseThrow();
     try {
-      Optional<Lvm.LvmRow> found =
-          lvm.find(old).filter(row -> row.isOf(volume) && !old.path().equals(replica.path()));
-      if (found.isPresent()) {
-        lvm.remove(found.get());
+      for (Lvm.LvmRow row : lvm.logicalVolumes()) {
+        if (row.isOf(volume) && !row.name().equals(Lvm.name(replica))) {
+          lvm.remove(row);
+        }
       }
     } catch (IOException e) {
-      LOG.warn("cannot delete the replaced logical volume {}: {}", old.path(), e.getMessage());
+      LOG.warn("cannot delete the replaced logical volume of {}: {}", volume.name(), e.getMessage());
     }
   }
 

@@ -6,6 +6,7 @@ import ha.agents.command.MonoClock;
 import ha.agents.drbd.DrbdStatistics;
 import ha.model.MonoTime;
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,5 +38,22 @@ exists peer-device name:web replication:%s resync-suspended:%s out-of-sync:%d
                   DrbdStatistics.parse("web", output), start.plus(Duration.ofMinutes(minute))))
           .isEqualTo(expected && minute == 6);
     }
+  }
+
+  @Test
+  void givesUpSoonAfterTheNewDiskHasFailed() {
+    var state =
+        DrbdStatistics.parse(
+            "web",
+"""
+exists resource name:web role:Secondary suspended:no
+exists connection name:web connection:Connected role:Primary
+exists device name:web volume:0 minor:100 disk:Diskless size:20440
+exists peer-device name:web volume:0 replication:Established peer-disk:UpToDate resync-suspended:no out-of-sync:0
+""");
+    MonoTime start = MonoClock.SYSTEM.now();
+    ResyncStall stall = new ResyncStall(start);
+    assertThat(stall.isStalled(state, start.plus(Duration.ofSeconds(5)))).isFalse();
+    assertThat(stall.isStalled(state, start.plus(Duration.ofSeconds(20)))).isTrue();
   }
 }
