@@ -120,31 +120,7 @@ public record DrbdStatusCommand(Context context) implements Callable<Integer> {
                       + " will be lost"));
     }
     ResourceId id = new ResourceId(resource);
-    for (Replica side : sides) {
-      if (side.isFrozen()) {
-        page.add(
-            Line.of(Tone.BAD, "  ✖ "),
-            new ReplicaProblems.WritesFrozen(id, side.node(), side.freezeCause()).text());
-      }
-      if (side.disk().equals("Diskless")) {
-        page.add(Line.of(Tone.BAD, "  ✖ "), "the replica on " + side.node() + " has no disk");
-        page.add(
-            Line.of("    do: "),
-            Line.of(
-                    "check that node's kernel log; to rebuild a managed volume on a new disk, run:"
-                        + " ")
-                .plus(
-                    Tone.COMMAND,
-                    "hactl volume replace-disk "
-                        + resource
-                        + " --node "
-                        + side.node()
-                        + " --disk DEVICE"));
-      }
-      if (side.hasHangingDisk()) {
-        problem(page, new ReplicaProblems.DiskNotResponding(id, side.node()));
-      }
-    }
+    sides.forEach(side -> diskProblems(page, id, side));
     status.problems().stream()
         .filter(problem ->
             problem.is(ReplicaProblems.VolumeReplicasDiffer.class)
@@ -180,6 +156,32 @@ public record DrbdStatusCommand(Context context) implements Callable<Integer> {
               : "A marked replica may lack writes, and is not promoted until it has synchronized.");
     }
   }
+
+  private static void diskProblems(Page page, ResourceId id, Replica side) {
+      if (side.isFrozen()) {
+        page.add(
+            Line.of(Tone.BAD, "  ✖ "),
+            new ReplicaProblems.WritesFrozen(id, side.node(), side.freezeCause()).text());
+      }
+      if (side.disk().equals("Diskless")) {
+        page.add(Line.of(Tone.BAD, "  ✖ "), "the replica on " + side.node() + " has no disk");
+        page.add(
+            Line.of("    do: "),
+            Line.of(
+                    "check that node's kernel log; to rebuild a managed volume on a new disk, run:"
+                        + " ")
+                .plus(
+                    Tone.COMMAND,
+                    "hactl volume replace-disk "
+                        + id
+                        + " --node "
+                        + side.node()
+                        + " --disk DEVICE"));
+      }
+      if (side.hasHangingDisk()) {
+        problem(page, new ReplicaProblems.DiskNotResponding(id, side.node()));
+      }
+    }
 
   private String markText(OverrideFact mark, ClusterStatus status) {
     return "the replica on %s was marked at %s (%s)%s"
