@@ -78,7 +78,8 @@ record ExtentCopy(Lvm lvm, String volumeGroup) {
       lvm.remap("pvmove", "--abort");
       return cause;
     } catch (IOException e) {
-      return new IOException(cause.getMessage() + "; run 'pvmove --abort' before you reboot this node", e);
+      return new IOException(
+          cause.getMessage() + "; run 'pvmove --abort' before you reboot this node", e);
     }
   }
 

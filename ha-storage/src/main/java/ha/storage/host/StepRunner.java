@@ -321,7 +321,8 @@ public final class StepRunner {
         }
       }
     } catch (IOException e) {
-      LOG.warn("cannot delete the replaced logical volume of {}: {}", volume.name(), e.getMessage());
+      LOG.warn(
+          "cannot delete the replaced logical volume of {}: {}", volume.name(), e.getMessage());
     }
   }
 

@@ -158,30 +158,26 @@ public record DrbdStatusCommand(Context context) implements Callable<Integer> {
   }
 
   private static void diskProblems(Page page, ResourceId id, Replica side) {
-      if (side.isFrozen()) {
-        page.add(
-            Line.of(Tone.BAD, "  ✖ "),
-            new ReplicaProblems.WritesFrozen(id, side.node(), side.freezeCause()).text());
-      }
-      if (side.disk().equals("Diskless")) {
-        page.add(Line.of(Tone.BAD, "  ✖ "), "the replica on " + side.node() + " has no disk");
-        page.add(
-            Line.of("    do: "),
-            Line.of(
-                    "check that node's kernel log; to rebuild a managed volume on a new disk, run:"
-                        + " ")
-                .plus(
-                    Tone.COMMAND,
-                    "hactl volume replace-disk "
-                        + id
-                        + " --node "
-                        + side.node()
-                        + " --disk DEVICE"));
-      }
-      if (side.hasHangingDisk()) {
-        problem(page, new ReplicaProblems.DiskNotResponding(id, side.node()));
-      }
+    if (side.isFrozen()) {
+      page.add(
+          Line.of(Tone.BAD, "  ✖ "),
+          new ReplicaProblems.WritesFrozen(id, side.node(), side.freezeCause()).text());
     }
+    if (side.disk().equals("Diskless")) {
+      page.add(Line.of(Tone.BAD, "  ✖ "), "the replica on " + side.node() + " has no disk");
+      page.add(
+          Line.of("    do: "),
+          Line.of(
+                  "check that node's kernel log; to rebuild a managed volume on a new disk, run:"
+                      + " ")
+              .plus(
+                  Tone.COMMAND,
+                  "hactl volume replace-disk " + id + " --node " + side.node() + " --disk DEVICE"));
+    }
+    if (side.hasHangingDisk()) {
+      problem(page, new ReplicaProblems.DiskNotResponding(id, side.node()));
+    }
+  }
 
   private String markText(OverrideFact mark, ClusterStatus status) {
     return "the replica on %s was marked at %s (%s)%s"
