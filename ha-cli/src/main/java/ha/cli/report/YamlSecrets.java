@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
@@ -66,6 +67,7 @@ final class YamlSecrets {
         levels.push(new Level(start instanceof MappingStartEvent, secret));
       }
       case CollectionEndEvent ignored -> levels.pop();
+      case AliasEvent _ -> passed("");
       case ScalarEvent scalar -> {
         if (valueIsSecret() || (inAlerts && scalar.getValue().contains("://"))) {
           add(scalar);

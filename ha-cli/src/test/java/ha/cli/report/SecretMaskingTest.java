@@ -86,4 +86,16 @@ class SecretMaskingTest {
     YamlSecrets.learn(masking, text);
     assertThat(masking.masked(text)).endsWith("\"password\" : \"<masked>\", \"x\" : \"y\"}");
   }
+
+  @Test
+  void masksSecretsThatFollowAYamlAlias() {
+    String yaml =
+        """
+        first: &shared {a: b}
+        second: *shared
+        alerts: {chat: {webhook: 'https://chat.example.org/4711'}}
+        """;
+    YamlSecrets.learn(masking, yaml);
+    assertThat(masking.masked(yaml)).doesNotContain("4711");
+  }
 }
