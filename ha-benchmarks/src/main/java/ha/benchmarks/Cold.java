@@ -17,7 +17,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 1)
 @Fork(5)
 public class Cold {
-  /** Nothing of the engine but its readers has run before. */
+  /** Only the engine's parsers have run before this call. */
   @Benchmark
   public Plan decide(Input input) {
     return input.decided();

@@ -26,7 +26,7 @@ import org.openjdk.jmh.annotations.State;
 /** A situation that {@code lab/make-cib} wrote, read from the directory {@code inputs}. */
 @State(Scope.Benchmark)
 public class Input {
-  /** Nodes, resources, and whether they run or nothing ever ran. */
+  /** The numbers of nodes and resources, and whether the cluster is running or new. */
   @Param({"3x20-running", "16x500-running", "16x500-new", "32x5000-running"})
   public String situation = "";
 
@@ -34,7 +34,7 @@ public class Input {
 
   private record Loaded(byte[] xml, Cib cib, Snapshot afterEvent) {}
 
-  /** Reads the situation, and imagines one event in it. */
+  /** Reads the input, and prepares a snapshot with one simulated event. */
   @Setup
   public void read() throws IOException {
     byte[] xml = Files.readAllBytes(Path.of(System.getProperty("inputs"), situation + ".xml"));
@@ -52,7 +52,7 @@ public class Input {
     return cib.executionDate().orElse(Instant.EPOCH);
   }
 
-  /** A monitor finds something stopped; where nothing runs, a node goes on standby. */
+  /** A monitor finds a resource stopped. If no resource is running, a node goes on standby. */
   private static Injection event(Cib cib) {
     for (NodeState node : cib.snapshot().nodes().values()) {
       for (OperationRecord op : node.history()) {

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Processor time of the deciding thread: what JMH cannot tell, and all that can be trusted on a
- * machine that does other things too. The first call, and the median when warm.
+ * Measures the scheduler thread's CPU time, for the first call and as a median after warm-up. JMH
+ * does not report CPU time, which is the only reliable figure on a busy host.
  */
 final class ProcessorTime {
   private static final int MOST_CALLS = 120;

@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** A daemon that has run for a while; the median of single calls counts. */
+/** Benchmarks a daemon after warm-up. The relevant figure is the median call time. */
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 @Warmup(iterations = 5, time = 2)
@@ -59,7 +59,7 @@ public class Warm {
     return input.parsed();
   }
 
-  /** The whole plan as the API answers it. */
+  /** Serializes the whole plan, as the API does. */
   @Benchmark
   public byte[] writeJson(Decided decided) {
     return Json.bytes(decided.plan());
