@@ -15,6 +15,7 @@ import ha.api.NodeStatus;
 import ha.api.Order;
 import ha.api.Replica;
 import ha.api.ReplicaProblems;
+import ha.api.RequestError;
 import ha.api.StatusProblem;
 import ha.api.job.JobMessages.JobList;
 import ha.api.job.JobMessages.ManagedVolumeList;
@@ -222,6 +223,27 @@ class DrbdTest extends CommandTest {
     assertThat(run.code()).isEqualTo(ExitCode.REFUSED);
     assertThat(run.err()).contains("r0 is connected to bob again");
     assertThat(daemon().received(FencePeerRequest.class)).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Secondary, promotion for the live migration is canceled",
+    "Secondary/Unknown, promotion for the live migration is canceled",
+    "Primary, connected to bob again",
+    "'', connected to bob again"
+  })
+  void aLostMigrationLinkCancelsOnlyAnUnfinishedPromotion(String role, String message)
+      throws Exception {
+    daemon()
+        .fail(
+            Endpoints.FENCE_PEER,
+            ApiError.of(Kind.REFUSED, RequestError.MIGRATION_LINK_LOST, "bob has priority"));
+    Run run =
+        drbdadm("[ \"$*\" = 'role r0' ] && echo %s || echo Connected".formatted(role))
+            .hactl("drbd", "fence-peer", "r0", "--peer", "bob");
+
+    assertThat(run.code()).isEqualTo(ExitCode.REFUSED);
+    assertThat(run.err()).contains(message);
   }
 
   @Test

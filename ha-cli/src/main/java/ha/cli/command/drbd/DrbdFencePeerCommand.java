@@ -86,7 +86,12 @@ public final class DrbdFencePeerCommand implements Callable<Integer> {
           context.out().println(answer.word().name().toLowerCase(Locale.ROOT));
           return ExitCode.OK;
         }
-        case Reply.Failed<FencePeerAnswer>(ApiError error) -> last = error.message();
+        case Reply.Failed<FencePeerAnswer>(ApiError error) -> {
+          if (error.is(RequestError.MIGRATION_LINK_LOST)) {
+            cancelPromotion(drbdadm);
+          }
+          last = error.message();
+        }
       }
       if (declared || epoch.isEmpty()) {
         Thread.sleep(POLL);
@@ -107,5 +112,19 @@ public final class DrbdFencePeerCommand implements Callable<Integer> {
         Fix.hactl("status"),
         Fix.hactl("fence", "confirm", peer)
             .after("if you are sure that " + peer + " is powered off, run"));
+  }
+
+  /**
+   * DRBD cannot reconnect while a promotion waits for this command, so the peer would have to fence
+   * this node. A replica that is already Primary still needs an answer to resume its I/O.
+   */
+  private void cancelPromotion(Drbdadm drbdadm) {
+    if (device.filter(drbdadm::isSecondary).isPresent()) {
+      throw new CommandFailure(
+          Kind.REFUSED,
+          RequestError.MIGRATION_LINK_LOST,
+          peer + " is still Primary; the promotion for the live migration is canceled",
+          Fix.hactl("drbd", "status"));
+    }
   }
 }

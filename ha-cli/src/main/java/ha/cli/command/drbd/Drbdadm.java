@@ -44,10 +44,19 @@ final class Drbdadm {
    * @param which a resource, or {@code RESOURCE:PEER} for one connection of DRBD 9
    */
   List<String> connections(String which) {
+    return query("cstate", which);
+  }
+
+  /** True if the resource is known to be Secondary, and no Primary is reported. */
+  boolean isSecondary(String resource) {
+    String roles = String.join(" ", query("role", resource));
+    return roles.startsWith("Secondary") && !roles.contains("Primary");
+  }
+
+  private List<String> query(String... arguments) {
     // Use a timeout, because DRBD's I/O may stay suspended until we return.
     ProcessBuilder tool =
-        tool(List.of("timeout", "5"), "cstate", which)
-            .redirectError(ProcessBuilder.Redirect.DISCARD);
+        tool(List.of("timeout", "5"), arguments).redirectError(ProcessBuilder.Redirect.DISCARD);
     try {
       return new String(tool.start().getInputStream().readAllBytes(), StandardCharsets.US_ASCII)
           .lines()
