@@ -73,7 +73,11 @@ final class StartPreconditions {
     return switch (action.operation()) {
       case "start" ->
           unplanned(action).or(() -> isOfCopies(action) ? Optional.empty() : elsewhere(action));
-      case "promote" -> unplanned(action).or(() -> unseen(action)).or(() -> tooMany(action));
+      case "promote" ->
+          unplanned(action)
+              .or(() -> unseen(action))
+              .or(() -> tooMany(action))
+              .or(() -> awaitsMonitor(action));
       case "migrate_to" -> unplanned(action);
       case "stop" ->
           stillArriving(action).or(() -> awaitsProbe(action)).or(() -> awaitsVmStop(action));
@@ -170,7 +174,7 @@ final class StartPreconditions {
         return true;
       }
     }
-    return Stream.ofNullable(members.get(node))
+    return Optional.ofNullable(members.get(node)).stream()
         .flatMap(member -> member.inFlight().stream())
         .anyMatch(f -> f.key().probes() && f.resource().base().equals(resource.value()));
   }
@@ -267,6 +271,18 @@ final class StartPreconditions {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * A plan can cancel the monitor of the unpromoted role only after that monitor's first result.
+   */
+  private Optional<String> awaitsMonitor(PlannedAction.Operation action) {
+    return Optional.ofNullable(members.get(action.node())).stream()
+        .flatMap(member -> member.inFlight().stream())
+        .filter(f -> f.key().recurs() && f.resource().equals(action.resource()))
+        .filter(f -> !transition.isRunning(action.node(), f.key()))
+        .findFirst()
+        .map(_ -> "a monitor of an earlier plan is still running on " + action.node());
   }
 
   private Optional<String> tooMany(PlannedAction.Operation action) {

@@ -2,6 +2,7 @@ package ha.daemon.controller.state;
 
 import ha.model.OperationKey;
 import ha.model.ResourceId;
+import ha.model.Role;
 import ha.model.history.InstanceHistory;
 import ha.model.history.InstanceState;
 import ha.model.history.OperationOutcome;
@@ -208,13 +209,22 @@ public final class NodeHistory {
   }
 
   /**
-   * Whether a monitor for the promoted role has correctly found the resource demoted. Such a
-   * monitor keeps running until the plan cancels it or promotes the resource again.
+   * Whether a monitor for the former role has correctly found the current role. Such a monitor
+   * keeps running after a promotion or demotion, until a plan cancels it.
    */
-  public boolean hasOutlivedPromotion(OperationRecord result) {
-    return result.expectedExitCode() == OcfExitCode.RUNNING_PROMOTED
-        && result.status() == Status.DONE
-        && OperationOutcome.exitCode(result) == OcfExitCode.OK
-        && !isPromoted(result.resource());
+  public boolean hasOutlivedRole(OperationRecord result) {
+    if (result.status() != Status.DONE) {
+      return false;
+    }
+    int found = OperationOutcome.exitCode(result);
+    InstanceState state = of(result.resource()).state();
+    return switch (result.expectedExitCode()) {
+      case OcfExitCode.RUNNING_PROMOTED -> found == OcfExitCode.OK && !state.mayBePromoted();
+      case OcfExitCode.OK ->
+          found == OcfExitCode.RUNNING_PROMOTED
+              && state.role().equals(Optional.of(Role.PROMOTED))
+              && state.failure().isEmpty();
+      default -> false;
+    };
   }
 }

@@ -98,14 +98,25 @@ final class NodeHistoryTest {
   void aMonitorOfThePromotedThatLooksAfterTheDemotionHasFoundNoFailure() {
     done("start");
     done("promote");
-    assertThat(history.hasOutlivedPromotion(watched(OcfExitCode.OK)))
+    assertThat(history.hasOutlivedRole(watched(OcfExitCode.OK)))
         .as("demoted by somebody else")
         .isFalse();
     done("demote");
-    assertThat(history.hasOutlivedPromotion(watched(OcfExitCode.OK))).isTrue();
-    assertThat(history.hasOutlivedPromotion(watched(OcfExitCode.NOT_RUNNING))).isFalse();
+    assertThat(history.hasOutlivedRole(watched(OcfExitCode.OK))).isTrue();
+    assertThat(history.hasOutlivedRole(watched(OcfExitCode.NOT_RUNNING))).isFalse();
     done("promote");
-    assertThat(history.hasOutlivedPromotion(watched(OcfExitCode.OK))).isFalse();
+    assertThat(history.hasOutlivedRole(watched(OcfExitCode.OK))).isFalse();
+  }
+
+  @Test
+  void aMonitorOfTheUnpromotedRoleDoesNotFailAfterAPromotion() {
+    done("start");
+    OperationRecord promoted = ended("monitor", 11, OcfExitCode.RUNNING_PROMOTED, OcfExitCode.OK);
+    OperationRecord failed = ended("monitor", 11, OcfExitCode.FAILED_PROMOTED, OcfExitCode.OK);
+    assertThat(history.hasOutlivedRole(promoted)).as("promoted manually").isFalse();
+    done("promote");
+    assertThat(history.hasOutlivedRole(promoted)).isTrue();
+    assertThat(history.hasOutlivedRole(failed)).isFalse();
   }
 
   @Test
