@@ -13,6 +13,7 @@ import ha.api.RequestError;
 import ha.daemon.api.CallQueue.Queued;
 import ha.daemon.api.CallQueue.Running;
 import ha.daemon.api.config.ApplyHandler;
+import ha.daemon.api.request.PromisedMigrations;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiEffect;
@@ -252,7 +253,10 @@ public final class ApiHandler {
     }
     Queued queued = running.queued();
     boolean acts = what instanceof Considered.ToRecord || what instanceof Considered.Leaderless;
-    boolean stale = acts && !ground.isAs(running.ground());
+    boolean stale =
+        (acts && !ground.isAs(running.ground()))
+            || (what instanceof Considered.ToRecord request
+                && PromisedMigrations.isOutdated(request, situation));
     if (stale && queued.tries() < MOST_TRIES) {
       consider(queued.again(), situation.get(), out);
       return out;

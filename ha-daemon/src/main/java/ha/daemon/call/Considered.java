@@ -56,11 +56,13 @@ public sealed interface Considered {
    * @param definitions whether they change the configuration; such changes are committed one at a
    *     time
    * @param answer builds the reply from the progress cursor and the state after the commit
+   * @param checkedVms if present, the request is evaluated again when this state has changed
    */
   record ToRecord(
       List<LedgerEntry> entries,
       boolean definitions,
-      BiFunction<String, ClusterRecord, Record> answer)
+      BiFunction<String, ClusterRecord, Record> answer,
+      Optional<CheckedVms> checkedVms)
       implements Considered {
     public ToRecord {
       entries = List.copyOf(entries);
@@ -71,6 +73,14 @@ public sealed interface Considered {
       return entries.stream()
           .anyMatch(
               e -> e instanceof LedgerEntry.JobChanged || e instanceof LedgerEntry.VolumeChanged);
+    }
+
+    /** For entries that do not depend on the location of the VMs. */
+    public ToRecord(
+        List<LedgerEntry> entries,
+        boolean definitions,
+        BiFunction<String, ClusterRecord, Record> answer) {
+      this(entries, definitions, answer, Optional.empty());
     }
 
     /** For entries that do not change the configuration and have a fixed reply. */

@@ -51,6 +51,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -239,11 +240,8 @@ public final class Controller {
         shutdown.follow(view, step);
       }
       case CoreEvent.ShutdownRequested e -> shutdown.start(e.request(), view, step);
-      case ControllerEvent.AppendEnded e -> {
-        if (leadership != null) {
-          leadership.appendEnded(e.token());
-        }
-      }
+      case ControllerEvent.MoveAppended e -> ifLeading(l -> l.moveAppended(e.token()));
+      case ControllerEvent.AppendEnded e -> ifLeading(l -> l.appendEnded(e.token()));
       case CoreEvent.ControllerSaid e -> received(e.from(), e.message(), step);
       case CoreEvent.OperationEnded e -> {
         local.ended(e, step);
@@ -297,8 +295,12 @@ public final class Controller {
   }
 
   private void somethingChanged() {
+    ifLeading(Leadership::somethingChanged);
+  }
+
+  private void ifLeading(Consumer<Leadership> action) {
     if (leadership != null) {
-      leadership.somethingChanged();
+      action.accept(leadership);
     }
   }
 

@@ -4,6 +4,7 @@ import ha.api.NodeStatus.LinkStatus;
 import ha.daemon.api.ApiHandler;
 import ha.daemon.api.Precondition;
 import ha.daemon.api.replica.PeerFencing;
+import ha.daemon.api.request.PromisedMigrations;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.LinkDiagnosis;
 import ha.daemon.blackbox.Note;
@@ -331,9 +332,8 @@ public final class NodeCore {
     }
     if (token < 0) {
       handler(handler.recorded(token, done, why, controller.record()));
-    } else {
-      controller(new ControllerEvent.AppendEnded(token));
     }
+    controller(new ControllerEvent.AppendEnded(token));
   }
 
   private void keepUpLedger() {
@@ -442,7 +442,12 @@ public final class NodeCore {
                 new CoreEffect.Elsewhere(
                     e.lane(), () -> new CoreEvent.CallConsidered(e.number(), e.work().get())));
         case ApiEffect.AskNodes e -> out.add(new CoreEffect.AskNodes(e.number(), e.what()));
-        case ApiEffect.Commit e -> agreement(new AgreementEvent.Append(e.token(), e.entries()));
+        case ApiEffect.Commit e -> {
+          if (PromisedMigrations.movesResources(e.entries())) {
+            controller(new ControllerEvent.MoveAppended(e.token()));
+          }
+          agreement(new AgreementEvent.Append(e.token(), e.entries()));
+        }
         case ApiEffect.Bug e -> say(e.text());
         case ApiEffect.VouchOff e ->
             agreement(confirmations.add(e, agreement.view(), controller.record(), wall));

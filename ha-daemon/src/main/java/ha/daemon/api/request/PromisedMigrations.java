@@ -8,10 +8,13 @@ import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.PlanSummaries;
+import ha.daemon.call.CheckedVms;
 import ha.daemon.call.Considered.ToRecord;
 import ha.daemon.controller.plan.Decider;
 import ha.daemon.controller.plan.PreparedPlan;
+import ha.daemon.controller.state.NodeHistory;
 import ha.membership.agreement.Build;
+import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.AgentTrait;
@@ -24,7 +27,11 @@ import ha.model.vm.VmOperation.VmMigration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -45,8 +52,7 @@ public final class PromisedMigrations {
    */
   public static ToRecord addTo(ToRecord request, OrderRequest asked, ApiView view, Decider decider)
       throws Refusal {
-    if (view.format() < Build.TYPED_VMS
-        || request.entries().stream().noneMatch(PromisedMigrations::moves)) {
+    if (view.format() < Build.TYPED_VMS || !movesResources(request.entries())) {
       return request;
     }
     Plan plan =
@@ -63,7 +69,41 @@ public final class PromisedMigrations {
       }
     }
     entries.addAll(request.entries());
-    return new ToRecord(entries, request.definitions(), request.answer());
+    return new ToRecord(
+        entries,
+        request.definitions(),
+        request.answer(),
+        asked.acceptedDowntime().map(_ -> checkedVms(view)));
+  }
+
+  /** Whether a VM has started, stopped or moved since {@link #addTo} checked the request. */
+  public static boolean isOutdated(ToRecord request, Supplier<ApiView> now) {
+    return request
+        .checkedVms()
+        .filter(checked -> !checked.equals(checkedVms(now.get())))
+        .isPresent();
+  }
+
+  /** Whether the entries contain a standby or a move. */
+  public static boolean movesResources(List<LedgerEntry> entries) {
+    return entries.stream().anyMatch(PromisedMigrations::moves);
+  }
+
+  private static CheckedVms checkedVms(ApiView view) {
+    Set<String> vms = vms(view);
+    SortedMap<NodeName, SortedSet<ResourceId>> active = new TreeMap<>();
+    view.reports()
+        .forEach((node, report) -> {
+          SortedSet<ResourceId> here = new TreeSet<>(new NodeHistory(report.history()).active());
+          report.inFlight().stream()
+              .filter(operation -> !PreparedPlan.isMonitor(operation.operation()))
+              .forEach(operation -> here.add(operation.resource()));
+          here.removeIf(resource -> !vms.contains(resource.base()));
+          active.put(node, here);
+        });
+    SortedSet<String> operations = new TreeSet<>();
+    view.record().operations().forEach(operation -> operations.add(operation.key()));
+    return new CheckedVms(active, operations);
   }
 
   private static Set<String> vms(ApiView view) {

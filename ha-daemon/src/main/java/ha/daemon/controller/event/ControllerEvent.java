@@ -14,6 +14,9 @@ public sealed interface ControllerEvent
   /** A change of leader, a committed entry or a new incarnation. */
   record Agreed(AgreementEffect.News news) implements OfOtherParts {}
 
+  /** A standby or move was accepted, and is not committed yet. {@link AppendEnded} follows. */
+  record MoveAppended(long token) implements OfOtherParts {}
+
   /** A log append was committed or has failed. */
   record AppendEnded(long token) implements OfOtherParts {}
 

@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -63,6 +64,7 @@ public final class Leadership {
   private final GuestExits exits;
   private final int format;
   private final DecisionNotes notes = new DecisionNotes();
+  private final SortedSet<Long> uncommittedMoves = new TreeSet<>();
   private boolean dirty = true;
   private boolean fresh;
   private final ReplanLimit replanLimit = new ReplanLimit();
@@ -70,7 +72,7 @@ public final class Leadership {
   private long decisions;
   private long commands;
 
-  /** Reports that are deferred until the pending plan is ready. */
+  /** Reports that are deferred while a plan is computed or a move is committed. */
   private final List<Said> said = new ArrayList<>();
 
   private record Said(NodeName from, ControllerMessage.Report report) {}
@@ -174,7 +176,7 @@ public final class Leadership {
   }
 
   private boolean isPlanCurrent() {
-    return !dirty && !pendingPlans.isWaiting(this) && entries.isEmpty();
+    return !dirty && !isPaused() && entries.isEmpty();
   }
 
   private boolean nothingInFlight(Predicate<ResourceId> counts) {
@@ -197,7 +199,16 @@ public final class Leadership {
     return fences;
   }
 
+  /**
+   * Defers actions and reports until the standby or move is committed. Otherwise, it could stop a
+   * VM that has started or arrived after the request was checked (safety rule S16).
+   */
+  public void moveAppended(long token) {
+    uncommittedMoves.add(token);
+  }
+
   public void appendEnded(long token) {
+    uncommittedMoves.remove(token);
     migrations.appendEnded(token);
     dirty |= entries.ended(token);
   }
@@ -344,11 +355,15 @@ public final class Leadership {
   }
 
   private boolean isHearingNobody(Now now) {
-    return pendingPlans.isWaiting(this) || replanLimit.isTooLong(now.mono());
+    return isPaused() || replanLimit.isTooLong(now.mono());
+  }
+
+  private boolean isPaused() {
+    return pendingPlans.isWaiting(this) || !uncommittedMoves.isEmpty();
   }
 
   private void goOn(ControllerView view, Step step) {
-    if (pendingPlans.isWaiting(this)) {
+    if (isPaused()) {
       return;
     }
     if (exits.resolve(this::isSettled, view, step)) {

@@ -95,7 +95,8 @@ final class MigrationTracker {
     Optional<VmMigration> next = next(migration);
     change(migration, next, step);
     // The preview of a standby shows no stop of a VM that is still arriving on that node.
-    if (next.isEmpty() && migration.phase() == MigrationPhase.FINISHING) {
+    // A new leader may know only an earlier phase of a migration that has succeeded.
+    if (next.isEmpty() && migration.holdsLock()) {
       VmMigration back =
           new VmMigration(
               migration.resource(),
