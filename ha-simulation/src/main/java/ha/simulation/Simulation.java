@@ -157,6 +157,14 @@ final class Simulation {
     };
   }
 
+  World world() {
+    return world;
+  }
+
+  Pacer pacer() {
+    return pacer;
+  }
+
   /** The outage that this seed has drawn. */
   Optional<OutageKind> outage() {
     return outage.map(OutageRun::kind);

@@ -2,15 +2,25 @@ package ha.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.Endpoints;
+import ha.api.Order;
+import ha.api.OrderRequest;
+import ha.daemon.call.ApiCall;
+import ha.model.json.Json;
 import ha.simulation.fault.Fault;
 import ha.simulation.fault.Fault.Kind;
 import ha.simulation.oracle.Violation;
+import ha.simulation.world.Machine;
+import ha.simulation.world.SimulatedVolume;
 import ha.simulation.world.Weakness;
+import ha.simulation.world.World;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs with several VMs. {@code bin/simulate --vms} runs any number of seeds. */
@@ -110,6 +120,71 @@ final class HealthyVmTest {
     passing(
         new Simulation.Order(
             10_280, 0, false, Variant.SOUND, false, Optional.empty(), RunKind.VMS));
+  }
+
+  @Test
+  void aMonitorFromBeforeAPromotionRestartsNoVm() {
+    passing(
+        new Simulation.Order(
+            14_102, 0, false, Variant.SOUND, false, Optional.empty(), RunKind.VMS));
+  }
+
+  @ParameterizedTest(name = "{0} primaries, link cut for {1} s, {2} fences")
+  @CsvSource({"2, 13, 1, false", "2, 13, 2, true", "2, 11, 1, true", "1, 13, 1, true"})
+  void onlyTwoDisconnectedPrimariesJustifyAFence(
+      int primaries, int seconds, int fences, boolean reported) {
+    Simulation simulation = new Simulation(order(1, Variant.SOUND));
+    World world = simulation.world();
+    Pacer pacer = simulation.pacer();
+    try {
+      assertThat(simulation.runOutage()).isEmpty();
+      SimulatedVolume volume = world.volumes().getFirst();
+      Machine host =
+          world.machines().stream()
+              .filter(m -> m.instance(volume.user()).isUp())
+              .findFirst()
+              .orElseThrow();
+      if (primaries == 2) {
+        send(host, new Order.StandbyOrder(host.name(), true, Optional.empty(), ""));
+        pacer.require(
+            Simulation.LIVENESS,
+            "the standby",
+            () ->
+                volume.servers().stream()
+                    .filter(server -> !server.replica().isPrimary())
+                    .findFirst()
+                    .map(server -> server + " is not Primary"));
+      }
+      // Maintenance mode keeps the roles as they are.
+      send(
+          host,
+          new Order.MaintenanceOrder(
+              Optional.empty(), Optional.empty(), true, Optional.empty(), ""));
+      volume.cut(Duration.ofMinutes(1));
+      pacer.advance(Duration.ofSeconds(seconds));
+      assertThat(pacer.verdict().violation()).isEmpty();
+
+      world.machines().stream()
+          .filter(m -> m.instance(volume.user()).isUp())
+          .forEach(m -> Collections.nCopies(fences, m).forEach(world.guests()::fenced));
+
+      assertThat(pacer.verdict().violation().map(Violation::rule))
+          .isEqualTo(reported ? Optional.of("S16") : Optional.empty());
+    } finally {
+      world.close();
+    }
+  }
+
+  private static void send(Machine host, Order order) {
+    String request = Json.text(new OrderRequest(order));
+    host.daemon().orElseThrow().call(ApiCall.to(Endpoints.ORDER, request, "root@" + host), _ -> {});
+  }
+
+  @Test
+  void aMigrationThatEndsWhileAStandbyIsCheckedStopsNoVm() {
+    passing(
+        new Simulation.Order(
+            15_800, 0, false, Variant.SOUND, false, Optional.empty(), RunKind.VMS));
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -59,6 +59,11 @@ public final class ModelLink {
     return established && isReachable();
   }
 
+  /** Whether both replicas are Primary, although no data passes between them. */
+  public boolean hasDisconnectedPrimaries() {
+    return first.primary && second.primary && !isPassing();
+  }
+
   void endSession() {
     established = false;
   }

@@ -34,6 +34,9 @@ public final class HealthyVmRule implements GuestObserver {
   /** The longest time from a missed heartbeat to the power-off. */
   private static final Duration FENCING = Duration.ofSeconds(30);
 
+  /** The time that two disconnected primaries get to reconnect before one is fenced (rule S1). */
+  private static final Duration RECONNECT = Duration.ofSeconds(12);
+
   private static final Duration POLL = Duration.ofMillis(250);
   private static final Duration FOREVER = Duration.ofDays(1);
 
@@ -67,6 +70,8 @@ public final class HealthyVmRule implements GuestObserver {
   private final Map<HostedCopy, Optional<StopReason>> orderedStops = new HashMap<>();
   private final Map<SimulatedDaemon, Map<String, Integer>> shutdowns = new HashMap<>();
   private final Map<Machine, Duration> mayBeFencedUntil = new HashMap<>();
+  private final Map<SimulatedVolume, Duration> reconnectDeadlines = new HashMap<>();
+  private final Map<SimulatedVolume, Duration> needsFenceUntil = new HashMap<>();
   private final Set<HostedCopy> failedStops = new HashSet<>();
 
   private HealthyVmRule(World world, RunVerdict verdict) {
@@ -83,7 +88,24 @@ public final class HealthyVmRule implements GuestObserver {
 
   private void poll() {
     update();
+    world.volumes().forEach(this::notePrimaries);
     world.timeline().after(POLL, this::poll);
+  }
+
+  private void notePrimaries(SimulatedVolume volume) {
+    if (!volume.link().hasDisconnectedPrimaries()) {
+      reconnectDeadlines.remove(volume);
+    } else if (isOver(reconnectDeadlines.computeIfAbsent(volume, _ -> after(RECONNECT)))) {
+      needsFenceUntil.put(volume, after(FENCING));
+    }
+  }
+
+  /** Two disconnected primaries justify one fence of one of their hosts. */
+  private boolean useFencePermit(Machine host) {
+    needsFenceUntil.values().removeIf(this::isOver);
+    return needsFenceUntil
+        .keySet()
+        .removeIf(volume -> volume.servers().stream().anyMatch(server -> server.machine() == host));
   }
 
   /** Notes the active requests, and the operations that the death of a daemon has interrupted. */
@@ -217,7 +239,8 @@ public final class HealthyVmRule implements GuestObserver {
   @Override
   public void fenced(Machine host) {
     boolean justified =
-        !isOver(mayBeFencedUntil.getOrDefault(host, Duration.ZERO))
+        useFencePermit(host)
+            || !isOver(mayBeFencedUntil.getOrDefault(host, Duration.ZERO))
             || failedStops.stream()
                 .anyMatch(copy -> copy.equals(new HostedCopy(copy.resource(), host)));
     for (SimulatedVolume volume : world.volumes()) {

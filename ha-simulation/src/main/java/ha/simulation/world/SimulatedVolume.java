@@ -91,7 +91,7 @@ public final class SimulatedVolume implements AutoCloseable {
     return servers.stream().filter(server -> server.machine() == machine).findFirst();
   }
 
-  ModelLink link() {
+  public ModelLink link() {
     return link;
   }
 
