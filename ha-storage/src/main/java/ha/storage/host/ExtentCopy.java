@@ -75,7 +75,10 @@ record ExtentCopy(Lvm lvm, String volumeGroup) {
   /** Otherwise LVM would complete the move at the next boot, without a flush. */
   private IOException abort(IOException cause) throws InterruptedException {
     try {
-      lvm.remap("pvmove", "--abort");
+      // Without a source, pvmove would also abort the moves in other volume groups.
+      for (Lvm.LvmRow mirror : mirrors()) {
+        lvm.remap("pvmove", "--abort", mirror.text("move_pv"));
+      }
       return cause;
     } catch (IOException e) {
       return new IOException(
@@ -89,7 +92,7 @@ record ExtentCopy(Lvm lvm, String volumeGroup) {
 
   /** LVM reserves these names. {@code type} is the first letter of the attributes. */
   private List<Lvm.LvmRow> temporaryVolumes(String type) throws IOException, InterruptedException {
-    return lvm.report("lvs", "vg_name,lv_name,lv_attr,copy_percent", "--all", volumeGroup).stream()
+    return lvm.report("lvs", "vg_name,lv_name,lv_attr,copy_percent,move_pv", "--all", volumeGroup).stream()
         .filter(row -> row.text("lv_name").matches("\\[?pvmove[0-9]+]?|pvmove[0-9]+_mimage_[01]"))
         .filter(row -> row.text("lv_attr").startsWith(type))
         .toList();
