@@ -56,7 +56,7 @@ final class OutputPipe implements AutoCloseable {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment ends = arena.allocate(JAVA_INT, 2);
       if (PIPE.call(ends, O_CLOEXEC).value() < 0) {
-        throw new IOException("cannot create a pipe: too many open files");
+        throw new IOException("cannot create a pipe: Too many open files");
       }
       CLOSE.call(ends.getAtIndex(JAVA_INT, 1));
       try {
