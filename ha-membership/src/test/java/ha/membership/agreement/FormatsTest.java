@@ -124,14 +124,14 @@ final class FormatsTest {
   @Test
   void whoNeedsMoreThanTheOtherKnowsSaysSoToo() {
     alice.build = Host.NEW;
-    bob.build = new Build("9", 7, 9);
+    bob.build = new Build("9", 70, 90);
     world.startAll();
     world.run(Duration.ofSeconds(5));
 
     String why =
         "had 2 on alice is too old: it supports cluster state formats only up to "
             + Build.NEWEST
-            + ", but had 9 on bob uses format 7";
+            + ", but had 9 on bob uses format 70";
     assertThat(alice.view().waitsFor()).endsWith(why);
     assertThat(bob.view().waitsFor()).endsWith(why);
   }
