@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.ApplyRequest;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
+import ha.daemon.api.config.ResourcePrerequisites;
 import ha.daemon.controller.plan.PlanInputs;
 import ha.daemon.controller.plan.UnfinishedVms;
 import ha.model.ResourceId;
@@ -72,6 +73,16 @@ class UnfinishedVmsTest extends HandlerScene {
     assertThat(touched()).contains("shop-disk").doesNotContain("shop");
     commit(new LedgerEntry.VmChanged(AT, SHOP, Optional.of(vm)));
     assertThat(touched()).contains("shop");
+  }
+
+  @Test
+  void theVolumeOfANewVmIsNoMissingPrerequisite() {
+    var needs = ResourcePrerequisites.of(read(CONFIG).orElseThrow(), leading(), Scheduler::decide);
+
+    assertThat(needs.values().stream().flatMap(node -> node.needs().stream()))
+        .extracting(need -> need.resource().base())
+        .isNotEmpty()
+        .doesNotContain("shop-disk");
   }
 
   @Test

@@ -5,6 +5,7 @@ import ha.api.NodeNeeds.Need;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.ForbiddenNodes;
 import ha.daemon.controller.plan.Decider;
+import ha.daemon.controller.plan.UnfinishedVms;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Lists the prerequisites that each member must check for its resources. */
 public final class ResourcePrerequisites {
@@ -27,8 +29,9 @@ public final class ResourcePrerequisites {
   /** The needs of all resources on all eligible nodes, taken from a new cluster's probes. */
   public static SortedMap<NodeName, NodeNeeds> of(
       Definitions definitions, ApiView s, Decider decider) {
-    Plan first = decider.decide(definitions, WhatIf.allUp(definitions), s.at());
-    ForbiddenNodes forbidden = new ForbiddenNodes(definitions, first);
+    Definitions created = UnfinishedVms.apply(definitions, s.record(), Stream.empty());
+    Plan first = decider.decide(created, WhatIf.allUp(created), s.at());
+    ForbiddenNodes forbidden = new ForbiddenNodes(created, first);
     return needs(
         first,
         s,
