@@ -1,5 +1,6 @@
 package ha.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.ResourceId;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,9 @@ import java.util.Optional;
  * @param acceptedDowntime if present, a standby or move is refused if it would interrupt a VM that
  *     is not in this list
  */
-public record OrderRequest(Order order, Optional<List<ResourceId>> acceptedDowntime) {
+public record OrderRequest(
+    Order order,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<ResourceId>> acceptedDowntime) {
   /** A longer list could exceed the limits of a request. */
   private static final int MAX_DOWNTIME = 200;
 
