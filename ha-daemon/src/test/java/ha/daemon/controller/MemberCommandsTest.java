@@ -379,16 +379,23 @@ final class MemberCommandsTest {
   }
 
   @Test
-  void nothingIsBroughtUpWhileAnUnplannedStopIsUnderWay() {
+  void onlyRelatedStartsWaitForAnUnplannedStop() {
+    String resources =
+        """
+        resources: {web: {agent: dummy}, db: {agent: dummy}, mail: {agent: dummy}}
+        constraints: [{order: [db, web]}]
+        """;
+    Stage alice = new Stage(ALICE, Samples.yaml(List.of(ALICE, BOB), resources));
     PlannedAction.Operation stop = Samples.operation(WEB, "stop", BOB);
     alice.plan = Samples.plan(stop);
     RunOperation order = Stage.orders(alice.lead(ALICE, BOB)).getFirst();
     PlannedAction.Operation other = Samples.operation(new ResourceId("db"), "start", ALICE);
-    alice.plan = Samples.plan(other);
+    PlannedAction.Operation unrelated = Samples.operation(new ResourceId("mail"), "start", ALICE);
+    alice.plan = Samples.plan(other, unrelated);
     List<ControllerEffect> effects =
         alice.commit(
             new LedgerEntry.AttributeChanged(EPOCH, BOB, "news", Optional.of("1"), "test"));
-    assertThat(Stage.runs(effects)).isEmpty();
+    assertThat(Stage.runs(effects)).extracting(OperationRequest::action).containsExactly(unrelated);
 
     Change ended =
         new Change.OperationEnded(

@@ -92,7 +92,9 @@ record ExtentCopy(Lvm lvm, String volumeGroup) {
 
   /** LVM reserves these names. {@code type} is the first letter of the attributes. */
   private List<Lvm.LvmRow> temporaryVolumes(String type) throws IOException, InterruptedException {
-    return lvm.report("lvs", "vg_name,lv_name,lv_attr,copy_percent,move_pv", "--all", volumeGroup).stream()
+    return lvm
+        .report("lvs", "vg_name,lv_name,lv_attr,copy_percent,move_pv", "--all", volumeGroup)
+        .stream()
         .filter(row -> row.text("lv_name").matches("\\[?pvmove[0-9]+]?|pvmove[0-9]+_mimage_[01]"))
         .filter(row -> row.text("lv_attr").startsWith(type))
         .toList();

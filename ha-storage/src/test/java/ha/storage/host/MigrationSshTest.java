@@ -40,11 +40,16 @@ final class MigrationSshTest {
   @Test
   void existingLinesAreKeptAndNothingIsAddedTwice() throws Exception {
     loginStatus = 255;
-    Files.writeString(home.resolve("ha-migration.pub"), "ssh-ed25519 AAAAalice root@alice\n");
+    Files.writeString(
+        home.resolve("ha-migration.pub"),
+        "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEyDNcBIwen126ATZ/OVpRZTZclmOT3fhsj3ZyFuZTg/"
+            + " root@alice\n");
     Path shared = Files.writeString(home.resolve("shared"), "ssh-rsa AAAAadmin without a newline");
     Files.createSymbolicLink(home.resolve("authorized_keys"), shared);
     SshIdentity own = ssh().identity();
-    assertThat(own.clientKey()).contains("ssh-ed25519 AAAAalice");
+    assertThat(own.clientKey())
+        .contains(
+            "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEyDNcBIwen126ATZ/OVpRZTZclmOT3fhsj3ZyFuZTg/");
     var peer =
         new SshIdentity(BOB, List.of("ssh-ed25519 AAAAhost"), Optional.of("ssh-ed25519 AAAAbob"));
     ssh().trust(List.of(own, peer));
