@@ -25,6 +25,7 @@ import ha.cli.input.DefinitionsFile;
 import ha.cli.input.FindingsView;
 import ha.cli.input.OfflineCheck;
 import ha.cli.status.StatusLookup;
+import ha.cli.text.DiffView;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.model.Phrases;

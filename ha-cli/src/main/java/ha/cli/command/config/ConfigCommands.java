@@ -12,6 +12,7 @@ import ha.cli.command.support.PreviewOptions;
 import ha.cli.command.support.RequestOptions;
 import ha.cli.input.DefinitionsFile;
 import ha.cli.input.FindingsView;
+import ha.cli.text.DiffView;
 import ha.cli.text.Line;
 import ha.cli.text.Table;
 import ha.cli.text.Times;

@@ -13,7 +13,7 @@ import ha.cli.Consent;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
-import ha.cli.command.config.DiffView;
+import ha.cli.text.DiffView;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.model.Phrases;

@@ -1,6 +1,6 @@
 package ha.cli.command.volume;
 
-import ha.cli.command.config.DiffView;
+import ha.cli.text.DiffView;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Table;

@@ -1,8 +1,4 @@
-package ha.cli.command.config;
-
-import ha.cli.text.Line;
-import ha.cli.text.Page;
-import ha.cli.text.Tone;
+package ha.cli.text;
 
 /** Prints a unified diff in color. */
 public final class DiffView {
