@@ -187,6 +187,13 @@ final class HealthyVmTest {
             15_800, 0, false, Variant.SOUND, false, Optional.empty(), RunKind.VMS));
   }
 
+  @Test
+  void aFailedProbeOnAThirdNodeDoesNotDisplaceTheVolumeOfAVm() {
+    passing(
+        new Simulation.Order(
+            20_002, 0, false, Variant.SOUND, false, Optional.empty(), RunKind.VMS));
+  }
+
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2})
   void randomEventsStopNoHealthyVm(long seed) {

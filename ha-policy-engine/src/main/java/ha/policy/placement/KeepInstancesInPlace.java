@@ -20,12 +20,16 @@ final class KeepInstancesInPlace {
     }
     for (Resource instance : clone.children) {
       Node home = instance.active.size() == 1 ? instance.current() : null;
-      if (home == null || places.placeOf(instance) == home || !sound(instance)) {
+      if (home == null
+          || places.placeOf(instance) == home
+          || !isMovable(instance)
+          || hasFailed(instance)) {
         continue;
       }
       for (Resource other : clone.children) {
         boolean takes = other != instance && places.placeOf(other) == home;
-        if (takes && !other.active.contains(home) && sound(other)) {
+        // A failed instance is restarted anyway, so it must not displace a healthy one either.
+        if (takes && !other.active.contains(home) && isMovable(other)) {
           swap(places, instance, other);
           break;
         }
@@ -33,9 +37,13 @@ final class KeepInstancesInPlace {
     }
   }
 
-  private static boolean sound(Resource instance) {
+  private static boolean isMovable(Resource instance) {
     return !instance.orphan
-        && instance.primitives().stream().noneMatch(p -> !p.managed || p.blocked || p.failed);
+        && instance.primitives().stream().noneMatch(p -> !p.managed || p.blocked);
+  }
+
+  private static boolean hasFailed(Resource instance) {
+    return instance.primitives().stream().anyMatch(p -> p.failed);
   }
 
   private static void swap(Placements places, Resource a, Resource b) {
