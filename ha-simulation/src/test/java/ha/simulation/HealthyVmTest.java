@@ -180,18 +180,15 @@ final class HealthyVmTest {
     host.daemon().orElseThrow().call(ApiCall.to(Endpoints.ORDER, request, "root@" + host), _ -> {});
   }
 
-  @Test
-  void aMigrationThatEndsWhileAStandbyIsCheckedStopsNoVm() {
+  @ParameterizedTest(name = "{1}")
+  @CsvSource({
+    "15800, a migration ends while a standby is checked",
+    "20002, a volume's probe fails on a third node",
+    "21098, the source of a migration is lost while the target shuts down",
+  })
+  void coincidingEventsHarmNoVm(long seed, String situation) {
     passing(
-        new Simulation.Order(
-            15_800, 0, false, Variant.SOUND, false, Optional.empty(), RunKind.VMS));
-  }
-
-  @Test
-  void aFailedProbeOnAThirdNodeDoesNotDisplaceTheVolumeOfAVm() {
-    passing(
-        new Simulation.Order(
-            20_002, 0, false, Variant.SOUND, false, Optional.empty(), RunKind.VMS));
+        new Simulation.Order(seed, 0, false, Variant.SOUND, false, Optional.empty(), RunKind.VMS));
   }
 
   @ParameterizedTest(name = "seed {0}")

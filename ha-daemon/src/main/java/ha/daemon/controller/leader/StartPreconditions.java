@@ -80,7 +80,9 @@ final class StartPreconditions {
               .or(() -> awaitsMonitor(action));
       case "migrate_to" -> unplanned(action);
       case "stop" ->
-          stillArriving(action).or(() -> awaitsProbe(action)).or(() -> awaitsVmStop(action));
+          stillArriving(action.resource(), action.node())
+              .or(() -> awaitsProbe(action))
+              .or(() -> awaitsVmStop(action));
       case "demote" -> carriesMigration(action).or(() -> awaitsProbe(action));
       case "monitor" ->
           isStill(action)
@@ -139,9 +141,9 @@ final class StartPreconditions {
   // ---- stop ----------------------------------------------------------------------------------
 
   /** A stop on the target proves nothing while a live migration can still bring the resource. */
-  private Optional<String> stillArriving(PlannedAction.Operation action) {
-    return Optional.ofNullable(members.get(action.node()))
-        .flatMap(target -> target.arrivals().of(action.resource()))
+  private Optional<String> stillArriving(ResourceId resource, NodeName node) {
+    return Optional.ofNullable(members.get(node))
+        .flatMap(target -> target.arrivals().of(resource))
         .filter(this::maySend)
         .map(arrival -> "a live migration from " + arrival.source() + " may still be running");
   }
@@ -205,7 +207,9 @@ final class StartPreconditions {
   private Optional<String> carriesMigration(PlannedAction.Operation action) {
     return indexed
         .vmOf(action.resource())
-        .filter(vm -> members.values().stream().anyMatch(member -> member.isSending(vm)))
+        .filter(vm ->
+            members.values().stream().anyMatch(member -> member.isSending(vm))
+                || stillArriving(vm, action.node()).isPresent())
         .map(vm -> "the live migration of " + vm + " is still running");
   }
 
