@@ -186,6 +186,8 @@ record Virsh(AgentCall call, String uri, Duration responseTimeout) {
     Answer answer = query("metadata", uuid, MIGRATION_MARK, "--live");
     return answer
         .written()
+        // Without the element, virsh 9.0 fails, but virsh 11.3 prints an empty line and succeeds.
+        .filter(xml -> !xml.isBlank())
         .map(xml -> xml.contains("paused=") ? MigrationMark.STAY_PAUSED : MigrationMark.RESUME)
         .orElse(answer instanceof Answer.Lost ? MigrationMark.UNKNOWN : MigrationMark.NONE);
   }
