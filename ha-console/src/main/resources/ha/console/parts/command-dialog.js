@@ -3,7 +3,7 @@
 import { useAnswer } from "../base/answer.js";
 import { post, Refusal } from "../base/api.js";
 import { shellLine } from "../base/commands.js";
-import { counted, el, h, some, useState } from "../base/dom.js";
+import { counted, el, h, useState } from "../base/dom.js";
 import { silentSince } from "../base/live.js";
 import { duration, HOUR_MS, now, rough } from "../base/time.js";
 import { closeButton, Modal } from "./modal.js";
@@ -138,7 +138,8 @@ export function effect(plan) {
   return [
     plan.risks.map((risk) => el("p", signed("doubtful", el("strong", risk)))),
     plan.warnings?.map((warning) => el("p", signed("doubtful", warning))),
-    away.length > 0 && el("p", el("strong", "Expected downtime: "), some(away)),
+    // Not shortened, because a VM could otherwise be hidden behind the replicas of its volume.
+    away.length > 0 && el("p", el("strong", "Expected downtime: "), away.join(", ")),
     el(
       "h3",
       plan.steps.length
