@@ -6,6 +6,7 @@ import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
 import ha.api.Endpoints;
 import ha.api.PlanSummary;
+import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
@@ -19,6 +20,7 @@ import ha.vm.InlineVms;
 import ha.vm.VmRenderer;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -124,6 +126,26 @@ class TypedVmResourcesTest extends CommandTest {
     ApplyRequest request = applied("remove", "web");
     assertThat(request.removeVms()).containsExactly(WEB);
     assertThat(request.yaml()).contains("web-disk:").doesNotContain("web:", "order:");
+  }
+
+  @Test
+  void aMisspelledDeviceIsNotCreated() {
+    assertThat(run().hactl("vm", "set", "web", "disks.rot.size=2G").err())
+        .contains("'rot' is not one of the disks");
+    assertThat(run().hactl("vm", "set", "web", "networks.lna.bridge=br1").err())
+        .contains("'lna' is not one of the networks");
+    AtomicInteger requests = new AtomicInteger();
+    daemon()
+        .on(
+            Endpoints.START_JOB,
+            _ -> {
+              requests.incrementAndGet();
+              return new JobAnswer(Optional.empty(), "", List.of());
+            });
+    assertThat(
+            run().hactl("vm", "set", "web", "disks.root.size=1G", "networks.lan.bridge=br0").code())
+        .isZero();
+    assertThat(requests).hasValue(1);
   }
 
   private ApplyRequest applied(String verb, String... arguments) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.api.Refusal;
 import ha.api.ResourceStatus.State;
+import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.VmHost;
 import ha.api.job.VmHost.HypervisorFacts;
@@ -165,6 +166,16 @@ final class TypedVmJobsTest {
     assertThatThrownBy(() -> submit(set(key, value)))
         .isInstanceOf(Refusal.class)
         .hasMessageContaining(message);
+  }
+
+  @Test
+  void warnsAboutAMissingNetworkAndADiskThatRemains() throws Refusal {
+    leader.configure(YAML.replace("networks: {lan: {bridge: br0}}", ""));
+    assertThat(answer(new ApplyVm(WEB, Optional.empty(), false)).warnings())
+        .anyMatch(text -> text.contains("has no network"));
+    finish();
+    assertThat(answer(ChangeVm.of(WEB, Map.of(), List.of("disks.data"))).warnings())
+        .anyMatch(text -> text.contains("disk remove web data --delete"));
   }
 
   @Test
@@ -445,14 +456,16 @@ final class TypedVmJobsTest {
   }
 
   private Optional<Job> submit(VolumeRequest request) throws Refusal {
-    return leader
-        .submit(
-            request,
-            false,
-            List.of(
-                CreateVmTest.host(ALICE, "192.168.9.1", host(Optional.of("it does not exist"))),
-                CreateVmTest.host(BOB, "192.168.9.2", host(Optional.empty()))))
-        .job();
+    return answer(request).job();
+  }
+
+  private JobAnswer answer(VolumeRequest request) throws Refusal {
+    return leader.submit(
+        request,
+        false,
+        List.of(
+            CreateVmTest.host(ALICE, "192.168.9.1", host(Optional.of("it does not exist"))),
+            CreateVmTest.host(BOB, "192.168.9.2", host(Optional.empty()))));
   }
 
   private VmHost host(Optional<String> imageObstacle) {

@@ -18,6 +18,22 @@ final class VmSectionTest {
   }
 
   @Test
+  void explainsHowToReuseTheVolumeOfARemovedVm() {
+    String yaml =
+        """
+        resources:
+          web-disk: {agent: drbd, with: {resource: web-disk}, promotable: {clone-max: 2}}
+        vms:
+          web:
+            disks: {root: {size: 1G}}
+        """;
+    assertThat(read(yaml).findings().toString())
+        .contains("volume: web-disk")
+        .doesNotContain("rename one");
+    assertThat(read(yaml + "    volume: web-disk\n").definitions()).isPresent();
+  }
+
+  @Test
   void expandsIntoTwoResources() {
     String typed =
         """
@@ -63,6 +79,7 @@ final class VmSectionTest {
           """
           memory: 4096                              | memory is '4096'
           memory: 32M                               | at least 64M
+          ram: 4G                                   | write memory
           memroy: 4G                                | write memory
           hypervisor: vmware                        | one of kvm, xen, qemu
           clone: true                               | unknown key 'clone'

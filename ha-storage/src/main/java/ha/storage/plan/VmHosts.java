@@ -297,7 +297,10 @@ final class VmHosts {
     if (vm.cloudInit() && vm.list("cloud-init.ssh-keys").isEmpty()) {
       warnings.add(
           "Without an SSH key (--ssh-key, or cloud-init.ssh-keys), you cannot log in to a cloud"
-              + " image, which has no password.");
+              + " image, which has no password. The cluster cannot add a key later.");
+    }
+    if (vm.networks().isEmpty()) {
+      warnings.add("The VM has no network. To connect it, add networks: {lan: {bridge: NAME}}");
     }
     return warnings;
   }

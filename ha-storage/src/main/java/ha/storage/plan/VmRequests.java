@@ -150,6 +150,11 @@ record VmRequests(JobContext context, Preflight preflight, JobDraft draft) {
         throw new Refusal(VmErrors.invalidChange(name, change.text()));
       } else if (change instanceof VmChange.DiskAttachment) {
         draft.warnings.add("The job will " + change.text() + ".");
+      } else if (change instanceof VmChange.DiskDetachment(String disk)
+          && request.deleteDisk().isEmpty()) {
+        draft.warnings.add(
+            "The disk keeps its data. To delete it, run: hactl vm disk remove %s %s --delete"
+                .formatted(name, disk));
       } else if (change instanceof VmChange.SettingChange(String key) && running && !restart) {
         draft.warnings.add(
             "'%s' changes at the next start. To restart the VM, run: hactl restart %s"

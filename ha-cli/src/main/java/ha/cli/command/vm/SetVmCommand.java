@@ -2,15 +2,18 @@ package ha.cli.command.vm;
 
 import ha.api.job.VolumeRequest.ChangeVm;
 import ha.cli.Context;
+import ha.cli.Session;
 import ha.cli.command.volume.JobOptions;
 import ha.cli.command.volume.JobStarter;
 import ha.cli.command.volume.StorageOptions;
 import ha.model.ResourceId;
+import ha.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -55,7 +58,27 @@ final class SetVmCommand implements Callable<Integer> {
     if (settings.isEmpty() && unset.isEmpty()) {
       throw StorageOptions.usage("no setting was given", "add a setting such as memory=8G");
     }
-    return new JobStarter(context, options).run(ChangeVm.of(name, parse(settings), unset));
+    SortedMap<String, String> values = parse(settings);
+    for (String key : values.keySet()) {
+      requireDevice(key, "disk", VmSpec::disks);
+      requireDevice(key, "network", VmSpec::networks);
+    }
+    return new JobStarter(context, options).run(ChangeVm.of(name, values, unset));
+  }
+
+  /** The request also adds devices, so a misspelled name would give the guest a new one. */
+  private void requireDevice(String key, String kind, Function<VmSpec, List<String>> devices) {
+    String[] parts = key.split("\\.", -1);
+    if (parts.length != 3 || !parts[0].equals(kind + "s")) {
+      return;
+    }
+    VmSpec spec = ClusterVm.named(new Session(context), name).requireSpec();
+    if (!devices.apply(spec).contains(parts[1])) {
+      throw StorageOptions.usage(
+          "'%s' is not one of the %ss of %s".formatted(parts[1], kind, name),
+          "to list them, run: hactl vm show %s; to add one, use: hactl vm %s add"
+              .formatted(name, kind));
+    }
   }
 
   static SortedMap<String, String> parse(List<String> settings) {

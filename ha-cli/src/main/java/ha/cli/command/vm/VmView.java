@@ -68,6 +68,18 @@ final class VmView {
           vm.spec().equals(vm.record().map(VmRecord::spec)));
     }
 
+    /** The disks of a typed VM share one volume, so only their own names distinguish them. */
+    private String label(VmDisk disk) {
+      return device(disk)
+          .filter(_ -> disks.size() > 1)
+          .map(device -> device.name() + disk.size())
+          .orElseGet(disk::text);
+    }
+
+    private Optional<VmDevice> device(VmDisk disk) {
+      return devices.stream().filter(device -> device.source().equals(disk.path())).findFirst();
+    }
+
     private Line changes() {
       if (!applied) {
         return Line.of(
@@ -112,8 +124,11 @@ final class VmView {
     }
 
     private String text() {
-      return volume.map(ResourceId::value).orElse(path)
-          + bytes.map(size -> " (" + Sizes.rounded(size) + ")").orElse("");
+      return volume.map(ResourceId::value).orElse(path) + size();
+    }
+
+    private String size() {
+      return bytes.map(size -> " (" + Sizes.rounded(size) + ")").orElse("");
     }
   }
 
@@ -135,7 +150,7 @@ final class VmView {
           Line.of(vm.node().map(NodeName::value).orElse("-")),
           Line.of(vm.memoryBytes().map(Sizes::rounded).orElse("-")),
           Line.of(vm.cpus().map(String::valueOf).orElse("-")),
-          Line.of(Phrases.list(vm.disks().stream().map(VmDisk::text).toList())));
+          Line.of(Phrases.list(vm.disks().stream().map(vm::label).toList())));
     }
     table.onto(page, 0);
   }
@@ -160,10 +175,8 @@ final class VmView {
         .forEach(disk ->
             row.accept(
                 "disk"
-                    + vm.devices().stream()
-                        .filter(device -> device.source().equals(disk.path()))
+                    + vm.device(disk)
                         .map(device -> " " + device.name() + " (" + device.address() + ")")
-                        .findFirst()
                         .orElse(""),
                 disk.text() + disk.volume().map(_ -> ", " + disk.path()).orElse("")));
     for (VmDevice device : vm.devices()) {

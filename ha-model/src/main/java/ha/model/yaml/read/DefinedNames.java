@@ -4,6 +4,7 @@ import ha.model.Name;
 import ha.model.definition.AgentTrait;
 import ha.model.definition.OptionNames;
 import ha.model.definition.SourcePosition;
+import ha.model.vm.VmSpec;
 import ha.model.yaml.syntax.FindingCode;
 import ha.model.yaml.syntax.Findings;
 import ha.model.yaml.syntax.Yaml;
@@ -39,6 +40,9 @@ public final class DefinedNames {
   private final Set<String> promotable = new LinkedHashSet<>();
   private final Findings findings;
 
+  /** Advice for a conflict with a name that is derived from a VM, and cannot be renamed. */
+  private final Map<String, String> conflictFixes = new LinkedHashMap<>();
+
   public DefinedNames(Yaml root, Findings findings) {
     this.findings = findings;
     for (Yaml.Entry node : root.entries("nodes")) {
@@ -49,10 +53,23 @@ public final class DefinedNames {
     }
     root.entries("fence-devices").forEach(e -> devices.add(e.key()));
     root.entries("templates").forEach(e -> templates.add(e.key()));
+    root.entries(VmSpec.SECTION).forEach(this::vm);
     root.entries("resources").forEach(this::resource);
     targets.addAll(resources.keySet());
     root.entries("tags").forEach(this::tag);
     targets.addAll(templates);
+  }
+
+  private void vm(Yaml.Entry vm) {
+    if (!vm.value().has("volume")) {
+      String volume = VmSpec.defaultVolume(vm.key());
+      String fix =
+          "to use the existing volume and its data, add 'volume: "
+              + volume
+              + "' to the VM; otherwise, rename the VM";
+      conflictFixes.put(volume, fix);
+      conflictFixes.put(CloneReader.standardId(volume), fix);
+    }
   }
 
   private void resource(Yaml.Entry entry) {
@@ -118,7 +135,7 @@ public final class DefinedNames {
           position,
           "the name '" + name + "' is already used by the resource on line " + earlier.line(),
           "a unique name for each resource, group member and clone",
-          "rename one of them");
+          conflictFixes.getOrDefault(name, "rename one of them"));
     }
   }
 

@@ -10,11 +10,16 @@ import ha.model.yaml.syntax.FindingCode;
 import ha.model.yaml.syntax.MissingSpace;
 import ha.model.yaml.syntax.Yaml;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** The values of one mapping, each read as its key is declared. */
 public final class Fields {
+  /** Words for which the nearest spelling would suggest a wrong key, or none. */
+  private static final Map<String, String> SYNONYMS =
+      Map.of("ram", "memory", "mem", "memory", "vcpu", "cpus", "cores", "cpus", "cdrom", "iso");
+
   /** The most valid keys that an error message lists. */
   static final int MOST_LISTED = 14;
 
@@ -224,7 +229,10 @@ public final class Fields {
   }
 
   private String fix(Yaml.Entry unknown) {
-    Optional<String> meant = Spelling.nearest(unknown.key(), keys.names());
+    Optional<String> meant =
+        Optional.ofNullable(SYNONYMS.get(unknown.key()))
+            .filter(keys.names()::contains)
+            .or(() -> Spelling.nearest(unknown.key(), keys.names()));
     return meant
         .filter("options"::equals)
         .flatMap(options -> PlainOptions.advice(unknown.key(), unknown.value(), keys))
