@@ -194,7 +194,7 @@ final class FencePeerHandlerTest {
   /** A directory of programs in which that client is the only one. */
   private Path only(String client) throws IOException {
     Path programs = Files.createDirectories(directory.resolve(client));
-    for (String name : List.of(client, "sed", "sleep", "timeout")) {
+    for (String name : List.of(client, "cat", "sed", "sleep", "timeout")) {
       Path there = Path.of("/usr/bin", name);
       assumeTrue(Files.exists(there), there + " is not installed");
       ProgramFiles.write(
@@ -324,6 +324,24 @@ final class FencePeerHandlerTest {
       assertThat(end(begin("curl"))).as(() -> text()).isEqualTo(KEEP_WAITING);
     }
     assertThat(text()).contains(message);
+  }
+
+  @Test
+  void anUnkillableDrbdadmDoesNotBlockTheHandler() throws Exception {
+    members.put(ALICE, NodeReport.EMPTY);
+    isLost(BOB);
+    Path hangs = directory.resolve("hangs");
+    ProgramFiles.write(
+        only("curl").resolve("drbdadm"),
+        "rwx------",
+        "#!/bin/sh\ntrap '' TERM; f='%s'; : >\"$f\"; while [ -e \"$f\" ]; do sleep 1; done\n"
+            .formatted(hangs));
+    try (ApiServer _ = ApiServer.start(socket(), "alice", this::answer)) {
+      Process handler = begin("curl");
+      await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(hangs));
+      isOff(BOB);
+      assertThat(end(handler)).as(() -> text()).isEqualTo(OFF);
+    }
   }
 
   /** DRBD 9 has one connection per peer, and another peer may stay disconnected. */
