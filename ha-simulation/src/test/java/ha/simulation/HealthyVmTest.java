@@ -185,6 +185,7 @@ final class HealthyVmTest {
     "15800, a migration ends while a standby is checked",
     "20002, a volume's probe fails on a third node",
     "21098, the source of a migration is lost while the target shuts down",
+    "21759, a move is requested before its target is usable",
   })
   void coincidingEventsHarmNoVm(long seed, String situation) {
     passing(

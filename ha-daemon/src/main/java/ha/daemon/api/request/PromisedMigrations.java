@@ -18,14 +18,18 @@ import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.definition.AgentTrait;
+import ha.model.definition.MigrationVolumes;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.message.Fix;
+import ha.model.plan.Decision;
 import ha.model.plan.Plan;
 import ha.model.plan.PlannedAction;
+import ha.model.vm.VmOperation.MigrationPhase;
 import ha.model.vm.VmOperation.VmMigration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -63,7 +67,9 @@ public final class PromisedMigrations {
       refuseUnprobed(asked.order(), vms, plan);
     }
     List<LedgerEntry> entries = new ArrayList<>();
-    for (VmMigration migration : PreparedPlan.migrationsIn(plan)) {
+    List<VmMigration> migrations = new ArrayList<>(PreparedPlan.migrationsIn(plan));
+    postponed(asked.order(), plan, view).ifPresent(migrations::add);
+    for (VmMigration migration : migrations) {
       if (view.record().operations().stream().noneMatch(o -> o.key().equals(migration.key()))) {
         entries.add(new LedgerEntry.VmOperationChanged(view.at(), migration));
       }
@@ -74,6 +80,23 @@ public final class PromisedMigrations {
         request.definitions(),
         request.answer(),
         asked.acceptedDowntime().map(_ -> checkedVms(view)));
+  }
+
+  /** A move whose target is not usable yet. Its preview shows no stop, so it must stay live. */
+  private static Optional<VmMigration> postponed(Order order, Plan plan, ApiView view) {
+    if (!(order instanceof Order.MigrateOrder move)
+        || move.to().isEmpty()
+        || !MigrationVolumes.of(view.definitions().orElseThrow()).containsValue(move.resource())) {
+      return Optional.empty();
+    }
+    NodeName target = move.to().get();
+    return plan.decisions().stream()
+        .filter(vm -> vm.resource().equals(move.resource()) && vm.kind() == Decision.Kind.STAY)
+        .flatMap(vm -> vm.activeOn().stream())
+        .filter(source -> !source.equals(target))
+        .findFirst()
+        .map(source ->
+            new VmMigration(move.resource(), source, target, MigrationPhase.QUEUED, true));
   }
 
   /** Whether a VM has started, stopped or moved since {@link #addTo} checked the request. */
