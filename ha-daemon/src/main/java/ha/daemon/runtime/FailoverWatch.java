@@ -56,7 +56,8 @@ final class FailoverWatch implements AutoCloseable {
     Assessment known = latest;
     return known
         .readiness()
-        .filter(_ -> view.leading().isPresent() && known.term().equals(view.term()));
+        .filter(_ -> view.leading().isPresent() && known.term().equals(view.term()))
+        .map(result -> FailoverCheck.during(view.record().operations(), result));
   }
 
   /** True if this node leads and has no result for its term yet. */

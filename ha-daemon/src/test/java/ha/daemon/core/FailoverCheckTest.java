@@ -27,6 +27,8 @@ import ha.model.json.Json;
 import ha.model.ledger.DiskOverlay;
 import ha.model.ledger.LastingAttributes;
 import ha.model.vm.HostReport;
+import ha.model.vm.VmOperation.MigrationPhase;
+import ha.model.vm.VmOperation.VmMigration;
 import ha.policy.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,6 +77,16 @@ final class FailoverCheckTest {
   void isReadyIfEverythingFitsOnOneNode() {
     assertThat(check(running(CLUSTER)).summary())
         .isEqualTo("failover is ready: the services would survive the loss of any one node");
+  }
+
+  @Test
+  void anEarlierResultIsNotReadyDuringAMigration() {
+    FailoverReadiness ready = check(running(CLUSTER));
+    var queued = new VmMigration(new ResourceId("web"), BOB, ALICE, MigrationPhase.QUEUED, true);
+
+    assertThat(FailoverCheck.during(List.of(queued), ready)).isEqualTo(ready);
+    assertThat(FailoverCheck.during(List.of(queued.in(MigrationPhase.SENDING)), ready).summary())
+        .isEqualTo("failover is not verified: web is migrating");
   }
 
   @Test

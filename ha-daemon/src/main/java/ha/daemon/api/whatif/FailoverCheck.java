@@ -26,6 +26,7 @@ import ha.model.plan.Plan;
 import ha.model.plan.Problem;
 import ha.model.plan.Reason;
 import ha.model.snapshot.Snapshot;
+import ha.model.vm.VmOperation;
 import ha.policy.whatif.LookAhead;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -71,6 +72,16 @@ public final class FailoverCheck {
         .map(definitions ->
             new FailoverCheck(view, definitions, view.planInputs(definitions), decider)
                 .readiness());
+  }
+
+  /** A migration often follows a fault that the latest check has not seen yet (safety rule S17). */
+  public static FailoverReadiness during(List<VmOperation> operations, FailoverReadiness latest) {
+    return operations.stream()
+        .filter(operation -> operation instanceof VmOperation.VmMigration m && m.holdsLock())
+        .findFirst()
+        .filter(_ -> latest.verdict() == Survival.READY)
+        .map(running -> latest.limitedBy(Survival.UNKNOWN, running.resource() + " is migrating"))
+        .orElse(latest);
   }
 
   /** The node failures that the services survive now, but would not survive after a change. */
