@@ -29,7 +29,9 @@ def prepare(run: Run, xen: bool) -> dict[str, Any]:
     create_cluster(lab, xen, prepared=xen)
     lab.together(lambda node: node.must(f"vgcreate vg0 /dev/{device}", TIMEOUT))
     networks = {"lan": {"bridge": bridge}, "dmz": {"bridge": bridge}}
-    return {**platform, "memory": "192M", "cpus": 1, "disks": {"root": disk, "data": disk}, "networks": networks}
+    guest = {"memory": "192M", "cpus": 1, "disks": {"root": disk, "data": disk}, "networks": networks}
+    # An emulated host needs about 10 s to set up each device.
+    return {**platform, **guest, "operations": {"start": {"timeout": "5min"}}}
 
 
 def check_guest(run: Run, boots: int, devices: int, memory_mib: int) -> Machine:
