@@ -83,6 +83,8 @@ final class Promotion {
     if (arrival != null) {
       order.sort(Comparator.comparing(instance -> places.placeOf(instance) != arrival));
     }
+    // These are promoted regardless of the limit, so they must be counted first.
+    order.sort(Comparator.comparing(instance -> !staysPromoted(instance)));
     int[] promotedOn = new int[places.facts.nodes.size()];
     int promoted = 0;
     for (Resource instance : order) {
@@ -98,6 +100,10 @@ final class Promotion {
         setRole(instance, Role.UNPROMOTED, refusal.get());
       }
     }
+  }
+
+  private static boolean staysPromoted(Resource instance) {
+    return instance.held != null && instance.role == Role.PROMOTED;
   }
 
   private void setRole(Resource r, Role role, Reason why) {
@@ -218,7 +224,7 @@ final class Promotion {
   /** Why the instance cannot be promoted; empty if it can. */
   private Optional<Reason> refusal(
       Resource clone, Resource instance, Scores wanted, int promoted, int[] promotedOn) {
-    if (instance.held != null && instance.role == Role.PROMOTED) {
+    if (staysPromoted(instance)) {
       return Optional.empty(); // A migrating VM needs its volume on both nodes.
     }
     if (promoted >= clone.limits.promoted()) {
