@@ -194,10 +194,14 @@ public final class QuickJson {
       }
     }
     for (RecordComponent component : type.getRecordComponents()) {
-      require(component.getAccessor().getAnnotations().length == 0);
+      JsonInclude include = component.getAccessor().getAnnotation(JsonInclude.class);
+      boolean omittable = include != null && include.value() == JsonInclude.Include.NON_ABSENT;
+      require(component.getAccessor().getAnnotations().length == (omittable ? 1 : 0));
       Object part = as(Object.class, component.getAccessor().invoke(value));
       Optional<?> present = part instanceof Optional<?> perhaps ? perhaps : Optional.of(part);
-      parts.put(component.getName(), present.isPresent() ? tree(present.get()) : present);
+      if (present.isPresent() || !omittable) {
+        parts.put(component.getName(), present.isPresent() ? tree(present.get()) : present);
+      }
     }
     return parts;
   }
