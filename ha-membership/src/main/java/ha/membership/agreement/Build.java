@@ -12,7 +12,7 @@ package ha.membership.agreement;
  */
 public record Build(String version, int needs, int knows) {
   /** 1: {@code FormatRaised}; the others are named below. */
-  public static final int NEWEST = 7;
+  public static final int NEWEST = 8;
 
   /** From this format on a leader may take back what it ordered. */
   public static final int WITHDRAWN_ORDERS = 2;
@@ -70,6 +70,9 @@ public record Build(String version, int needs, int knows) {
 
   /** From this format on the cluster may use typed VMs and record their operations. */
   public static final int TYPED_VMS = 7;
+
+  /** From this format on the cluster may use the rules that keep one server running alone. */
+  public static final int SINGLE_FAILURES = 8;
 
   private static final int OLDEST = 0;
 
