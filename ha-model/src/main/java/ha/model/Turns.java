@@ -25,7 +25,10 @@ public record Turns(Duration first, Duration length, Duration window, Duration g
   public static final Duration LATENESS = Duration.ofSeconds(12);
 
   /** A node's rank is 0, 1 or 2, and the ranks of two nodes differ. */
-  private static final int RANKS = 3;
+  public static final int RANKS = 3;
+
+  /** The rank that a node has only while the two nodes swap their ranks. */
+  public static final int SPARE = 2;
 
   private static final Duration LOGIN = Duration.ofSeconds(1);
   private static final Duration MAX_LENGTH_IN_FORMAT_4 = Duration.ofSeconds(3);
@@ -59,6 +62,11 @@ public record Turns(Duration first, Duration length, Duration window, Duration g
   /** The same turns, but the first attempt need not wait for one: the peer is known to be off. */
   public Turns withGrace() {
     return new Turns(first, length, window, PROMPT);
+  }
+
+  /** The same turns, and one more window that starts when the request's delay ends. */
+  public Turns withExtraWindow() {
+    return new Turns(first, length, window, window);
   }
 
   /** How long a power-off has to wait, some time after the request; zero within a window. */

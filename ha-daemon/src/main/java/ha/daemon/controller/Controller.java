@@ -79,9 +79,7 @@ public final class Controller {
   /** Present until this daemon joins its first term. */
   private Optional<ControllerView> viewOnDisk = Optional.empty();
 
-  /**
-   * Power-on results (empty, or the failure) that arrived while this node could not record them.
-   */
+  /** Power-on results (empty, or the failure) that this node could not record yet. */
   private final SortedMap<NodeName, Optional<String>> power = new TreeMap<>();
 
   private Term term = Term.NONE;
@@ -160,7 +158,8 @@ public final class Controller {
             isSettled(),
             view.isDefined() ? hold.waitingFor(view, reports.keySet(), now.mono()) : Set.of(),
             leadership.heldBack(),
-            view.former()));
+            view.former(),
+            now.restarting()));
   }
 
   /** The newest term this node takes part in. */

@@ -120,6 +120,7 @@ public final class NodeCore {
     this.agreement =
         new Agreement(config, incarnation, durable, () -> JsonText.of(controller.report()), now);
     agreement.annotateWith(losses::annotate);
+    agreement.awaitRestarts(new VmRestartPolicy(controller));
     handler.feed().busyFrom(controller::busy);
     this.ledgerUpkeep = new LedgerUpkeep(seed, controller.record());
   }
@@ -371,7 +372,7 @@ public final class NodeCore {
   }
 
   private Now moment() {
-    return new Now(now, wall, agreement.mayAct(now), agreement.isPledged());
+    return new Now(now, wall, agreement.mayAct(now), agreement.isPledged(), agreement.restarting());
   }
 
   private void controller(ControllerEvent event) {

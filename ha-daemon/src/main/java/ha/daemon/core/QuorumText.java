@@ -6,6 +6,7 @@ import ha.api.StatusProblem;
 import ha.daemon.api.view.ApiView.Program;
 import ha.daemon.api.view.LinkDiagnosis;
 import ha.daemon.api.view.QuorumProblems;
+import ha.daemon.api.view.QuorumProblems.DaemonRestarting;
 import ha.daemon.api.view.QuorumProblems.ElectionInProgress;
 import ha.daemon.api.view.QuorumProblems.FencingFailed;
 import ha.daemon.api.view.QuorumProblems.FencingNotPossible;
@@ -94,7 +95,7 @@ final class QuorumText {
     if (kind instanceof WaitingForPeer waiting && age.compareTo(FIRST_MOMENTS) < 0) {
       problem = problem.withNext("the cluster starts as soon as " + waiting.peer() + " is online");
     }
-    return first.isEmpty() || kind instanceof StateDiskFailed
+    return first.isEmpty() || kind instanceof StateDiskFailed || kind instanceof DaemonRestarting
         ? problem
         : problem.withFixes(fixes(view, missing, age, diagnosis));
   }
@@ -108,6 +109,7 @@ final class QuorumText {
       case WaitReason.FirstStart r -> new WaitingForAllNodes(r.missing());
       case WaitReason.PeerUnseen r -> new WaitingForPeer(r.peer(), r.confirmedOff());
       case WaitReason.PeerNotOff r -> new PeerMayBeRunning(r.peer(), r.poweredOn());
+      case WaitReason.PeerRestarting r -> new DaemonRestarting(r.peer());
       case WaitReason.PeerUnconfirmed r ->
           r.failure().map(QuorumText::failed).orElse(new FencingPeer(r.peer()));
       case WaitReason.OtherReason _ ->

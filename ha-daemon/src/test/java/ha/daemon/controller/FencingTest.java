@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** How the leader has nodes fenced. */
@@ -43,6 +44,10 @@ final class FencingTest {
   private final Stage alice = new Stage(ALICE, YAML);
 
   private Fence fenced() {
+    return lose().getFirst();
+  }
+
+  private List<Fence> lose() {
     alice.plan =
         Samples.chain(
             new PlannedAction.Fence(BOB, FenceMode.REBOOT, Reason.of("lost", "bob is lost")),
@@ -50,11 +55,36 @@ final class FencingTest {
     alice.commit(new LedgerEntry.NodeLost(Samples.EPOCH, BOB, new Incarnation(1), "not heard"));
     alice.lead(ALICE);
     // This daemon has never seen bob, so it first waits for him.
-    return Stage.of(Fence.class, alice.pass(Duration.ofSeconds(21))).getFirst();
+    return Stage.of(Fence.class, alice.pass(Duration.ofSeconds(21)));
   }
 
   private List<ControllerEffect> progress(Fence fence, FenceProgress progress) {
     return alice.step(new FenceProgressed(fence.request(), progress));
+  }
+
+  @Test
+  void waitsWhileTheDaemonMayRestart() {
+    alice.restarting = Set.of(BOB);
+    assertThat(lose()).isEmpty();
+    assertThat(Stage.entries(alice.all)).noneMatch(LedgerEntry.FenceOrdered.class::isInstance);
+
+    alice.restarting = Set.of();
+    assertThat(Stage.of(Fence.class, alice.pass(Duration.ofMillis(50)))).hasSize(1);
+    assertThat(Stage.runs(alice.all)).isEmpty();
+  }
+
+  @Test
+  void aRequestDoesNotWaitForARestart() {
+    alice.restarting = Set.of(BOB);
+    lose();
+    var request =
+        new OperatorOverride.FenceWanted(
+            BOB, Optional.of(new Incarnation(1)), FenceMode.REBOOT, Optional.empty());
+    alice.commit(
+        new LedgerEntry.OverrideSet(Samples.EPOCH.plusSeconds(21), request, "root@alice", ""));
+    alice.pass(Duration.ofSeconds(1));
+
+    assertThat(Stage.of(Fence.class, alice.all)).hasSize(1);
   }
 
   @Test

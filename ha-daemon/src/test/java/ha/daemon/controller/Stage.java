@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ public final class Stage {
   public Plan plan = Plan.EMPTY;
   public int decisions;
   boolean mayAct = true;
+  Set<NodeName> restarting = Set.of();
   boolean commits = true;
   boolean withdraws = true;
 
@@ -71,7 +73,7 @@ public final class Stage {
   }
 
   Now now() {
-    return new Now(mono, wall, mayAct, false);
+    return new Now(mono, wall, mayAct, false, restarting);
   }
 
   public Controller controller() {

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -120,6 +121,16 @@ public final class Agreement {
     state.annotation = annotation;
   }
 
+  /** Enables the grace period for crashed daemons. */
+  public void awaitRestarts(RestartPolicy policy) {
+    state.grace.use(policy);
+  }
+
+  /** The nodes that must not be fenced yet, because their daemon may be restarting. */
+  public Set<NodeName> restarting() {
+    return state.grace.awaited();
+  }
+
   /** The cluster's format (protocol version). */
   public int format() {
     return state.formats.own().needs();
@@ -191,7 +202,8 @@ public final class Agreement {
         earlyReading.upkeep();
       }
       case AgreementEvent.PeerSaid said -> received(said);
-      case AgreementEvent.ProcessGone gone -> state.peers.of(gone.node()).portClosed = true;
+      case AgreementEvent.ProcessGone gone -> state.grace.portClosed(gone.node());
+      case AgreementEvent.ProcessStarted started -> state.grace.processStarted(started.node());
       case AgreementEvent.PowerIsOff off -> earlyReading.answered(off);
       case AgreementEvent.PeerPowerChecked checked -> state.lastManCheck.answered(checked);
       case AgreementEvent.LastManIsCurrent _ -> state.lastManCheck.verified();
@@ -240,7 +252,9 @@ public final class Agreement {
     NodeName from = said.from();
     Incarnation life = said.incarnation();
     Peers.Peer peer = state.peers.of(from);
-    if (state.awaitingFence.isSilent() || from.equals(state.self)) {
+    if (state.awaitingFence.isSilent()
+        || from.equals(state.self)
+        || state.grace.excludes(from, life)) {
       return;
     }
     Incarnation newest = state.newestLife(from);
@@ -391,6 +405,7 @@ public final class Agreement {
       state.leaderTerm.upkeep();
     }
     state.lastManCheck.upkeep();
+    state.grace.upkeep();
     state.two.upkeep();
     state.power.upkeep();
     state.departure.upkeep();

@@ -20,10 +20,13 @@ public sealed interface AgreementEvent {
       implements AgreementEvent {}
 
   /**
-   * The node's port appears closed. This is only reported, because a firewall that rejects packets
-   * has the same effect.
+   * The node's port appears closed. A firewall that rejects packets has the same effect. The event
+   * is repeated while the host answers.
    */
   record ProcessGone(NodeName node) implements AgreementEvent {}
+
+  /** A new daemon has opened the node's port. It may not send heartbeats yet. */
+  record ProcessStarted(NodeName node) implements AgreementEvent {}
 
   /** A hint that {@link AgreementEffect.ReadPower} found the node powered off. */
   record PowerIsOff(NodeName node, Incarnation incarnation) implements AgreementEvent {}

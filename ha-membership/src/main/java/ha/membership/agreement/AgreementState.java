@@ -36,6 +36,7 @@ final class AgreementState {
   final Election election;
   final TwoNodes two;
   final PeerPower power;
+  final RestartGrace grace;
   final LastManCheck lastManCheck;
   final Departure departure;
   final AwaitingFence awaitingFence;
@@ -95,6 +96,7 @@ final class AgreementState {
     this.election = new Election(this);
     this.two = new TwoNodes(this);
     this.power = new PeerPower(this);
+    this.grace = new RestartGrace(this);
     this.lastManCheck = new LastManCheck(this);
     this.departure = new Departure(this);
     this.awaitingFence = new AwaitingFence(this);

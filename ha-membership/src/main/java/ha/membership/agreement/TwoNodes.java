@@ -53,7 +53,6 @@ final class TwoNodes {
   private static final Duration LONGEST_RETRY = Duration.ofMinutes(1);
 
   private static final Duration WORTH_TELLING = Duration.ofSeconds(10);
-  private static final int ONE_ROUND = 3;
   private static final String CLEAN_SHUTDOWN = "it shut down cleanly";
 
   private final AgreementState state;
@@ -137,6 +136,10 @@ final class TwoNodes {
   boolean confirmedOff(NodeName node, Incarnation life) {
     Over known = over.get(node);
     return known != null && !known.left() && !life.newerThan(known.incarnation());
+  }
+
+  boolean isInFirstAttempt(NodeName node) {
+    return asked != null && asked.node.equals(node) && !failed;
   }
 
   boolean saidGoodbye(NodeName node, Incarnation life) {
@@ -365,8 +368,8 @@ final class TwoNodes {
     }
     int rank = Math.abs(race.rank(node));
     boolean off = state.peers.gone(node) == Peers.Gone.POWER && !failed;
-    Duration delay =
-        off ? Duration.ZERO : state.fenceDelay().multipliedBy(rank + (skipsRound ? ONE_ROUND : 0));
+    long turn = state.grace.turn(node, rank + (skipsRound ? Turns.RANKS : 0));
+    Duration delay = off ? Duration.ZERO : state.fenceDelay().multipliedBy(turn);
     boolean sooner = asked != null && delay.compareTo(asked.delay) < 0;
     boolean other = asked != null && !asked.incarnation.equals(life);
     if ((asked == null && !state.now.before(nextAttempt)) || sooner || other) {
@@ -403,6 +406,11 @@ final class TwoNodes {
           whom.node, whom.incarnation, Duration.ZERO, turns.withGrace(), reason);
     }
     Duration left = whom.delay.minus(sinceLost);
+    if (rank == 0
+        && left.isPositive()
+        && whom.delay.equals(state.fenceDelay().multipliedBy(Turns.SPARE))) {
+      turns = turns.withExtraWindow(); // The turn is borrowed; see RestartGrace.turn.
+    }
     boolean late = left.plus(state.settings.heartbeat()).isNegative();
     Duration begin = late ? turns.until(Duration.ZERO) : Durations.max(left, Duration.ZERO);
     return new AgreementEffect.FencePeer(whom.node, whom.incarnation, begin, turns, reason);
@@ -445,6 +453,9 @@ final class TwoNodes {
     }
     if (!state.settings.lastMan() && isOver(peer)) {
       return state.election.needs(Collections.singleton(state.self));
+    }
+    if (isInFirstAttempt(peer) && state.grace.isAwaited(peer)) {
+      return new WaitReason.PeerRestarting(peer);
     }
     return companions.contains(peer)
         ? new WaitReason.PeerUnconfirmed(peer, asked != null, lastFailure)

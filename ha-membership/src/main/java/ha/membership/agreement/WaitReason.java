@@ -80,6 +80,14 @@ public sealed interface WaitReason {
     }
   }
 
+  /** The daemon of the only peer seems to have crashed, and its grace period is running. */
+  record PeerRestarting(NodeName peer) implements WaitReason {
+    @Override
+    public String text() {
+      return "waiting for the daemon on " + peer + " to restart";
+    }
+  }
+
   /** Any reason for which the status has no advice of its own; most last only a moment. */
   record OtherReason(String text) implements WaitReason {}
 }

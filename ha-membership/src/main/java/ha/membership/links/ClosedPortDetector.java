@@ -22,6 +22,7 @@ final class ClosedPortDetector {
   private int probes;
   private long first;
   private long last;
+  private boolean unreported;
 
   /** Records a "port unreachable" reply. */
   synchronized void unreachable(long nowNanos) {
@@ -31,6 +32,14 @@ final class ClosedPortDetector {
     }
     last = nowNanos;
     answers++;
+    unreported = true;
+  }
+
+  /** Whether a reply has arrived since the last call. */
+  synchronized boolean takeReply() {
+    boolean arrived = unreported;
+    unreported = false;
+    return arrived;
   }
 
   /** Resets the detector when an authenticated packet arrives. */

@@ -36,6 +36,9 @@ final class Peer {
   /** Whether the process was reported as gone and has sent nothing since. */
   boolean reportedGone;
 
+  /** The process that was last reported as gone, until its successor is reported. */
+  @Nullable PeerIdentity goneProcess;
+
   /** {@code longest} is the maximum size of an unfragmented packet. */
   Peer(NodeName name, List<InetSocketAddress> own, List<InetSocketAddress> links, int longest) {
     this.name = name;

@@ -12,6 +12,12 @@ public sealed interface PeerHint {
    */
   record ProcessGone(NodeName peer, Incarnation incarnation) implements PeerHint {}
 
+  /** The host has reported the closed port again after {@link ProcessGone}. */
+  record PortStillClosed(NodeName peer) implements PeerHint {}
+
+  /** Another process has taken the place of the one that was reported as gone. */
+  record ProcessStarted(NodeName peer) implements PeerHint {}
+
   /** No packet from the peer arrived on this link within the link timeout. */
   record LinkDown(NodeName peer, int link) implements PeerHint {}
 

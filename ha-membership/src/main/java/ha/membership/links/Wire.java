@@ -296,8 +296,16 @@ final class Wire implements AutoCloseable {
     long wait = TICK_NANOS;
     for (Peer peer : peers.values()) {
       PeerIdentity who = peer.identity();
+      if (who != null && peer.goneProcess != null && !who.equals(peer.goneProcess)) {
+        peer.goneProcess = null;
+        events.hint(new PeerHint.ProcessStarted(peer.name));
+      }
+      if (peer.reportedGone && peer.gone.takeReply()) {
+        events.hint(new PeerHint.PortStillClosed(peer.name));
+      }
       if (who != null && !peer.reportedGone && peer.gone.gone(now) && !peer.isDeaf(now)) {
         peer.reportedGone = true;
+        peer.goneProcess = who;
         LOG.info("node {}: its host reports that the daemon's port is closed", peer.name);
         events.hint(new PeerHint.ProcessGone(peer.name, who.incarnation()));
       }

@@ -42,6 +42,7 @@ class ProcessGoneTest {
           await().atMost(SOON).until(() -> a.beats.size() > 10);
           // a process that has not started yet, or has restarted, is not reported as gone
           assertThat(a.hints(PeerHint.ProcessGone.class)).hasSize(kills - 1);
+          assertThat(a.hints(PeerHint.ProcessStarted.class)).hasSize(kills - 1);
         } finally {
           child.destroyForcibly();
         }
@@ -51,6 +52,10 @@ class ProcessGoneTest {
             .atMost(SOON)
             .until(() -> a.hints(PeerHint.ProcessGone.class).size() == kills);
         times.add((System.nanoTime() - killed) / 1_000_000);
+        int replies = a.hints(PeerHint.PortStillClosed.class).size();
+        await()
+            .atMost(SOON)
+            .until(() -> a.hints(PeerHint.PortStillClosed.class).size() > replies + 1);
         assertThat(child.waitFor()).isNotZero();
       }
       // usually below 200 ms; the bound leaves room for a busy machine

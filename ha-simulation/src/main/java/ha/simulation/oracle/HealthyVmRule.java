@@ -1,5 +1,6 @@
 package ha.simulation.oracle;
 
+import ha.membership.agreement.Build;
 import ha.model.Durations;
 import ha.model.Role;
 import ha.model.key.Spelling;
@@ -14,6 +15,7 @@ import ha.simulation.world.SimulatedDaemon;
 import ha.simulation.world.SimulatedVolume;
 import ha.simulation.world.World;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -37,6 +39,10 @@ public final class HealthyVmRule implements GuestObserver {
   /** The time that two disconnected primaries get to reconnect before one is fenced (rule S1). */
   private static final Duration RECONNECT = Duration.ofSeconds(12);
 
+  /** Leaves a part of the default {@code restart-grace} for rejoining. */
+  private static final Duration PROMPT_RESTART = Duration.ofSeconds(12);
+
+  private static final Duration CRASH_LOOP = Duration.ofMinutes(10);
   private static final Duration POLL = Duration.ofMillis(250);
   private static final Duration FOREVER = Duration.ofDays(1);
 
@@ -73,6 +79,7 @@ public final class HealthyVmRule implements GuestObserver {
   private final Map<SimulatedVolume, Duration> reconnectDeadlines = new HashMap<>();
   private final Map<SimulatedVolume, Duration> needsFenceUntil = new HashMap<>();
   private final Set<SimulatedVolume> fencedSinceLinkFailure = new HashSet<>();
+  private final Map<Machine, List<Duration>> crashesCountUntil = new HashMap<>();
   private final Set<HostedCopy> failedStops = new HashSet<>();
 
   private HealthyVmRule(World world, RunVerdict verdict) {
@@ -238,6 +245,21 @@ public final class HealthyVmRule implements GuestObserver {
   @Override
   public void unreachable(Machine host, Duration span) {
     mayBeFencedUntil.merge(host, after(span.plus(FENCING)), Durations::max);
+  }
+
+  /** One crash with a prompt restart is no reason to fence a host with a VM. */
+  @Override
+  public void crashed(Machine host, Duration restart) {
+    List<Duration> recent = crashesCountUntil.computeIfAbsent(host, _ -> new ArrayList<>());
+    recent.removeIf(this::isOver);
+    recent.add(after(CRASH_LOOP));
+    boolean hasVm = world.volumes().stream().anyMatch(v -> host.instance(v.user()).isUp());
+    if (!hasVm
+        || recent.size() > 2
+        || restart.compareTo(PROMPT_RESTART) > 0
+        || world.format() < Build.SINGLE_FAILURES) {
+      unreachable(host, restart);
+    }
   }
 
   @Override

@@ -21,6 +21,9 @@ public interface GuestObserver {
   /** The other nodes will miss the heartbeats of this host for that long. */
   default void unreachable(Machine host, Duration span) {}
 
+  /** The host's daemon is killed, and starts again after that time. */
+  default void crashed(Machine host, Duration restart) {}
+
   /** A fence is about to cut the power. */
   default void fenced(Machine host) {}
 }

@@ -359,6 +359,7 @@ public final class Machine {
     }
     daemon = begun.get();
     daemon.begin();
+    world.network().processStarted(this);
     long left = frozenUntilNanos - world.timeline().nowNanos();
     if (left > 0) {
       daemon.pause(Duration.ofNanos(left));
@@ -369,7 +370,7 @@ public final class Machine {
   public void killDaemon(Duration restart) {
     if (daemon != null) {
       note("daemon killed");
-      world.guests().unreachable(this, restart);
+      world.guests().crashed(this, restart);
       daemon.die(false);
       daemon = null;
       world.network().processGone(this);

@@ -159,6 +159,16 @@ public final class Network {
     }
   }
 
+  /** A new daemon has opened its port and greets the others. */
+  void processStarted(Machine host) {
+    CoreEvent event = new CoreEvent.ForAgreement(new AgreementEvent.ProcessStarted(host.name()));
+    for (Machine other : world.machines()) {
+      if (other != host && isOpen(host, other) && isOpen(other, host)) {
+        other.daemon().ifPresent(daemon -> daemon.deliver(event));
+      }
+    }
+  }
+
   void send(SimulatedDaemon from, Machine to, CoreEvent event) {
     if (to.daemon().isEmpty()) {
       return;

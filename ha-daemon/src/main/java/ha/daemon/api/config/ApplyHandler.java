@@ -22,6 +22,7 @@ import ha.model.ResourceId;
 import ha.model.definition.AlertDefinition;
 import ha.model.definition.Definitions;
 import ha.model.definition.FenceDeviceDefinition;
+import ha.model.definition.RestartGraceSettings;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Removal;
@@ -271,6 +272,9 @@ public final class ApplyHandler {
     for (String key : VmEdits.newParametersIn(next)) {
       requireFormat(Build.TYPED_VMS, true, "the parameter '" + key + "'", s);
     }
+    String grace = RestartGraceSettings.OPTION;
+    requireFormat(
+        Build.SINGLE_FAILURES, next.clusterOption(grace).isPresent(), "'" + grace + "'", s);
     requireFormat(Build.ALERTS, !next.alerts().isEmpty(), "'alerts'", s);
     requireFormat(
         Build.WEBHOOK_FORMATS,

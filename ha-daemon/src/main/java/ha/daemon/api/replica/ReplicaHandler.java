@@ -300,8 +300,11 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     return situation.record().position().index() + 1;
   }
 
-  /** Whether a member's replica has not been probed since its daemon started. */
+  /** Whether the replica's daemon is restarting, or has not probed it since it started. */
   private boolean isUnseen(ResourceId resource, NodeName node) {
+    if (situation.leading().filter(leader -> leader.awaitsRestart(node)).isPresent()) {
+      return true;
+    }
     return situation.reports().containsKey(node)
         && situation.standing(node) == Standing.MEMBER
         && history(resource, node).isEmpty();

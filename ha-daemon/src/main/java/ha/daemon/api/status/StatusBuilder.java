@@ -16,6 +16,7 @@ import ha.daemon.api.status.ServiceProblems.ActionDeferred;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.ApiView.Program;
 import ha.daemon.api.view.CurrentState;
+import ha.daemon.api.view.QuorumProblems.DaemonRestarting;
 import ha.daemon.api.view.QuorumProblems.ElectionInProgress;
 import ha.daemon.api.view.QuorumProblems.FencingFailed;
 import ha.daemon.api.view.QuorumProblems.FencingPeer;
@@ -227,7 +228,7 @@ public record StatusBuilder(ApiView situation) {
       boolean stalled =
           problem.is(NodeMustBeFenced.class)
               && failedFences.stream().anyMatch(failed -> failed.node().equals(problem.node()));
-      all.add(stalled ? problem.stalled() : problem);
+      all.add(stalled ? problem.stalled() : postponed(problem).orElse(problem));
     }
     all.addAll(failedFences);
     situation.definitions().ifPresent(d -> all.addAll(new FenceView(situation, d).problems()));
@@ -296,6 +297,15 @@ public record StatusBuilder(ApiView situation) {
         .map(failed ->
             failed.withTimes(problem.since(), Optional.empty()).withFixes(problem.fixes()))
         .or(() -> Optional.of(problem));
+  }
+
+  /** Replaces the announcement of a fence that waits for a daemon's restart. */
+  private Optional<StatusProblem> postponed(StatusProblem problem) {
+    return problem
+        .node()
+        .filter(node -> problem.is(NodeMustBeFenced.class) && !situation.isToBeFenced(node))
+        .filter(node -> situation.leading().filter(l -> l.awaitsRestart(node)).isPresent())
+        .map(node -> StatusProblem.of(Severity.ERROR, node, new DaemonRestarting(node)));
   }
 
   private static StatusProblem heldBack(DeferredAction held) {

@@ -79,6 +79,20 @@ public interface QuorumProblems {
     }
   }
 
+  /** The host of a lost node answers, and its daemon has time to restart. */
+  record DaemonRestarting(NodeName node) implements ProblemKind {
+    @Override
+    public String text() {
+      return "waiting for the daemon on %s to restart: its host answers, but the cluster port was closed"
+          .formatted(node);
+    }
+
+    @Override
+    public String next() {
+      return "its VMs are left running; " + node + " is fenced if it does not rejoin in time";
+    }
+  }
+
   /** No fence device could power the node off. */
   record FencingFailed(NodeName node, String device, String cause) implements ProblemKind {
     @Override

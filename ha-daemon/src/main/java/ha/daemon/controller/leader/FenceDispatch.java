@@ -36,7 +36,11 @@ record FenceDispatch(
   /** False leaves the action waiting. */
   boolean begin(int index, PlannedAction.Fence fence, ControllerView view, Step step) {
     NodeName node = fence.node();
-    if (!areCausesRecorded(node, view, step)) {
+    boolean restarting =
+        step.now().restarting().contains(node)
+            && !members.containsKey(node)
+            && orderedMode(node, view, step.now()).isEmpty();
+    if (restarting || !areCausesRecorded(node, view, step)) {
       return false;
     }
     Optional<String> lost =

@@ -12,6 +12,7 @@ import java.util.SortedMap;
  *
  * @param settled no action is planned or in progress
  * @param waitingFor nodes that are given time to join before the first plan
+ * @param restarting see {@link Now}
  */
 public record LeaderView(
     Term term,
@@ -20,7 +21,8 @@ public record LeaderView(
     boolean settled,
     Set<NodeName> waitingFor,
     List<DeferredAction> heldBack,
-    FormerConfigurations former) {
+    FormerConfigurations former,
+    Set<NodeName> restarting) {
   /** A view that cannot look up removed resources. */
   public LeaderView(
       Term term,
@@ -29,6 +31,11 @@ public record LeaderView(
       boolean settled,
       Set<NodeName> waitingFor,
       List<DeferredAction> heldBack) {
-    this(term, plan, members, settled, waitingFor, heldBack, FormerConfigurations.NONE);
+    this(term, plan, members, settled, waitingFor, heldBack, FormerConfigurations.NONE, Set.of());
+  }
+
+  /** Whether the node is lost, and the leader waits for its daemon instead of fencing it. */
+  public boolean awaitsRestart(NodeName node) {
+    return restarting.contains(node) && !members.containsKey(node);
   }
 }

@@ -1,7 +1,9 @@
 package ha.daemon.controller.state;
 
 import ha.model.MonoTime;
+import ha.model.NodeName;
 import java.time.Instant;
+import java.util.Set;
 
 /**
  * The time and lease state of a step.
@@ -12,5 +14,12 @@ import java.time.Instant;
  *     (follower)
  * @param pledged whether the leader of a current or imminent term relies on the state that this
  *     node reported in its promise
+ * @param restarting the nodes whose crashed daemon still has time to restart
  */
-public record Now(MonoTime mono, Instant wall, boolean mayAct, boolean pledged) {}
+public record Now(
+    MonoTime mono, Instant wall, boolean mayAct, boolean pledged, Set<NodeName> restarting) {
+  /** A moment at which no daemon is restarting. */
+  public Now(MonoTime mono, Instant wall, boolean mayAct, boolean pledged) {
+    this(mono, wall, mayAct, pledged, Set.of());
+  }
+}

@@ -325,6 +325,10 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
     switch (hint) {
       case PeerHint.ProcessGone h ->
           loop.accept(new CoreEvent.ForAgreement(new AgreementEvent.ProcessGone(h.peer())));
+      case PeerHint.PortStillClosed h ->
+          loop.accept(new CoreEvent.ForAgreement(new AgreementEvent.ProcessGone(h.peer())));
+      case PeerHint.ProcessStarted h ->
+          loop.accept(new CoreEvent.ForAgreement(new AgreementEvent.ProcessStarted(h.peer())));
       case PeerHint.LinkDown h -> {
         LOG.warn("link {} to {} is down", h.link(), h.peer());
         look();

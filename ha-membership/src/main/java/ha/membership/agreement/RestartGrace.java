@@ -1,0 +1,208 @@
+package ha.membership.agreement;
+
+import ha.model.Durations;
+import ha.model.Incarnation;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.Turns;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Postpones the fence of a node whose daemon has crashed while its host still answers. The node is
+ * declared lost as usual, and nothing is taken over meanwhile. A firewall that rejects packets
+ * looks like a crash, so a closed port may only delay a power-off.
+ */
+final class RestartGrace {
+  private static final int MAX_RESTARTS = 2;
+  private static final Duration LOOP_WINDOW = Duration.ofMinutes(10);
+
+  /** Linux reports a closed port once per second, and a new daemon binds it before it can reply. */
+  private static final Duration ANSWER_GAP = Duration.ofSeconds(3);
+
+  private final AgreementState state;
+  private final Map<NodeName, ClosedPort> closed = new TreeMap<>();
+  private final Map<NodeName, List<MonoTime>> restarts = new TreeMap<>();
+  private Optional<RestartPolicy> policy = Optional.empty();
+
+  /** Exists until the node rejoins or is off, so that further crashes do not extend the wait. */
+  private static final class ClosedPort {
+    final Duration period;
+    final MonoTime deadline;
+    Incarnation incarnation = Incarnation.UNKNOWN;
+    MonoTime answeredAt;
+    MonoTime readAt;
+    boolean starting;
+    boolean looping;
+
+    ClosedPort(Duration period, MonoTime lostAt, MonoTime now) {
+      this.period = period;
+      this.deadline = lostAt.plus(period);
+      this.answeredAt = now;
+      this.readAt = now;
+    }
+  }
+
+  RestartGrace(AgreementState state) {
+    this.state = state;
+  }
+
+  void use(RestartPolicy next) {
+    policy = Optional.of(next);
+  }
+
+  /** A host that answers only after a gap has rebooted, and has no VMs left to wait for. */
+  void portClosed(NodeName node) {
+    Peers.Peer peer = state.peers.of(node);
+    peer.portClosed = true;
+    MonoTime heardAt = peer.heardAt;
+    ClosedPort port = closed.get(node);
+    if (port == null && heardAt != null && isRecent(heardAt) && !state.two.certainlyOver(node)) {
+      Duration period =
+          policy
+              .filter(_ -> state.journal.committedMembership().format() >= Build.SINGLE_FAILURES)
+              .map(rule -> rule.period(node))
+              .orElse(Duration.ZERO);
+      port = new ClosedPort(period, heardAt.plus(state.settings.detection()), state.now);
+      closed.put(node, port);
+    }
+    if (port != null && answers(port)) {
+      port.answeredAt = state.now;
+      port.starting = false;
+      if (!port.incarnation.equals(peer.incarnation)) {
+        port.incarnation = peer.incarnation;
+        crashed(node, port);
+      }
+    }
+  }
+
+  private void crashed(NodeName node, ClosedPort port) {
+    if (port.period.isZero()) {
+      return;
+    }
+    port.looping = recentRestarts(node).size() >= MAX_RESTARTS;
+    state.say(
+        port.looping
+            ? "The daemon on %s keeps crashing, so it gets no time to restart.".formatted(node)
+            : "The daemon on %s seems to have crashed. It gets %s to restart before it is fenced."
+                .formatted(node, Durations.text(port.period)));
+  }
+
+  /** A new process has opened the port. This proves the crash; a firewall never causes it. */
+  void processStarted(NodeName node) {
+    ClosedPort port = closed.get(node);
+    if (port != null && !port.starting && answers(port)) {
+      port.starting = true;
+      recentRestarts(node).add(state.now);
+    }
+  }
+
+  private List<MonoTime> recentRestarts(NodeName node) {
+    List<MonoTime> times = restarts.computeIfAbsent(node, _ -> new ArrayList<>());
+    times.removeIf(at -> state.past(at, LOOP_WINDOW));
+    return times;
+  }
+
+  private boolean answers(ClosedPort port) {
+    return port.starting || isRecent(port.answeredAt);
+  }
+
+  private boolean isRecent(MonoTime answer) {
+    return !state.past(answer, ANSWER_GAP.plus(state.settings.detection()));
+  }
+
+  void upkeep() {
+    if (closed.isEmpty() && restarts.isEmpty()) {
+      return;
+    }
+    restarts.keySet().removeIf(state.two::certainlyOver);
+    closed.keySet().removeIf(state.two::certainlyOver);
+    closed.keySet().removeIf(this::hasRejoined);
+    closed.forEach(this::readPower);
+  }
+
+  private boolean hasRejoined(NodeName node) {
+    Peers.Peer peer = state.peers.of(node);
+    return !peer.portClosed && state.role.isOpenWith(node, peer.incarnation);
+  }
+
+  /** Repeats the {@link EarlyReading}, so that a power loss ends the wait just as quickly. */
+  private void readPower(NodeName node, ClosedPort port) {
+    Duration detection = state.settings.detection();
+    if (isAwaited(node)
+        && (state.role.leads() || state.two.isOther(node))
+        && state.peers.lost(node)
+        && state.past(port.readAt, detection.dividedBy(2))) {
+      Peers.Peer peer = state.peers.of(node);
+      port.readAt = state.now;
+      peer.readAt = state.now;
+      state.out.add(
+          new AgreementEffect.ReadPower(node, peer.incarnation, detection.dividedBy(4), detection));
+    }
+  }
+
+  /** The nodes whose grace period is running. */
+  Set<NodeName> awaited() {
+    return closed.isEmpty()
+        ? Set.of()
+        : closed.keySet().stream().filter(this::isAwaited).collect(Collectors.toUnmodifiableSet());
+  }
+
+  boolean isAwaited(NodeName node) {
+    ClosedPort port = closed.get(node);
+    return port != null
+        && period(node).isPositive()
+        && answers(port)
+        && state.now.before(port.deadline)
+        && state.peers.gone(node) == Peers.Gone.NOTHING;
+  }
+
+  private Duration period(NodeName node) {
+    ClosedPort port = closed.get(node);
+    return port == null || port.looping ? Duration.ZERO : port.period;
+  }
+
+  /**
+   * Whether a new daemon is ignored. In a crash loop, it would cancel every fence before this
+   * node's turn has come. It cannot fence back, because it has never been a member.
+   */
+  boolean excludes(NodeName node, Incarnation life) {
+    ClosedPort port = closed.get(node);
+    return port != null
+        && port.looping
+        && life.newerThan(port.incarnation)
+        && state.two.isInFirstAttempt(node);
+  }
+
+  /**
+   * The turn in which one of two nodes fences the other, in fence delays after the loss. It is one
+   * of this node's own turns, because the peer may be running behind a firewall.
+   *
+   * <p>A whole round would be a long wait for rank 0. It borrows the first turn of rank 2, which a
+   * node has only while the ranks are being swapped. Rank 2 never uses that turn.
+   *
+   * @param usual the turn without a grace period
+   */
+  long turn(NodeName node, int usual) {
+    boolean lends =
+        usual == Turns.SPARE
+            && state.journal.tailMembership().format() >= Build.SINGLE_FAILURES
+            && policy.filter(RestartPolicy::isPossible).isPresent();
+    long first = lends ? usual + Turns.RANKS : usual;
+    Duration doubt = state.detectionChange.doubt(node);
+    long length = state.fenceDelay().toNanos();
+    long needed = length == 0 ? 0 : Math.ceilDiv(period(node).minus(doubt).toNanos(), length);
+    if (needed <= first) {
+      return first;
+    }
+    return first == 0 && needed <= Turns.SPARE && doubt.isZero()
+        ? Turns.SPARE
+        : first + Math.ceilDiv(needed - first, Turns.RANKS) * Turns.RANKS;
+  }
+}
