@@ -27,6 +27,9 @@ import java.util.stream.IntStream;
 record Virsh(AgentCall call, String uri, Duration responseTimeout) {
   static final Duration LOCAL_RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
+  /** A shorter wait for an answer does not show that libvirtd hangs. */
+  private static final Duration MIN_HANG = Duration.ofSeconds(1);
+
   /** The namespace of a metadata element that is set for the duration of a migration. */
   private static final String MIGRATION_MARK = "urn:ha:migration";
 
@@ -155,7 +158,7 @@ record Virsh(AgentCall call, String uri, Duration responseTimeout) {
   }
 
   private boolean hasTimeToDetectAHang() {
-    return call.remaining().compareTo(timeout()) > 0;
+    return call.remaining().compareTo(Durations.max(timeout(), MIN_HANG)) > 0;
   }
 
   private static DomainStatus noAnswer(Answer.Lost lost, boolean enoughTime) {

@@ -147,6 +147,15 @@ final class RealLibvirtTest extends TwoLibvirtHosts {
   }
 
   @Test
+  void aStopThatIsTooShortToDetectAHangSignalsNoProcess() throws Exception {
+    boot();
+    alice.calls.running((_, _) -> new CommandOutcome.Expired("", List.of(), List.of()));
+    assertThat(alice.agent.perform(alice.calls.of(Operation.STOP, Duration.ofMillis(900))))
+        .isInstanceOf(AgentResult.TimedOut.class);
+    assertThat(alice.host.virsh("domstate", "web")).isEqualTo("running");
+  }
+
+  @Test
   void aStopFailsWhileAHungLibvirtdMayStillStartTheGuest() throws Exception {
     CommandOutcome expired = new CommandOutcome.Expired("", List.of(), List.of());
     intercept("create", (_, _) -> expired);
