@@ -9,6 +9,7 @@ import ha.model.ResourceId;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.BlueprintWriter;
 import ha.simulation.world.Machine;
+import ha.simulation.world.Trouble;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,11 +52,7 @@ final class HandoverTest {
     ScriptedCluster cluster =
         new ScriptedCluster(
             step.hashCode() + delayMillis + victim, nodes, BlueprintWriter::withVolume);
-    Machine source =
-        cluster.world.machines().stream()
-            .filter(machine -> machine.instance("vm").isUp())
-            .findFirst()
-            .orElseThrow();
+    Machine source = hostOfVm(cluster);
     Machine target = cluster.world.machine(source.index() + 1);
     AtomicBoolean struck = new AtomicBoolean();
     cluster.world.setTrap((_, action) -> {
@@ -79,6 +76,38 @@ final class HandoverTest {
     assertThat(cluster.world.machines())
         .allMatch(
             machine -> machine.instance("vm").isUp() == machine.instance("disk").isUpPromoted());
+  }
+
+  @Test
+  void aVmThatMustLeaveDuringItsStartMigratesAfterward() {
+    ScriptedCluster cluster = new ScriptedCluster(1, 2, BlueprintWriter::withVolume);
+    List<String> operations = new ArrayList<>();
+    cluster.world.setTrap((_, action) -> {
+      if (action.resource().equals(VM) && !action.operation().equals("monitor")) {
+        operations.add(action.operation());
+      }
+      return false;
+    });
+    Machine source = hostOfVm(cluster);
+    source.trouble().set(Trouble.Kind.SLOW, "vm", Long.MAX_VALUE);
+    Order restart = new Order.RestartOrder(VM, "");
+    assertThat(cluster.ask(Endpoints.ORDER, new OrderRequest(restart)).succeeded()).isTrue();
+    cluster.await("the start", () -> operations.contains("start"));
+
+    Order standby = new Order.StandbyOrder(source.name(), true, Optional.empty(), "");
+    assertThat(cluster.ask(Endpoints.ORDER, new OrderRequest(standby)).succeeded()).isTrue();
+    assertThat(source.instance("vm").isUp()).as("the start has completed").isFalse();
+    cluster.await(
+        "the move", () -> cluster.world.machine(source.index() + 1).instance("vm").isUp());
+
+    assertThat(operations).startsWith("stop", "start", "migrate_to");
+  }
+
+  private static Machine hostOfVm(ScriptedCluster cluster) {
+    return cluster.world.machines().stream()
+        .filter(machine -> machine.instance("vm").isUp())
+        .findFirst()
+        .orElseThrow();
   }
 
   /** {@code -Dfrom=SEED -Dseeds=NUMBER} runs others. */

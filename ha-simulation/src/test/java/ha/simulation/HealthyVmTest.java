@@ -202,6 +202,7 @@ final class HealthyVmTest {
     "40412, the replication link fails briefly while the source shuts down",
     "40928, a VM restarts while its move is waiting",
     "41857, the result of a monitor crosses its cancellation",
+    "52970, the target of a waiting move becomes usable during the start of the VM",
   })
   void coincidingEventsHarmNoVm(long seed, String situation) {
     passing(

@@ -106,7 +106,11 @@ final class OperationResults {
   private void pending(OperationRecord op) {
     state = state.after(op, OperationOutcome.UNDER_WAY);
     switch (op.operation()) {
-      case "start" -> r.pendingStart = node;
+      case "start" -> {
+        r.pendingStart = node;
+        // Pacemaker moves a starting resource with a stop. We migrate it after the start.
+        r.liveMigration &= !HistoryReader.isPacemakers(node.attributes);
+      }
       case "stop" -> r.liveMigration &= !isStoppingHere();
       case "migrate_to" -> MigrationHistory.pending(facts, r, node, op);
       default -> {}

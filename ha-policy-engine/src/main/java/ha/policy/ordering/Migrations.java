@@ -49,7 +49,6 @@ public final class Migrations {
         && graph.places.mayMigrate(r)
         && r.managed
         && !r.failed
-        && r.pendingStart == null
         && source != null
         && source.sound()
         && graph.assigned(r) != null

@@ -91,8 +91,16 @@ public final class MemberState {
 
   /** Whether a live migration of the resource from this node is in progress. */
   boolean isSending(ResourceId resource) {
+    return isRunning("migrate_to", resource);
+  }
+
+  boolean isStarting(ResourceId resource) {
+    return isRunning("start", resource);
+  }
+
+  private boolean isRunning(String operation, ResourceId resource) {
     return inFlight().stream()
-        .anyMatch(f -> f.operation().equals("migrate_to") && f.resource().equals(resource));
+        .anyMatch(f -> f.operation().equals(operation) && f.resource().equals(resource));
   }
 
   IncomingMigrations arrivals() {

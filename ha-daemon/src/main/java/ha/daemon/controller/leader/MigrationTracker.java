@@ -144,7 +144,9 @@ final class MigrationTracker {
       return Optional.of(migration.in(MigrationPhase.SENDING));
     }
     List<OperationRecord> results = source.history().latest(migration.resource());
-    if (!results.isEmpty() && !source.history().active().contains(migration.resource())) {
+    if (!results.isEmpty()
+        && !source.isStarting(migration.resource())
+        && !source.history().active().contains(migration.resource())) {
       return Optional.of(migration.in(MigrationPhase.QUEUED))
           .filter(_ -> isStoppedBeforeItsMove(migration, record));
     }
