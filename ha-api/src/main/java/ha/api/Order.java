@@ -134,6 +134,9 @@ public sealed interface Order {
   /** An administrator states that the node's fence devices are correct despite a suspicion. */
   record FenceClearOrder(NodeName node, String reason) implements Order {}
 
+  /** An administrator states that the missing parts of a node were removed on purpose. */
+  record HardwareAcceptOrder(NodeName node, String reason) implements Order {}
+
   /** An administrator states that a node's replica is current despite its outdated mark. */
   record ReplicaCurrentOrder(ResourceId resource, NodeName node, String reason) implements Order {}
 

@@ -9,6 +9,7 @@ public enum RequestError implements Coded {
   NO_SUCH_DEVICE,
   NO_SUCH_NAME,
   NO_SUCH_TICKET,
+  HARDWARE_NOT_READ,
   NO_SUCH_REVISION,
   NO_SUCH_REQUEST,
   NO_SUCH_ENDPOINT,

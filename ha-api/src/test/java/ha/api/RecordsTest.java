@@ -39,6 +39,7 @@ class RecordsTest {
         new Order.CancelOrder("restart/web", "not needed"),
         new Order.FenceOrder(ALICE, FenceMode.OFF, "smoke"),
         new Order.ReplicaCurrentOrder(WEB, ALICE, "bob has burnt down"),
+        new Order.HardwareAcceptOrder(ALICE, "replaced a disk"),
         new Order.FenceClearOrder(ALICE, "checked the address"),
         new Order.FenceConfirmOrder(ALICE, "pulled the plug"),
         new Order.LeadAloneOrder(List.of(ALICE), "alice burnt down"));

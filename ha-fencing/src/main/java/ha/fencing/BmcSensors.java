@@ -13,10 +13,15 @@ public interface BmcSensors {
   /** The outcome of a read. */
   sealed interface Result {}
 
-  /** The installed components. The list is empty if the BMC has no such sensors. */
-  record Readings(List<SensorReading> readings) implements Result {
+  /**
+   * The installed components. The list is empty if the BMC has no such sensors.
+   *
+   * @param groups the names of the redundancy sensors, which are listed only during a fault
+   */
+  record Readings(List<SensorReading> readings, List<String> groups) implements Result {
     public Readings {
       readings = List.copyOf(readings);
+      groups = List.copyOf(groups);
     }
   }
 

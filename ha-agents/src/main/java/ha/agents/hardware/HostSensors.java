@@ -36,6 +36,11 @@ public final class HostSensors {
     return limited(kernel.read());
   }
 
+  /** The stable names of the internal disks. This needs no smartctl, and wakes no disk. */
+  public List<String> installedDisks() {
+    return InstalledDisks.in(kernel.sys());
+  }
+
   /** Runs smartctl, if it is installed, for each physical disk. Each run can take 30 seconds. */
   public List<SensorReading> readDisks() throws InterruptedException {
     return limited(disks.read());

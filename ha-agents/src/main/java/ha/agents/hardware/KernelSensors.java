@@ -80,7 +80,7 @@ record KernelSensors(Path sys, ErrorGrowth growth) {
         return Optional.of(
             reading(Component.BOND, bond, Condition.UNKNOWN, "cannot read the state of " + link));
       }
-      if (!state.equals("up")) {
+      if (!state.equals("up") || hasNoCarrier(bond.resolveSibling(link))) {
         down.add(link);
       }
     }
@@ -91,6 +91,13 @@ record KernelSensors(Path sys, ErrorGrowth growth) {
     String detail =
         "%d of %d links down: %.80s".formatted(down.size(), links.size(), String.join(", ", down));
     return Optional.of(reading(Component.BOND, bond, condition, detail));
+  }
+
+  /** A bond without link monitoring reports every link as up. */
+  private static boolean hasNoCarrier(Path link) {
+    // The carrier of a disabled interface cannot be read.
+    return SysFs.text(link.resolve("carrier")).equals("0")
+        || SysFs.text(link.resolve("operstate")).equals("down");
   }
 
   private static SensorReading reading(

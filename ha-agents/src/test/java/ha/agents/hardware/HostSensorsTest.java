@@ -194,4 +194,33 @@ class HostSensorsTest {
     sys("class/net/eth1/bonding_slave/mii_status", second);
     assertThat(text(sensors.readKernel())).startsWith("bond1 " + condition).doesNotContain("bond0");
   }
+
+  @ParameterizedTest
+  @CsvSource({"carrier, 0, WARNING", "operstate, down, WARNING", "carrier, 1, OK"})
+  void aBondWithoutLinkMonitoringIsJudgedByTheCarrier(String file, String value, String condition)
+      throws IOException {
+    sys("class/net/bond0/bonding/slaves", "eth0 eth1");
+    sys("class/net/eth0/bonding_slave/mii_status", "up");
+    sys("class/net/eth1/bonding_slave/mii_status", "up");
+    sys("class/net/eth1/" + file, value);
+    assertThat(text(sensors.readKernel())).startsWith("bond0 " + condition);
+  }
+
+  @Test
+  void internalDisksAreListedByIdentityWithoutSmartctl() throws IOException {
+    sys("block/sda/device/model", "ST4000NM0035    ");
+    sys("block/sda/device/wwid", "naa.5000c500a1b2c3d4");
+    sys("block/nvme0n1/device/serial", "S4EWNX0N1     ");
+    sys("block/drbd0/size", "8");
+    sys("devices/pci0000:00/usb2/2-1/block/sdc/size", "8");
+    Files.createSymbolicLink(
+        root.resolve("sys/block/sdc"), Path.of("../devices/pci0000:00/usb2/2-1/block/sdc"));
+    List<String> disks = List.of("S4EWNX0N1", "ST4000NM0035 naa.5000c500a1b2c3d4");
+    assertThat(sensors.installedDisks()).isEqualTo(disks);
+    Files.move(root.resolve("sys/block/sda"), root.resolve("sys/block/sdb"));
+    assertThat(sensors.installedDisks()).isEqualTo(disks);
+    sys("block/sdb/device/state", "offline");
+    sys("block/nvme0n1/size", "0");
+    assertThat(sensors.installedDisks()).isEmpty();
+  }
 }

@@ -14,6 +14,7 @@ import ha.cli.command.config.ConfigCommands;
 import ha.cli.command.config.ImportCommand;
 import ha.cli.command.config.ResourceEditCommands;
 import ha.cli.command.control.CancelCommand;
+import ha.cli.command.control.HardwareAcceptCommand;
 import ha.cli.command.control.KeyCommands;
 import ha.cli.command.control.MaintenanceCommand;
 import ha.cli.command.control.MigrateCommand;
@@ -87,6 +88,7 @@ public final class BuiltInCommands implements CommandCatalog {
           "upgrade",
           "ticket",
           "fence",
+          "hardware",
           "quorum",
           "key",
           "backup",
@@ -145,6 +147,7 @@ public final class BuiltInCommands implements CommandCatalog {
       case "upgrade" -> new UpgradeCommand(context);
       case "ticket" -> TicketCommands.group(context);
       case "fence" -> new FenceCommands(context).group();
+      case "hardware" -> HardwareAcceptCommand.group(context);
       case "quorum" -> new QuorumCommands(context).group();
       case "key" -> new KeyCommands(context).group();
       case "backup" -> new BackupCommand(context);

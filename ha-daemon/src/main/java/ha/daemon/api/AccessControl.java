@@ -83,6 +83,7 @@ public final class AccessControl {
       case Order.TargetRoleOrder o ->
           o.discardOverlay().orElse(false) ? AccessRole.ADMIN : AccessRole.OPERATOR;
       case Order.RestartOrder ignored -> AccessRole.OPERATOR;
+      case Order.HardwareAcceptOrder ignored -> AccessRole.OPERATOR;
       case Order.CleanupOrder ignored -> AccessRole.OPERATOR;
       case Order.FenceOrder ignored -> AccessRole.OPERATOR;
       case Order.FenceTestOrder ignored -> AccessRole.OPERATOR;

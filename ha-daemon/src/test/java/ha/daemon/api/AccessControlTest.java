@@ -51,6 +51,7 @@ final class AccessControlTest {
           new Order.FenceTestOrder(BOB, ""),
           new Order.CancelOrder("restart/web", ""),
           new Order.ReplicaCurrentOrder(WEB, BOB, ""),
+          new Order.HardwareAcceptOrder(BOB, ""),
           new Order.FenceClearOrder(BOB, ""),
           new Order.FenceConfirmOrder(BOB, ""),
           new Order.LeadAloneOrder(List.of(BOB), ""));

@@ -160,7 +160,7 @@ final class EvacuationScene {
             .collect(Collectors.joining("\n"));
   }
 
-  private ApiView view() {
+  ApiView view() {
     Controller node = cluster.node(leader);
     return new ApiView(
         cluster.wall(),

@@ -50,7 +50,7 @@ final class AccessTest {
   private static final String OF_OPERATORS =
       "situation node-facts node-checkup config console/close dry-run MigrateOrder StandbyOrder"
           + " MaintenanceOrder TargetRoleOrder RestartOrder CleanupOrder FenceOrder FenceTestOrder"
-          + " CancelOrder node-alerts/test";
+          + " CancelOrder HardwareAcceptOrder node-alerts/test";
 
   private static final String OF_ADMINS =
       "node-lacks restart-daemon node-secrets key/renew key/accept fence-password fence-peer audit"
@@ -88,6 +88,7 @@ final class AccessTest {
         new Order.FenceTestOrder(node, ""),
         new Order.CancelOrder("restart/" + resource, ""),
         new Order.ReplicaCurrentOrder(resource, node, ""),
+        new Order.HardwareAcceptOrder(node, ""),
         new Order.FenceClearOrder(node, ""),
         new Order.FenceConfirmOrder(node, ""),
         new Order.LeadAloneOrder(List.of(node), ""));

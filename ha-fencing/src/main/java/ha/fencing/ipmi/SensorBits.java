@@ -5,18 +5,24 @@ import ha.fencing.sensors.SensorState;
 import ha.model.hardware.SensorReading.Condition;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Interprets the response to Get Sensor Reading. See IPMI 2.0, tables 35-15, 42-2 and 42-3. */
 final class SensorBits {
   static final int REDUNDANCY = 0x0b;
 
   private static final int THRESHOLD = 0x01;
+  private static final int STATE = 0x03;
   private static final int PREDICTIVE_FAILURE = 0x04;
+  private static final int LIMIT = 0x05;
   private static final int SEVERITY = 0x07;
   private static final int AVAILABILITY = 0x0a;
   private static final int SENSOR_SPECIFIC = 0x6f;
   private static final int SCANNING = 0x40;
   private static final int UNAVAILABLE = 0x20;
+
+  /** Only the name shows whether an asserted state is bad: "PS1 Fan Fail", but "Fan1 Present". */
+  private static final Pattern FAULT_FLAG = Pattern.compile("(?i)fail|fault|trip|hot$");
 
   private record FaultBits(int mask, Condition condition, String detail) {}
 
@@ -26,8 +32,11 @@ final class SensorBits {
     return !faults(sensorType, readingType).isEmpty();
   }
 
-  /** Empty if the sensor is disabled or its slot is empty. */
+  /** Empty if the sensor is disabled, its slot is empty, or its meaning is unknown. */
   static Optional<SensorState> decode(SensorRecord sensor, byte[] data) {
+    if (sensor.readingType() == STATE && !FAULT_FLAG.matcher(sensor.name().strip()).find()) {
+      return Optional.empty();
+    }
     if (data.length >= 2 && (data[1] & SCANNING) == 0) {
       return Optional.empty();
     }
@@ -57,6 +66,8 @@ final class SensorBits {
               critical(0b0000_0110, "below the critical threshold"),
               warning(0b0000_1000, "above the warning threshold"),
               warning(0b0000_0001, "below the warning threshold"));
+      case STATE -> List.of(warning(0b0000_0010, "fault flag set"));
+      case LIMIT -> List.of(warning(0b0000_0010, "limit exceeded"));
       case PREDICTIVE_FAILURE -> List.of(warning(0b0000_0010, "failure predicted"));
       case SEVERITY -> List.of(critical(0b0110_1100, "failed"), warning(0b0001_0010, "degraded"));
       case AVAILABILITY ->

@@ -29,6 +29,7 @@ record SensorRecord(
   private static final int FULL = 1;
   private static final int COMPACT = 2;
   private static final int BMC_ADDRESS = 0x20;
+  private static final int SUPPLY_ENTITY = 0x0a;
   private static final int CELSIUS = 1;
   private static final int LATIN_1 = 3;
 
@@ -66,7 +67,7 @@ record SensorRecord(
     int first = Bytes.int8(sdr, 7);
     int count = sdr[3] == COMPACT ? Math.max(1, sdr[23] & 0x0f) : 1;
     Component component = componentOf(sdr[12]).orElseThrow();
-    String name = nameOf(sdr, nameAt);
+    String name = count == 1 ? withBay(nameOf(sdr, nameAt), sdr) : nameOf(sdr, nameAt);
     return IntStream.range(first, Math.min(first + count, 0xff))
         .mapToObj(
             n -> new SensorRecord(component, name, sdr[6] & 3, n, sdr[12], sdr[13], scaleOf(sdr)))
@@ -80,6 +81,15 @@ record SensorRecord(
       case POWER_SUPPLY, POWER_UNIT -> Optional.of(Component.POWER_SUPPLY);
       default -> Optional.empty();
     };
+  }
+
+  /** Dell names the sensor of every supply "Status". The entity instance identifies the supply. */
+  private static String withBay(String name, byte[] sdr) {
+    boolean ambiguous =
+        sdr[8] == SUPPLY_ENTITY
+            && sdr[13] != SensorBits.REDUNDANCY
+            && name.chars().noneMatch(Character::isDigit);
+    return ambiguous ? "PSU " + (sdr[9] & 0x7f) + " " + name : name;
   }
 
   private static String nameOf(byte[] sdr, int at) {

@@ -4,6 +4,7 @@ import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceResult;
 import ha.fencing.redfish.https.RedfishFailure;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -33,7 +34,6 @@ record RedfishCheck(RedfishSystem system) {
           "the role " + role + " cannot control the power; give the account the role Operator");
     }
     detectOpenBmc(reading, optional);
-    double delaySeconds = reading.json().path("PowerOffDelaySeconds").asDouble(0);
     return FenceResult.read(
         reading.power(),
         "power "
@@ -41,11 +41,26 @@ record RedfishCheck(RedfishSystem system) {
             + (role.isEmpty()
                 ? ", logged in, but the account's role could not be read"
                 : ", logged in with the role %.40s".formatted(role))
-            + (delaySeconds > 0
-                ? "; warning: the BMC delays each power-off by "
-                    + delaySeconds
-                    + " s, so set its PowerOffDelaySeconds to 0"
-                : ""));
+            + delayWarning(reading.json()));
+  }
+
+  /** Empty if the delay is the shortest that the BMC allows. */
+  private static String delayWarning(JsonNode json) {
+    double seconds = json.path("PowerOffDelaySeconds").asDouble(0);
+    // Each element is a number, or a range such as "3:254:1".
+    String minimum =
+        json.path("PowerOffDelaySeconds@Redfish.AllowableNumbers")
+            .valueStream()
+            .map(range -> range.asString("").split(":", -1)[0])
+            .filter(number -> number.matches("\\d{1,9}(\\.\\d{1,9})?"))
+            .min(Comparator.comparingDouble(Double::parseDouble))
+            .orElse("0");
+    return seconds > Double.parseDouble(minimum)
+        ? "; warning: the BMC delays each power-off by "
+            + seconds
+            + " s, so set its PowerOffDelaySeconds to "
+            + minimum
+        : "";
   }
 
   /** The manager's ID is a build option of OpenBMC's bmcweb, but its name and OEM key are not. */

@@ -18,11 +18,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * One read of the sensors in the chassis that a system links to. The resources Power and Thermal
- * are deprecated but preferred, because their successors need one request for each component.
+ * One read of the sensors in the chassis of a system. The resources Power and Thermal are
+ * deprecated but preferred, because their successors need one request for each component.
  */
 final class RedfishSensors {
   private static final int MAX_CHASSIS = 8;
+  private static final int MAX_LISTED_CHASSIS = 32;
   private static final int MAX_MEMBERS = 256;
   private static final int MAX_PAGES = 8;
   private static final int MAX_REQUESTS = 512;
@@ -49,8 +50,37 @@ final class RedfishSensors {
       readPower(chassis);
       readThermal(chassis);
     }
+    if (!Stream.of(Component.POWER_SUPPLY, Component.FAN, Component.TEMPERATURE)
+        .allMatch(list::has)) {
+      readChassisThatLinkTo(reading.location().path());
+    }
     // Fans that stopped because of a power-off during the read have not failed.
     return system.read().state().equals("On") ? list.result() : new BmcSensors.PoweredOff();
+  }
+
+  /** Intel keeps the sensors in a baseboard chassis that the system does not link to. */
+  private void readChassisThatLinkTo(String path) throws RedfishFailure {
+    JsonNode all = ifReadable(RedfishResponse.link(ifReadable(RedfishClient.ROOT).path("Chassis")));
+    for (JsonNode link : all.path("Members").valueStream().limit(MAX_LISTED_CHASSIS).toList()) {
+      JsonNode chassis = ifReadable(RedfishResponse.link(link));
+      if (chassis
+          .at("/Links/ComputerSystems")
+          .valueStream()
+          .map(RedfishResponse::link)
+          .anyMatch(other -> other.replaceFirst("/$", "").equals(path.replaceFirst("/$", "")))) {
+        readPower(chassis);
+        readThermal(chassis);
+      }
+    }
+  }
+
+  /** The account may have no access to the chassis of other systems. */
+  private JsonNode ifReadable(String link) throws RedfishFailure {
+    if (!isNew(link)) {
+      return MissingNode.getInstance();
+    }
+    RedfishResponse response = system.client().get(link, system.deadline());
+    return response.status() == 200 ? response.json() : MissingNode.getInstance();
   }
 
   private void readPower(JsonNode chassis) throws RedfishFailure {
@@ -118,13 +148,23 @@ final class RedfishSensors {
   }
 
   private void add(Component component, JsonNode part) {
+    list.add(component, name(part), state(component, part));
+  }
+
+  static String name(JsonNode part) {
     String name =
         Stream.of("Name", "FanName", "DeviceName", "MemberId", "Id")
             .map(key -> RedfishResponse.text(part.path(key)))
             .filter(text -> !text.isEmpty())
             .findFirst()
             .orElse("");
-    list.add(component, name, state(component, part));
+    // iLO gives all supplies the same name.
+    return Stream.of("/Oem/Hpe/BayNumber", "/Oem/Hp/BayNumber")
+        .map(part::at)
+        .filter(JsonNode::isInt)
+        .findFirst()
+        .map(bay -> name + " bay " + bay.intValue())
+        .orElse(name);
   }
 
   private void addRedundancy(Component component, JsonNode groups) {

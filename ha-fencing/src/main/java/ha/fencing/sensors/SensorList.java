@@ -43,13 +43,22 @@ public final class SensorList {
         s -> new SensorReading(component, unique, s.condition(), s.detail(), s.celsius()));
   }
 
+  /** Whether a component of this kind was added. */
+  public boolean has(Component component) {
+    return parts.stream().anyMatch(part -> part.component() == component);
+  }
+
   /** The readings, with the most severe first. */
   public BmcSensors.Readings result() {
     return new BmcSensors.Readings(
         Stream.concat(parts.stream(), groups.stream().filter(this::isUnexplainedFault))
-            .sorted(Comparator.comparingInt(SensorList::severity).reversed())
+            .sorted(
+                Comparator.comparingInt(SensorList::severity)
+                    .reversed()
+                    .thenComparing(SensorReading::component))
             .limit(BmcSensors.MAX_READINGS)
-            .toList());
+            .toList(),
+        groups.stream().filter(this::isUnexplainedFault).map(SensorReading::name).toList());
   }
 
   private boolean isUnexplainedFault(SensorReading group) {

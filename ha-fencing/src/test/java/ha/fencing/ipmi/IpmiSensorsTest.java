@@ -189,4 +189,30 @@ class IpmiSensorsTest {
           .containsExactly("PS CRITICAL", "CPU WARNING 49.5", "PS #2 OK");
     }
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3, PS1 Fan Fail, 2, WARNING",
+    "3, PS1 Fan Fail, 1, OK",
+    "3, Fan1 Present, 2, absent",
+    "5, P1 VRD Hot, 2, WARNING",
+    "5, P1 VRD Hot, 1, OK"
+  })
+  void faultFlagsAreRead(int readingType, String name, byte bits, String expected) {
+    var sensor = new SensorRecord(Component.FAN, name, 0, 1, 4, readingType, Optional.empty());
+    Optional<SensorState> state = SensorBits.decode(sensor, new byte[] {0, (byte) 0xc0, bits});
+    assertThat(state.map(s -> s.condition().name()).orElse("absent")).isEqualTo(expected);
+  }
+
+  @Test
+  void aSupplyWithoutANumberIsNamedAfterItsEntity() {
+    String second =
+        SUPPLIES
+            .replace("0a0101", "0a0201")
+            .replace("c0000002", "c0000001")
+            .replace("c25053", "c6537461747573");
+    assertThat(SensorRecord.parse(HexFormat.of().parseHex(second)))
+        .map(SensorRecord::name)
+        .containsExactly("PSU 2 Status");
+  }
 }

@@ -202,4 +202,14 @@ class RedfishAccessTest extends RedfishFixture {
             .formatHex(HexFormat.of().parseHex(bmc.certificate().hex()));
     assertThat(status(device("certificate", likeOpenSsl)).success()).isTrue();
   }
+
+  @Test
+  void theCheckSuggestsOnlyAnAllowedPowerOffDelay() {
+    String delay =
+        ",\"PowerOffDelaySeconds\":%d,\"PowerOffDelaySeconds@Redfish.AllowableNumbers\":[\"3:254:1\"]}";
+    bmc.behavior.systemFilter = text -> text.replaceFirst("}$", delay.formatted(9));
+    assertThat(check(device()).detail()).endsWith("PowerOffDelaySeconds to 3");
+    bmc.behavior.systemFilter = text -> text.replaceFirst("}$", delay.formatted(3));
+    assertThat(check(device()).detail()).startsWith("power on").doesNotContain("warning");
+  }
 }

@@ -10,11 +10,13 @@ import static org.awaitility.Awaitility.await;
 import ha.fencing.BmcSensors;
 import ha.fencing.device.Cause;
 import ha.fencing.redfish.sim.RedfishQuirk;
+import ha.model.json.Json;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class RedfishSensorsTest extends RedfishFixture {
   private BmcSensors sensors() {
@@ -72,5 +74,19 @@ class RedfishSensorsTest extends RedfishFixture {
     }
     assertFailed(slow.get(), Cause.CANCELLED);
     assertThat(bmc.sensorRequests()).isOne();
+  }
+
+  @Test
+  void aChassisThatLinksToTheSystemIsRead() {
+    bmc.behavior.systemFilter = text -> text.replace("Chassis/1", "Chassis/2");
+    enable(RedfishQuirk.CHASSIS_LINKS_TO_SYSTEM);
+    assertFollowsFaults(sensors(), bmc.sensors);
+  }
+
+  @Test
+  void suppliesOfAnIloAreNamedAfterTheirBay() {
+    String json = "{\"Name\":\"HpeServerPowerSupply\",\"Oem\":{\"Hpe\":{\"BayNumber\":2}}}";
+    assertThat(RedfishSensors.name(Json.read(json, JsonNode.class)))
+        .isEqualTo("HpeServerPowerSupply bay 2");
   }
 }

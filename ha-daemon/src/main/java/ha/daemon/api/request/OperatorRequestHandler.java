@@ -6,6 +6,7 @@ import ha.api.OrderAccepted;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.daemon.api.replica.OutdatedReplicas;
+import ha.daemon.api.status.HardwareAcceptance;
 import ha.daemon.api.status.IdentityView;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.InstanceStates;
@@ -120,6 +121,10 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
           accepted(
               new OutdatedReplicas(situation, definitions).current(o, author),
               "the replica of " + o.resource() + " on " + o.node() + " is accepted as up to date");
+      case Order.HardwareAcceptOrder o -> {
+        var change = HardwareAcceptance.of(situation, node(o.node()), author, o.reason());
+        yield accepted(change.entries(), change.text());
+      }
       case Order.FenceConfirmOrder o -> fencing().confirm(node(o.node()), o.reason());
       case Order.CancelOrder o -> new CancelHandler(situation, definitions, author).cancel(o);
       case Order.LeadAloneOrder ignored ->

@@ -61,6 +61,26 @@ public interface HardwareProblems {
     }
   }
 
+  /** A component was present, and is no longer reported. */
+  record HardwareMissing(NodeName node, Component component, String sensor) implements OfComponent {
+    @Override
+    public String detail() {
+      return "";
+    }
+
+    @Override
+    public String text() {
+      return describe("is missing");
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(
+          Fix.hactl("hardware", "accept", node)
+              .after("check the server; if you removed or replaced the part, run"));
+    }
+  }
+
   /** The last read of a source failed, or its readings are too old. */
   record HardwareUnreadable(NodeName node, NodeHardware.Source source, String detail)
       implements ProblemKind {

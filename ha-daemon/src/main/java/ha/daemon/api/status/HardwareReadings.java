@@ -6,7 +6,9 @@ import ha.api.NodeHardware.Source;
 import ha.api.NodeHardware.Unreadable;
 import ha.api.NodeStatus;
 import ha.api.StatusProblem;
+import ha.daemon.api.status.HardwareInventory.KnownPart;
 import ha.daemon.api.view.ApiView;
+import ha.daemon.controller.event.CoreEvent;
 import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
@@ -25,10 +27,45 @@ import java.util.stream.Stream;
 public record HardwareReadings(ApiView view) {
   /** Empty if hardware monitoring is off, or if the node is a witness or offline. */
   public Optional<NodeHardware> of(NodeName node) {
+    return reports(node)
+        .map(reports -> combine(reports, HardwareInventory.of(view.record(), node)));
+  }
+
+  /** The events that add new parts to the inventories. Requires the leader's view. */
+  public List<CoreEvent> inventoryUpdates() {
+    List<CoreEvent> updates = new ArrayList<>();
+    for (NodeName node : view.reports().keySet()) {
+      HardwareInventory before = HardwareInventory.of(view.record(), node);
+      HardwareInventory after = before;
+      for (var entry : reports(node).orElse(Map.of()).entrySet()) {
+        if (entry.getValue().isPresent()) {
+          after = after.with(entry.getKey(), entry.getValue().get());
+        }
+      }
+      if (!after.equals(before)) {
+        updates.add(
+            new CoreEvent.AttributeOrdered(
+                node, HardwareInventory.ATTRIBUTE, Optional.of(after.write())));
+      }
+    }
+    return updates;
+  }
+
+  List<KnownPart> missing(NodeName node) {
+    HardwareInventory inventory = HardwareInventory.of(view.record(), node);
+    List<KnownPart> missing = new ArrayList<>();
+    reports(node)
+        .orElse(Map.of())
+        .forEach((source, report) ->
+            report.ifPresent(read -> missing.addAll(inventory.missing(source, read))));
+    return missing;
+  }
+
+  private Optional<Map<Source, Optional<SensorReport>>> reports(NodeName node) {
     return view.definitions()
         .filter(d -> HardwareSettings.of(d).monitoring())
         .filter(d -> view.reports().containsKey(node) && !d.witnesses().contains(node))
-        .map(d -> combine(reports(node, d)));
+        .map(d -> reports(node, d));
   }
 
   private Map<Source, Optional<SensorReport>> reports(NodeName node, Definitions definitions) {
@@ -63,14 +100,15 @@ public record HardwareReadings(ApiView view) {
         .map(SensorReport::read);
   }
 
-  private static NodeHardware combine(Map<Source, Optional<SensorReport>> reports) {
+  private static NodeHardware combine(
+      Map<Source, Optional<SensorReport>> reports, HardwareInventory inventory) {
     List<Sensor> sensors = new ArrayList<>();
     List<Unreadable> unreadable = new ArrayList<>();
     reports.forEach((source, report) -> {
       if (report.isEmpty()) {
         unreadable.add(new Unreadable(source, false, "not read yet"));
       } else {
-        sensors.addAll(report.get().sensors());
+        sensors.addAll(inventory.sensors(source, report.get()));
         report.get().failure().ifPresent(why -> unreadable.add(new Unreadable(source, true, why)));
       }
     });
@@ -83,9 +121,15 @@ public record HardwareReadings(ApiView view) {
         .toList();
   }
 
-  private static Stream<StatusProblem> problems(NodeName node, NodeHardware hardware) {
+  private Stream<StatusProblem> problems(NodeName node, NodeHardware hardware) {
+    List<Sensor> missing = missing(node).stream().map(KnownPart::asMissing).toList();
     return Stream.concat(
-            hardware.faults().stream().map(sensor -> fault(node, sensor)),
+            hardware.faults().stream()
+                .map(sensor ->
+                    missing.contains(sensor)
+                        ? new HardwareProblems.HardwareMissing(
+                            node, sensor.component(), sensor.name())
+                        : fault(node, sensor)),
             hardware.unreadable().stream()
                 .filter(Unreadable::failed)
                 .map(gap ->

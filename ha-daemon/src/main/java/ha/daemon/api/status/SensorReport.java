@@ -1,5 +1,6 @@
 package ha.daemon.api.status;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.api.ApiJson;
 import ha.api.NodeHardware.Sensor;
 import ha.api.NodeHardware.Source;
@@ -16,20 +17,38 @@ import java.util.Optional;
  * reporting node that the leader keeps only in memory.
  *
  * @param failure why there are no readings
+ * @param parts absent below format 8, and for SMART, whose device names are not stable
  */
-public record SensorReport(List<Sensor> sensors, Optional<String> failure) {
+public record SensorReport(
+    List<Sensor> sensors,
+    Optional<String> failure,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<PartNames> parts) {
   static final String PREFIX = "#host/hardware/";
 
   public SensorReport {
     sensors = List.copyOf(sensors);
   }
 
+  /**
+   * The differences between the sensors and the installed parts.
+   *
+   * @param disks parts without a sensor
+   * @param groups sensors that are not a part
+   */
+  public record PartNames(List<String> disks, List<String> groups) {}
+
+  /** The same report, for use in the {@link HardwareInventory}. */
+  public SensorReport withParts(List<String> disks, List<String> groups) {
+    return new SensorReport(sensors, failure, Optional.of(new PartNames(disks, groups)));
+  }
+
   public static SensorReport of(List<SensorReading> readings) {
-    return new SensorReport(readings.stream().map(Sensor::of).toList(), Optional.empty());
+    return new SensorReport(
+        readings.stream().map(Sensor::of).toList(), Optional.empty(), Optional.empty());
   }
 
   public static SensorReport failed(String why) {
-    return new SensorReport(List.of(), Optional.of(why));
+    return new SensorReport(List.of(), Optional.of(why), Optional.empty());
   }
 
   /** The name of the attribute with readings of {@code node}, whichever node reports them. */

@@ -5,6 +5,7 @@ import ha.daemon.core.NodeCore;
 import ha.daemon.runtime.fence.FenceAdapter;
 import ha.daemon.runtime.loop.Loop;
 import ha.fencing.device.BmcDevice;
+import ha.membership.agreement.Build;
 import ha.model.DeviceId;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -28,15 +29,19 @@ public final class HardwareAdapter implements AutoCloseable {
 
   private final FenceAdapter fences;
   private final SensorPolling sensors;
+  private final InventoryWatch inventory;
   private final EvacuationWatch evacuation;
   private Optional<Assigned> assigned = Optional.empty();
   private boolean monitoring;
+  private Duration interval = Duration.ZERO;
 
-  private record Assigned(Term term, long revision, Map<DeviceId, BmcDevice> bmcs) {}
+  private record Assigned(
+      Term term, long revision, Map<DeviceId, BmcDevice> bmcs, boolean withParts) {}
 
   public HardwareAdapter(NodeName self, FenceAdapter fences, Loop loop) {
     this.fences = fences;
     this.sensors = new SensorPolling(self, Path.of("/"), loop::post);
+    this.inventory = new InventoryWatch(loop);
     this.evacuation = new EvacuationWatch(self, loop);
   }
 
@@ -47,13 +52,19 @@ public final class HardwareAdapter implements AutoCloseable {
     }
     ClusterRecord record = core.controller().record();
     Assigned current =
-        new Assigned(record.term(), record.revision().orElseThrow().number(), fences.bmcs());
+        new Assigned(
+            record.term(),
+            record.revision().orElseThrow().number(),
+            fences.bmcs(),
+            core.agreement().format() >= Build.SINGLE_FAILURES);
     if (core.mayAct(now) && !assigned.equals(Optional.of(current))) {
       assigned = Optional.of(current);
       monitoring = HardwareSettings.of(definitions).monitoring();
-      sensors.assign(definitions, record, current.bmcs(), now);
+      interval = HardwareSettings.of(definitions).interval();
+      sensors.assign(definitions, record, current.bmcs(), current.withParts(), now);
     }
     if (monitoring) {
+      inventory.tick(core, interval, now);
       sensors.tick(
           core.mayAct(now)
               && !fences.isFencing()

@@ -19,6 +19,7 @@ import ha.model.hardware.HardwareSettings;
 import ha.model.ledger.ClusterRecord;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -64,17 +65,13 @@ final class SensorPolling implements AutoCloseable {
       Definitions definitions,
       ClusterRecord record,
       Map<DeviceId, ? extends FenceDevice> devices,
+      boolean withParts,
       MonoTime now) {
     HardwareSettings settings = HardwareSettings.of(definitions);
     Duration interval = settings.interval();
     Map<String, Polled> next = new TreeMap<>();
     if (settings.monitoring() && !definitions.witnesses().contains(self)) {
-      add(
-          next,
-          self,
-          Source.KERNEL,
-          now,
-          () -> Sample.of(SensorReport.of(host.readKernel()), interval));
+      add(next, self, Source.KERNEL, now, () -> Sample.of(readKernel(withParts), interval));
       add(
           next,
           self,
@@ -88,7 +85,12 @@ final class SensorPolling implements AutoCloseable {
         BmcAssignment.of(node, definitions, record)
             .filter(bmc -> bmc.reader().equals(self) && !definitions.witnesses().contains(node))
             .ifPresent(bmc ->
-                add(next, node, Source.BMC, now, () -> read(bmc.device(), devices, interval)));
+                add(
+                    next,
+                    node,
+                    Source.BMC,
+                    now,
+                    () -> read(bmc.device(), devices, interval, withParts)));
       }
     }
     polls.values().forEach(unused -> unused.poll().stop());
@@ -114,17 +116,31 @@ final class SensorPolling implements AutoCloseable {
     next.put(attribute, new Polled(source, poll, read));
   }
 
+  private SensorReport readKernel(boolean withParts) {
+    SensorReport report = SensorReport.of(host.readKernel());
+    return withParts ? report.withParts(host.installedDisks(), List.of()) : report;
+  }
+
   private Sample read(
-      DeviceId id, Map<DeviceId, ? extends FenceDevice> devices, Duration interval) {
+      DeviceId id,
+      Map<DeviceId, ? extends FenceDevice> devices,
+      Duration interval,
+      boolean withParts) {
     if (!(devices.get(id) instanceof BmcSensors bmc)) {
       return Sample.of(SensorReport.failed(self + " cannot use the fence device " + id), interval);
     }
-    return sample(bmc.readSensors(Deadline.after(SensorPoll.READ_TIMEOUT)), interval);
+    return sample(bmc.readSensors(Deadline.after(SensorPoll.READ_TIMEOUT)), interval, withParts);
   }
 
-  static Sample sample(BmcSensors.Result result, Duration interval) {
+  static Sample sample(BmcSensors.Result result, Duration interval, boolean withParts) {
     return switch (result) {
-      case BmcSensors.Readings all -> Sample.of(SensorReport.of(all.readings()), interval);
+      case BmcSensors.Readings all when all.readings().isEmpty() ->
+          Sample.of(
+              SensorReport.failed("the BMC lists no power supply, fan or temperature"), interval);
+      case BmcSensors.Readings all -> {
+        SensorReport report = SensorReport.of(all.readings());
+        yield Sample.of(withParts ? report.withParts(List.of(), all.groups()) : report, interval);
+      }
       case BmcSensors.PoweredOff _ ->
           Sample.of(
               SensorReport.failed("the BMC reports that the server is powered off"), interval);

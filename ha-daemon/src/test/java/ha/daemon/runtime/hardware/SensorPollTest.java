@@ -14,6 +14,9 @@ import ha.model.MonoTime;
 import ha.model.Term;
 import ha.model.definition.Definitions;
 import ha.model.hardware.HardwareSettings;
+import ha.model.hardware.SensorReading;
+import ha.model.hardware.SensorReading.Component;
+import ha.model.hardware.SensorReading.Condition;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
@@ -31,8 +34,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class SensorPollTest {
+  private static final List<SensorReading> FANS =
+      List.of(new SensorReading(Component.FAN, "Fan 1", Condition.OK, "", Optional.empty()));
   private static final Duration INTERVAL = Duration.ofSeconds(60);
-  private static final SensorReport HEALTHY = SensorReport.of(List.of());
+  private static final SensorReport HEALTHY = SensorReport.of(FANS);
 
   private final List<Optional<String>> published = new ArrayList<>();
   private final SensorPoll poll = new SensorPoll(Runnable::run, published::add, second(0));
@@ -47,7 +52,7 @@ class SensorPollTest {
       poll.tick(
           () -> {
             reads++;
-            return SensorPolling.sample(result, INTERVAL);
+            return SensorPolling.sample(result, INTERVAL, false);
           },
           allowed,
           second(i));
@@ -56,7 +61,7 @@ class SensorPollTest {
 
   @Test
   void readingsBecomeUnknownWhileReadsAreForbidden() {
-    BmcSensors.Result healthy = new BmcSensors.Readings(List.of());
+    BmcSensors.Result healthy = new BmcSensors.Readings(FANS, List.of());
     run(0, 100, true, healthy);
     assertThat(published).containsExactly(Optional.of(HEALTHY.write()));
     run(100, 400, false, healthy);
@@ -133,5 +138,12 @@ class SensorPollTest {
 
   private static Definitions definitions() {
     return Samples.read(Samples.yaml(List.of(ALICE, BOB), "")).orElseThrow();
+  }
+
+  @Test
+  void aBmcWithoutSensorsIsReported() {
+    var nothing = new BmcSensors.Readings(List.of(), List.of());
+    assertThat(SensorPolling.sample(nothing, INTERVAL, true).report().orElseThrow())
+        .contains("lists no power supply");
   }
 }

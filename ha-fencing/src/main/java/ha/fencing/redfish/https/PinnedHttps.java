@@ -154,7 +154,9 @@ public final class PinnedHttps {
         && e.getSuppressed().length == 0) {
       return new RedfishFailure(
           Cause.CIPHER,
-          "the TLS handshake with %s failed (%s); check the port, and enable TLS 1.2 or later on the BMC"
+          ("the TLS handshake with %s failed (%s); check the port, and enable TLS 1.2 or later on"
+                  + " the BMC with an ECDHE or DHE key exchange; if the BMC offers only the RSA key"
+                  + " exchange, use the agent 'ipmi'")
               .formatted(origin, e.getMessage()));
     }
     return new RedfishFailure(

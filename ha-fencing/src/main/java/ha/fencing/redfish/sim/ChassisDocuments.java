@@ -50,6 +50,13 @@ record ChassisDocuments(RedfishBehavior behavior, SimulatedSensors sensors) {
   private Map<String, Object> chassis(String power) {
     Map<String, Object> all =
         new TreeMap<>(Map.of("PowerState", power.equals("Off") ? "Off" : "On"));
+    if (behavior.has(RedfishQuirk.CHASSIS_LINKS_TO_SYSTEM)) {
+      all.put(
+          "Links",
+          Map.of(
+              "ComputerSystems",
+              List.of(link(RedfishDocuments.SYSTEMS + "/" + behavior.systemId))));
+    }
     for (String name : List.of("Power", "Thermal")) {
       all.put(name + "Subsystem", link(CHASSIS + "/" + name + "Subsystem"));
       if (!behavior.has(RedfishQuirk.SUBSYSTEMS_ONLY)) {

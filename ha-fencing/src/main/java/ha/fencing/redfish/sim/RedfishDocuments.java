@@ -52,10 +52,13 @@ record RedfishDocuments(RedfishBehavior behavior, SimulatedSensors sensors) {
                   "1.6.0",
                   "Systems",
                   link(behavior.linkPrefix + SYSTEMS),
+                  "Chassis",
+                  link(ROOT + "/Chassis"),
                   "AccountService",
                   link(ACCOUNT_SERVICE),
                   "Links",
                   Map.of("Sessions", link(SESSIONS)));
+          case ROOT + "/Chassis" -> collection(CHASSIS);
           case SYSTEMS -> systems();
           case NEXT_PAGE -> collection(OTHER_SYSTEM);
           case OTHER_SYSTEM -> system(path, "Off", new UUID(1, 2).toString());

@@ -26,6 +26,8 @@ public enum RedfishQuirk {
   SINGLE_SESSION,
   /** Has PowerSubsystem and ThermalSubsystem, but not the deprecated Power and Thermal. */
   SUBSYSTEMS_ONLY,
+  /** Intel: the chassis with the sensors links to the system. */
+  CHASSIS_LINKS_TO_SYSTEM,
   /** Refuses Basic authentication. */
   SESSIONS_ONLY,
   /** Supermicro: 403 for the account service. */
