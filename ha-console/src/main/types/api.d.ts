@@ -36,6 +36,7 @@ type ClusterStatus = {
 
 type DownService = {
   frozen?: boolean | null;
+  unreachable?: boolean | null;
   service: string;
   since: Instant | null;
   node: string | null;

@@ -1,5 +1,6 @@
 package ha.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
@@ -182,13 +183,19 @@ public record ClusterStatus(
       Optional<Instant> since,
       Optional<NodeName> node,
       boolean needsAction,
-      Optional<Boolean> frozen) {
+      Optional<Boolean> frozen,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> unreachable) {
     public DownService(
         ResourceId service, Optional<Instant> since, Optional<NodeName> node, boolean needsAction) {
-      this(service, since, node, needsAction, Optional.empty());
+      this(service, since, node, needsAction, Optional.empty(), Optional.empty());
     }
 
     public String text() {
+      if (unreachable.orElse(false)) {
+        return service
+            + " is unreachable"
+            + node.map(on -> " (no uplink on " + on + ")").orElse("");
+      }
       if (frozen.orElse(false)) {
         return service
             + " is frozen"

@@ -11,10 +11,12 @@ import ha.model.definition.AgentTrait;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.ClusterRecord;
 import ha.model.ownership.VolumeOwnership;
 import ha.model.system.TextFile;
 import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
+import ha.vm.TypedVms;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,6 +73,13 @@ public record ConfiguredVm(Primitive resource) {
     } catch (IOException | IllegalArgumentException e) {
       return Optional.empty();
     }
+  }
+
+  /** The address to which the VM would migrate now. */
+  public Optional<String> migrationHost(NodeName target, ClusterRecord record) {
+    var parameters = TypedVms.of(record).resolve(AttributeSet.withoutRule(resource.parameters()));
+    return VmParameters.currentHost(
+        Optional.ofNullable(parameters.get(VmParameters.HOSTS)), target, record);
   }
 
   public List<String> disks() {

@@ -233,7 +233,7 @@ public final class LibvirtAgent implements ResourceAgent {
   public AgentResult migrateTo(AgentCall call) throws InterruptedException {
     String host =
         call.migrationTarget()
-            .flatMap(node -> VmParameters.host(call, node))
+            .flatMap(node -> VmParameters.host(call, node, cluster.record()))
             .orElseThrow(() ->
                 new WrongParameter("parameter 'migration-hosts': expected NODE=ADDRESS pairs"));
     ManagedDomain domain = domain(call);

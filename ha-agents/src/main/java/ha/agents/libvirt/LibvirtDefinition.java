@@ -3,7 +3,9 @@ package ha.agents.libvirt;
 import ha.agents.vm.HypervisorState;
 import ha.agents.vm.VmDefinition;
 import ha.model.Nearest;
+import ha.model.system.TextFile;
 import ha.model.vm.StartObstacle;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,6 +121,23 @@ public final class LibvirtDefinition implements VmDefinition {
                       "there is no network model '" + model + "'; write " + meant)));
     }
     return found;
+  }
+
+  @Override
+  public List<String> hostInterfaces(Path root) {
+    List<String> all = new ArrayList<>(interfaces("bridge", "bridge"));
+    all.addAll(interfaces("direct", "dev"));
+    interfaces("network", "network").forEach(name -> all.addAll(bridgesOf(name, root)));
+    return all;
+  }
+
+  private static List<String> bridgesOf(String network, Path root) {
+    try {
+      Path file = root.resolve("etc/libvirt/qemu/networks/" + network + ".xml");
+      return LibvirtXml.parse(TextFile.readAny(file)).attributes("network/bridge", "name");
+    } catch (IOException | XMLStreamException e) {
+      return List.of(); // The start check reports a missing network.
+    }
   }
 
   private List<String> interfaces(String type, String attribute) {

@@ -1,6 +1,7 @@
 package ha.agents.vm;
 
 import ha.model.vm.StartObstacle;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,6 +16,13 @@ public interface VmDefinition {
   int cpus();
 
   List<String> macAddresses();
+
+  /**
+   * The host's bridges and other interfaces to which the VM is attached.
+   *
+   * @param root the root of the host's file system, which has the hypervisor's network settings
+   */
+  List<String> hostInterfaces(Path root);
 
   /** The files and block devices to which the guest can write. */
   List<String> writableDisks();

@@ -3,6 +3,8 @@ package ha.agents.vm;
 import ha.agents.AgentCall;
 import ha.agents.AgentMetadata;
 import ha.model.NodeName;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.ClusterUplinks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,8 +30,8 @@ public final class VmParameters {
   }
 
   /** The migration address of a node; empty if it is not a plain host name or address. */
-  public static Optional<String> host(AgentCall call, NodeName node) {
-    return host(call.parameter(HOSTS), node);
+  public static Optional<String> host(AgentCall call, NodeName node, ClusterRecord record) {
+    return currentHost(call.parameter(HOSTS), node, record);
   }
 
   /** Looks up the migration address in a value of the parameter {@link #HOSTS}. */
@@ -41,6 +43,23 @@ public final class VmParameters {
       }
     }
     return Optional.of(host).filter(h -> PLAIN.matcher(h).matches());
+  }
+
+  /**
+   * The address to which a VM migrates now. A node's name usually resolves to its LAN address, so a
+   * node without a configured address is reached over another cluster link while an uplink is lost.
+   */
+  public static Optional<String> currentHost(
+      Optional<String> hosts, NodeName node, ClusterRecord record) {
+    return host(hosts, node)
+        .map(host ->
+            host.equals(node.value())
+                ? ClusterUplinks.of(record)
+                    .on(node)
+                    .bypass()
+                    .filter(PLAIN.asMatchPredicate())
+                    .orElse(host)
+                : host);
   }
 
   public static boolean checksMemory(AgentCall call) {

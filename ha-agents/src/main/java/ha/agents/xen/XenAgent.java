@@ -371,7 +371,7 @@ public final class XenAgent implements ResourceAgent {
   public AgentResult migrateTo(AgentCall call) throws InterruptedException {
     Optional<DomainIdentity> identity = identity(call);
     Optional<NodeName> target = call.migrationTarget();
-    Optional<String> host = target.flatMap(t -> VmParameters.host(call, t));
+    Optional<String> host = target.flatMap(t -> VmParameters.host(call, t, cluster.record()));
     if (identity.isEmpty() || host.isEmpty()) {
       return AgentResult.invalid("the domain name or the target address is missing");
     }

@@ -1,8 +1,11 @@
 package ha.agents.xen;
 
 import ha.agents.vm.VmDefinition;
+import ha.model.system.TextFile;
 import ha.model.vm.StartObstacle;
 import ha.model.vm.XlSettings;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +14,7 @@ import java.util.stream.Stream;
 
 /** An {@code xl} configuration, for {@code hactl vm}. */
 public record XenDefinition(String text) implements VmDefinition {
+  private static final String DEFAULT_BRIDGE = "xenbr0";
   private static final Pattern RUNNING_DISK = Pattern.compile("\"pdev_path\": *\"([^\"]+)\"");
 
   private XlSettings settings() {
@@ -58,6 +62,29 @@ public record XenDefinition(String text) implements VmDefinition {
   @Override
   public List<String> macAddresses() {
     return settings().options("vif", "mac");
+  }
+
+  @Override
+  public List<String> hostInterfaces(Path root) {
+    XlSettings settings = settings();
+    if (!settings.options("vif", "backend").isEmpty()) {
+      return List.of(); // The bridges are in a driver domain.
+    }
+    List<String> all = new ArrayList<>(settings.options("vif", "bridge"));
+    if (all.size() < settings.list("vif").size()) {
+      all.add(defaultBridge(root));
+    }
+    return all;
+  }
+
+  private static String defaultBridge(Path root) {
+    try {
+      return XlSettings.read(TextFile.readAny(root.resolve("etc/xen/xl.conf")))
+          .value("vif.default.bridge")
+          .orElse(DEFAULT_BRIDGE);
+    } catch (IOException e) {
+      return DEFAULT_BRIDGE;
+    }
   }
 
   @Override

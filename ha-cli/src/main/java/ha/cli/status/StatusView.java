@@ -69,14 +69,13 @@ public final class StatusView {
               .map(since -> " for " + Times.rough(Duration.between(since, status.at())))
               .orElse("");
       boolean frozen = down.frozen().orElse(false);
+      boolean unreachable = down.unreachable().orElse(false);
+      String state = frozen ? "frozen" : unreachable ? "unreachable" : "down";
+      String place = frozen ? "cannot write on " : unreachable ? "no uplink on " : "last ran on ";
       table.row(
           Line.of(Tone.BAD, "✖ ").plus(Tone.STRONG, down.service().value()),
-          Line.of(Tone.BAD, (frozen ? "frozen" : "down") + age),
-          Line.of(
-              Tone.FAINT,
-              down.node()
-                  .map(node -> (frozen ? "cannot write on " : "last ran on ") + node)
-                  .orElse("")),
+          Line.of(Tone.BAD, state + age),
+          Line.of(Tone.FAINT, down.node().map(node -> place + node).orElse("")),
           down.needsAction()
               ? Line.of(Tone.BAD, "an administrator must act")
               : Line.of(Tone.WARNING, "automatic recovery in progress"));

@@ -18,7 +18,7 @@ export function DownServices({ down }) {
   return el(
     "ul.problems.down",
     { "aria-label": "Services down" },
-    shown.map(({ service, since, node, needsAction, frozen }) =>
+    shown.map(({ service, since, node, needsAction, frozen, unreachable }) =>
       el(
         "li",
         sign(needsAction ? "bad" : "busy"),
@@ -30,7 +30,12 @@ export function DownServices({ down }) {
             since ? [` has been ${frozen ? "frozen" : "down"} for `, age(since)] : " is down",
           ),
           el("span", needsAction ? "An administrator must act" : "Automatic recovery in progress"),
-          node && el("span.faint", frozen ? "cannot write on " : "last ran on ", nodeLink(node)),
+          node &&
+            el(
+              "span.faint",
+              frozen ? "cannot write on " : unreachable ? "no uplink on " : "last ran on ",
+              nodeLink(node),
+            ),
         ),
       ),
     ),

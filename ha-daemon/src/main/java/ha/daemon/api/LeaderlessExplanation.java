@@ -100,6 +100,9 @@ final class LeaderlessExplanation {
 
   private String down(Outage outage) {
     NodeName node = outage.node();
+    if (outage.unreachable()) {
+      return "is unreachable, because " + outage.why();
+    }
     if (outage.frozen()) {
       return "is frozen on " + node + " and cannot write";
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.ClusterStatus;
 import ha.api.MetricFacts;
 import ha.api.NodeHardware.Source;
+import ha.api.NodeStatus;
 import ha.api.Order;
 import ha.api.PlanSummary;
 import ha.api.Refusal;
@@ -29,6 +30,7 @@ import ha.policy.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -48,6 +50,7 @@ final class EvacuationScene {
 
   final Together cluster;
   PlanSummary preview = PlanSummary.EMPTY;
+  final SortedMap<NodeName, List<NodeStatus.LinkStatus>> links = new TreeMap<>();
   private final Evacuator evacuator = new Evacuator(Scheduler::decide, _ -> preview);
   private NodeName leader = ALICE;
   private String yaml;
@@ -172,7 +175,7 @@ final class EvacuationScene {
         node.leaderView(new Now(new MonoTime(cluster.nanos()), cluster.wall(), true, false)),
         node.report(),
         new ClusterStatus.QuorumStatus(true, 2, 2, 2, "", Optional.empty()),
-        new TreeMap<>(),
+        links,
         new TreeMap<>(),
         Build.NEWEST,
         MetricFacts.Counts.NONE);

@@ -44,7 +44,9 @@ public record Outage(
     PLANNED_STOP,
     FENCE_TEST,
     /** It ran, but a volume that it depends on completed no writes. From format 6 on. */
-    WRITES_FROZEN;
+    WRITES_FROZEN,
+    /** The VM ran, but one of its networks had no uplink. From format 8 on. */
+    UPLINK_LOST;
 
     /** Whether this is a planned interruption and not a failure. */
     public boolean isPlanned() {
@@ -79,6 +81,11 @@ public record Outage(
   /** Whether the service kept running but could not write. */
   public boolean frozen() {
     return cause == Cause.WRITES_FROZEN;
+  }
+
+  /** Whether the VM kept running but was disconnected from a network. */
+  public boolean unreachable() {
+    return cause == Cause.UPLINK_LOST;
   }
 
   public boolean ongoing() {
@@ -118,6 +125,7 @@ public record Outage(
       case NO_QUORUM -> "it was stopped because " + node + " lost quorum";
       case PLANNED_STOP -> "planned stop on " + node + more;
       case WRITES_FROZEN -> "writes were frozen on " + node + more;
+      case UPLINK_LOST -> node + " lost its network uplink" + more;
       case FENCE_TEST -> "fence test of " + node;
     };
   }

@@ -55,7 +55,11 @@ public final class OutageUpdate {
     switch (change) {
       case ServiceChange.Running c -> running(c);
       case ServiceChange.Frozen c -> freeze(c);
-      case ServiceChange.Thawed c -> thaw(service, c.at(), c.resumed());
+      case ServiceChange.Thawed c ->
+          resume(service, Outage.Cause.WRITES_FROZEN, c.at(), c.resumed());
+      case ServiceChange.UplinkDown c -> disconnect(c);
+      case ServiceChange.UplinkRestored c ->
+          resume(service, Outage.Cause.UPLINK_LOST, c.at(), true);
       case ServiceChange.Down c ->
           begin(Outage.open(service, c.cause(), c.node(), shortened(c.detail()), c.at()));
       case ServiceChange.Stopped c -> {
@@ -117,7 +121,7 @@ public final class OutageUpdate {
     OutageLog.Service known = services.get(service);
     if (known == null
         || !known.nodes().contains(change.node())
-        || ongoing.containsKey(service)
+        || (ongoing.containsKey(service) && !ongoing.get(service).unreachable())
         || (change.ended().isPresent() && !change.at().isAfter(known.changedAt()))) {
       return;
     }
@@ -129,23 +133,44 @@ public final class OutageUpdate {
             shortened(change.detail()),
             change.at()));
     place(service, known.nodes(), Collections.max(List.of(known.changedAt(), change.at())));
-    change.ended().ifPresent(at -> thaw(service, at, true));
+    change.ended().ifPresent(at -> resume(service, Outage.Cause.WRITES_FROZEN, at, true));
   }
 
-  private void thaw(ResourceId service, Instant at, boolean resumed) {
+  /** The service keeps its placement. Any other outage takes precedence. */
+  private void disconnect(ServiceChange.UplinkDown change) {
+    ResourceId service = change.service();
+    OutageLog.Service known = services.get(service);
+    if (known != null
+        && known.nodes().equals(List.of(change.node()))
+        && !ongoing.containsKey(service)) {
+      begin(
+          Outage.open(
+              service,
+              Outage.Cause.UPLINK_LOST,
+              change.node(),
+              shortened(change.detail()),
+              change.at()));
+      place(service, known.nodes(), Collections.max(List.of(known.changedAt(), change.at())));
+    }
+  }
+
+  private void resume(ResourceId service, Outage.Cause cause, Instant at, boolean resumed) {
     Outage open = ongoing.get(service);
-    if (open != null && open.frozen()) {
+    if (open != null && open.cause() == cause) {
       end(service, at, Optional.of(open.node()).filter(_ -> resumed));
       place(service, nodes(service), ended.getLast().ended().orElseThrow());
     }
   }
 
-  /** A new outage replaces a freeze, and a failure replaces a planned interruption. */
+  /**
+   * A new outage replaces that of a running service, and a failure replaces a planned interruption.
+   */
   private void begin(Outage outage) {
     ResourceId service = outage.service();
     Outage open = ongoing.get(service);
     if (open != null
         && !open.frozen()
+        && !open.unreachable()
         && (!open.cause().isPlanned() || outage.cause().isPlanned())) {
       return;
     }

@@ -34,4 +34,11 @@ public sealed interface ServiceChange {
 
   /** The freeze is over, or can no longer be observed if {@code resumed} is false. Format 6. */
   record Thawed(ResourceId service, Instant at, boolean resumed) implements ServiceChange {}
+
+  /** The VM runs, but the networks in {@code detail} have no uplink. Format 8. */
+  record UplinkDown(ResourceId service, Instant at, NodeName node, String detail)
+      implements ServiceChange {}
+
+  /** The VM's networks have their uplinks again. Format 8. */
+  record UplinkRestored(ResourceId service, Instant at) implements ServiceChange {}
 }

@@ -63,7 +63,7 @@ public final class FaultPlanner {
     List<Kind> enabled = new ArrayList<>();
     for (Kind kind : Kind.values()) {
       double usual = kind.needsVms() ? 0.45 : RARE_WITH_VMS.contains(kind) ? 0.15 : 0;
-      if (kind == Kind.FAN_FAILS
+      if ((kind == Kind.FAN_FAILS || kind == Kind.UPLINK_LOST)
           ? HardwareSettings.of(definitions).evacuation()
           : dice.chance(FREQUENT_WITH_VMS.contains(kind) ? 0.7 : usual)) {
         enabled.addAll(Collections.nCopies(kind.weight(), kind));
@@ -145,6 +145,7 @@ public final class FaultPlanner {
       case REPLICA_DISK_FAILS, REPLICATION_CUT, REPLICA_HOST_DIES ->
           dice.millis(500, dice.pick(List.of(8000L, 40_000L, 120_000L)));
       case SLOW_HOST, UNMIGRATABLE, FAN_FAILS -> dice.millis(20_000, 120_000);
+      case UPLINK_LOST -> dice.millis(1000, 120_000);
       case LEAVE -> dice.millis(1000, 30_000);
       default -> dice.millis(2000, 40_000);
     };

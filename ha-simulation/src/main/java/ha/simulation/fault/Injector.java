@@ -160,6 +160,7 @@ public final class Injector {
       case UNMIGRATABLE ->
           world.machines().forEach(host -> agents(fault, host, Trouble.Kind.UNMIGRATABLE));
       case FAN_FAILS -> a.trouble().set(Trouble.Kind.FAN_FAILS, "", endNanos(fault));
+      case UPLINK_LOST -> a.trouble().set(Trouble.Kind.UPLINK_LOST, "", endNanos(fault));
       case MIGRATION_TARGET_DIES ->
           duringMigration(fault, target -> powerLoss(target, fault.span()));
       case ELECTION -> pauseLeader(fault);

@@ -12,10 +12,13 @@ import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.event.CoreEvent;
+import ha.membership.agreement.Build;
 import ha.model.ResourceId;
 import ha.model.hardware.HardwareSettings;
 import ha.model.hardware.SensorReading;
 import ha.model.json.Json;
+import ha.model.ledger.ClusterUplinks;
+import ha.model.vm.UplinkReport;
 import ha.policy.Scheduler;
 import ha.policy.facts.ReportedMemory;
 import ha.simulation.cluster.VolumeWorkload;
@@ -24,13 +27,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** One daemon's fan sensor, and the product's {@link Evacuator} in virtual time. */
+/** One daemon's fan sensor and uplink, and the product's {@link Evacuator} in virtual time. */
 final class SimulatedEvacuation {
   private static final Duration INTERVAL = Duration.ofSeconds(4);
+
+  private static final String BRIDGE = "br0";
 
   private final SimulatedDaemon daemon;
   private final Evacuator evacuator = new Evacuator(Scheduler::decide, this::preview);
   private SensorReading.Condition published = SensorReading.Condition.UNKNOWN;
+  private UplinkReport uplinks = UplinkReport.EMPTY;
 
   private SimulatedEvacuation(SimulatedDaemon daemon) {
     this.daemon = daemon;
@@ -58,7 +64,25 @@ final class SimulatedEvacuation {
             Optional.of(SensorReport.of(readings).write())));
   }
 
+  private void reportUplink() {
+    Machine host = daemon.machine();
+    UplinkReport report =
+        host.trouble().has(Trouble.Kind.UPLINK_LOST, "", daemon.world().timeline().nowNanos())
+            ? UplinkReport.EMPTY.withLost(BRIDGE, uplinks.lostSince(BRIDGE).orElseGet(host::wall))
+            : UplinkReport.EMPTY.withUp(BRIDGE);
+    for (VolumeWorkload vm : VolumeWorkload.values()) {
+      report = report.withVm(new ResourceId(vm.user()), List.of(BRIDGE));
+    }
+    report
+        .changesSince(uplinks)
+        .forEach((name, value) -> daemon.deliver(new CoreEvent.AttributeSet(name, value)));
+    uplinks = report;
+  }
+
   private void check() {
+    if (daemon.core().agreement().format() >= Build.SINGLE_FAILURES) {
+      reportUplink();
+    }
     Machine host = daemon.machine();
     SensorReading.Condition fan =
         host.trouble().has(Trouble.Kind.FAN_FAILS, "", daemon.world().timeline().nowNanos())
@@ -89,6 +113,9 @@ final class SimulatedEvacuation {
 
   private PlanSummary preview(Order.MigrateOrder order) throws Refusal {
     daemon.world().counters().count("evacuation previews");
+    if (ClusterUplinks.hasLoss(daemon.core().controller().record())) {
+      daemon.world().counters().count("evacuation previews with a lost uplink");
+    }
     ApiCall call =
         ApiCall.to(
             Endpoints.PREVIEW, Json.text(new OrderRequest(order)), "had@" + daemon.machine());

@@ -27,6 +27,8 @@ public final class Trouble {
     /** Each DRBD command takes up to 25 s. */
     SLOW_TOOLS,
     FAN_FAILS,
+    /** The bridge of the VMs has no uplink. */
+    UPLINK_LOST,
     SLOW
   }
 

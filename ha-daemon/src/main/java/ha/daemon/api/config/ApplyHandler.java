@@ -28,6 +28,7 @@ import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Removal;
 import ha.model.ledger.Revision;
 import ha.model.message.Fix;
+import ha.model.vm.UplinkSettings;
 import ha.model.volume.ResyncRates;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
@@ -275,6 +276,11 @@ public final class ApplyHandler {
     String grace = RestartGraceSettings.OPTION;
     requireFormat(
         Build.SINGLE_FAILURES, next.clusterOption(grace).isPresent(), "'" + grace + "'", s);
+    requireFormat(
+        Build.SINGLE_FAILURES,
+        UplinkSettings.areSetIn(next),
+        "'uplink-failover' or 'uplink-delay'",
+        s);
     requireFormat(Build.ALERTS, !next.alerts().isEmpty(), "'alerts'", s);
     requireFormat(
         Build.WEBHOOK_FORMATS,

@@ -43,23 +43,20 @@ public record EvacuationHistory(ClusterRecord record, HardwareSettings settings)
   }
 
   /** Why earlier moves of the VM rule out this one. */
-  Optional<String> objection(OperatorOverride.Move move, Instant now) {
-    Instant faultStart = move.from().flatMap(this::degradedSince).orElse(now);
+  Optional<String> objection(OperatorOverride.Move move, EvacuationCause cause, Instant now) {
     for (HistoryEvent event : record.history().reversed()) {
       if (!event.field("key").equals(move.key())) {
         continue;
       }
       boolean automatic = event.author().equals(LedgerEntry.CLUSTER);
-      if (!automatic && event.at().isAfter(faultStart)) {
+      if (!automatic && event.at().isAfter(cause.since())) {
         return Optional.of(event.author() + " moved it, or canceled its move, during this fault");
       }
       if (automatic
           && event.is(ClusterEvents.OverrideSet.class)
-          && event.at().plus(settings.cooldown()).isAfter(now)) {
+          && event.at().plus(cause.cooldown()).isAfter(now)) {
         return Optional.of(
-            "its last evacuation started less than "
-                + Durations.text(settings.cooldown())
-                + " ago");
+            "its last evacuation started less than " + Durations.text(cause.cooldown()) + " ago");
       }
     }
     return Optional.empty();

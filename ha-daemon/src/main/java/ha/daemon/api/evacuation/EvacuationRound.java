@@ -8,6 +8,7 @@ import ha.daemon.api.status.EvacuationStatus.EvacuationBlocked;
 import ha.daemon.api.status.EvacuationStatus.EvacuationHold;
 import ha.daemon.api.status.EvacuationStatus.EvacuationNoTarget;
 import ha.daemon.api.status.EvacuationStatus.EvacuationPending;
+import ha.daemon.api.status.VmUnreachable;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.PlanSummaries;
 import ha.daemon.controller.plan.Decider;
@@ -21,10 +22,14 @@ import ha.model.ResourceId;
 import ha.model.definition.AgentTrait;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.ClusterUplinks;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride.Move;
 import ha.model.message.Described;
 import ha.model.message.Fix;
+import ha.model.outage.Outage;
+import ha.model.vm.UplinkSettings;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -40,6 +45,8 @@ final class EvacuationRound {
   private final HealthComparison health;
   private final HealthTimers timers;
   private final EvacuationHistory history;
+  private final ClusterUplinks uplinks;
+  private final UplinkSettings uplinkSettings;
   private final Decider decider;
   private final Evacuator.Preview preview;
   private final List<MigrationCheck> vms;
@@ -48,6 +55,7 @@ final class EvacuationRound {
   private final List<EvacuationNoTarget> stranded = new ArrayList<>();
   private final List<EvacuationBlocked> blocked = new ArrayList<>();
   private final List<EvacuationHold> holds = new ArrayList<>();
+  private final List<VmUnreachable> unreachable = new ArrayList<>();
 
   EvacuationRound(
       ApiView view,
@@ -60,6 +68,8 @@ final class EvacuationRound {
     this.health = health;
     this.timers = timers;
     this.history = new EvacuationHistory(view.record(), health.settings());
+    this.uplinks = ClusterUplinks.of(view.record());
+    this.uplinkSettings = UplinkSettings.of(definitions);
     this.decider = decider;
     this.preview = preview;
     Priorities priorities = new IndexedDefinitions(definitions).priorities();
@@ -85,6 +95,19 @@ final class EvacuationRound {
         review(move, previous);
       }
     }
+    // An unreachable VM is more urgent than one whose hardware may fail.
+    for (MigrationCheck vm : vms) {
+      uplinks
+          .nodes()
+          .forEach((node, report) -> {
+            List<String> lost = report.lost(vm.vm().id());
+            if (!lost.isEmpty() && vm.runsOn(node)) {
+              unreachable.add(
+                  new VmUnreachable(
+                      vm.vm().id(), node, lost, followNetwork(vm, node, lost, previous)));
+            }
+          });
+    }
     for (NodeName node : health.nodes().keySet()) {
       if (health.settings().evacuation()
           && !health.faults(node).isEmpty()
@@ -92,7 +115,7 @@ final class EvacuationRound {
         evacuate(node, previous);
       }
     }
-    return new EvacuationStatus(pending, stranded, blocked, holds);
+    return new EvacuationStatus(pending, stranded, blocked, holds, unreachable);
   }
 
   private boolean isIdle() {
@@ -125,9 +148,7 @@ final class EvacuationRound {
       previous.holds().stream()
           .filter(hold -> hold.vm().equals(move.resource()))
           .forEach(holds::add);
-    } else if (!health.settings().evacuation()
-        || timers.staysHealthy(source)
-        || !definitions.nodes().containsKey(source)) {
+    } else if (isRepaired(move.resource(), source) || !definitions.nodes().containsKey(source)) {
       LedgerEntry lift = lift(move, "the evacuation of " + source + " is over");
       if (PlanSummaries.planAfter(List.of(lift), definitions, view, decider).actions().isEmpty()) {
         entries.add(lift);
@@ -135,6 +156,11 @@ final class EvacuationRound {
         holds.add(new EvacuationHold(move.resource(), move.to().orElseThrow(), move.key()));
       }
     }
+  }
+
+  private boolean isRepaired(ResourceId vm, NodeName node) {
+    return uplinks.on(node).lost(vm).isEmpty()
+        && (!health.settings().evacuation() || timers.staysHealthy(node));
   }
 
   private Optional<String> whyObsolete(Move move) {
@@ -165,6 +191,45 @@ final class EvacuationRound {
     return new LedgerEntry.OverrideLifted(view.at(), move.key(), LedgerEntry.CLUSTER, why);
   }
 
+  /** Starts the migration of an unreachable VM when it is due. Returns why the VM must stay. */
+  private Optional<String> followNetwork(
+      MigrationCheck check, NodeName source, List<String> lost, EvacuationStatus previous) {
+    ResourceId vm = check.vm().id();
+    List<NodeName> better =
+        uplinks.nodes().keySet().stream()
+            .filter(node -> uplinks.isBetter(vm, source, node))
+            .toList();
+    if (better.isEmpty()) {
+      return Optional.of("no other node has a better connection");
+    }
+    if (!uplinkSettings.failover()) {
+      return Optional.of("'uplink-failover' is false");
+    }
+    if (view.isHandsOff(source, definitions)) {
+      return Optional.of("maintenance mode is on");
+    }
+    List<NodeName> targets =
+        better.stream().filter(node -> timers.staysConnected(source, node, lost)).toList();
+    if (targets.isEmpty()) {
+      return Optional.empty();
+    }
+    if (!isIdle()) {
+      return previous.unreachable().stream()
+          .filter(known -> known.vm().equals(vm) && known.node().equals(source))
+          .findFirst()
+          .flatMap(VmUnreachable::obstacle);
+    }
+    Instant since =
+        lost.stream()
+            .flatMap(network -> uplinks.on(source).lostSince(network).stream())
+            .max(Comparator.naturalOrder())
+            .orElse(view.at());
+    String why = Outage.why(Outage.Cause.UPLINK_LOST, source, Phrases.list(lost));
+    return tryToMove(
+            check, source, targets, new EvacuationCause(why, since, uplinkSettings.cooldown()))
+        .map(EvacuationBlocked::reason);
+  }
+
   private void evacuate(NodeName source, EvacuationStatus previous) {
     List<NodeName> others =
         health.nodes().keySet().stream().filter(node -> !node.equals(source)).toList();
@@ -192,11 +257,16 @@ final class EvacuationRound {
   }
 
   private void moveNextVm(NodeName source, List<NodeName> targets, EvacuationStatus previous) {
+    EvacuationCause cause =
+        new EvacuationCause(
+            "hardware fault on " + source + " (" + Phrases.list(health.faultLabels(source)) + ")",
+            history.degradedSince(source).orElse(view.at()),
+            health.settings().cooldown());
     boolean moving = false;
     for (MigrationCheck vm : vms.stream().filter(check -> check.runsOn(source)).toList()) {
       Optional<EvacuationBlocked> obstacle =
           isIdle()
-              ? tryToMove(vm, source, targets)
+              ? tryToMove(vm, source, targets, cause)
               : previous.blocked().stream()
                   .filter(known -> known.vm().equals(vm.vm().id()) && known.node().equals(source))
                   .findFirst();
@@ -211,7 +281,7 @@ final class EvacuationRound {
   }
 
   private Optional<EvacuationBlocked> tryToMove(
-      MigrationCheck check, NodeName source, List<NodeName> targets) {
+      MigrationCheck check, NodeName source, List<NodeName> targets, EvacuationCause cause) {
     ResourceId vm = check.vm().id();
     Set<String> objections = new TreeSet<>();
     for (NodeName target : targets) {
@@ -220,13 +290,12 @@ final class EvacuationRound {
           failure(move)
               .or(check::objection)
               .or(() -> manualMove(move))
-              .or(() -> history.objection(move, view.at()))
+              .or(() -> history.objection(move, cause, view.at()))
               .or(() -> check.objection(source, target))
               .or(() -> refusal(move));
       if (objection.isEmpty()) {
-        String why =
-            "hardware fault on " + source + " (" + Phrases.list(health.faultLabels(source)) + ")";
-        entries.add(new LedgerEntry.OverrideSet(view.at(), move, LedgerEntry.CLUSTER, why));
+        entries.add(
+            new LedgerEntry.OverrideSet(view.at(), move, LedgerEntry.CLUSTER, cause.text()));
         return Optional.empty();
       }
       objections.add(objection.get());

@@ -11,6 +11,8 @@ import ha.model.MonoTime;
 import ha.model.Term;
 import ha.model.definition.Definitions;
 import ha.model.hardware.HardwareSettings;
+import ha.model.ledger.ClusterUplinks;
+import ha.model.vm.UplinkSettings;
 import java.util.List;
 
 /**
@@ -36,6 +38,11 @@ public final class Evacuator {
     this.preview = preview;
   }
 
+  /** Whether the last check found an unreachable VM that is about to be migrated. */
+  public boolean isUrgent() {
+    return status.unreachable().stream().anyMatch(vm -> !vm.needsAction());
+  }
+
   /** Returns the events for the core of the leader, whose view this must be. */
   public List<CoreEvent> check(ApiView view, MonoTime now) {
     if (!view.term().equals(term) || view.revision() != revision) {
@@ -46,6 +53,7 @@ public final class Evacuator {
     Definitions definitions = view.definitions().orElseThrow();
     HealthComparison health = HealthComparison.of(view, HardwareSettings.of(definitions));
     timers.observe(health, now);
+    timers.observeUplinks(ClusterUplinks.of(view.record()), UplinkSettings.of(definitions));
     EvacuationRound round = new EvacuationRound(view, health, timers, decider, preview);
     status = round.run(status);
     return List.of(

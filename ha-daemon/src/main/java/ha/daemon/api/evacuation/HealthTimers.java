@@ -2,19 +2,30 @@ package ha.daemon.api.evacuation;
 
 import ha.model.MonoTime;
 import ha.model.NodeName;
+import ha.model.ledger.ClusterUplinks;
+import ha.model.vm.UplinkSettings;
+import ha.model.vm.UplinkState;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Measures how long each node has been faulty, healthy, or less healthy than another node. */
 final class HealthTimers {
   private record Route(NodeName source, NodeName target) {}
 
+  /** The time of the loss separates two losses between which no check ran. */
+  private record UplinkRoute(Route route, String network, Optional<Instant> lostSince) {}
+
   private final Map<NodeName, MonoTime> faulty = new HashMap<>();
   private final Map<NodeName, MonoTime> healthy = new HashMap<>();
   private final Map<Route, MonoTime> better = new HashMap<>();
+  private final Map<UplinkRoute, MonoTime> connected = new HashMap<>();
+  private Duration uplinkDelay = Duration.ZERO;
   private MonoTime now = new MonoTime(0);
   private Duration delay = Duration.ZERO;
 
@@ -31,6 +42,37 @@ final class HealthTimers {
             .flatMap(source -> nodes.stream().map(target -> new Route(source, target)))
             .filter(route -> health.objection(route.source(), route.target()).isEmpty())
             .toList());
+  }
+
+  /** Call this after {@link #observe}. */
+  void observeUplinks(ClusterUplinks uplinks, UplinkSettings settings) {
+    uplinkDelay = settings.delay();
+    List<UplinkRoute> routes = new ArrayList<>();
+    uplinks
+        .nodes()
+        .forEach((source, report) ->
+            report
+                .networks()
+                .forEach((network, state) -> {
+                  for (NodeName target : uplinks.nodes().keySet()) {
+                    if (state == UplinkState.LOST
+                        && uplinks.on(target).state(network) == UplinkState.UP) {
+                      routes.add(
+                          new UplinkRoute(
+                              new Route(source, target), network, report.lostSince(network)));
+                    }
+                  }
+                }));
+    update(connected, routes);
+  }
+
+  /** Whether the target has had one of the networks that the source has lost for the delay. */
+  boolean staysConnected(NodeName source, NodeName target, List<String> networks) {
+    return connected.entrySet().stream()
+        .anyMatch(since ->
+            since.getKey().route().equals(new Route(source, target))
+                && networks.contains(since.getKey().network())
+                && now.since(since.getValue()).compareTo(uplinkDelay) >= 0);
   }
 
   private <K> void update(Map<K, MonoTime> since, List<K> current) {

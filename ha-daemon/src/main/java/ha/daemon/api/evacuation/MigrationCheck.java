@@ -1,5 +1,7 @@
 package ha.daemon.api.evacuation;
 
+import ha.agents.guest.ConfiguredVm;
+import ha.api.NodeStatus;
 import ha.api.ResourceStatus;
 import ha.daemon.api.replica.CurrentReplicas;
 import ha.daemon.api.view.ApiView;
@@ -19,6 +21,7 @@ import ha.model.Score;
 import ha.model.definition.Definitions;
 import ha.model.definition.MigrationVolumes;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.ClusterUplinks;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.plan.Decision;
@@ -71,11 +74,29 @@ record MigrationCheck(ApiView view, Definitions definitions, Decider decider, Pr
         .filter(volume -> owners.getOrDefault(volume, vm.id()).equals(vm.id()))
         .findFirst()
         .map(volume -> "the replica of " + volume + " on " + target + " is not up to date")
+        .or(() -> ClusterUplinks.of(view.record()).lossByMove(vm.id(), source, target))
+        .or(() -> deadLink(source, target))
         .or(() -> sideEffect(inputs, target))
         .or(() ->
             sideEffect(MemoryCapacity.enforced(inputs), target)
                 .map(_ -> target + " does not have enough free capacity"))
         .or(() -> failingStart(inputs));
+  }
+
+  /** A migration over a failed link would only wait for its timeout. */
+  private Optional<String> deadLink(NodeName source, NodeName target) {
+    String host = new ConfiguredVm(vm).migrationHost(target, view.record()).orElse("");
+    int number =
+        Optional.ofNullable(definitions.nodes().get(target))
+            .map(node -> node.links().indexOf(host))
+            .orElse(-1);
+    return Stream.of(source, target)
+        .flatMap(node -> view.links().getOrDefault(node, List.of()).stream())
+        .filter(link -> link.number() == number && link.state() == NodeStatus.LinkState.DOWN)
+        .findFirst()
+        .map(_ ->
+            "its migration address %s is on link %d, which is down; set 'migration-hosts' to the addresses of another link"
+                .formatted(host, number));
   }
 
   private Optional<String> failingStart(PlanInputs inputs) {

@@ -42,7 +42,9 @@ record DownServices(ApiView situation, List<StatusProblem> problems) {
       boolean needsAction =
           (outage.frozen()
                   ? staysFrozen(outage)
-                  : stuck && !waitingForPower.contains(outage.service().base()))
+                  : stuck
+                      && !outage.unreachable()
+                      && !waitingForPower.contains(outage.service().base()))
               || blocked.contains(outage.service().base())
               || general.stream().anyMatch(problem -> blocks(problem, outage));
       if (needsAction || !outage.cause().isPlanned()) {
@@ -52,7 +54,8 @@ record DownServices(ApiView situation, List<StatusProblem> problems) {
                 Optional.of(outage.began()),
                 Optional.of(outage.node()),
                 needsAction,
-                Optional.of(outage.frozen())));
+                Optional.of(outage.frozen()),
+                Optional.of(true).filter(_ -> outage.unreachable())));
       }
     }
     return down;

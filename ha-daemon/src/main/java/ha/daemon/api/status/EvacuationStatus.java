@@ -20,10 +20,11 @@ public record EvacuationStatus(
     List<EvacuationPending> pending,
     List<EvacuationNoTarget> stranded,
     List<EvacuationBlocked> blocked,
-    List<EvacuationHold> holds) {
+    List<EvacuationHold> holds,
+    List<VmUnreachable> unreachable) {
   public static final String ATTRIBUTE = SensorReport.PREFIX + "evacuation";
   public static final EvacuationStatus NONE =
-      new EvacuationStatus(List.of(), List.of(), List.of(), List.of());
+      new EvacuationStatus(List.of(), List.of(), List.of(), List.of(), List.of());
 
   /** Keeps the attribute within its size limit. */
   private static final int MAX_VMS = 60;
@@ -35,6 +36,7 @@ public record EvacuationStatus(
     stranded = List.copyOf(stranded);
     blocked = blocked.stream().limit(MAX_VMS).toList();
     holds = holds.stream().limit(MAX_VMS).toList();
+    unreachable = unreachable.stream().limit(MAX_VMS).toList();
   }
 
   static EvacuationStatus of(ApiView view) {
@@ -55,6 +57,10 @@ public record EvacuationStatus(
 
   List<StatusProblem> problems() {
     List<StatusProblem> all = new ArrayList<>();
+    unreachable.forEach(kind ->
+        all.add(
+            StatusProblem.of(
+                Problem.Severity.ERROR, Optional.of(kind.vm()), Optional.of(kind.node()), kind)));
     pending.forEach(kind -> all.add(warning(Optional.empty(), kind.node(), kind)));
     stranded.forEach(kind -> all.add(warning(Optional.empty(), kind.node(), kind)));
     blocked.forEach(kind -> all.add(warning(Optional.of(kind.vm()), kind.node(), kind)));

@@ -19,6 +19,7 @@ import ha.model.Role;
 import ha.model.Score;
 import ha.model.definition.AgentTrait;
 import ha.model.definition.Definitions;
+import ha.model.ledger.ClusterUplinks;
 import ha.model.ledger.LedgerEntry;
 import ha.model.outage.Outage;
 import ha.model.plan.Placement;
@@ -54,6 +55,7 @@ public final class FailoverCheck {
   private final Plan withoutLoss;
   private final ForbiddenNodes forbidden;
   private final IndexedDefinitions indexed;
+  private final ClusterUplinks uplinks;
 
   private FailoverCheck(ApiView view, Definitions definitions, PlanInputs inputs, Decider decider) {
     this.view = view;
@@ -63,6 +65,7 @@ public final class FailoverCheck {
     this.withoutLoss = inputs.decide(this.decider);
     this.forbidden = new ForbiddenNodes(definitions, withoutLoss);
     this.indexed = new IndexedDefinitions(definitions);
+    this.uplinks = ClusterUplinks.of(view.record());
   }
 
   /** Empty on a follower, in a one-node cluster and in a very large cluster. */
@@ -132,6 +135,12 @@ public final class FailoverCheck {
           Survival.AT_RISK,
           "there is no spare node (offline or on standby: " + Phrases.list(unavailable) + ")");
     }
+    for (Outage outage : CurrentState.openOutages(view)) {
+      if (outage.unreachable()) {
+        return predicted.limitedBy(
+            Survival.AT_RISK, outage.service() + " is unreachable: " + outage.why());
+      }
+    }
     Set<ResourceId> running = placed(withoutLoss, Role::isActive, _ -> true);
     List<ResourceId> down =
         Stream.concat(
@@ -172,7 +181,7 @@ public final class FailoverCheck {
               ? Optional.of(cause(fate, loss))
               : lostRoles.contains(fate.name())
                   ? Optional.of(loss.recovers() ? noReplica(fate.name()) : fate.why())
-                  : Optional.empty();
+                  : missingUplink(fate, node);
       if (cause.isPresent() && running.contains(fate.name())) {
         if (isExpendable(fate.name(), node)) {
           expendable.add(fate.name());
@@ -214,6 +223,14 @@ public final class FailoverCheck {
         .map(Reason::text)
         .findFirst()
         .orElse(fate.why());
+  }
+
+  /** A VM that restarts without its network is still down for its users. */
+  private Optional<String> missingUplink(ResourceFate fate, NodeName lost) {
+    return fate.to().stream()
+        .filter(_ -> fate.outcome() == Fate.MOVES)
+        .flatMap(target -> uplinks.lossByMove(fate.name(), lost, target).stream())
+        .findFirst();
   }
 
   private static String noReplica(ResourceId resource) {

@@ -6,6 +6,7 @@ import ha.daemon.controller.plan.FrozenServices;
 import ha.daemon.controller.state.ControllerView;
 import ha.daemon.controller.state.FailureRules;
 import ha.daemon.controller.state.InFlight;
+import ha.membership.agreement.Build;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Role;
@@ -71,8 +72,8 @@ final class ServiceTracker {
   /** The failed service for which an earlier plan began to stop a service. */
   private final Map<ResourceId, ResourceId> stoppingFor = new HashMap<>();
 
-  /** Freezes are checked once for each position of the log. */
-  private long freezesCheckedAt = -1;
+  /** Freezes and uplinks are checked once for each position of the log. */
+  private long attributesCheckedAt = -1;
 
   /** By revision; only the current one is kept. */
   private final Map<Long, FrozenServices> frozenServices = new HashMap<>();
@@ -151,16 +152,19 @@ final class ServiceTracker {
     for (int i = 0; i < CHECKS_PER_TICK && unchecked.hasNext(); i++) {
       observe(unchecked.next(), Optional.empty(), view, step);
     }
-    observeFreezes(view, step);
+    observeAttributes(view, step);
     write(step);
   }
 
-  private void observeFreezes(ControllerView view, Step step) {
+  private void observeAttributes(ControllerView view, Step step) {
     ClusterRecord record = view.record();
-    if (freezesCheckedAt == record.position().index()) {
+    if (attributesCheckedAt == record.position().index()) {
       return;
     }
-    freezesCheckedAt = record.position().index();
+    attributesCheckedAt = record.position().index();
+    if (format >= Build.SINGLE_FAILURES) {
+      unwritten.addAll(UplinkOutages.changes(record, step.wall()));
+    }
     if (FrozenServices.mayExist(format, record, record.attributes())) {
       long revision = record.revision().orElseThrow().number();
       frozenServices.keySet().retainAll(Set.of(revision));

@@ -113,7 +113,7 @@ public final class FrozenServices {
             .filter(end -> !end.isBefore(known.changedAt()))
             .max(Comparator.naturalOrder());
     Outage open = log.ongoing().get(service);
-    if (open != null) {
+    if (open != null && !open.unreachable()) {
       return frozen || !open.frozen()
           ? Optional.empty()
           : Optional.of(new ServiceChange.Thawed(service, ended.orElse(now), ended.isPresent()));

@@ -17,7 +17,9 @@ import ha.model.NodeName;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.OverrideFact;
+import ha.model.ledger.ClusterUplinks;
 import ha.model.ledger.OperatorOverride;
+import ha.model.ledger.Position;
 import ha.policy.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
@@ -30,6 +32,10 @@ import org.slf4j.LoggerFactory;
 final class EvacuationWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final Duration MIN_PAUSE = Duration.ofSeconds(2);
+
+  /** The pause while a VM is unreachable and waits for its migration. */
+  private static final Duration URGENT_PAUSE = Duration.ofMillis(200);
+
   private static final Duration MAX_PAUSE = Duration.ofSeconds(20);
 
   /** The pause is this multiple of the duration of the last check, to limit the CPU use. */
@@ -44,6 +50,8 @@ final class EvacuationWatch implements AutoCloseable {
   private volatile Optional<MonoTime> due = Optional.of(MonoClock.SYSTEM.now());
 
   private boolean published;
+  private Position seen = Position.START;
+  private boolean uplinkLost;
 
   EvacuationWatch(NodeName self, Loop loop) {
     this.loop = loop;
@@ -61,10 +69,15 @@ final class EvacuationWatch implements AutoCloseable {
   /** Called by the loop's thread. */
   void tick(NodeCore core, boolean monitoring, MonoTime now) {
     Optional<MonoTime> next = due;
-    if (next.isEmpty() || now.before(next.get())) {
+    if (next.isEmpty()) {
       return;
     }
-    if (core.controller().isLeading() && (monitoring || hasOverrides(core.controller().record()))) {
+    boolean urgent = followUplinks(core.controller().record());
+    if (!urgent && now.before(next.get())) {
+      return;
+    }
+    if (core.controller().isLeading()
+        && (monitoring || uplinkLost || hasOverrides(core.controller().record()))) {
       due = Optional.empty();
       published = true;
       ApiView view = core.situation();
@@ -73,6 +86,17 @@ final class EvacuationWatch implements AutoCloseable {
       published = false;
       loop.post(new CoreEvent.AttributeSet(EvacuationStatus.ATTRIBUTE, Optional.empty()));
     }
+  }
+
+  /** True if the cluster state has changed during the loss of an uplink, or at its start or end. */
+  private boolean followUplinks(ClusterRecord record) {
+    if (seen.equals(record.position())) {
+      return false;
+    }
+    seen = record.position();
+    boolean before = uplinkLost;
+    uplinkLost = ClusterUplinks.hasLoss(record);
+    return before || uplinkLost;
   }
 
   private static boolean hasOverrides(ClusterRecord record) {
@@ -92,7 +116,12 @@ final class EvacuationWatch implements AutoCloseable {
     }
     MonoTime end = MonoClock.SYSTEM.now();
     Duration pause = end.since(start).multipliedBy(PAUSE_FACTOR);
-    due = Optional.of(end.plus(Durations.min(MAX_PAUSE, Durations.max(MIN_PAUSE, pause))));
+    due =
+        Optional.of(
+            end.plus(
+                evacuator.isUrgent()
+                    ? Durations.max(URGENT_PAUSE, end.since(start))
+                    : Durations.min(MAX_PAUSE, Durations.max(MIN_PAUSE, pause))));
   }
 
   @Override

@@ -31,6 +31,7 @@ public final class HardwareAdapter implements AutoCloseable {
   private final SensorPolling sensors;
   private final InventoryWatch inventory;
   private final EvacuationWatch evacuation;
+  private final UplinkPolling uplinks;
   private Optional<Assigned> assigned = Optional.empty();
   private boolean monitoring;
   private Duration interval = Duration.ZERO;
@@ -42,6 +43,7 @@ public final class HardwareAdapter implements AutoCloseable {
     this.fences = fences;
     this.sensors = new SensorPolling(self, Path.of("/"), loop::post);
     this.inventory = new InventoryWatch(loop);
+    this.uplinks = new UplinkPolling(self, Path.of("/"), loop::post);
     this.evacuation = new EvacuationWatch(self, loop);
   }
 
@@ -70,6 +72,9 @@ public final class HardwareAdapter implements AutoCloseable {
               && !fences.isFencing()
               && !mayNeedFencing(definitions, record, Instant.now()),
           now);
+    }
+    if (core.agreement().format() >= Build.SINGLE_FAILURES) {
+      uplinks.tick(definitions, record);
     }
     evacuation.tick(core, monitoring, now);
   }
@@ -108,6 +113,7 @@ public final class HardwareAdapter implements AutoCloseable {
   @Override
   public void close() {
     sensors.close();
+    uplinks.close();
     evacuation.close();
   }
 }
