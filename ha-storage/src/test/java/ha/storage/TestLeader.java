@@ -68,6 +68,8 @@ final class TestLeader {
   Instant now = Instant.parse("2026-01-01T00:00:00Z");
   boolean upgraded = true;
   boolean typedVms = true;
+  boolean singleReplicas;
+  final Set<NodeName> lost = new TreeSet<>();
   ClusterRecord record = ClusterRecord.EMPTY;
 
   TestLeader() {
@@ -96,6 +98,7 @@ final class TestLeader {
   JobContext context() {
     Set<NodeName> off = new TreeSet<>(List.of(ALICE, BOB));
     off.removeAll(members);
+    off.removeAll(lost);
     return new JobContext(
         now,
         YamlReader.definitionsIn("cluster.yaml", yaml()).orElseThrow(),
@@ -117,7 +120,8 @@ final class TestLeader {
           return List.of(new LedgerEntry.DefinitionsApplied(now, yaml, author, reason));
         },
         upgraded,
-        upgraded && typedVms);
+        upgraded && typedVms,
+        singleReplicas);
   }
 
   JobAnswer submit(VolumeRequest request, boolean dryRun, List<HostInventory> hosts)

@@ -73,7 +73,12 @@ final class Drbd {
       case Answer.Lost lost -> new Found.Unclear(lost.result());
       case Answer.Exited exited when !exited.ok() ->
           Found.unknown(exited.words("drbdsetup events2"));
-      case Answer.Exited exited -> listedDisks(exited.output(), fileBefore);
+      case Answer.Exited exited -> {
+        Found found = listedDisks(exited.output(), fileBefore);
+        yield found instanceof Found.There(DrbdState state) && ManagedDrbdFile.isSingle(fileBefore)
+            ? new Found.There(state.asSingle())
+            : found;
+      }
     };
   }
 
@@ -104,6 +109,19 @@ final class Drbd {
             .map(DrbdState.Volume::minor)
             .toList();
     return Events2.read(resource, events, unlisted.negate());
+  }
+
+  boolean isSingle() {
+    return ManagedDrbdFile.isSingle(file());
+  }
+
+  /** Runs {@code up} or {@code adjust}. A single replica must not keep listening for a peer. */
+  AgentResult bringUp(String command) throws InterruptedException {
+    AgentResult result = admin(command);
+    if (result instanceof Ok && isSingle()) {
+      admin("disconnect");
+    }
+    return result;
   }
 
   boolean isManaged() {

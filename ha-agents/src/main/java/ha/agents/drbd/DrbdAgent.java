@@ -161,7 +161,7 @@ public final class DrbdAgent implements ResourceAgent {
   private AgentResult begun(AgentCall call, Drbd drbd, String command) throws InterruptedException {
     return AgentResult.inOrder(
         () -> marks(call, drbd).beforeAttach(),
-        () -> disks.withAdvice(call, drbd, drbd.admin(command)),
+        () -> disks.withAdvice(call, drbd, drbd.bringUp(command)),
         () -> started(call, drbd));
   }
 

@@ -84,7 +84,7 @@ record DrbdPeers(
         at(connection).forEach((node, standing) -> addUnlessOff(missing, node, standing));
       }
     }
-    if (state.connections().isEmpty()) {
+    if (state.connections().isEmpty() && !state.single()) {
       others().forEach((node, standing) -> addUnlessOff(missing, node, standing));
     }
     return missing;

@@ -10,13 +10,15 @@ import java.util.stream.Collectors;
  * @param role Primary or Secondary
  * @param suspended why I/O is suspended, such as {@code fencing} or {@code no-data}; otherwise
  *     {@code no}
+ * @param single whether this is the only replica of a managed volume
  */
 record DrbdState(
     String resource,
     String role,
     String suspended,
     List<Volume> volumes,
-    List<Connection> connections) {
+    List<Connection> connections,
+    boolean single) {
   static final String UP_TO_DATE = "UpToDate";
   static final String CONSISTENT = "Consistent";
   static final String INCONSISTENT = "Inconsistent";
@@ -32,6 +34,22 @@ record DrbdState(
   DrbdState {
     volumes = List.copyOf(volumes);
     connections = List.copyOf(connections);
+  }
+
+  DrbdState(
+      String resource,
+      String role,
+      String suspended,
+      List<Volume> volumes,
+      List<Connection> connections) {
+    this(resource, role, suspended, volumes, connections, false);
+  }
+
+  /** Omits the placeholder for the peer. A real connection is never hidden. */
+  DrbdState asSingle() {
+    return isConnected()
+        ? this
+        : new DrbdState(resource, role, suspended, volumes, List.of(), true);
   }
 
   /**
@@ -118,9 +136,10 @@ record DrbdState(
         && connections.stream().allMatch(Connection::isPeerUpToDate);
   }
 
-  /** True if there is at least one connection, and all are established. */
+  /** True if all connections are established. Only a single replica needs none. */
   boolean isConnected() {
-    return !connections.isEmpty() && connections.stream().allMatch(Connection::isConnected);
+    return (single || !connections.isEmpty())
+        && connections.stream().allMatch(Connection::isConnected);
   }
 
   /** True if any connection is StandAlone. */
@@ -155,7 +174,7 @@ record DrbdState(
         all.add("replica of " + peer + " is " + c.disks());
       }
     }
-    if (connections.isEmpty()) {
+    if (connections.isEmpty() && !single) {
       all.add("no connection is configured");
     }
     if (isSuspended()) {

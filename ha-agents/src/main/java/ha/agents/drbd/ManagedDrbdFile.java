@@ -6,6 +6,9 @@ import java.util.regex.Pattern;
 
 /** The location and the first words of a managed volume's DRBD file. */
 public final class ManagedDrbdFile {
+  /** DRBD's tools need two hosts, so the file of a volume with one replica names this one. */
+  public static final String NO_PEER = "no-peer.invalid";
+
   private static final String MARK = "# Managed volume ";
   private static final Pattern VOLUME = Pattern.compile("\\bvolume\\s+([0-9]{1,5})\\s*\\{");
 
@@ -33,5 +36,10 @@ public final class ManagedDrbdFile {
   /** True for a disk that a job is adding to a managed volume, or is deleting. */
   static boolean omits(String text, int disk) {
     return disk != 0 && isManaged(text) && !disks(text).contains(disk);
+  }
+
+  /** True for a managed volume with one replica. */
+  public static boolean isSingle(String text) {
+    return isManaged(text) && text.contains("on " + NO_PEER + " {");
   }
 }

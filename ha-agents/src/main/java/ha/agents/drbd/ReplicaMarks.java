@@ -46,7 +46,7 @@ final class ReplicaMarks {
                 all.stream().anyMatch(one -> one.inUse() && (one.bitmap() == 0 || !peerMarked)))
             // One unreadable disk hides the metadata of the others, which would still be attached.
             .orElse(!peerMarked || drbd.hasSeveralDisks());
-    if (!uncertain || isOnlyReplicaInCluster()) {
+    if (!uncertain || drbd.isSingle() || isOnlyReplicaInCluster()) {
       return AgentResult.OK;
     }
     Optional<String> refusal;

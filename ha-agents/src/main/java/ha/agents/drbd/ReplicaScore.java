@@ -22,7 +22,7 @@ final class ReplicaScore {
     if (state.isPrimary()) {
       return Optional.of(state.isUpToDate() ? IN_SYNC : WORN);
     }
-    if (peers.areConnected(state)) {
+    if (peers.areConnected(state) && !state.single()) {
       return state.isUpToDate() ? Optional.of(IN_SYNC) : Optional.empty();
     }
     boolean peerLives =

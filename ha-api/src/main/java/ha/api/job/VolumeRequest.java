@@ -197,6 +197,15 @@ public sealed interface VolumeRequest {
   record ReplaceDisk(ResourceId name, NodeName node, StorageTarget target)
       implements VolumeRequest {}
 
+  /**
+   * Gives a volume a second replica, and prepares that node for the volume's VM. Destroys the old
+   * replicas with the volume's name on that node.
+   *
+   * @param node may be absent if there is only one choice
+   */
+  record ReplicateVolume(ResourceId name, Optional<NodeName> node, StorageTarget target)
+      implements VolumeRequest {}
+
   /** Destroys both replicas. */
   record RemoveVolume(ResourceId name) implements VolumeRequest {}
 

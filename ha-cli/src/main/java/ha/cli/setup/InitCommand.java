@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code hactl init}. */
 @Command(
@@ -47,6 +48,12 @@ public final class InitCommand implements Callable<Integer> {
 
   @Mixin private final SetupOptions options = new SetupOptions();
 
+  @Option(
+      names = "--single",
+      description =
+          "Start the cluster with only this server. To add the second one, run hactl init again.")
+  private boolean single;
+
   public InitCommand(Context context) {
     this.context = context;
     this.dialogue = new TerminalDialogue(context);
@@ -59,6 +66,9 @@ public final class InitCommand implements Callable<Integer> {
     Optional<ClusterYaml> running = RunningCluster.here(context);
     HostFacts here = SetupOptions.look(machine, dialogue);
     ClusterYaml cluster = running.isPresent() ? running.get() : clusterText(machine, here);
+    if (single) {
+      return startAlone(new FirstServer(questions, machine, here), cluster);
+    }
     if (cluster.inForce()) {
       Session session = new Session(context);
       dialogue.say(
@@ -77,6 +87,22 @@ public final class InitCommand implements Callable<Integer> {
       check.tellOthers(joined.get(), machine.read("secrets/" + joined.get() + "-bmc").orElse(""));
     }
     return check.of(here.name(), joined.get());
+  }
+
+  private int startAlone(FirstServer server, ClusterYaml cluster) throws SetupFailure {
+    if (cluster.inForce()) {
+      throw new SetupFailure(
+          SetupCode.ALREADY_A_NODE,
+          server.here().name() + " is already a cluster node",
+          "to add a server, run: hactl init");
+    }
+    server.prepare();
+    server.machine().startDaemon();
+    new SetupCheck(context, server.questions()).awaitWhole();
+    dialogue.say(
+        "With one server, nothing can fail over. To add the second server, run 'hactl init' here,"
+            + " and then 'hactl volume replicate'.");
+    return ExitCode.OK;
   }
 
   private ClusterYaml clusterText(FutureNode machine, HostFacts here) throws SetupFailure {

@@ -84,6 +84,7 @@ record JobHandler(ApiView view, ApplyHandler apply) {
                 view.reports().getOrDefault(node, NodeReport.EMPTY), resource.value()),
         (yaml, author, reason) -> apply.entries(yaml, author, reason, view),
         view.format() >= Build.REPLICA_SAFETY,
-        view.format() >= Build.TYPED_VMS);
+        view.format() >= Build.TYPED_VMS,
+        view.format() >= Build.SINGLE_FAILURES);
   }
 }

@@ -74,6 +74,14 @@ public enum JobAction {
   DISCARD_LOGICAL_VOLUME("delete the unused logical volume of %s", Trait.PLAIN),
   FORGET("release the DRBD minor and the port of %s", Trait.PLAIN),
 
+  INITIALIZE_SINGLE("mark the only replica of %s as up to date", Trait.PLAIN),
+  CHECK_ALONE("check that %s can continue with one replica", Trait.PLAIN),
+  DROP_REPLICA("record that the replica of %s on the offline node is no longer used", Trait.PLAIN),
+  REMOVE_PEER("configure DRBD to run %s without a peer", Trait.PLAIN),
+  ADD_REPLICA(
+      "record the new replica of %s as outdated, and let the cluster start it", Trait.PLAIN),
+  ADD_PEER("connect %s to its second replica", Trait.INTERRUPTIBLE),
+
   MEASURE_DISK("measure the bare disk", Trait.INTERRUPTIBLE),
   MEASURE_ONE_WRITER("measure one writer", Trait.INTERRUPTIBLE),
   MEASURE_TWO_WRITERS("measure two writers on one volume", Trait.INTERRUPTIBLE),

@@ -77,12 +77,13 @@ public record JobPlan(
     CHANGE_VM,
     CONVERT_VM,
     ADOPT_VM,
-    REMOVE_VM
+    REMOVE_VM,
+    REPLICATE
   }
 
   /** Such as {@code volume create web}. */
   public String title() {
-    if (vmName().isPresent() && kind != JobKind.GROW) {
+    if (vmName().isPresent() && kind != JobKind.GROW && kind != JobKind.REPLICATE) {
       return "vm " + Spelling.of(kind).replace("-vm", "") + " " + vmName().get();
     }
     String command = (kind == JobKind.SETUP_SSH ? "vm " : "volume ") + Spelling.of(kind);

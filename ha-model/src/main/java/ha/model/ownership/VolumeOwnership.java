@@ -59,7 +59,7 @@ public final class VolumeOwnership {
       Definitions definitions,
       List<ManagedVolume> volumes,
       Function<Primitive, Optional<String>> definitionOf) {
-    this.volumes = List.copyOf(volumes);
+    this.volumes = volumes.stream().filter(volume -> !volume.isOldReplica()).toList();
     dependencies = new ResourceDependencies(definitions);
     drbdResources = definitions.primitives().stream().filter(DrbdVolumes::isOne).toList();
     for (Primitive resource : definitions.primitives()) {
@@ -135,7 +135,9 @@ public final class VolumeOwnership {
   private static List<ManagedVolume> deletedVolumes(ClusterRecord record) {
     return record.jobs().stream()
         .flatMap(job -> job.plan().volumes().stream())
-        .filter(old -> record.volumes().stream().noneMatch(now -> now.id().equals(old.id())))
+        .filter(old ->
+            record.volumes().stream()
+                .noneMatch(now -> !now.isOldReplica() && now.id().equals(old.id())))
         .toList();
   }
 

@@ -20,10 +20,11 @@ import java.util.stream.Stream;
  * @param id tags its logical volumes; a later volume with the same name gets another one
  * @param bytes the minimum usable size
  * @param backingBytes the size of each logical volume, including the DRBD metadata
- * @param replicas the two replicas
+ * @param replicas two, or one until {@code volume replicate} adds the second
  * @param complete false while it is being created or removed, and if that failed
  * @param seed belongs to the guest on this volume, and exists wherever the volume has a replica
  * @param extraDisks the further volumes of its DRBD resource; the other components describe disk 0
+ * @param oldReplicaOf present if this is only the leftover of that volume on a node that was off
  */
 public record ManagedVolume(
     ResourceId name,
@@ -37,7 +38,8 @@ public record ManagedVolume(
     boolean complete,
     VerifyState verify,
     Optional<CloudInitSeed> seed,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExtraDisk> extraDisks) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExtraDisk> extraDisks,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<ResourceId> oldReplicaOf) {
 
   public ManagedVolume {
     replicas = List.copyOf(replicas);
@@ -69,7 +71,8 @@ public record ManagedVolume(
         complete,
         verify,
         seed,
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   /**
@@ -192,7 +195,8 @@ public record ManagedVolume(
           complete,
           verify,
           seed,
-          extraDisks);
+          extraDisks,
+          oldReplicaOf);
     }
     List<ExtraDisk> all = new ArrayList<>(keepingDisks(other -> other != number).extraDisks);
     all.add(
@@ -218,7 +222,8 @@ public record ManagedVolume(
         complete,
         verify,
         seed,
-        value);
+        value,
+        oldReplicaOf);
   }
 
   public List<NodeName> nodes() {
@@ -268,13 +273,32 @@ public record ManagedVolume(
         complete,
         verify,
         seed,
-        extraDisks);
+        extraDisks,
+        oldReplicaOf);
   }
 
-  /** The same volume with another backing device on that replica's node. */
+  /** Adds the replica of disk 0, or replaces the one on its node. */
   public ManagedVolume with(Backing replica) {
     List<Backing> all =
-        replicas.stream().map(old -> old.node().equals(replica.node()) ? replica : old).toList();
+        on(replica.node()).isEmpty()
+            ? Stream.concat(replicas.stream(), Stream.of(replica)).toList()
+            : replicas.stream()
+                .map(old -> old.node().equals(replica.node()) ? replica : old)
+                .toList();
+    return withReplicas(all);
+  }
+
+  /** The volume with only this node's replica of each disk. */
+  public ManagedVolume onlyOn(NodeName node) {
+    ManagedVolume next = this;
+    for (int number : numbers()) {
+      ManagedVolume disk = disk(number);
+      next = next.withDisk(number, disk.withReplicas(List.of(disk.on(node).orElseThrow())));
+    }
+    return next;
+  }
+
+  private ManagedVolume withReplicas(List<Backing> all) {
     return new ManagedVolume(
         name,
         id,
@@ -287,7 +311,8 @@ public record ManagedVolume(
         complete,
         verify,
         seed,
-        extraDisks);
+        extraDisks,
+        oldReplicaOf);
   }
 
   public ManagedVolume with(VerifyState state) {
@@ -303,7 +328,8 @@ public record ManagedVolume(
         complete,
         state,
         seed,
-        extraDisks);
+        extraDisks,
+        oldReplicaOf);
   }
 
   public ManagedVolume withSeed(Optional<CloudInitSeed> value) {
@@ -319,7 +345,8 @@ public record ManagedVolume(
         complete,
         verify,
         value,
-        extraDisks);
+        extraDisks,
+        oldReplicaOf);
   }
 
   public ManagedVolume withComplete(boolean value) {
@@ -335,6 +362,45 @@ public record ManagedVolume(
         value,
         verify,
         seed,
-        extraDisks);
+        extraDisks,
+        oldReplicaOf);
+  }
+
+  public boolean isSingle() {
+    return replicas.size() == 1;
+  }
+
+  public boolean isOldReplica() {
+    return oldReplicaOf.isPresent();
+  }
+
+  /**
+   * The record of a replica that is given up. It reserves the minors and the port in the node's
+   * files.
+   */
+  public ManagedVolume oldReplica(NodeName node, long job) {
+    return onlyOn(node).renamed(new ResourceId(name + "_old" + job), Optional.of(name));
+  }
+
+  /** The volume under the name that the files on its nodes have. */
+  public ManagedVolume asOnDisk() {
+    return oldReplicaOf.map(former -> renamed(former, Optional.empty())).orElse(this);
+  }
+
+  private ManagedVolume renamed(ResourceId next, Optional<ResourceId> former) {
+    return new ManagedVolume(
+        next,
+        id,
+        bytes,
+        backingBytes,
+        minor,
+        port,
+        replicas,
+        fileSystem,
+        false,
+        VerifyState.NONE,
+        seed,
+        extraDisks,
+        former);
   }
 }

@@ -6,6 +6,7 @@ import ha.model.volume.ManagedVolume;
 import ha.model.volume.ResyncRates;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -23,6 +24,11 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
   static final Map<String, String> RESOURCE_OPTIONS = Map.of("on-no-data-accessible", "suspend-io");
 
   static final String FENCING = "resource-and-stonith";
+
+  /** Reports to DRBD that the peer is outdated. No other replica exists that could be promoted. */
+  private static final String SINGLE_HANDLER = "exit 4";
+
+  private static final Pattern HANDLER_LINE = Pattern.compile("\\bfence-peer\\s[^;]*;");
   private static final String CHECKSUM =
       "  # The cluster updates the lines above unless you edit them. Checksum: ";
   private static final String HOST_SECTION = "\n  on ";
@@ -72,9 +78,50 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
    * For the cluster's use: a Primary that loses its peer suspends its writes and asks the cluster.
    */
   public String withFencing(String handler) {
-    return currentSettings()
-        + section("handlers", "    fence-peer \"" + handler + "\";\n")
-        + hosts();
+    return currentSettings() + handlers(volume.isSingle() ? SINGLE_HANDLER : handler) + hosts();
+  }
+
+  private static String handlers(String handler) {
+    return section("handlers", "    " + handlerLine(handler) + "\n");
+  }
+
+  private static String handlerLine(String handler) {
+    return "fence-peer \"" + handler + "\";";
+  }
+
+  /**
+   * The file {@code old} with the same disks, but only this node. Empty if its layout was edited.
+   */
+  static Optional<String> withoutPeer(String old, NodeName self) {
+    Matcher own =
+        Pattern.compile("(?ms)^  on " + Pattern.quote(self.value()) + " \\{\n.*?^  }\n")
+            .matcher(old);
+    return own.find()
+        ? withHandler(
+            old.substring(0, old.indexOf(HOST_SECTION) + 1) + singleHosts(own.group()),
+            SINGLE_HANDLER)
+        : Optional.empty();
+  }
+
+  /** The inverse of {@link #withoutPeer}. */
+  Optional<String> withPeer(String old, String handler) {
+    return withCurrentDisks(old).flatMap(text -> withHandler(text, handler));
+  }
+
+  private static Optional<String> withHandler(String text, String handler) {
+    Matcher line = HANDLER_LINE.matcher(text);
+    return line.find()
+        ? Optional.of(line.replaceAll(Matcher.quoteReplacement(handlerLine(handler))))
+        : Optional.empty();
+  }
+
+  /** With loopback addresses, an old replica on another server can never connect. */
+  private static String singleHosts(String own) {
+    String address = "\\baddress\\s[^;]*:";
+    return own.replaceFirst(address, "address ipv4 127.0.0.1:")
+        + own.replaceFirst(address, "address ipv4 127.0.0.2:")
+            .replaceFirst("on \\S+", "on " + ManagedDrbdFile.NO_PEER)
+        + "}\n";
   }
 
   /**
@@ -99,7 +146,11 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
    * For a volume without data. The cluster does not know it yet, and would never resume its writes.
    */
   String withoutFencing() {
-    return settings("dont-care", true, Map.of("on-no-data-accessible", "io-error"))
+    Map<String, String> options = Map.of("on-no-data-accessible", "io-error");
+    // With a fencing policy, the metadata records that no newer replica exists.
+    return (volume.isSingle()
+            ? settings(FENCING, false, options) + handlers(SINGLE_HANDLER)
+            : settings("dont-care", true, options))
         + new DrbdConfigFile(volume.disk(0), drbd9).hosts();
   }
 
@@ -169,7 +220,7 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
   }
 
   private String hosts() {
-    return host(0) + host(1) + "}\n";
+    return volume.isSingle() ? singleHosts(host(0)) : host(0) + host(1) + "}\n";
   }
 
   private String host(int index) {

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 /** The DRBD commands for one managed volume, or for its disk {@code number}. */
 record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Integer> number) {
   private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration SINGLE_TIMEOUT = Duration.ofMinutes(10);
   private static final Pattern VERSION_9 = Pattern.compile("(?m)^version: (9|[1-9][0-9])\\.");
 
   DrbdDevice(StorageTools tools, ManagedVolume volume) {
@@ -58,6 +59,21 @@ record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Integer> nu
     return statistics().filter(state).isPresent();
   }
 
+  /** True if every replica that the volume has is up to date. */
+  boolean isCurrent(DrbdStatistics state) {
+    return volume.isSingle() ? state.disk().equals("UpToDate") : state.isInSync();
+  }
+
+  /** Only two replicas wait without a limit, because a resynchronization can take any time. */
+  void await(StorageTools.Check check) throws IOException, InterruptedException {
+    if (volume.isSingle()) {
+      StorageTools.await(
+          SINGLE_TIMEOUT, "the replica is not ready; run: hactl volume show " + name(), check);
+    } else {
+      StorageTools.await(check);
+    }
+  }
+
   void admin(String command) throws IOException, InterruptedException {
     tools.run("drbdadm", command, target());
   }
@@ -71,6 +87,17 @@ record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Integer> nu
     String minor = is(state -> !state.isDiskless()) ? "-" : Integer.toString(disk().minor());
     if (isDrbd9()) {
       tools.run("drbdmeta", "--force", minor, "v09", replica.path(), "internal", "create-md", "1");
+    } else if (volume.isSingle()) {
+      // Otherwise DRBD splits all requests into 4 KiB until it has met a peer.
+      tools.run(
+          "drbdmeta",
+          "--force",
+          minor,
+          "v08",
+          replica.path(),
+          "internal",
+          "create-md",
+          "--peer-max-bio-size=1048576");
     } else {
       tools.run("drbdmeta", "--force", minor, "v08", replica.path(), "internal", "create-md");
     }

@@ -92,8 +92,7 @@ public final class DrbdSettings {
       new ResourceDisks(drbd, self).advance();
     }
     String shown = tools.query("drbdsetup", "show", drbd.name(), "--show-defaults");
-    List<String> addresses =
-        StorageTools.found(ADDRESS, shown).map(address -> address.replace(' ', ':')).toList();
+    List<String> addresses = addresses(shown);
     // DRBD sends allow-two-primaries to the peer with every change of a network option.
     boolean migrating =
         !volume.hasClusterFileSystem() && differs(shown, "allow-two-primaries", "no");
@@ -179,5 +178,10 @@ public final class DrbdSettings {
   private static boolean differs(String shown, String option, String value) {
     return StorageTools.found(Pattern.compile("(?m)^\\s*" + option + "\\s+(\\S+);"), shown)
         .anyMatch(current -> !current.equals(value));
+  }
+
+  /** The peer's address and the local one, from {@code drbdsetup show}. */
+  static List<String> addresses(String shown) {
+    return StorageTools.found(ADDRESS, shown).map(address -> address.replace(' ', ':')).toList();
   }
 }

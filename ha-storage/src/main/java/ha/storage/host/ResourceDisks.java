@@ -27,9 +27,9 @@ record ResourceDisks(DrbdDevice drbd, NodeName self) {
 
   /** The agent promotes the new devices, because a promotion here could overtake its demotion. */
   void join() throws IOException, InterruptedException {
-    StorageTools.await(this::advance);
+    drbd.await(this::advance);
     List<Integer> minors = drbd.volume().disks().stream().map(ManagedVolume::minor).toList();
-    StorageTools.await(() ->
+    drbd.await(() ->
         !new ProcDrbd(drbd.tools().host().read("/proc/drbd").orElse("")).hasMixedRoles(minors));
   }
 
@@ -67,7 +67,7 @@ record ResourceDisks(DrbdDevice drbd, NodeName self) {
       return true;
     }
     // The target of a resynchronization must be listed, because DRBD calls drbdadm for it.
-    if (state == null || state.isInSync() || STALE.contains(state.disk())) {
+    if (state == null || drbd.isCurrent(state) || STALE.contains(state.disk())) {
       list(number);
     } else if (state.isDiskless()
         && (!state.isConnected() || (isPaired(state) && (isFirst() || state.isPeerUpToDate())))) {
@@ -123,7 +123,7 @@ record ResourceDisks(DrbdDevice drbd, NodeName self) {
   /** The nodes take turns, because a request for a deleted device would break the connection. */
   void stop(int number) throws IOException, InterruptedException {
     demote(number);
-    StorageTools.await(() -> {
+    drbd.await(() -> {
       String minor = minor(number).orElse(null);
       DrbdStatistics state = drbd.only(number).statistics().orElse(null);
       if (minor == null || state == null) {

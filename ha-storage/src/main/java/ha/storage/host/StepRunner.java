@@ -46,7 +46,7 @@ public final class StepRunner {
     this.step = job.step().orElseThrow();
     this.plan = job.plan();
     this.earlier = job.result();
-    ManagedVolume whole = plan.volume(step);
+    ManagedVolume whole = plan.volume(step).asOnDisk();
     // The planned volume no longer has a disk that the job deletes.
     this.volume = whole.disk(step.disk().filter(whole.numbers()::contains).orElse(0));
     this.replica = volume.on(self).orElseThrow();
@@ -84,7 +84,10 @@ public final class StepRunner {
       case ZERO -> perform(() -> lvm.zero(volume, replica, this::progress));
       case CREATE_METADATA -> performIfUnused(() -> drbd.createMetadata(replica));
       case CONNECT -> perform(this::connect);
-      case INITIALIZE -> perform(this::initialize);
+      case CHECK_ALONE -> perform(new SingleReplica(drbd, replica)::requireAlone);
+      case REMOVE_PEER -> perform(new SingleReplica(drbd, replica)::removePeer);
+      case ADD_PEER -> perform(new SingleReplica(drbd, replica)::addPeer);
+      case INITIALIZE, INITIALIZE_SINGLE -> perform(this::initialize);
       case CREATE_FILE_SYSTEM -> perform(this::createFileSystem);
       case CREATE_SSH_KEY -> new JobResult(Optional.empty(), List.of(), List.of(ssh().identity()));
       case TRUST_SSH_KEY -> perform(() -> ssh().trust(earlier.identities()));
@@ -153,6 +156,10 @@ public final class StepRunner {
   }
 
   private void initialize() throws IOException, InterruptedException {
+    if (volume.isSingle()) {
+      new SingleReplica(drbd, replica).initialize();
+      return;
+    }
     connect();
     drbd.awaitPeer(
         "the peer has not attached its disk", state -> !state.peerDisk().equals("DUnknown"));
@@ -196,8 +203,10 @@ public final class StepRunner {
   }
 
   private void requireInSync(String during) throws IOException, InterruptedException {
-    if (!drbd.is(DrbdStatistics::isInSync)) {
-      throw new IOException("the replicas were disconnected while " + during);
+    if (!drbd.is(drbd::isCurrent)) {
+      throw new IOException(
+          (volume.isSingle() ? "the disk failed while " : "the replicas were disconnected while ")
+              + during);
     }
   }
 
@@ -227,7 +236,7 @@ public final class StepRunner {
   }
 
   private void growFileSystem() throws IOException, InterruptedException {
-    StorageTools.await(fileSystem()::isMounted);
+    drbd.await(fileSystem()::isMounted);
     fileSystem().grow();
   }
 
@@ -263,6 +272,10 @@ public final class StepRunner {
       throws IOException, InterruptedException {
     ResyncStall stall = new ResyncStall(MonoClock.SYSTEM.now());
     StorageTools.await(() -> {
+      if (plan.kind() == JobPlan.JobKind.REPLICATE
+          && step.action() == JobAction.WAIT_UNTIL_SYNCED) {
+        new SingleReplica(drbd, replica).awaitConnection();
+      }
       Optional<DrbdStatistics> state = drbd.statistics();
       state
           .filter(DrbdStatistics::isResyncing)

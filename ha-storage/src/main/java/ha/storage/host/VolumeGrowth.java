@@ -89,7 +89,7 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
    */
   private void limitSize() throws IOException, InterruptedException {
     resize(
-        state -> state.isInSync() && hasPrimary(state),
+        state -> drbd.isCurrent(state) && hasPrimary(state),
         state -> List.of("--size=" + state.sizeKib() + "K"));
     // That has also saved the size of the logical volume. 'drbdadm check-resize' would remove the
     // limit.
@@ -112,7 +112,7 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
    */
   void useNewSpace() throws IOException, InterruptedException {
     boolean zeroed = !drbd.isDrbd9();
-    StorageTools.await(() -> {
+    drbd.await(() -> {
       resize(
           state -> state.isConnected() ? state.isInSync() && hasPrimary(state) : zeroed,
           // DRBD refuses this option while it waits for the peer.
@@ -120,7 +120,7 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
       // The command succeeds even if the peer's disk is too small, so the size is read back.
       drbd.awaitPeer(
           "DRBD did not grow the device; compare the sizes of the logical volumes on both nodes",
-          state -> hasGrown(state) || !state.isInSync());
+          state -> hasGrown(state) || !drbd.isCurrent(state));
       return drbd.is(this::hasGrown);
     });
   }
@@ -145,14 +145,17 @@ record VolumeGrowth(Lvm lvm, DrbdDevice drbd, ManagedVolume.Backing replica, Int
           // drbdadm accepts the options of this command only after "--".
           List<String> command = new ArrayList<>(List.of("drbdadm", "--", "resize", drbd.target()));
           command.addAll(2, options.apply(state.get()));
+          if (drbd.volume().isSingle()) {
+            command.add(2, "--assume-peer-has-space");
+          }
           drbd.tools().run(command.toArray(String[]::new));
           return true;
         };
     try {
-      StorageTools.await(attempt);
+      drbd.await(attempt);
     } catch (IOException e) {
       Thread.sleep(Duration.ofSeconds(2));
-      StorageTools.await(attempt);
+      drbd.await(attempt);
     }
   }
 

@@ -25,6 +25,7 @@ import java.util.function.BiFunction;
  * @param settled whether the cluster has nothing left to do
  * @param upgraded whether all nodes know the jobs and steps of format 6
  * @param typedVms whether all nodes know those of format 7
+ * @param singleReplicas whether all nodes know volumes with one replica
  * @param state the state of a resource on a member
  */
 public record JobContext(
@@ -38,7 +39,8 @@ public record JobContext(
     BiFunction<ResourceId, NodeName, ResourceStatus.State> state,
     ConfigurationCheck configuration,
     boolean upgraded,
-    boolean typedVms) {
+    boolean typedVms,
+    boolean singleReplicas) {
 
   /** Checks a new configuration as {@code hactl apply} does. */
   @FunctionalInterface
@@ -78,5 +80,16 @@ public record JobContext(
   public boolean isStopRequested(ResourceId resource) {
     return record.overrides().stream()
         .anyMatch(fact -> fact.override().equals(JobEntries.stopOf(resource)));
+  }
+
+  /** True if the node was fenced, has shut down with all its resources, or was removed. */
+  public boolean isConfirmedOff(NodeName node) {
+    return !members.contains(node)
+        && (!definitions.nodes().containsKey(node)
+            || (off.contains(node) && record.node(node).keeps().isEmpty()));
+  }
+
+  public boolean isMarked(ResourceId volume, NodeName node) {
+    return record.override(OperatorOverride.ReplicaBehind.key(volume, node)).isPresent();
   }
 }

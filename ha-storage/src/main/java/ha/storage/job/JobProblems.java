@@ -33,6 +33,18 @@ public interface JobProblems {
           .forEach(problems::add);
     }
     for (ManagedVolume volume : record.volumes()) {
+      if (volume.isOldReplica() || (volume.isSingle() && volume.complete())) {
+        NodeName node = volume.nodes().getFirst();
+        problems.add(
+            StatusProblem.of(
+                Problem.Severity.WARNING,
+                Optional.of(volume.name()),
+                Optional.empty(),
+                volume.isOldReplica()
+                    ? new VolumeOldReplica(volume.asOnDisk().name(), node)
+                    : new VolumeSingleReplica(volume.name(), node)));
+        continue;
+      }
       Optional<ProblemKind> kind =
           !volume.complete() && record.activeJob(volume.name()).isEmpty()
               ? Optional.of(new VolumeIncomplete(volume.name()))
@@ -125,6 +137,43 @@ public interface JobProblems {
     @Override
     public List<Fix> fixes() {
       return List.of(Fix.hactl("volume", "remove", volume));
+    }
+  }
+
+  record VolumeSingleReplica(ResourceId volume, NodeName node) implements ProblemKind {
+    @Override
+    public String text() {
+      return "the volume " + volume + " has only one replica, on " + node;
+    }
+
+    @Override
+    public String next() {
+      return "it cannot fail over, and a disk failure loses its data";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(Fix.hactl("volume", "replicate").after("when a second server is online, run"));
+    }
+  }
+
+  record VolumeOldReplica(ResourceId volume, NodeName node) implements ProblemKind {
+    @Override
+    public String text() {
+      return node
+          + " has an old replica of "
+          + volume
+          + ", which was changed or removed while that node was off";
+    }
+
+    @Override
+    public String next() {
+      return "the cluster never starts this replica";
+    }
+
+    @Override
+    public List<Fix> fixes() {
+      return List.of(Fix.hactl("volume", "replicate").after("when " + node + " is online, run"));
     }
   }
 }

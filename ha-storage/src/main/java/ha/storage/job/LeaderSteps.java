@@ -45,6 +45,9 @@ record LeaderSteps(JobContext context, Job job) {
       case RECORD -> Optional.of(List.of(recorded(volume().with(verifyState()))));
       case RECORD_VERIFICATION -> Optional.of(List.of(verified()));
       case CLEAR_FAILURES -> Optional.of(failuresCleared());
+      case DROP_REPLICA -> Optional.of(new ReplicaRecords(context).drop(job, volume()));
+      case ADD_REPLICA ->
+          Optional.of(new ReplicaRecords(context).add(job, volume().with(verifyState())));
       case FORGET -> Optional.of(forgotten());
       case JobAction other -> throw failure(other + " is not a step for the leader");
     };
@@ -85,7 +88,10 @@ record LeaderSteps(JobContext context, Job job) {
 
   private List<LedgerEntry> configured(String yaml, boolean complete) throws Refusal {
     List<LedgerEntry> entries = new ArrayList<>(log().configure(yaml));
-    entries.add(recorded(volume().withComplete(complete)));
+    // The plan of a removal omits the replica on a node that is off.
+    ManagedVolume current =
+        complete ? volume() : context.record().volume(volume().name()).orElse(volume());
+    entries.add(recorded(current.withComplete(complete)));
     return entries;
   }
 

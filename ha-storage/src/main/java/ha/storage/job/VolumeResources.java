@@ -83,6 +83,29 @@ public record VolumeResources(JobContext context, ManagedVolume volume) {
         : put(edit, volume.name(), drbd());
   }
 
+  /** Updates an {@code only-on} that excludes the node of a new replica. */
+  public String allowedOnReplicas() throws Refusal {
+    YamlEdit edit = edit();
+    boolean excludes =
+        edit.root()
+            .get(RESOURCES)
+            .flatMap(all -> all.get(volume.name().value()))
+            .flatMap(entry -> entry.get("only-on"))
+            .filter(value ->
+                !value.items().stream()
+                    .flatMap(item -> item.asText().stream())
+                    .toList()
+                    .containsAll(nodes()))
+            .isPresent();
+    try {
+      return excludes
+          ? put(edit, volume.name(), Map.of("only-on", nodes())).text()
+          : context.yaml();
+    } catch (YamlEdit.UnsafeEdit e) {
+      throw manualEdit(volume.name());
+    }
+  }
+
   public void requireNoUsers() throws Refusal {
     requireNoUsersExcept(List.of());
   }
@@ -190,7 +213,9 @@ public record VolumeResources(JobContext context, ManagedVolume volume) {
     }
     Map<String, Object> resource = resource("drbd", Map.of("resource", volume.name().value()));
     resource.put("promotable", promotable);
-    resource.put("only-on", nodes());
+    if (!volume.isSingle()) {
+      resource.put("only-on", nodes());
+    }
     return resource;
   }
 

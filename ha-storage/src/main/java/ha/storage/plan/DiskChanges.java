@@ -16,6 +16,7 @@ import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
 import ha.storage.job.JobContext;
+import ha.storage.job.ReplicaRecords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,7 @@ final class DiskChanges {
   private final List<JobStep> preparation = new ArrayList<>();
   private final List<JobStep> rollback = new ArrayList<>();
   private final List<JobStep> completion = new ArrayList<>();
+  private final List<JobStep> dropping = new ArrayList<>();
   private Optional<NewVolumes> allocator = Optional.empty();
   private Optional<ManagedVolume> result = Optional.empty();
 
@@ -71,8 +73,7 @@ final class DiskChanges {
     if (disks.isEmpty()) {
       return volume;
     }
-    requireInSyncOrStopped(volume);
-    return withNewDisks(volume, disks, JobAction.JOIN_DISKS);
+    return withNewDisks(changeable(volume, true), disks, JobAction.JOIN_DISKS);
   }
 
   private ManagedVolume withNewDisks(ManagedVolume volume, List<NewDisk> disks, JobAction last)
@@ -108,16 +109,25 @@ final class DiskChanges {
         volume.fileSystem().isEmpty()
             && context.definitions().primitives().stream()
                 .anyMatch(vm -> vm.agent().toString().equals(HypervisorType.LIBVIRT_AGENT));
-    return JobPlans.grow(next, libvirt, context.upgraded());
+    include(JobPlans.grow(next, 0, JobAction.RECORD, libvirt, context.upgraded()));
+    return new JobPlan(
+        JobPlan.JobKind.GROW,
+        List.of(next),
+        Stream.concat(preparation().stream(), completion.stream()).toList(),
+        rollback,
+        preparation().size(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
-  private ManagedVolume grown(ManagedVolume volume, int number, long bytes) throws Refusal {
-    ManagedVolume disk = volume.disk(number);
+  private ManagedVolume grown(ManagedVolume current, int number, long bytes) throws Refusal {
+    ManagedVolume disk = current.disk(number);
     if (bytes < disk.bytes()) {
       throw Preflight.invalid(
           (number == 0 ? "" : "disk " + number + " of ")
               + "the volume '"
-              + volume.name()
+              + current.name()
               + "' has "
               + Sizes.rounded(disk.bytes())
               + " and cannot shrink to "
@@ -125,7 +135,8 @@ final class DiskChanges {
           "give the new total size, or put a plus sign before the size to add space");
     }
     NewVolumes.requireSize(bytes, Optional.empty());
-    requireInSync(volume);
+    ManagedVolume volume = changeable(current, false);
+    disk = volume.disk(number);
     long promoted =
         context.states(volume.name()).stream()
             .filter(ResourceStatus.State.PROMOTED::equals)
@@ -143,13 +154,13 @@ final class DiskChanges {
   }
 
   /** Deletes the data of a disk (S14). The job must not also add a disk. */
-  ManagedVolume delete(ManagedVolume volume, int number) throws Refusal {
+  ManagedVolume delete(ManagedVolume current, int number) throws Refusal {
     if (number == 0) {
       throw Preflight.invalid(
-          "the first disk of '" + volume.name() + "' can be deleted only with the whole volume",
+          "the first disk of '" + current.name() + "' can be deleted only with the whole volume",
           "detach the disk and keep its data, or remove the VM");
     }
-    requireInSyncOrStopped(volume);
+    ManagedVolume volume = changeable(current, true);
     ManagedVolume disk = volume.disk(number);
     temporary.add(disk);
     for (JobAction action :
@@ -174,7 +185,7 @@ final class DiskChanges {
 
   /** The steps that {@link #rollback} can undo. */
   List<JobStep> preparation() {
-    return List.copyOf(preparation);
+    return Stream.concat(preparation.stream(), dropping.stream()).toList();
   }
 
   List<JobStep> rollback() {
@@ -206,12 +217,37 @@ final class DiskChanges {
     }
   }
 
-  private void requireInSyncOrStopped(ManagedVolume volume) throws Refusal {
-    if (context.states(volume.name()).stream().allMatch(ResourceStatus.State.STOPPED::equals)) {
-      requireNodes(volume);
-    } else {
-      requireInSync(volume);
+  /**
+   * The volume without a replica that would miss the change. It is given up as late as possible.
+   */
+  private ManagedVolume changeable(ManagedVolume volume, boolean mayBeStopped) throws Refusal {
+    List<NodeName> nodes = preflight.available(volume.nodes());
+    boolean stopped =
+        mayBeStopped
+            && context.states(volume.name()).stream()
+                .allMatch(ResourceStatus.State.STOPPED::equals);
+    if (nodes.size() > 1 || volume.hasClusterFileSystem()) {
+      if (stopped) {
+        requireNodes(volume);
+      } else {
+        requireInSync(volume);
+      }
+      return volume;
     }
+    preflight.host(nodes.getFirst());
+    if (!stopped || !volume.isSingle()) {
+      new ReplicaRecords(context).requireCurrent(volume.name(), nodes.getFirst());
+    }
+    if (!volume.isSingle()) {
+      dropping.add(new JobStep(JobAction.CHECK_ALONE, volume.name(), nodes));
+      dropping.add(new JobStep(JobAction.DROP_REPLICA, volume.name(), List.of()));
+    }
+    // An earlier job may have dropped the replica, and failed at this step.
+    JobStep removePeer = new JobStep(JobAction.REMOVE_PEER, volume.name(), nodes);
+    if (!completion.contains(removePeer)) {
+      completion.addFirst(removePeer);
+    }
+    return volume.onlyOn(nodes.getFirst());
   }
 
   private void requireNodes(ManagedVolume volume) throws Refusal {

@@ -22,6 +22,7 @@ import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.job.Job;
+import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobPlan.JobKind;
 import ha.model.ledger.LedgerEntry;
@@ -117,14 +118,17 @@ public final class JobPlanner {
       case CreateVolume create -> Optional.of(create(create));
       case CreateVm create -> Optional.of(vms.create(create));
       case VolumeRequest.VmRequest vm -> vms.plan(vm);
-      case VolumeRequest.SetUpSsh ssh -> Optional.of(JobPlans.setUpSsh(known.idle(ssh.name())));
+      case VolumeRequest.SetUpSsh ssh ->
+          Optional.of(JobPlans.setUpSsh(known.replicated(ssh.name())));
       case GrowVolume grow -> Optional.of(grow(grow));
       case VerifyVolume verify -> Optional.of(verify(verify));
       case ReplaceDisk replace ->
           Optional.of(
               new DiskReplacement(context, preflight, replace, draft.warnings)
-                  .plan(known.idle(replace.name())));
+                  .plan(known.replicated(replace.name())));
       case VolumeRequest.RepairVolume repair -> Optional.of(repair(repair));
+      case VolumeRequest.ReplicateVolume replicate ->
+          new VolumeReplication(context, preflight, replicate, draft).plan();
       case RemoveVolume remove -> Optional.of(remove(remove));
       case BenchVolumes bench -> Optional.of(bench(bench));
       case VolumeRequest.CheckVmMemory check -> {
@@ -144,6 +148,7 @@ public final class JobPlanner {
 
   private JobDecision<JobAnswer> accepted(Optional<Job> job) {
     if (job.isPresent()) {
+      warnOfSingleReplica(job.get().plan());
       draft.entries.add(new LedgerEntry.JobChanged(context.at(), job.get(), request.reason()));
       job.get()
           .plan()
@@ -162,6 +167,22 @@ public final class JobPlanner {
     return new JobDecision<>(
         request.dryRun() ? List.of() : draft.entries,
         new JobAnswer(job, diff, draft.warnings, yaml));
+  }
+
+  private void warnOfSingleReplica(JobPlan plan) {
+    ManagedVolume volume = plan.volumes().stream().findFirst().orElse(null);
+    if (volume == null || !volume.isSingle()) {
+      return;
+    }
+    if (plan.kind() != JobKind.REMOVE) {
+      draft.warnings.add(
+          "%s will have only one replica, on %s. When a second server is online, run: hactl volume replicate"
+              .formatted(volume.name(), volume.nodes().getFirst()));
+    } else if (plan.steps().stream().anyMatch(step -> step.action() == JobAction.DROP_REPLICA)) {
+      draft.warnings.add(
+          "The data on the offline node remains until that node is online and you run: hactl volume"
+              + " replicate");
+    }
   }
 
   private long nextId() {
@@ -189,7 +210,7 @@ public final class JobPlanner {
   }
 
   private JobPlan verify(VerifyVolume verify) throws Refusal {
-    ManagedVolume volume = known.idle(verify.name());
+    ManagedVolume volume = known.replicated(verify.name());
     new DiskChanges(context, preflight).requireInSync(volume);
     VerifyState state = volume.verify();
     draft.record(
@@ -219,7 +240,7 @@ public final class JobPlanner {
           "a volume cannot be repaired until every node runs a newer version of the daemon",
           Fix.hactl("upgrade"));
     }
-    ManagedVolume volume = known.idle(repair.name());
+    ManagedVolume volume = known.replicated(repair.name());
     ResourceId name = volume.name();
     if (repair.keep().filter(node -> volume.on(node).isEmpty()).isPresent()) {
       throw Preflight.invalid(
@@ -260,11 +281,13 @@ public final class JobPlanner {
     ManagedVolume volume = known.existing(remove.name());
     known.requireNoJob(volume);
     List<NodeName> nodes = known.remainingNodes(volume);
-    draft.check(new VolumeResources(context, volume).removed());
+    if (!volume.isOldReplica()) {
+      draft.check(new VolumeResources(context, volume).removed());
+    }
     for (NodeName node : nodes) {
       preflight.requireClosed(volume, node);
     }
-    return JobPlans.remove(volume, nodes);
+    return known.removal(volume);
   }
 
   private JobPlan bench(BenchVolumes bench) throws Refusal {
@@ -273,6 +296,9 @@ public final class JobPlanner {
       throw Preflight.invalid(
           "the duration of a test must be between 1s and 10min",
           "use a value such as --duration 10s");
+    }
+    if (preflight.pair(bench.target()).size() < 2) {
+      throw Preflight.needsTwoServers("the benchmark");
     }
     NewVolumes allocator = new NewVolumes(context, preflight, bench.target());
     List<ManagedVolume> volumes = new ArrayList<>();

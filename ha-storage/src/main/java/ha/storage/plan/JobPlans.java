@@ -96,6 +96,9 @@ final class JobPlans {
   }
 
   private void addSsh(ManagedVolume volume) {
+    if (volume.isSingle()) {
+      return;
+    }
     List.of(JobAction.CREATE_SSH_KEY, JobAction.TRUST_SSH_KEY, JobAction.CHECK_SSH)
         .forEach(action -> add(action, volume, volume.nodes()));
   }
@@ -133,8 +136,35 @@ final class JobPlans {
     return plan;
   }
 
-  static JobPlan grow(ManagedVolume volume, boolean libvirt, boolean upgraded) {
-    return grow(volume, 0, RECORD, libvirt, upgraded).of(JobKind.GROW, volume);
+  /** The last replica of {@code volume} is the new one. */
+  static JobPlan addReplica(ManagedVolume volume) {
+    JobPlans plan = new JobPlans();
+    List<NodeName> node = List.of(volume.nodes().getLast());
+    plan.addEmptyReplica(volume, node);
+    plan.addIf(volume.seed().isPresent(), WRITE_SEED, volume, node);
+    plan.add(WRITE_CONFIGURATION, volume, node);
+    plan.add(JobAction.ADD_REPLICA, volume, LEADER);
+    plan.steps.addAll(synchronize(volume).steps());
+    plan.addPerDisk(DELETE_REPLACED, volume, node);
+    return plan.of(JobKind.REPLICATE, volume);
+  }
+
+  static JobPlan synchronize(ManagedVolume volume) {
+    JobPlans plan = new JobPlans();
+    plan.add(JobAction.ADD_PEER, volume, first(volume));
+    plan.add(WAIT_UNTIL_SYNCED, volume, first(volume));
+    return plan.of(JobKind.REPLICATE, volume);
+  }
+
+  private void addEmptyReplica(ManagedVolume volume, List<NodeName> node) {
+    allocate(volume, node);
+    addPerDisk(CREATE_METADATA, volume, node);
+    volume
+        .numbers()
+        .reversed()
+        .forEach(disk -> rollback.add(step(DISCARD_LOGICAL_VOLUME, volume, disk, node)));
+    pointOfNoReturn = steps.size();
+    addPerDisk(PROTECT, volume, node);
   }
 
   /** {@code recording} is the leader's step that records the new size. */
@@ -153,7 +183,7 @@ final class JobPlans {
       plan.add(RESIZE, volume, primary);
     }
     plan.add(recording, volume, LEADER);
-    plan.add(WAIT_UNTIL_SYNCED, volume, first(volume));
+    plan.addIf(!volume.isSingle(), WAIT_UNTIL_SYNCED, volume, first(volume));
     plan.addIf(volume.fileSystem().isPresent(), GROW_FILE_SYSTEM, volume, primary);
     plan.addIf(libvirt, RESIZE_GUEST_DISK, volume, volume.nodes());
     plan.steps.replaceAll(step -> step(step.action(), volume, disk, step.nodes()));
@@ -205,14 +235,7 @@ final class JobPlans {
     List<NodeName> node = List.of(old.node());
     // A good replica is given up only if the other one is readable.
     plan.addIf(inSync, VERIFY, volume, first(volume));
-    plan.allocate(volume, node);
-    plan.addPerDisk(CREATE_METADATA, volume, node);
-    volume
-        .numbers()
-        .reversed()
-        .forEach(disk -> plan.rollback.add(step(DISCARD_LOGICAL_VOLUME, volume, disk, node)));
-    plan.pointOfNoReturn = plan.steps.size();
-    plan.addPerDisk(PROTECT, volume, node);
+    plan.addEmptyReplica(volume, node);
     plan.addIf(configureOcfs2, CONFIGURE_OCFS2, volume, node);
     plan.addIf(volume.seed().isPresent(), WRITE_SEED, volume, node);
     plan.add(WRITE_CONFIGURATION, volume, volume.nodes());
@@ -237,11 +260,14 @@ final class JobPlans {
   }
 
   /** {@code nodes} are those of the volume's nodes that are still in the cluster. */
-  static JobPlan remove(ManagedVolume volume, List<NodeName> nodes) {
+  static JobPlan remove(ManagedVolume volume, List<NodeName> nodes, boolean leavesReplica) {
     JobPlans plan = new JobPlans();
-    plan.steps.addAll(withdraw(volume));
-    plan.rollback.add(new JobStep(RESTART_RESOURCES, volume.name(), LEADER));
+    if (!volume.isOldReplica()) {
+      plan.steps.addAll(withdraw(volume));
+      plan.rollback.add(new JobStep(RESTART_RESOURCES, volume.name(), LEADER));
+    }
     plan.pointOfNoReturn = plan.steps.size();
+    plan.addIf(leavesReplica, JobAction.DROP_REPLICA, volume, LEADER);
     plan.addIf(!nodes.isEmpty(), DELETE, volume, nodes);
     plan.add(FORGET, volume, LEADER);
     return plan.of(JobKind.REMOVE, volume);
@@ -292,8 +318,8 @@ final class JobPlans {
 
   private void connect(ManagedVolume volume) {
     add(CREATE_METADATA, volume, volume.nodes());
-    add(CONNECT, volume, volume.nodes());
-    add(INITIALIZE, volume, first(volume));
+    addIf(!volume.isSingle(), CONNECT, volume, volume.nodes());
+    add(volume.isSingle() ? JobAction.INITIALIZE_SINGLE : INITIALIZE, volume, first(volume));
   }
 
   private void prepareForCluster(ManagedVolume volume) {

@@ -6,10 +6,12 @@ import ha.api.job.VolumeError;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.job.Job;
+import ha.model.job.JobPlan;
 import ha.model.message.Fix;
 import ha.model.volume.ManagedVolume;
 import ha.storage.job.VolumeResources;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds the managed volume for a job, or refuses the job. */
 record KnownVolumes(Preflight preflight) {
@@ -36,6 +38,31 @@ record KnownVolumes(Preflight preflight) {
     return volume;
   }
 
+  /** As {@link #idle}, for a job that needs two replicas. */
+  ManagedVolume replicated(ResourceId name) throws Refusal {
+    ManagedVolume volume = idle(name);
+    if (volume.isSingle()) {
+      throw JobPlanner.notReady(
+          "the volume '" + name + "' has only one replica", Fix.hactl("volume", "replicate", name));
+    }
+    return volume;
+  }
+
+  List<ManagedVolume> oldReplicas(ResourceId name, NodeName node) {
+    return preflight.context().record().volumes().stream()
+        .filter(old -> old.oldReplicaOf().equals(Optional.of(name)) && old.on(node).isPresent())
+        .toList();
+  }
+
+  /** The data on a node that is off is recorded as an old replica, and is deleted later. */
+  JobPlan removal(ManagedVolume volume) {
+    List<NodeName> nodes = remainingNodes(volume);
+    boolean leavesReplica =
+        nodes.size() == 1 && !volume.isSingle() && preflight.context().singleReplicas();
+    return JobPlans.remove(
+        leavesReplica ? volume.onlyOn(nodes.getFirst()) : volume, nodes, leavesReplica);
+  }
+
   void requireNoJob(ManagedVolume volume) throws Refusal {
     Job job = preflight.context().record().activeJob(volume.name()).orElse(null);
     if (job != null) {
@@ -57,15 +84,15 @@ record KnownVolumes(Preflight preflight) {
           "use a volume that was created without --filesystem and --shared");
     }
     new VolumeResources(preflight.context(), volume).requireNoUsersExcept(List.of(vm));
-    for (NodeName node : volume.nodes()) {
+    for (NodeName node : preflight.available(volume.nodes())) {
       preflight.requireClosed(volume, node);
     }
     return volume;
   }
 
-  /** The volume's nodes that are still in the cluster. */
+  /** The volume's nodes that are still in the cluster, and available. */
   List<NodeName> remainingNodes(ManagedVolume volume) {
-    return volume.nodes().stream()
+    return preflight.available(volume.nodes()).stream()
         .filter(node -> preflight.context().definitions().nodes().containsKey(node))
         .toList();
   }

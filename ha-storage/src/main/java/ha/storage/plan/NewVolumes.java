@@ -159,6 +159,10 @@ final class NewVolumes {
       Optional<Integer> wantedPort)
       throws Refusal {
     requireSize(bytes, fileSystem);
+    if (spaces.size() < 2
+        && fileSystem.filter(fs -> fs.type() == VolumeFileSystem.Type.OCFS2).isPresent()) {
+      throw Preflight.needsTwoServers("a cluster file system");
+    }
     long backingBytes = backingBytes(bytes);
     List<ManagedVolume.Backing> replicas = new ArrayList<>();
     for (Map.Entry<NodeName, SpaceAllocator> space : spaces.entrySet()) {
@@ -212,6 +216,14 @@ final class NewVolumes {
     if (context.record().volume(name).isPresent()) {
       throw exists("the volume '" + name + "' already exists");
     }
+    for (NodeName node : spaces.keySet()) {
+      List<ManagedVolume> old = new KnownVolumes(preflight).oldReplicas(name, node);
+      if (!old.isEmpty()) {
+        throw JobPlanner.notReady(
+            node + " still has an old replica named '" + name + "'",
+            Fix.hactl("volume", "remove", old.getFirst().name()));
+      }
+    }
   }
 
   private static Refusal exists(String message) {
@@ -262,7 +274,7 @@ final class NewVolumes {
     return port;
   }
 
-  private static String address(HostInventory host, Optional<Integer> wanted) throws Refusal {
+  static String address(HostInventory host, Optional<Integer> wanted) throws Refusal {
     int links = host.addresses().size();
     int link = wanted.orElse(links - 1);
     if (link < 0 || link >= links) {

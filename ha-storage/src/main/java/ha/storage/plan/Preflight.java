@@ -7,6 +7,7 @@ import ha.api.ResourceStatus;
 import ha.api.job.HostInventory;
 import ha.api.job.JobMessages.JobSubmission;
 import ha.api.job.VolumeError;
+import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.StorageTarget;
 import ha.model.NodeName;
 import ha.model.Phrases;
@@ -36,13 +37,28 @@ record Preflight(JobContext context, JobSubmission submission) {
           HostInventory.DRBD_MODULE,
           DrbdConfigFile.HANDLER);
 
-  /** The two nodes of a new volume. */
+  /** The nodes that can run resources. */
+  List<NodeName> servers() {
+    return context.definitions().nodes().values().stream()
+        .filter(node -> node.kind() == NodeDefinition.Kind.MEMBER)
+        .map(NodeDefinition::name)
+        .toList();
+  }
+
+  /**
+   * Omits a node that is confirmed off, if another one remains. A job that nobody has requested
+   * waits instead, because the node may only be rebooting.
+   */
+  List<NodeName> available(List<NodeName> nodes) {
+    boolean automatic =
+        submission.request().request() instanceof VolumeRequest.ApplyVm apply && apply.automatic();
+    List<NodeName> rest = nodes.stream().filter(node -> !context.isConfirmedOff(node)).toList();
+    return context.singleReplicas() && !automatic && !rest.isEmpty() ? rest : nodes;
+  }
+
+  /** The two nodes of a new volume, or the only available one. */
   List<NodeName> pair(StorageTarget target) throws Refusal {
-    List<NodeName> all =
-        context.definitions().nodes().values().stream()
-            .filter(node -> node.kind() == NodeDefinition.Kind.MEMBER)
-            .map(NodeDefinition::name)
-            .toList();
+    List<NodeName> all = servers();
     List<NodeName> pair =
         (target.nodes().isEmpty() ? all : target.nodes()).stream().distinct().sorted().toList();
     for (NodeName node : pair) {
@@ -52,7 +68,7 @@ record Preflight(JobContext context, JobSubmission submission) {
             "choose two of these nodes: " + Phrases.list(all));
       }
     }
-    if (pair.size() != 2) {
+    if (pair.size() != 2 && !(all.size() == 1 && context.singleReplicas())) {
       throw invalid(
           "a volume needs exactly two of the nodes that can run resources ("
               + Phrases.list(all)
@@ -60,7 +76,7 @@ record Preflight(JobContext context, JobSubmission submission) {
           all.size() < 2 ? "add a second node with hactl join" : "add --nodes NODE,NODE");
     }
     requireDisksOn(target, pair);
-    return pair;
+    return available(pair);
   }
 
   static void requireDisksOn(StorageTarget target, List<NodeName> nodes) throws Refusal {
@@ -76,6 +92,13 @@ record Preflight(JobContext context, JobSubmission submission) {
 
   /** The inventory of a node that can take part in a job. */
   HostInventory host(NodeName node) throws Refusal {
+    if (context.singleReplicas()
+        && !context.members().contains(node)
+        && !context.off().contains(node)) {
+      throw unavailable(
+          node + " is offline, but is not confirmed to be powered off",
+          Fix.hactl("fence", "confirm", node).after("if you have checked that it is off, run"));
+    }
     if (!context.members().contains(node)) {
       throw unavailable(node + " is offline, and the job needs that node", Fix.hactl("status"));
     }
@@ -198,6 +221,10 @@ record Preflight(JobContext context, JobSubmission submission) {
       }
     }
     return missing;
+  }
+
+  static Refusal needsTwoServers(String subject) {
+    return unavailable(subject + " needs two online servers", Fix.hactl("status"));
   }
 
   static Refusal invalid(String message, String advice) {

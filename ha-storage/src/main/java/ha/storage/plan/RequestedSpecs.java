@@ -54,7 +54,8 @@ public final class RequestedSpecs {
     put.accept(disk + ".image", request.image().map(DiskImage::path));
     put.accept(disk + ".format", request.image().map(image -> image.format().text()));
     put.accept(disk + ".image-node", request.image().map(DiskImage::node));
-    put.accept("storage.nodes", lines(nodes).filter(_ -> request.volume().isEmpty()));
+    put.accept(
+        "storage.nodes", lines(nodes).filter(_ -> request.volume().isEmpty() && nodes.size() > 1));
     put.accept("storage.volume-group", request.target().volumeGroup());
     put.accept("storage.link", request.target().link());
     CloudInitSettings guest = request.cloudInit().orElse(CloudInitSettings.NONE);

@@ -163,6 +163,17 @@ final class SpaceAllocator {
         .orElseThrow();
   }
 
+  /** Counts the space of a logical volume that the job deletes first. */
+  void release(ManagedVolume.Backing old) {
+    if (old.volumeGroup().equals(group.name())) {
+      freeBytes +=
+          chosen
+              .map(HostInventory.PhysicalVolume::usedBytes)
+              .orElse(group.logicalVolumes())
+              .getOrDefault(old.logicalVolume(), 0L);
+    }
+  }
+
   long extentBytes() {
     return group.extentBytes();
   }

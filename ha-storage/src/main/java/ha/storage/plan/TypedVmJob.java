@@ -80,7 +80,9 @@ final class TypedVmJob {
       new KnownVolumes(preflight).idle(spec.volume(name));
     }
     List<NodeName> pair =
-        planner.volume().isPresent() ? planner.volume().get().nodes() : preflight.pair(target);
+        planner.volume().isPresent()
+            ? preflight.available(planner.volume().get().nodes())
+            : preflight.pair(target);
     List<NodeName> online = pair.stream().filter(context.members()::contains).toList();
     nodes = creates || online.isEmpty() || !RESIZE.containsAll(changes) ? pair : online;
     hosts = new VmHosts(preflight, nodes, Optional.of(spec.hypervisor()));
@@ -107,7 +109,7 @@ final class TypedVmJob {
         .filter(node -> !nodes.contains(node))
         .forEach(node -> draft.warnings.add(node + " is offline, and has not checked the change."));
     VmSteps job = new VmSteps(VmTarget.of(vm, deletedDisk)).on(nodes, JobAction.VALIDATE_VM);
-    if (creates && spec.flag("ssh-setup")) {
+    if (creates && spec.flag("ssh-setup") && nodes.size() > 1) {
       job.steps.addAll(JobPlans.setUpSsh(volume).steps());
     }
     job.steps.addAll(disks.preparation());
@@ -118,7 +120,7 @@ final class TypedVmJob {
     if (changes.stream()
         .anyMatch(change -> change instanceof VmChange.DiskAttachment disk && disk.number() > 0)) {
       // The job that created the disk may have failed at this step.
-      job.steps.add(new JobStep(JobAction.JOIN_DISKS, volume.name(), volume.nodes()));
+      job.steps.add(new JobStep(JobAction.JOIN_DISKS, volume.name(), nodes));
     }
     job.byLeader(JobAction.RECORD_VM);
     List<ManagedVolume> volumes = disks.volumes().isEmpty() ? List.of(volume) : disks.volumes();
@@ -241,7 +243,7 @@ final class TypedVmJob {
               : "a disk cannot be deleted while another one is added or grown",
           "check the disks with: hactl vm show " + name);
     }
-    for (NodeName node : volume.nodes()) {
+    for (NodeName node : preflight.available(volume.nodes())) {
       preflight.host(node);
     }
     // Another resource may use the device of a detached disk.

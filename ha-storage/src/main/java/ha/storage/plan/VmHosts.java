@@ -291,7 +291,9 @@ final class VmHosts {
       }
     }
     Optional<String> uuid = facts.firstEntry().getValue().hostUuid();
-    if (uuid.isPresent() && uuid.equals(facts.lastEntry().getValue().hostUuid())) {
+    if (facts.size() > 1
+        && uuid.isPresent()
+        && uuid.equals(facts.lastEntry().getValue().hostUuid())) {
       warnings.add(HostReport.SAME_UUID + "; " + HostReport.UUID_FIX);
     }
     if (vm.cloudInit() && vm.list("cloud-init.ssh-keys").isEmpty()) {

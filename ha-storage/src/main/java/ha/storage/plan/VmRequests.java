@@ -65,7 +65,9 @@ record VmRequests(JobContext context, Preflight preflight, JobDraft draft) {
     }
     new VmJobs(context.record()).requireIdle(name);
     List<NodeName> nodes =
-        existing.isPresent() ? existing.get().nodes() : preflight.pair(request.target());
+        existing.isPresent()
+            ? preflight.available(existing.get().nodes())
+            : preflight.pair(request.target());
     VmHosts hosts = new VmHosts(preflight, nodes, request.hypervisor());
     hosts.requireFreeName(name);
     hosts.requireMemory(request.memoryBytes());
@@ -269,8 +271,9 @@ record VmRequests(JobContext context, Preflight preflight, JobDraft draft) {
       if (!nodes.isEmpty()) {
         job.steps.add(new JobStep(JobAction.CHECK_CLOSED, volume.name(), nodes));
       }
-      job.steps.addAll(JobPlans.remove(volume, nodes).steps());
-      volumes.add(volume);
+      JobPlan removal = known.removal(volume);
+      job.steps.addAll(removal.steps());
+      volumes.addAll(removal.volumes());
     }
     return job.plan(
         volumes.isEmpty() ? JobKind.REMOVE_VM : JobKind.REMOVE, volumes, Optional.empty());

@@ -29,6 +29,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Prints a job's steps as they finish, and then its result. The job does not depend on this. */
@@ -65,6 +66,11 @@ public final class JobFollower {
   }
 
   private Job await(Job start, Duration timeout) {
+    return await(start, timeout, _ -> false);
+  }
+
+  /** Returns when the job has ended, or has reached a step that {@code enough} accepts. */
+  Job await(Job start, Duration timeout, Predicate<JobStep> enough) {
     long began = System.nanoTime();
     InterruptNotice notice =
         new InterruptNotice(
@@ -76,6 +82,7 @@ public final class JobFollower {
     Job job = start;
     try {
       while (job.state().isActive()
+          && job.step().filter(enough).isEmpty()
           && timeout.compareTo(Duration.ofNanos(System.nanoTime() - began)) > 0) {
         LockSupport.parkNanos(POLL.toNanos());
         Job next = latest(job);

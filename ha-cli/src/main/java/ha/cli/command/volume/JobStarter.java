@@ -54,7 +54,9 @@ public record JobStarter(Context context, JobOptions options) {
     if (!context.json()) {
       Page page = context.page().add(started);
       if (request instanceof VolumeRequest.CreateVm) {
-        job.plan().volumes().forEach(volume -> page.add(replication(volume)));
+        job.plan().volumes().stream()
+            .filter(volume -> !volume.isSingle())
+            .forEach(volume -> page.add(replication(volume)));
       }
       answer.warnings().forEach(warning -> page.add(Line.WARNING, warning));
       context.print(page);

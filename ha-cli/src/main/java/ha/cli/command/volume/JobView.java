@@ -152,6 +152,9 @@ final class JobView {
 
   /** A repeated {@code grow --size +SIZE} would add the space twice. */
   private static Line nextStep(JobPlan plan) {
+    if (plan.kind() == JobPlan.JobKind.REPLICATE) {
+      return Line.of("fix the cause, and repeat the command");
+    }
     if (plan.target().isPresent()) {
       return Line.of("fix the cause; for the remaining problems, run: ")
           .plus(Tone.COMMAND, "hactl status");
@@ -218,6 +221,8 @@ final class JobView {
                   + Sizes.rounded(different)
                   + "; see \"Repair differing replicas\" in docs/guides/storage/volumes.md";
 
+      case REPLICATE ->
+          volumes.getFirst().name() + " is in sync on " + Phrases.all(volumes.getFirst().nodes());
       case REMOVE -> name + " and its data were deleted";
       case BENCH -> "the benchmark is complete, and its scratch volumes were deleted";
     };

@@ -46,7 +46,7 @@ public final class VolumeCommands {
         "volume",
         "Create and maintain replicated volumes (DRBD on LVM).",
         "use the subcommand 'create', 'list', 'show', 'grow', 'verify', 'repair',"
-            + " 'replace-disk', 'remove' or"
+            + " 'replace-disk', 'replicate', 'remove' or"
             + " 'bench'",
         new CreateVolumeCommand(),
         new ListVolumesCommand(),
@@ -55,6 +55,7 @@ public final class VolumeCommands {
         new VerifyVolumeCommand(),
         new RepairVolumeCommand(),
         new ReplaceDiskCommand(),
+        new ReplicateCommand(context),
         new RemoveVolumeCommand(),
         new BenchCommand());
   }

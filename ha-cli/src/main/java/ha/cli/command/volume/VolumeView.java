@@ -66,7 +66,9 @@ final class VolumeView {
           replicas.stream().flatMap(replica -> replica.resync().stream()).findFirst();
       Optional<Replica> diskless =
           replicas.stream().filter(replica -> replica.anyDiskIs("Diskless")).findFirst();
-      if (managed.filter(volume -> !volume.complete()).isPresent()) {
+      if (managed.filter(ManagedVolume::isOldReplica).isPresent()) {
+        return Line.of(Tone.WARNING, "old replica on " + managed.get().nodes().getFirst());
+      } else if (managed.filter(volume -> !volume.complete()).isPresent()) {
         boolean creating =
             job.filter(running ->
                     running.plan().kind() == JobKind.CREATE
@@ -93,6 +95,9 @@ final class VolumeView {
             (isDisconnected() ? "not connected, " : "")
                 + "unknown on "
                 + nodes(replica -> replica.stale().isPresent()));
+      } else if (managed.filter(ManagedVolume::isSingle).isPresent()
+          && replicas.stream().noneMatch(Replica::marked)) {
+        return Line.of(Tone.WARNING, "only one replica");
       } else if (replicas.stream().anyMatch(Replica::marked)) {
         return Line.of(Tone.WARNING, "not replicated, marked on " + nodes(Replica::marked));
       } else if (replicas.size() < 2 || !replicas.stream().allMatch(Replica::isInSync)) {

@@ -6,6 +6,7 @@ import ha.model.Role;
 import ha.model.Score;
 import ha.model.definition.Constraint;
 import ha.model.definition.Definitions;
+import ha.model.definition.DrbdVolumes;
 import ha.model.definition.SourcePosition;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.OverrideFact;
@@ -26,10 +27,10 @@ import java.util.stream.Stream;
 public final class UnfinishedVms {
   private UnfinishedVms() {}
 
-  /** Also limits each VM's volume to the nodes of its replicas, which only the log knows. */
+  /** Also limits each managed volume to the nodes of its replicas, which only the log knows. */
   public static Definitions apply(
       Definitions definitions, ClusterRecord record, Stream<ResourceId> active) {
-    if (definitions.vms().isEmpty()) {
+    if (definitions.vms().isEmpty() && record.volumes().isEmpty()) {
       return definitions;
     }
     List<Constraint> constraints = new ArrayList<>(definitions.constraints());
@@ -40,16 +41,19 @@ public final class UnfinishedVms {
           if (record.vm(vm).filter(VmRecord::complete).isEmpty()) {
             held.add(vm);
           }
-          if (spec.existingVolume().isEmpty()) {
-            record
-                .volume(spec.volume(vm))
-                .filter(ManagedVolume::complete)
-                .ifPresentOrElse(
-                    volume ->
-                        constraints.addAll(onlyOn(volume.name(), volume.nodes(), definitions)),
-                    () -> held.add(spec.volume(vm)));
+          if (spec.existingVolume().isEmpty()
+              && record.volume(spec.volume(vm)).filter(ManagedVolume::complete).isEmpty()) {
+            held.add(spec.volume(vm));
           }
         });
+    // Another node may have an old replica under the same DRBD name (S15).
+    for (var resource : definitions.primitives()) {
+      Optional<String> name = DrbdVolumes.name(resource);
+      record.volumes().stream()
+          .filter(volume -> volume.complete() && name.equals(Optional.of(volume.name().value())))
+          .forEach(
+              volume -> constraints.addAll(onlyOn(resource.id(), volume.nodes(), definitions)));
+    }
     // A missing record is no reason to stop a resource that is already running.
     active.forEach(id -> held.remove(new ResourceId(id.base())));
     List<OverrideFact> stops = new ArrayList<>();

@@ -214,6 +214,7 @@ public final class JobAdapter implements AutoCloseable {
                 .schedule()
                 .filter(due -> due.next().isBefore(Instant.now()))
                 .isPresent())
+        .filter(volume -> !volume.isSingle())
         .map(ManagedVolume::name)
         .filter(name -> scheduleAttempts.putIfAbsent(name, now) == null)
         .findFirst()

@@ -1,0 +1,89 @@
+package ha.storage.job;
+
+import ha.api.ApiError;
+import ha.api.Refusal;
+import ha.api.ResourceStatus;
+import ha.api.job.VolumeError;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.job.Job;
+import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
+import ha.model.message.Fix;
+import ha.model.volume.ManagedVolume;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Records that a volume loses or gains its second replica. */
+public record ReplicaRecords(JobContext context) {
+  /** Only a replica that the cluster has promoted is proven to have every write (S15). */
+  public void requireCurrent(ResourceId volume, NodeName node) throws Refusal {
+    if (context.state().apply(volume, node) != ResourceStatus.State.PROMOTED
+        || context.isMarked(volume, node)
+        || context
+            .replica(volume, node)
+            .filter(own -> own.isUpToDate() && !own.isFrozen())
+            .isEmpty()) {
+      throw new Refusal(
+          ApiError.Kind.REFUSED,
+          VolumeError.VOLUME_NOT_READY,
+          "the replica of '" + volume + "' on " + node + " is not promoted and up to date",
+          Fix.hactl("explain", volume),
+          Fix.hactl("drbd", "status"));
+    }
+  }
+
+  /** The data stays on the absent node, where the scheduler no longer starts the volume. */
+  List<LedgerEntry> drop(Job job, ManagedVolume planned) throws Refusal {
+    ManagedVolume current = context.record().volume(planned.name()).orElseThrow();
+    NodeName kept = planned.nodes().getFirst();
+    NodeName absent = current.peerOf(current.on(kept).orElseThrow()).node();
+    if (current.complete()) {
+      if (!context.isConfirmedOff(absent)) {
+        throw LeaderSteps.failure(
+            absent + " is no longer off; repeat the command when its replica is in sync");
+      }
+      requireCurrent(current.name(), kept);
+    }
+    List<LedgerEntry> entries = new ArrayList<>(List.of(recorded(current.onlyOn(kept))));
+    if (context.definitions().nodes().containsKey(absent)) {
+      entries.add(recorded(current.oldReplica(absent, job.id())));
+    }
+    return entries;
+  }
+
+  /** The new replica is the last one. Its mark is lifted when both agents see it in sync. */
+  List<LedgerEntry> add(Job job, ManagedVolume planned) throws Refusal {
+    ResourceId name = planned.name();
+    NodeName node = planned.nodes().getLast();
+    JobEntries log = new JobEntries(context, job);
+    List<LedgerEntry> entries = new ArrayList<>();
+    for (ClusterRecord.OverrideFact fact : context.record().overrides()) {
+      if (fact.override() instanceof OperatorOverride.ReplicaBehind mark
+          && mark.resource().equals(name)
+          && planned.on(mark.node()).isEmpty()) {
+        entries.add(
+            new LedgerEntry.OverrideLifted(context.at(), mark.key(), job.author(), log.reason()));
+      }
+    }
+    long epoch = context.record().position().index() + 1;
+    entries.add(
+        new LedgerEntry.OverrideSet(
+            context.at(),
+            new OperatorOverride.ReplicaBehind(name, node, epoch),
+            job.author(),
+            "the new replica on " + node + " is being synchronized"));
+    entries.add(recorded(planned));
+    entries.addAll(log.configure(new VolumeResources(context, planned).allowedOnReplicas()));
+    entries.add(
+        new LedgerEntry.FailuresCleared(
+            context.at(), name, Optional.of(node), job.author(), log.reason()));
+    return entries;
+  }
+
+  private LedgerEntry recorded(ManagedVolume volume) {
+    return new LedgerEntry.VolumeChanged(context.at(), volume.name(), Optional.of(volume));
+  }
+}

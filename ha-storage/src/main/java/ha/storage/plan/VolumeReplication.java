@@ -1,0 +1,238 @@
+package ha.storage.plan;
+
+import ha.api.ApiError;
+import ha.api.Refusal;
+import ha.api.Replica;
+import ha.api.RequestError;
+import ha.api.ResourceStatus;
+import ha.api.job.HostInventory;
+import ha.api.job.VolumeError;
+import ha.api.job.VolumeRequest;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
+import ha.model.job.JobStep;
+import ha.model.job.VmTarget;
+import ha.model.message.Fix;
+import ha.model.vm.VmRecord;
+import ha.model.vm.VmSpec;
+import ha.model.volume.ManagedVolume;
+import ha.storage.job.JobContext;
+import ha.storage.job.ReplicaRecords;
+import ha.storage.job.VolumeResources;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Plans {@code volume replicate} for one volume. Repeating the request continues a failed job. */
+record VolumeReplication(
+    JobContext context,
+    Preflight preflight,
+    VolumeRequest.ReplicateVolume request,
+    JobDraft draft) {
+  /** Empty if the volume is stopped, or is in sync and has no VM. */
+  Optional<JobPlan> plan() throws Refusal {
+    if (!context.singleReplicas()) {
+      throw new Refusal(
+          ApiError.Kind.REFUSED,
+          RequestError.UPGRADE_REQUIRED,
+          "this command is not supported until every node runs a newer version of the daemon",
+          Fix.hactl("upgrade"));
+    }
+    List<NodeName> servers = preflight.servers();
+    if (request.node().filter(node -> !servers.contains(node)).isPresent()) {
+      throw Preflight.invalid(
+          "'" + request.node().get() + "' is not one of the nodes that can run resources",
+          "use --node " + Phrases.any(servers));
+    }
+    ManagedVolume volume = new KnownVolumes(preflight).idle(request.name());
+    List<NodeName> holders = volume.nodes().stream().filter(servers::contains).toList();
+    if (holders.size() == 1) {
+      return Optional.of(addReplica(volume, holders.getFirst()));
+    }
+    for (ManagedVolume.Backing replica : volume.replicas()) {
+      if (size(replica).isEmpty() && request.node().orElse(replica.node()).equals(replica.node())) {
+        requireActive(replica.node());
+        var replace =
+            new VolumeRequest.ReplaceDisk(volume.name(), replica.node(), request.target());
+        return Optional.of(
+            job(
+                List.of(),
+                new DiskReplacement(context, preflight, replace, draft.warnings).plan(volume),
+                List.of()));
+      }
+    }
+    boolean stopped =
+        context.states(volume.name()).stream().allMatch(ResourceStatus.State.STOPPED::equals);
+    boolean inSync =
+        volume.nodes().stream()
+            .allMatch(
+                node -> context.replica(volume.name(), node).filter(Replica::isInSync).isPresent());
+    if (stopped || (inSync && vm(volume).isEmpty())) {
+      return Optional.empty();
+    }
+    for (NodeName node : holders) {
+      requireActive(node);
+    }
+    return Optional.of(job(List.of(), JobPlans.synchronize(volume), List.of()));
+  }
+
+  private JobPlan addReplica(ManagedVolume volume, NodeName source) throws Refusal {
+    if (volume.hasClusterFileSystem()) {
+      throw Preflight.invalid(
+          "a cluster file system cannot move to a node with another name",
+          "give the new server the name of the old one");
+    }
+    NodeName node = destination(volume, source);
+    preflight.host(source);
+    new ReplicaRecords(context).requireCurrent(volume.name(), source);
+    List<JobStep> before = new ArrayList<>();
+    if (!volume.isSingle()) {
+      before.add(new JobStep(JobAction.CHECK_ALONE, volume.name(), List.of(source)));
+      before.add(new JobStep(JobAction.DROP_REPLICA, volume.name(), List.of()));
+    }
+    before.add(new JobStep(JobAction.REMOVE_PEER, volume.name(), List.of(source)));
+    KnownVolumes known = new KnownVolumes(preflight);
+    List<ManagedVolume> old = known.oldReplicas(volume.name(), node);
+    for (ManagedVolume replica : old) {
+      known.requireNoJob(replica);
+      before.addAll(known.removal(replica).steps());
+    }
+    ManagedVolume next = allocated(volume.onlyOn(source), node, old);
+    draft.check(new VolumeResources(context, next).allowedOnReplicas());
+    return job(before, JobPlans.addReplica(next), old);
+  }
+
+  private NodeName destination(ManagedVolume volume, NodeName source) throws Refusal {
+    List<NodeName> others =
+        preflight.servers().stream().filter(node -> !node.equals(source)).toList();
+    if (others.isEmpty()) {
+      throw Preflight.invalid(
+          "the cluster has only one server", "to add the second one, run: hactl init");
+    }
+    if (request.node().map(source::equals).orElse(others.size() > 1)) {
+      throw Preflight.invalid(
+          "'" + volume.name() + "' is on " + source + ", and needs a node for its second replica",
+          "use --node " + Phrases.any(others));
+    }
+    NodeName node = request.node().orElse(others.getFirst());
+    requireActive(node);
+    Preflight.requireDisksOn(request.target(), List.of(node));
+    List<NodeName> allowed =
+        vm(volume)
+            .map(vm -> context.definitions().vms().get(vm.name()))
+            .map(VmSpec::storageNodes)
+            .orElse(List.of());
+    if (!allowed.isEmpty() && !allowed.contains(node)) {
+      throw Preflight.invalid(
+          "'storage.nodes' of the VM on '" + volume.name() + "' does not list " + node,
+          "remove that key with hactl config edit");
+    }
+    return node;
+  }
+
+  private void requireActive(NodeName node) throws Refusal {
+    preflight.host(node);
+    if (context.isOnStandby(node)) {
+      throw JobPlanner.notReady(
+          node + " is in standby, so it cannot run a replica", Fix.hactl("unstandby", node));
+    }
+  }
+
+  private ManagedVolume allocated(ManagedVolume volume, NodeName node, List<ManagedVolume> old)
+      throws Refusal {
+    HostInventory host = preflight.storageHost(node, volume.fileSystem());
+    if (volume.seed().isPresent()) {
+      Preflight.requirePrograms(host, List.of("xorrisofs"));
+    }
+    requireFreeNumbers(volume, host, old);
+    SpaceAllocator space = SpaceAllocator.of(host, request.target(), context.record().volumes());
+    old.stream()
+        .flatMap(replica -> replica.disks().stream())
+        .forEach(disk -> space.release(disk.replicas().getFirst()));
+    HostInventory source = preflight.host(volume.nodes().getFirst());
+    Optional<Integer> link =
+        request
+            .target()
+            .link()
+            .or(() ->
+                Optional.of(source.addresses().indexOf(volume.replicas().getFirst().address()))
+                    .filter(index -> index >= 0));
+    ManagedVolume next = volume;
+    for (int number : volume.numbers()) {
+      ManagedVolume disk = volume.disk(number);
+      ManagedVolume.Backing own =
+          disk.replicas().getFirst().withAddress(NewVolumes.address(source, link));
+      // An interrupted growth may have left the replica larger than the cluster state says.
+      long bytes = size(own).orElse(disk.backingBytes());
+      ManagedVolume.Backing fresh =
+          space.allocate(disk.name(), bytes, NewVolumes.address(host, link));
+      SectorSizes sizes = new SectorSizes(preflight);
+      sizes.addExisting(own);
+      sizes.addNew(fresh);
+      next = next.withDisk(number, disk.with(own).with(fresh).withSize(disk.bytes(), bytes));
+    }
+    return next;
+  }
+
+  /**
+   * A file with the volume's name may be from a failed job. The step that writes it checks its ID.
+   */
+  private static void requireFreeNumbers(
+      ManagedVolume volume, HostInventory host, List<ManagedVolume> old) throws Refusal {
+    if (old.isEmpty()
+        && !host.drbdResources().contains(volume.name().value())
+        && (host.ports().contains(volume.port())
+            || volume.disks().stream().anyMatch(disk -> host.minors().contains(disk.minor())))) {
+      throw new Refusal(
+          ApiError.Kind.REFUSED,
+          VolumeError.VOLUME_HOST_UNSUITABLE,
+          "%s already uses TCP port %d or a DRBD device of '%s'"
+              .formatted(host.node(), volume.port(), volume.name()),
+          Fix.advice("remove the program or the DRBD resource that uses it"));
+    }
+  }
+
+  private Optional<Long> size(ManagedVolume.Backing replica) throws Refusal {
+    return preflight
+        .host(replica.node())
+        .volumeGroup(replica.volumeGroup())
+        .map(group -> group.logicalVolumes().get(replica.logicalVolume()));
+  }
+
+  private Optional<VmRecord> vm(ManagedVolume volume) {
+    return context.record().vms().stream()
+        .filter(vm ->
+            vm.volumeId().equals(volume.id()) && context.definitions().vms().containsKey(vm.name()))
+        .findFirst();
+  }
+
+  /**
+   * The hypervisor is checked last, because a replica protects the data even if the VM cannot run.
+   */
+  private JobPlan job(List<JobStep> before, JobPlan copy, List<ManagedVolume> old) {
+    ManagedVolume volume = copy.volumes().getFirst();
+    Optional<VmRecord> vm = vm(volume);
+    List<JobStep> steps = new ArrayList<>();
+    if (vm.filter(found -> found.spec().flag("ssh-setup")).isPresent()) {
+      steps.addAll(JobPlans.setUpSsh(volume).steps());
+    }
+    steps.addAll(before);
+    int pointOfNoReturn = steps.size() + copy.pointOfNoReturn();
+    steps.addAll(copy.steps());
+    vm.ifPresent(
+        found -> steps.add(new JobStep(JobAction.VALIDATE_VM, found.name(), volume.nodes())));
+    return new JobPlan(
+        JobPlan.JobKind.REPLICATE,
+        Stream.concat(Stream.of(volume), old.stream()).toList(),
+        steps,
+        copy.rollback(),
+        pointOfNoReturn,
+        copy.replaced(),
+        Optional.empty(),
+        Optional.empty(),
+        vm.map(found -> new VmTarget(found.name(), Optional.empty(), vm, Optional.empty())));
+  }
+}
