@@ -37,6 +37,11 @@ def start_alone(run: Run) -> None:
     lab.alice.must("printf 'cluster: vms\\nlinks: 10.0.0.1, 192.168.9.1\\nadmit: bob\\n' >>answers.yaml")
     run.say(lab.alice.must("hactl init --single --answers answers.yaml 2>&1", TIMEOUT))
     set_timing(lab, ", ".join(EMULATION))
+
+
+def create_alone(run: Run) -> None:
+    lab = run.lab
+    lab.together(lambda node: node.must("virsh domcapabilities --virttype qemu >/dev/null", TIMEOUT))  # slow only once
     hactl(run, f"vm create {VM} --image /mnt/{lab.guest}.qcow2 {GUESTS[lab.guest]} --hypervisor qemu --disk /dev/vda")
     hactl(run, "volume create data --size 16M")
     await_writes(lab, "alice")
@@ -107,6 +112,7 @@ def reboot_both(run: Run) -> None:
 def one_server(run: Run) -> None:
     """A VM starts on one server, is replicated to a second, is changed while that is off, and is replicated again."""
     start_alone(run)
+    create_alone(run)
     join(run)
     replicate_and_migrate(run, "--disk /dev/vda", boots=1)
     change_alone(run)

@@ -3,6 +3,7 @@ package ha.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.Endpoints;
+import ha.api.Replica;
 import ha.api.job.CloudInitSettings;
 import ha.api.job.HostInventory;
 import ha.api.job.JobMessages.JobCancel;
@@ -17,6 +18,7 @@ import ha.model.ResourceId;
 import ha.model.job.Job;
 import ha.model.job.JobPlan.JobKind;
 import ha.model.job.JobState;
+import ha.model.snapshot.Standing;
 import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
@@ -33,6 +35,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The job runner on simulated clusters, with a fault at each step of each job. */
@@ -108,6 +111,59 @@ final class VolumeJobsTest {
       }
       assertConsistent(cluster, job, where);
     }
+  }
+
+  /** The survivor loses its power during the change, and bob during the replication. */
+  @ParameterizedTest
+  @EnumSource(names = {"CREATE", "GROW", "REMOVE"})
+  void aReturningNodeRunsNoReplicaUntilItIsReplicated(JobKind kind) {
+    for (int position = 0; position < 5; position++) {
+      ScriptedCluster cluster = prepared(kind, position, 2);
+      Machine alice = cluster.world.machine(0);
+      Machine bob = cluster.world.machine(1);
+      bob.breakDown();
+      cluster.pacer.advance(Duration.ofMinutes(2));
+      startAndStrike(cluster, request(kind, 2), position, Trouble.POWER_LOSS_IN_STEP, alice);
+      awaitDone(cluster);
+      if (kind == JobKind.REMOVE) {
+        start(cluster, request(JobKind.CREATE, 2));
+        awaitDone(cluster);
+      }
+      bob.repair();
+      bob.powerOn();
+      cluster.await(
+          "bob's return",
+          () ->
+              cluster.health.leader().isPresent()
+                  && cluster.record().node(BOB).standing() == Standing.MEMBER);
+      cluster.pacer.advance(Duration.ofSeconds(30));
+      assertThat(Replica.of(cluster.record().attributes(), VOLUME, alice.name())).isPresent();
+      assertThat(Replica.of(cluster.record().attributes(), VOLUME, BOB)).isEmpty();
+
+      var replicate =
+          new VolumeRequest.ReplicateVolume(VOLUME, Optional.empty(), StorageTarget.DEFAULT);
+      startAndStrike(
+          cluster,
+          replicate,
+          2 * position + (kind == JobKind.GROW ? 1 : 0),
+          Trouble.POWER_LOSS_BEFORE_REPORT,
+          bob);
+      awaitDone(cluster);
+      cluster.awaitHealth();
+      assertThat(cluster.record().volumes()).singleElement().matches(volume -> !volume.isSingle());
+      assertThat(Replica.of(cluster.record().attributes(), VOLUME, BOB)).isPresent();
+    }
+  }
+
+  private static void awaitDone(ScriptedCluster cluster) {
+    cluster.await(
+        "the end of the job",
+        () ->
+            cluster.health.leader().isPresent()
+                && !cluster.record().jobs().getLast().state().isActive());
+    Job job = cluster.record().jobs().getLast();
+    assertThat(job.state()).as(job.cause()).isEqualTo(JobState.DONE);
+    assertThat(cluster.world.storage().violations()).isEmpty();
   }
 
   static Job startAndStrike(

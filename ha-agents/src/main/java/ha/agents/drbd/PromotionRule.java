@@ -32,7 +32,7 @@ final class PromotionRule {
       return Optional.of(
           state.resource() + ": " + DrbdPeers.sentence(apart) + "; " + wayOut(state, peers));
     }
-    boolean good = connected && !state.single() ? state.isUpToDate() : state.isConsistent();
+    boolean good = (connected && !state.single()) ? state.isUpToDate() : state.isConsistent();
     return good
         ? Optional.empty()
         : Optional.of(

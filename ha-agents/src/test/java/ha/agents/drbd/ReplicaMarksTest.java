@@ -8,6 +8,7 @@ import ha.agents.Calls;
 import ha.agents.Operation;
 import ha.model.NodeName;
 import ha.model.snapshot.Standing;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -179,5 +180,21 @@ class ReplicaMarksTest {
     cluster.nodes.remove(BOB);
     run(Operation.START);
     assertThat(run(Operation.PROMOTE)).isEqualTo(AgentResult.OK);
+  }
+
+  @Test
+  void singleReplicaIsPromotedAfterACrashWithoutMarks(@TempDir Path root) throws Exception {
+    connect(root);
+    Files.writeString(
+        Files.createDirectories(root.resolve("etc/drbd.d")).resolve("r0.res"),
+        ManagedDrbdFile.mark("1") + "\n  on " + ManagedDrbdFile.NO_PEER + " {\n");
+    bootAlone();
+    drbd.crashed = true;
+    cluster.nodes.put(BOB, Standing.MEMBER);
+    run(Operation.START);
+    assertThat(drbd.asked).contains("drbdadm disconnect r0");
+    assertThat(run(Operation.PROMOTE)).isEqualTo(AgentResult.OK);
+    assertThat(cluster.marks).isEmpty();
+    assertThat(cluster.declarations).isEmpty();
   }
 }

@@ -9,6 +9,7 @@ import ha.model.ResourceId;
 import ha.model.definition.ResourceDefinition;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.volume.ManagedVolume;
@@ -24,6 +25,8 @@ import java.util.TreeMap;
 record LeaderSteps(JobContext context, Job job) {
   /** The cluster is briefly idle between the start of the replicas and the promotion. */
   private static final Duration MAX_IDLE = Duration.ofMinutes(1);
+
+  private static final Duration MAX_RESTART = Duration.ofMinutes(10);
 
   /** The step's log entries; empty if it has to wait. */
   Optional<List<LedgerEntry>> run(JobAction action) throws Refusal {
@@ -45,7 +48,10 @@ record LeaderSteps(JobContext context, Job job) {
       case RECORD -> Optional.of(List.of(recorded(volume().with(verifyState()))));
       case RECORD_VERIFICATION -> Optional.of(List.of(verified()));
       case CLEAR_FAILURES -> Optional.of(failuresCleared());
-      case DROP_REPLICA -> Optional.of(new ReplicaRecords(context).drop(job, volume()));
+      case DROP_REPLICA ->
+          mayBeStarting()
+              ? Optional.empty()
+              : Optional.of(new ReplicaRecords(context).drop(job, volume()));
       case ADD_REPLICA ->
           Optional.of(new ReplicaRecords(context).add(job, volume().with(verifyState())));
       case FORGET -> Optional.of(forgotten());
@@ -80,6 +86,13 @@ record LeaderSteps(JobContext context, Job job) {
       throw failure(
           resource + " exists, but failed to start " + String.join("; ", causes.values()));
     }
+  }
+
+  /** After a reboot, the job continues before the cluster has promoted the volume again. */
+  private boolean mayBeStarting() {
+    return job.plan().kind() != JobPlan.JobKind.REMOVE
+        && !context.states(volume().name()).contains(State.PROMOTED)
+        && job.changed().plus(MAX_RESTART).isAfter(context.at());
   }
 
   boolean hasGivenUp() {

@@ -4,6 +4,8 @@ import static ha.storage.TestVolumes.WEB;
 import static ha.storage.TestVolumes.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.agents.drbd.ManagedDrbdFile;
+import ha.model.NodeName;
 import ha.model.volume.ResyncRates;
 import java.io.IOException;
 import java.util.List;
@@ -36,5 +38,17 @@ final class DrbdConfigFileTest {
       assertThat(current.updated(old.replace("192.168.", "10.0.")))
           .contains(file("web.res").replace("192.168.", "10.0."));
     }
+  }
+
+  @Test
+  void thePeerLeavesAndReturnsWithTheFenceHandler() throws IOException {
+    NodeName bob = WEB.nodes().getLast();
+    String single = new DrbdConfigFile(WEB.onlyOn(bob), false).withFencing(HANDLER);
+    assertThat(single)
+        .matches(ManagedDrbdFile::isSingle)
+        .doesNotContain("alice", "192.168.", HANDLER);
+    assertThat(DrbdConfigFile.withoutPeer(file("web.res"), bob)).contains(single);
+    assertThat(DrbdConfigFile.withoutPeer(single, bob)).contains(single);
+    assertThat(current.withPeer(single, HANDLER)).contains(file("web.res"));
   }
 }
