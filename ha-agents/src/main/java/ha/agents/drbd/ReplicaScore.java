@@ -22,7 +22,10 @@ final class ReplicaScore {
     if (state.isPrimary()) {
       return Optional.of(state.isUpToDate() ? IN_SYNC : WORN);
     }
-    if (peers.areConnected(state) && !state.single()) {
+    if (state.single()) {
+      return Optional.of(ALONE).filter(_ -> state.isConsistent());
+    }
+    if (peers.areConnected(state)) {
       return state.isUpToDate() ? Optional.of(IN_SYNC) : Optional.empty();
     }
     boolean peerLives =
