@@ -14,11 +14,12 @@ NODE_KEY = LAB / "node-key"
 BASE = int(os.environ.get("LAB_PORTS", "23000"))
 
 NODES = ("alice", "bob")
+WITNESS = "carol"
 
 
 def number(node):
-    """1 or 2, as in the node's addresses."""
-    return NODES.index(node) + 1
+    """1, 2 or 3, as in the node's addresses."""
+    return (*NODES, WITNESS).index(node) + 1
 
 
 def other(node):

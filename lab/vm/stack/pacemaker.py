@@ -5,10 +5,22 @@ import re
 from stack import layout
 from stack.lab import Lab
 from stack.volume_faults import PATIENCE, VOLUME
+from stack.wire_bridges import CLIENT
 from stack.xen_tutorial import VM
 
 DOMAIN_FILE = f"/etc/{VM}.xml"
 HANDLERS = 'fence-peer "/usr/lib/drbd/crm-fence-peer.sh"; after-resync-target "/usr/lib/drbd/crm-unfence-peer.sh";'
+
+# The handler of Debian 13 predates Pacemaker 3, which has no role "Master" and stores node states as timestamps.
+# It would not recognize that the peer has been fenced.
+ADAPT_HANDLER = r"""set -e
+cat >/etc/node-states.sed <<'END'
+s/ in_ccm="0"/ in_ccm="false"/; s/ in_ccm="[0-9]*"/ in_ccm="true"/
+s/ crmd="0"/ crmd="offline"/; s/ crmd="[0-9]*"/ crmd="online"/
+END
+sed -i -e 's/role:="Master"/role:="Promoted"/' \
+  -e 's,cibadmin "$@" ),set -o pipefail; cibadmin "$@" | sed -f /etc/node-states.sed ),' /usr/lib/drbd/crm-fence-peer.sh
+"""
 
 
 def corosync_conf(token_ms: int) -> str:
@@ -87,8 +99,21 @@ CONFIGURATION = f"""\
 </configuration>
 """
 
+# The usual way to follow the network. The interval and the dampening are the agent's defaults.
+PING = f"""\
+<clone id="connectivity"><primitive id="ping" class="ocf" provider="pacemaker" type="ping">
+  <instance_attributes id="ping-parameters"><nvpair id="hosts" name="host_list" value="{CLIENT}"/></instance_attributes>
+  <operations><op id="ping-monitor" name="monitor" interval="10s"/></operations>
+</primitive></clone>
+</resources>
+<constraints>
+  <rsc_location id="connected" rsc="volume"><rule id="no-ping" role="Promoted" score="-INFINITY">
+    <expression id="ping-fails" attribute="pingd" operation="eq" value="0"/>
+  </rule></rsc_location>"""
+CONFIGURATION_WITH_PING = CONFIGURATION.replace("</resources>\n<constraints>", PING)
 
-def start(lab: Lab, token_ms: int) -> None:
+
+def start(lab: Lab, token_ms: int, configuration: str = CONFIGURATION) -> None:
     script = f"""set -e
 cat >/etc/corosync/corosync.conf <<'END'
 {corosync_conf(token_ms)}END
@@ -98,7 +123,7 @@ systemctl enable --now pacemaker
 """
     lab.together(lambda node: node.must(script, PATIENCE))
     lab.wait("Pacemaker is idle", lambda: is_idle(lab), PATIENCE, pause=3)
-    lab.alice.must(f"cibadmin --replace --scope configuration --xml-pipe <<'END'\n{CONFIGURATION}END")
+    lab.alice.must(f"cibadmin --replace --scope configuration --xml-pipe <<'END'\n{configuration}END")
 
 
 def is_idle(lab: Lab) -> bool:

@@ -15,6 +15,7 @@ from stack import layout, wire_bridges
 from stack.faulty_disk import DiskState, get_state, set_state
 from stack.lab import Lab
 from stack.machine import LabError, Machine, copy
+from stack.wire import RECORDS
 
 SCRIPTS = layout.HERE / "stock"
 IMAGES = Path(os.environ.get("LAB_IMAGES", "/var/tmp/ha-stock-image")).resolve()
@@ -23,6 +24,7 @@ SHARE = layout.LAB / "share"  # /mnt on both hosts
 DISKS = ("vda", "vdb")
 DISK_BYTES = 8 << 30
 MAPPINGS = 1 << 20
+ISOLATED = ("unshare", "--net", "--pid", "--mount-proc", "--kill-child")
 GUESTS = {"tiny": "--memory 192M --cpus 1 --disk 128M", "debian": "--memory 512M --cpus 1 --disk 2G"}
 
 INTERFACES = """\
@@ -35,6 +37,15 @@ iface br0 inet static
 iface vec1 inet static
   address 192.168.9.{number}/24
 """
+WITNESS_INTERFACES = """\
+auto lo vec0
+iface lo inet loopback
+iface vec0 inet static
+  address 10.0.0.{number}/16
+"""
+# The lab still needs the guest's records while the LAN cable is pulled.
+MIRROR_RECORDS = f"""tc qdisc add dev br0 ingress &&
+tc filter add dev br0 ingress protocol {RECORDS} u32 match u32 0 0 action mirred egress mirror dev vec1"""
 
 
 def find_package(build: Path, name: str) -> Path:
@@ -44,8 +55,8 @@ def find_package(build: Path, name: str) -> Path:
     return max(found, key=lambda file: file.stat().st_mtime).resolve()
 
 
-def build_images(guest: str) -> None:
-    subprocess.run([SCRIPTS / "build-images", IMAGES, "host", guest], check=True)
+def build_images(image: str) -> None:
+    subprocess.run([SCRIPTS / "build-images", IMAGES, "host", image], check=True)
 
 
 def install(build: Path) -> bool:
@@ -60,8 +71,7 @@ def install(build: Path) -> bool:
     print(f"Installing {packages[0]}", flush=True)
     shutil.rmtree(INSTALLED, ignore_errors=True)
     INSTALLED.mkdir(parents=True)
-    isolated = ["unshare", "--net", "--pid", "--mount-proc", "--kill-child"]
-    subprocess.run([*isolated, script, IMAGES, INSTALLED, *packages], check=True)
+    subprocess.run([*ISOLATED, script, IMAGES, INSTALLED, *packages], check=True)
     stamp.write_text(version)
     return True
 
@@ -73,9 +83,31 @@ class StockMachine(Machine):  # type: ignore[misc]
         self.hactl = INSTALLED / "ha/bin/hactl"
 
     def address(self, use: str) -> tuple[str, int]:
-        return f"10.0.0.{self.number}", {"exec": 23, "api": 24}[use]
+        network = "192.168.9" if self.pulled_marker("office").exists() else "10.0.0"
+        return f"{network}.{self.number}", {"exec": 23, "api": 24}[use]
+
+    def pulled_marker(self, link: str) -> Path:
+        return Path(self.directory, f"{link}.pulled")
+
+    def pull_cable(self, link: str) -> None:
+        """User-Mode Linux cannot lose a carrier, so the host also sets the interface down."""
+        self.pulled_marker(link).touch()
+        if link == "office":
+            self.must(MIRROR_RECORDS)
+        wire_bridges.set_cable(self.name, link, plugged=False)
+        self.must(f"ip link set vec{wire_bridges.LINKS.index(link)} down")
+
+    def plug_cables(self) -> None:
+        for index, link in enumerate(wire_bridges.LINKS):
+            if self.pulled_marker(link).exists():
+                wire_bridges.set_cable(self.name, link, plugged=True)
+                self.run(f"ip link set vec{index} up; sleep 2; tc qdisc del dev br0 ingress")
+                self.pulled_marker(link).unlink()
 
     def fresh_disks(self) -> None:
+        for old in (self.directory / "journal", self.directory / "console", *self.directory.glob("*.pulled")):
+            old.unlink(missing_ok=True)
+        (self.directory / "power-on").write_text(f"exec {shlex.join(self.command())}\n")
         for disk in DISKS:
             with open(self.directory / f"{disk}.raw", "wb") as file:
                 file.truncate(DISK_BYTES)
@@ -88,9 +120,20 @@ class StockMachine(Machine):  # type: ignore[misc]
         (files / "etc/hostname").write_text(f"{self.name}\n")
         (files / "etc/hosts").write_text(f"127.0.0.1 localhost\n10.0.0.{self.number} {self.name}\n")
         (files / "etc/machine-id").write_text(f"{uuid.uuid4().hex}\n")
-        (files / "etc/network/interfaces").write_text(INTERFACES.format(number=self.number))
+        interfaces = WITNESS_INTERFACES if self.name == layout.WITNESS else INTERFACES
+        (files / "etc/network/interfaces").write_text(interfaces.format(number=self.number))
         script = 'cd "$0"; ssh-keygen -A -f .; mount -o loop,nobarrier "$1" mnt; cp -r etc mnt; umount mnt'
         run("unshare", "--mount", "sh", "-ec", script, files, root, timeout=300)
+
+    def add_packages(self, directory: Path) -> None:
+        """Installs packages while the host is powered off, which is much faster than on the running host."""
+        script = """mount -o loop,nobarrier "$0/root.raw" "$0/files/mnt"; cd "$0/files/mnt"
+        mount -t proc proc proc; mount -t tmpfs tmpfs tmp; mount --bind /dev dev; cp "$1"/*.deb tmp
+        printf '#!/bin/sh\\nexit 101\\n' | install /dev/stdin usr/sbin/policy-rc.d
+        export DEBIAN_FRONTEND=noninteractive
+        chroot . sh -c 'apt-get -qq -o Dpkg::Options::=--force-unsafe-io install /tmp/*.deb'
+        rm usr/sbin/policy-rc.d; cd ..; umount --recursive mnt"""
+        run(*ISOLATED, "sh", "-ec", script, self.directory, directory, timeout=600)
 
     def set_disk(self, state: DiskState, disk: str = DISKS[0]) -> None:
         set_state(self.directory / f"{disk}.raw", state)
@@ -111,12 +154,11 @@ class StockMachine(Machine):  # type: ignore[misc]
             *("security=apparmor", "con9=null,fd:3"),
             *(
                 f"vec{index}:transport=tap,gro=1,ifname={self.name}-{link},mac=02:00:00:00:0{index}:0{self.number}"
-                for index, link in enumerate(wire_bridges.LINKS)
+                for index, link in enumerate(wire_bridges.links_of(self.name))
             ),
         ]
 
     def start_bmc(self) -> None:
-        (self.directory / "power-on").write_text(f"exec {shlex.join(self.command())}\n")
         address, chassis = wire_bridges.bmc_address(self.name), f"{SCRIPTS / 'chassis'} {self.directory}"
         self.launch_bmc(ipmi.configure(self.directory, address, layout.BMC_PASSWORD, chassis))
 
@@ -140,6 +182,7 @@ class StockLab(Lab):  # type: ignore[misc]
         wire_bridges.enter()
         super().__init__(say)
         self.guest = guest
+        self.witness = StockMachine(layout.WITNESS)  # powered off unless a scenario boots it
         if guest == "debian":
             self.guest_boot_timeout = 1800
             # User-Mode Linux can need one mapping for each page. Otherwise it kills QEMU in a migration.
@@ -158,10 +201,12 @@ class StockLab(Lab):  # type: ignore[misc]
         self.wait("the network is up", wire_bridges.pid, 60, pause=0.1)
         self.together(StockMachine.fresh_disks)
         for node in self.each():
-            for log in ("journal", "console"):
-                (node.directory / log).unlink(missing_ok=True)
             node.start_bmc()
         self.boot()
+
+    def end(self) -> None:
+        self.witness.stop()
+        super().end()
 
     def cut_cluster(self) -> None:
         for link in wire_bridges.LINKS:
@@ -171,6 +216,7 @@ class StockLab(Lab):  # type: ignore[misc]
         wire_bridges.set_link("direct", up=False)
 
     def mend(self) -> None:
+        self.together(StockMachine.plug_cables)
         for link in wire_bridges.LINKS:
             wire_bridges.set_link(link, up=True)
         for node in layout.NODES:

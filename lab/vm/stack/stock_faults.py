@@ -37,8 +37,11 @@ def check_no_rollback() -> None:
             raise LabError(f"{VM} wrote record {record.number} on {record.node} after {max(boots)} was acknowledged")
 
 
-def recover(run: Run, faulty_disks: Sequence[StockMachine] = ()) -> None:
-    """Repairs the hardware, waits for redundancy and checks both replicas. It runs neither hactl nor drbdadm."""
+def recover(run: Run, faulty_disks: Sequence[StockMachine] = (), is_ready: Callable[[], bool] | None = None) -> int:
+    """Repairs the hardware, waits for redundancy and checks both replicas. It runs neither hactl nor drbdadm.
+
+    Returns the number of records. is_ready replaces the check that both daemons are settled.
+    """
     lab = run.lab
     lab.mend()
     faulty_disks = faulty_disks or [node for node in lab.each() if node.has_disk_fault()]
@@ -62,15 +65,16 @@ def recover(run: Run, faulty_disks: Sequence[StockMachine] = ()) -> None:
                 run.say(f"{node.name} reboots to get its disk back")
                 node.run("systemctl reboot", timeout=20)
                 del last_attached[node]
-        return bool(writes(VM, None, repaired) and is_healthy(lab) and all(map(is_settled, lab.each())))
+        return bool(writes(VM, None, repaired) and is_healthy(lab) and (is_ready or is_settled)())
 
-    def is_settled(node: StockMachine) -> bool:
-        return bool(lab.status(node).get("settled"))
+    def is_settled() -> bool:
+        return all(lab.status(node).get("settled") for node in lab.each())
 
     lab.wait(f"{VM} writes and {VOLUME} is in sync", has_recovered, PATIENCE, pause=3)
     for node in lab.each():
         count = records.check_disks(node, {VM: BACKING_DEVICE}, RECORDS_OFFSET)[VM]
     run.say(f"{VM} writes on {records.latest(VM).node}, and both replicas have all {count} records")
+    return int(count)
 
 
 def await_records(run: Run) -> None:

@@ -86,9 +86,18 @@ def write_answers(node: Machine) -> None:
 
 
 def set_timing(lab: Lab, settings: str) -> None:
+    """Replaces the timing settings, and keeps the other options that "hactl init" has written."""
+
+    def replace(line: re.Match[str]) -> str:
+        kept = re.sub(r", (detection|heartbeat|lease): \w+", "", line[0])
+        return f"{kept}, {settings}" if settings else kept
+
     file = layout.RUN / "cluster.yaml"
     current = lab.hactl(lab.alice, "config show")
-    file.write_text(re.sub(r"(?m)^cluster: .*", f"cluster: {{name: vms, {settings}}}", current))
+    changed, count = re.subn(r"(?m)^cluster: \{[^}]*", replace, current)
+    if count != 1:
+        raise LabError(f"expected one line 'cluster: {{...}}' in the configuration:\n{current}")
+    file.write_text(changed)
     lab.hactl(lab.alice, f"apply {file} --yes", TIMEOUT)
 
 

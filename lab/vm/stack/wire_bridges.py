@@ -7,6 +7,7 @@ import ctypes
 import os
 import select
 import socket
+import struct
 import subprocess
 import time
 
@@ -16,8 +17,10 @@ from stack.machine import running
 from stack.wire import RECORDS
 
 LINKS = ("office", "direct")
+CLIENT = "10.0.0.254"  # the lab's own address in the office network
 CLONE_NEWNET = 0x40000000
 ETH_P_ALL = 3
+SO_ATTACH_FILTER = 26
 LIBC = ctypes.CDLL(None, use_errno=True)
 
 
@@ -42,12 +45,22 @@ def create() -> None:
     run("ip", "link", "set", "lo", "up")
     for index, link in enumerate(LINKS):
         run("ip", "link", "add", link, "address", f"02:00:00:00:0{index}:fe", "up", "type", "bridge")
-        for node in layout.NODES:
+    for node in (*layout.NODES, layout.WITNESS):
+        for link in links_of(node):
             run("ip", "tuntap", "add", f"{node}-{link}", "mode", "tap")
-            run("ip", "link", "set", f"{node}-{link}", "master", link, "up")
-    run("ip", "address", "add", "10.0.0.254/16", "dev", "office")
+            set_cable(node, link, plugged=True)
+    run("ip", "address", "add", f"{CLIENT}/16", "dev", "office")
+    run("ip", "address", "add", "192.168.9.254/24", "dev", "direct")
     for node in layout.NODES:
         set_bmc(node, reachable=True)
+
+
+def links_of(node: str) -> tuple[str, ...]:
+    return LINKS if node in layout.NODES else LINKS[:1]
+
+
+def set_cable(node: str, link: str, plugged: bool) -> None:
+    run("ip", "link", "set", f"{node}-{link}", "up", *(("master", link) if plugged else ("nomaster",)))
 
 
 def set_link(link: str, up: bool) -> None:
@@ -74,17 +87,26 @@ def start_dhcp() -> None:
     subprocess.Popen(["setpriv", "--pdeathsig", "KILL", "busybox", "udhcpd", "-f", settings])
 
 
+def listen(interface: str) -> socket.socket:
+    """A BPF filter passes only the records, because the replication traffic would keep this process busy."""
+    load_protocol, if_equal, accept_bytes = (0x28, 0, 0, 0xFFFFF000), 0x15, 0x06
+    program = [load_protocol, (if_equal, 0, 1, RECORDS), (accept_bytes, 0, 0, 256), (accept_bytes, 0, 0, 0)]
+    code = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *instruction) for instruction in program))
+    port = socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM)
+    port.setsockopt(socket.SOL_SOCKET, SO_ATTACH_FILTER, struct.pack("HP", len(program), ctypes.addressof(code)))
+    port.bind((interface, ETH_P_ALL))
+    return port
+
+
 def main() -> None:
     start_dhcp()
-    ports = {socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM): node for node in layout.NODES}
-    for port, node in ports.items():
-        port.bind((f"{node}-office", ETH_P_ALL))
+    ports = {listen(f"{node}-{link}"): node for node in layout.NODES for link in LINKS}
     (layout.RUN / "wire.pid").write_text(str(os.getpid()))
     with open(layout.RECORDS, "a", buffering=1) as log:
         while True:
             for port in select.select(list(ports), [], [])[0]:
-                payload, (_, protocol, direction, *_) = port.recvfrom(256)
-                if protocol == RECORDS and direction != socket.PACKET_OUTGOING:
+                payload, (_, _, direction, *_) = port.recvfrom(256)
+                if direction != socket.PACKET_OUTGOING:
                     text = payload.split(b"\n")[0].decode(errors="replace")
                     log.write(f"{time.monotonic():.3f} {ports[port]} {text}\n")
 

@@ -2,7 +2,7 @@
  * A guest without an operating system, because an emulated Linux needs a minute to boot on a stock host.
  *
  * It behaves like ../recorder.c: it writes a numbered record, flushes the disk, and then reports the record on the
- * network. A second writable disk gets each record too.
+ * network. A second writable disk gets each record too. It answers ARP and ping at 10.0.0.50, even while its disk hangs.
  * GRUB starts it as a Multiboot kernel. It relies on the device layout of QEMU and SeaBIOS.
  */
 #include <stdint.h>
@@ -11,9 +11,10 @@ enum { SECTOR = 512, FIRST_SECTOR = (16 << 20) / SECTOR, MAX_RECORDS = (112 << 2
 enum { FILLER_START = 16 << 20, FILLER_END = 48 << 20, PAGE = 4096 };
 enum { PCI_ADDRESS = 0xcf8, PCI_DATA = 0xcfc, PCI_COMMAND = 4, PCI_BAR4 = 0x20, MEMORY_AND_DMA = 6 };
 enum { PM_STATUS = 0x600, PM_ENABLE = 0x602, PM_CONTROL = 0x604, POWER_BUTTON = 0x100, POWER_OFF = 0x2000 };
-enum { VIRTIO_NET = 0x10411af4, VIRTIO_BLOCK = 0x10421af4, NOTIFY_OFFSET = 0x3000, QUEUE_SIZE = 4 };
+enum { VIRTIO_NET = 0x10411af4, VIRTIO_BLOCK = 0x10421af4, MAC_OFFSET = 0x2000, NOTIFY_OFFSET = 0x3000 };
+enum { QUEUE_SIZE = 16, RECEIVE_QUEUE = 0, TRANSMIT_QUEUE = 1, ARP_REQUEST = 1, ARP_REPLY = 2, ICMP = 1, ECHO = 8 };
 enum { DRIVER_FOUND = 3, DRIVER_OK = 4, FEATURES_OK = 8, HAS_NEXT = 1, DEVICE_WRITES = 2 };
-enum { READ = 0, WRITE = 1, FLUSH = 4, READ_ONLY_FEATURE = 1 << 5, FLUSH_FEATURE = 1 << 9 };
+enum { READ = 0, WRITE = 1, FLUSH = 4, READ_ONLY_FEATURE = 1 << 5, FLUSH_FEATURE = 1 << 9, MAC_FEATURE = 1 << 5 };
 
 /* The entry point enables only the timer interrupt, which the BIOS has set to vector 8 and 55 ms. */
 __asm__(
@@ -45,8 +46,29 @@ static struct queue {
   _Alignas(4) volatile struct { uint16_t flags, index, ring[4 * QUEUE_SIZE + 1]; } available, used;
   volatile uint16_t *notify;
   uint16_t number;
-} disks[2], network;
+} disks[2], transmit, receive;
 
+typedef struct { uint8_t bytes[6]; } mac_address;
+
+struct __attribute__((packed)) packet {
+  uint8_t virtio_header[12];
+  mac_address to, from;
+  uint16_t type;
+  union {
+    struct __attribute__((packed)) {
+      uint8_t formats[7], operation;
+      struct __attribute__((packed)) { mac_address mac; uint32_t ip; } sender, target;
+    } arp;
+    struct { uint8_t start[9], protocol, header_checksum[2]; uint32_t from, to; uint16_t type, checksum; } ping;
+    uint8_t payload[1504];
+  };
+};
+
+enum { ARP = 0x0608, IPV4 = 0x0008, OWN_IP = 10 | 50 << 24 }; /* in network byte order */
+static mac_address own_mac;
+static struct packet received[QUEUE_SIZE];
+
+/* Records have a separate source address, so they cannot hide a missing announcement after a migration. */
 static struct {
   uint8_t virtio_header[12], to[6], from[6], type[2];
   char record[SECTOR];
@@ -67,9 +89,63 @@ static uint32_t pci_read(int bus, int offset) {
   return value;
 }
 
+static void offer(struct queue *queue, uint16_t descriptor) {
+  queue->available.ring[queue->available.index % QUEUE_SIZE] = descriptor;
+  __sync_synchronize();
+  queue->available.index++;
+  *queue->notify = queue->number;
+}
+
+/* Queues a copy of the packet, or drops it if the queue is full. */
+static void send(const void *packet, uint32_t length) {
+  static volatile char copies[QUEUE_SIZE][sizeof(struct packet)];
+  if ((uint16_t)(transmit.available.index - transmit.used.index) == QUEUE_SIZE) return;
+  int slot = transmit.available.index % QUEUE_SIZE;
+  for (uint32_t i = sizeof frame.virtio_header; i < length; i++) copies[slot][i] = ((const char *)packet)[i];
+  transmit.descriptors[slot] = (struct descriptor){(void *)copies[slot], 0, length, 0, 0};
+  offer(&transmit, slot);
+}
+
+static void answer(struct packet *packet, uint32_t length) {
+  if (packet->type == ARP && packet->arp.operation == ARP_REQUEST && packet->arp.target.ip == OWN_IP) {
+    packet->arp.operation = ARP_REPLY;
+    packet->arp.target = packet->arp.sender;
+    packet->arp.sender.mac = own_mac;
+    packet->arp.sender.ip = OWN_IP;
+  } else if (packet->type == IPV4 && packet->ping.protocol == ICMP && packet->ping.type == ECHO && packet->ping.to == OWN_IP) {
+    uint32_t checksum = packet->ping.checksum + ECHO;
+    packet->ping.checksum = checksum + (checksum >> 16);
+    packet->ping.type = 0;
+    packet->ping.to = packet->ping.from;
+    packet->ping.from = OWN_IP;
+  } else {
+    return;
+  }
+  packet->to = packet->from;
+  packet->from = own_mac;
+  send(packet, length);
+}
+
 static void await_tick(void) {
+  static uint16_t handled;
   __asm__ volatile("hlt" ::: "memory");
+  for (; handled != receive.used.index; handled++) {
+    __sync_synchronize();
+    volatile uint16_t *entry = receive.used.ring + 4 * (handled % QUEUE_SIZE); /* descriptor and length, 32 bits each */
+    answer(&received[entry[0]], entry[2]);
+    offer(&receive, entry[0]);
+  }
   if (in16(PM_STATUS) & POWER_BUTTON) out16(PM_CONTROL, POWER_OFF);
+}
+
+static void enable_queue(struct queue *queue, volatile struct configuration *device, uint16_t number) {
+  device->queue_select = queue->number = number;
+  device->queue_size = QUEUE_SIZE;
+  device->descriptors[0] = (uint32_t)queue->descriptors;
+  device->available[0] = (uint32_t)&queue->available;
+  device->used[0] = (uint32_t)&queue->used;
+  device->queue_enable = 1;
+  queue->notify = (void *)((uint32_t)device + NOTIFY_OFFSET + 4 * device->notify_index);
 }
 
 /* Uses the first writable device of this type from this PCI bus on. Returns its bus, or 0 if there is none. */
@@ -88,22 +164,33 @@ static int open_queue(struct queue *queue, int bus, uint32_t type, uint16_t numb
   device->feature_select = 1;
   device->features = 1; /* virtio 1.0 */
   device->status |= FEATURES_OK;
-  device->queue_select = queue->number = number;
-  device->queue_size = QUEUE_SIZE;
-  device->descriptors[0] = (uint32_t)queue->descriptors;
-  device->available[0] = (uint32_t)&queue->available;
-  device->used[0] = (uint32_t)&queue->used;
-  device->queue_enable = 1;
+  enable_queue(queue, device, number);
+  if (type == VIRTIO_NET) {
+    enable_queue(&receive, device, RECEIVE_QUEUE);
+    for (int i = 0; i < 6; i++) own_mac.bytes[i] = *(volatile uint8_t *)(base + MAC_OFFSET + i);
+  }
   device->status |= DRIVER_OK;
-  queue->notify = (void *)(base + NOTIFY_OFFSET + 4 * device->notify_index);
   return bus;
+}
+
+/* The gratuitous ARP request tells the switches where the guest has booted, as a DHCP request would. */
+static void open_network(void) {
+  static struct packet announcement = {
+      .to = {{255, 255, 255, 255, 255, 255}},
+      .type = ARP,
+      .arp = {.formats = {0, 1, 8, 0, 6, 4}, .operation = ARP_REQUEST, .sender.ip = OWN_IP, .target.ip = OWN_IP}};
+  open_queue(&transmit, 0, VIRTIO_NET, TRANSMIT_QUEUE, MAC_FEATURE);
+  for (int i = 0; i < QUEUE_SIZE; i++) {
+    receive.descriptors[i] = (struct descriptor){&received[i], 0, sizeof received[i], DEVICE_WRITES, 0};
+    offer(&receive, i);
+  }
+  announcement.from = announcement.arp.sender.mac = own_mac;
+  send(&announcement, __builtin_offsetof(struct packet, arp) + sizeof announcement.arp);
 }
 
 /* Submits the request that starts at the first descriptor, and waits for its completion. */
 static void submit(struct queue *queue) {
-  __sync_synchronize();
-  queue->available.index++;
-  *queue->notify = queue->number;
+  offer(queue, 0);
   do await_tick();
   while (queue->used.index != queue->available.index);
   __sync_synchronize();
@@ -141,15 +228,15 @@ int main(void) {
   out16(PM_ENABLE, POWER_BUTTON);
   int bus = open_queue(&disks[0], 0, VIRTIO_BLOCK, 0, FLUSH_FEATURE);
   int disk_count = open_queue(&disks[1], bus + 1, VIRTIO_BLOCK, 0, FLUSH_FEATURE) ? 2 : 1;
-  open_queue(&network, 0, VIRTIO_NET, 1, 0);
-  network.descriptors[0] = (struct descriptor){&frame, 0, sizeof frame, 0, 0};
+  open_network();
   uint32_t boot = __builtin_ia32_rdtsc(), filler = FILLER_START;
   for (uint32_t number = last_number() + 1; number < MAX_RECORDS; number++) {
     __builtin_memcpy(frame.record, "rec web ", 8);
     append(append(frame.record + 8, boot, ' '), number, '\n');
     for (struct queue *disk = disks; disk < disks + disk_count; disk++)
       while (!disk_request(disk, WRITE, number) || !disk_request(disk, FLUSH, 0)) continue;
-    submit(&network);
+    send(&frame, sizeof frame);
+    await_tick();
     /* Empty memory would migrate too quickly for a fault to hit the migration. */
     for (int i = 0; i < 64 && filler < FILLER_END; i++, filler += PAGE) *(volatile char *)filler = 1;
     await_tick();

@@ -1,0 +1,51 @@
+import tempfile
+import unittest
+from pathlib import Path
+from typing import Any
+
+from vm.stack.failure_table import Outcome, Phase, Result, Row, Table, longest_gap, select, violations
+
+
+def phase(outcome: Outcome, write_gap: float = 1) -> Phase:
+    return Phase(outcome, False, write_gap, 1, 120)
+
+
+def check(name: str, outcome: Outcome, **changes: Any) -> list[str]:
+    fields = {"failed_node": "bob", "predicted": outcome, "fault": phase(outcome), "repair": phase(Outcome.CONTINUE)}
+    return violations(select(name)[0], Result(name, "default", **fields | changes))
+
+
+class FailureTableTest(unittest.TestCase):
+    def test_a_gap_can_be_at_either_end(self) -> None:
+        self.assertEqual(7, longest_gap([1, 11, 13, 25], 10, 20))
+        self.assertEqual(8, longest_gap([18], 10, 20))
+        self.assertEqual(10, longest_gap([], 10, 20))
+
+    def test_rows_are_selected_by_whole_components(self) -> None:
+        self.assertEqual(["pair/daemon/idle", "pair/daemon/active"], [str(row) for row in select("pair/daemon")])
+        self.assertEqual(["pair", "witness", "pacemaker"], [row.setup for row in select("*/mains/idle")])
+        self.assertEqual([], select("pair/disk") + select("pair/lan/idle/more") + select(""))
+
+    def test_only_the_documented_cases_may_wait(self) -> None:
+        self.assertFalse(check("pair/mains/active", Outcome.WAIT))
+        self.assertFalse(check("witness/disk-hang/active", Outcome.WAIT, problems=["writes-frozen"]))
+        for name in ("pair/mains/idle", "witness/mains/active", "witness/disk-hang/active"):
+            self.assertTrue(check(name, Outcome.WAIT), name)
+
+    def test_each_check_can_fail(self) -> None:
+        self.assertFalse(check("pair/mains/idle", Outcome.CONTINUE, rebooted=["bob"]))
+        for name, value in (
+            ("predicted", None),
+            ("fault", phase(Outcome.CONTINUE, write_gap=61)),
+            ("repair", phase(Outcome.RESTART)),
+            ("rebooted", ["alice"]),
+        ):
+            self.assertEqual(1, len(check("pair/mains/idle", Outcome.CONTINUE, **{name: value})), name)
+
+    def test_a_resumed_run_skips_only_rows_that_passed_with_the_same_timeouts(self) -> None:
+        file = Path(self.enterContext(tempfile.TemporaryDirectory())) / "results.json"
+        Table(file).add(Result("pair/direct", "8s", fault=phase(Outcome.CONTINUE)))
+        Table(file).add(Result("witness/direct", "8s", errors=["a record is lost"]))
+        self.assertTrue(Table(file).has_passed(Row("pair", "direct"), "8s"))
+        self.assertFalse(Table(file).has_passed(Row("pair", "direct"), "default"))
+        self.assertFalse(Table(file).has_passed(Row("witness", "direct"), "8s"))

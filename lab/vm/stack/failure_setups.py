@@ -1,0 +1,80 @@
+"""Creates the clusters of the scenario single-failures: a pair, a pair with a witness, and Pacemaker."""
+
+from stack import layout, pacemaker, stock
+from stack.lab import DETECTION, EMULATION
+from stack.scenarios import writes
+from stack.stock import StockLab, StockMachine
+from stack.vm_tutorial import init_and_join, set_timing
+from stack.volume_faults import PATIENCE, is_healthy
+from stack.xen_tutorial import VM
+
+SETUPS = ("pair", "witness", "pacemaker")
+MARKER = "/root/single-failures-setup"
+VM_SIZE = "--memory 64M --cpus 1 --disk 128M"  # The memory determines the duration of a migration.
+DEFAULT_TOKEN_MS = 3000
+
+
+def create_pair(lab: StockLab) -> None:
+    lab.boot_fresh_hosts()
+    init_and_join(lab)
+    options = f"--image /mnt/tiny.qcow2 {VM_SIZE} --hypervisor qemu --disk /dev/vda --no-cloud-init"
+    lab.hactl(lab.alice, f"vm create {VM} {options}", PATIENCE)
+    lab.wait(f"{VM} writes and its volume is in sync", lambda: is_healthy(lab), PATIENCE, pause=2)
+
+
+def add_witness(lab: StockLab) -> None:
+    lab.witness.fresh_disks()
+    lab.boot([lab.witness])
+    lab.alice.must(f"rm -f witness.log; echo 'admit: {layout.WITNESS}' >witness.yaml")
+
+    def set_up(node: StockMachine) -> None:
+        if node is lab.alice:
+            node.must("set -o pipefail; hactl init --witness --answers witness.yaml 2>&1 | tee witness.log", 300)
+        else:
+            join = lab.alice.must("until grep -s '^ *hactl join' witness.log; do sleep 2; done").strip()
+            node.must(f"set -o pipefail; {join} 2>&1 | tee witness.log", 300)
+
+    lab.together(set_up, [lab.alice, lab.witness])
+
+
+def switch_to_pacemaker(lab: StockLab, default_timeouts: bool) -> None:
+    """Pacemaker takes over the same VM definition and DRBD volume."""
+    stock.build_images("pacemaker")
+    definition = lab.api(lab.alice, "/v1/jobs")["jobs"][-1]["plan"]["vm"]["definition"]
+    lab.hactl(lab.alice, f"stop {VM} --yes --timeout 10min", PATIENCE)
+    for node in lab.each():
+        node.must(f"cat >{pacemaker.DOMAIN_FILE} <<'END'\n{definition}END\nsystemctl disable --now had", PATIENCE)
+    lab.witness.stop()
+
+    def install(node: StockMachine) -> None:
+        node.run("systemctl mask corosync pacemaker; systemctl poweroff")
+        lab.wait(f"{node.name} is off", lambda: not node.pid(), PATIENCE)
+        node.add_packages(stock.IMAGES / "pacemaker")
+        lab.boot([node])
+        node.must(f"{pacemaker.ADAPT_HANDLER}systemctl unmask corosync pacemaker")
+
+    lab.together(install)
+    pacemaker.start(lab, DEFAULT_TOKEN_MS if default_timeouts else DETECTION * 1000, pacemaker.CONFIGURATION_WITH_PING)
+    lab.wait(f"{VM} writes", lambda: writes(VM), PATIENCE)
+
+
+def prepare(lab: StockLab, setup: str, default_timeouts: bool) -> None:
+    """Reuses or converts the running cluster if possible."""
+    wanted = f"{setup} {'default' if default_timeouts else DETECTION}"
+    status, current = lab.alice.run(f"cat {MARKER}")
+    if current == wanted:
+        return
+    lab.say(f"preparing the setup '{setup}'")
+    lab.alice.run(f"rm {MARKER}")
+    running = current.split()[0] if status == 0 else None
+    if running is None or running == "pacemaker" or SETUPS.index(running) > SETUPS.index(setup):
+        create_pair(lab)
+        running = "pair"
+    if setup == "pacemaker":
+        switch_to_pacemaker(lab, default_timeouts)
+    else:
+        if setup != running:
+            add_witness(lab)
+        set_timing(lab, "" if default_timeouts else ", ".join(EMULATION))
+    lab.alice.must(f"printf '{wanted}' >{MARKER}")
+    lab.together(lambda node: node.must("sync"))

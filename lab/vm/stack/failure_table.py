@@ -1,0 +1,151 @@
+"""The rows of the scenario single-failures, their required outcomes, and the result files."""
+
+import enum
+import itertools
+import json
+from collections.abc import Iterable
+from dataclasses import asdict, dataclass, field
+from pathlib import Path
+from typing import NamedTuple
+
+MAX_FREEZE = 60  # seconds, for a VM that continues with the default timeouts
+DEFAULT_TIMEOUTS = "default"
+FROZEN = "writes-frozen"
+
+
+class Outcome(enum.StrEnum):
+    """The values are those of "hactl doctor"."""
+
+    CONTINUE = "CONTINUE"
+    RESTART = "RESTART"
+    WAIT = "WAIT_FOR_PERSON"
+
+
+class Row(NamedTuple):
+    """The role selects the node that runs the VM at that moment, or the other one, so no row needs a migration."""
+
+    setup: str
+    part: str
+    role: str = ""
+
+    def __str__(self) -> str:
+        return "/".join(filter(None, self))
+
+    def required(self) -> Outcome:
+        if self.role != "active":
+            return Outcome.CONTINUE
+        if self.part == "disk-hang" or (self.setup, self.part) == ("pair", "mains"):
+            return Outcome.WAIT
+        return Outcome.RESTART if self.part in ("server", "mains") else Outcome.CONTINUE
+
+
+def rows_of(setup: str, *parts: str) -> list[Row]:
+    shared = ("direct", "witness")
+    return [Row(setup, part, role) for part in parts for role in ([""] if part in shared else ["idle", "active"])]
+
+
+PARTS = ("daemon", "lan", "mains", "server", "direct", "bmc", "disk-hang", "disk-errors")
+# Each setup is made from the previous one.
+ROWS = [
+    *rows_of("pair", *PARTS),
+    *rows_of("witness", "witness", *PARTS),
+    *rows_of("pacemaker", "daemon", "lan", "corosync", "mains"),
+]
+
+
+def select(pattern: str) -> list[Row]:
+    """The rows whose names start with these components. "*" matches any component."""
+    words = pattern.split("/")
+    pairs = itertools.zip_longest
+    return [row for row in ROWS if all(word in (None, "*", own) for word, own in pairs(words, row))]
+
+
+def longest_gap(times: Iterable[float], start: float, end: float) -> float:
+    """The longest time without an event, including the time after the last one."""
+    points = [start, *(at for at in times if start < at < end), end]
+    return round(max(after - before for before, after in itertools.pairwise(points)), 1)
+
+
+@dataclass
+class Phase:
+    """The guest's view during a fault or during its repair. Times are in seconds."""
+
+    outcome: str
+    moved: bool
+    write_gap: float
+    ping_gap: float
+    duration: float
+
+
+@dataclass
+class Result:
+    row: str
+    timeouts: str
+    packages: str = ""
+    started: str = ""
+    load_average: float = 0
+    detection: str | None = None
+    failed_node: str = ""
+    leader: str | None = None
+    predicted: str | None = None
+    fault: Phase | None = None
+    repair: Phase | None = None
+    problems: list[str] = field(default_factory=list)
+    rebooted: list[str] = field(default_factory=list)
+    records_on_both_replicas: int = 0
+    errors: list[str] = field(default_factory=list)
+
+
+def violations(row: Row, result: Result) -> list[str]:
+    """Pacemaker's outcomes are only reported."""
+    fault, repair = result.fault, result.repair
+    if row.setup == "pacemaker" or not fault:
+        return []
+    found = []
+    if fault.outcome != row.required():
+        found.append(f"the outcome is {fault.outcome} instead of {row.required()}")
+    if row.part != "disk-hang" and result.predicted != fault.outcome:
+        found.append(f"doctor predicted {result.predicted}")
+    if row.part == "disk-hang" and fault.outcome == Outcome.WAIT and FROZEN not in result.problems:
+        found.append(f"the cluster did not report {FROZEN}")
+    if fault.outcome == Outcome.CONTINUE and result.timeouts == DEFAULT_TIMEOUTS and fault.write_gap > MAX_FREEZE:
+        found.append(f"the writes paused for more than {MAX_FREEZE} s")
+    if repair and repair.outcome != Outcome.CONTINUE and (row.part, fault.outcome) != ("mains", Outcome.WAIT):
+        found.append(f"the outcome of the repair is {repair.outcome}")
+    is_fenced = (row.part, row.role) == ("daemon", "idle")  # Only a node with VMs gets a grace period.
+    may_reboot = [result.failed_node] if is_fenced or row.part in ("server", "mains", "disk-errors") else []
+    found += [f"{node} was rebooted" for node in result.rebooted if node not in may_reboot]
+    return found
+
+
+def markdown_line(result: Result) -> str:
+    measured = ["", "", "", ""]
+    if fault := result.fault:
+        outcome = fault.outcome + (", moved" if fault.moved else "")
+        measured = [outcome, str(fault.write_gap), str(fault.ping_gap), str(fault.duration)]
+    cells = [result.row, result.timeouts, result.predicted or "", *measured, "; ".join(result.errors) or "passed"]
+    return "| " + " | ".join(" ".join(cell.replace("|", "/").split()) for cell in cells) + " |"
+
+
+class Table:
+    """The latest result of each row and each choice of timeouts."""
+
+    def __init__(self, file: Path) -> None:
+        self.file = file
+        self.results: dict[tuple[str, str], Result] = {}
+        for saved in json.loads(file.read_text()) if file.exists() else []:
+            phases = {name: Phase(**saved[name]) for name in ("fault", "repair") if saved[name]}
+            self.results[saved["row"], saved["timeouts"]] = Result(**saved | phases)
+
+    def has_passed(self, row: Row, timeouts: str) -> bool:
+        result = self.results.get((str(row), timeouts))
+        return result is not None and not result.errors
+
+    def add(self, result: Result) -> None:
+        self.results[result.row, result.timeouts] = result
+        ordered = [each for row in ROWS for each in self.results.values() if each.row == str(row)]
+        new = self.file.with_suffix(".new")
+        new.write_text("[\n" + ",\n".join(json.dumps(asdict(each)) for each in ordered) + "\n]\n")
+        new.replace(self.file)
+        header = "| Row | Timeouts | Predicted | Outcome | No writes, s | No ping, s | Observed, s | Checks |"
+        self.file.with_suffix(".md").write_text("\n".join([header, "|---" * 8 + "|", *map(markdown_line, ordered), ""]))

@@ -1,0 +1,222 @@
+"""Fails each part of a cluster in turn, and compares the guest's view with the prediction of "hactl doctor"."""
+
+import argparse
+import json
+import os
+import time
+from datetime import UTC, datetime
+from typing import Any, Protocol
+
+from stack import failure_setups, journal, lan_client, layout, pacemaker, records, stock, stock_faults, wire_bridges
+from stack.failure_table import (
+    DEFAULT_TIMEOUTS,
+    FROZEN,
+    ROWS,
+    Outcome,
+    Phase,
+    Result,
+    Row,
+    Table,
+    longest_gap,
+    markdown_line,
+    select,
+    violations,
+)
+from stack.faulty_disk import DiskState
+from stack.lab import DETECTION
+from stack.machine import LabError
+from stack.scenarios import STOCK, scenario
+from stack.stock import StockMachine
+from stack.xen_tutorial import VM, Run
+
+# Seconds. A fault lasts until the guest has worked for STEADY, but at least until the cluster's timeouts have expired.
+STEADY = 8
+MAX_STEADY_GAP = 2.5
+MIN_OBSERVATION = {"bmc": 10, "disk-errors": 15, "mains": 50}
+DEFAULT_MIN_OBSERVATION = 25
+MAX_OBSERVATION = 120
+
+# The fields that identify a part in doctor's "whatIf". It has no entry for a hanging disk.
+DOCTOR_PARTS = {
+    "server": {"part": "SERVER"},
+    "mains": {"part": "MAINS_POWER"},
+    "bmc": {"part": "BMC"},
+    "disk-errors": {"part": "DISK"},
+    "lan": {"part": "LINK", "interfaceName": "br0"},
+    "direct": {"part": "LINK", "interfaceName": "vec1"},
+    "daemon": {"part": "DAEMON"},
+    "witness": {"part": "WITNESS"},
+}
+
+
+class TableRun(Run, Protocol):
+    options: argparse.Namespace
+
+
+def add_options(parser: argparse.ArgumentParser) -> None:
+    def rows(pattern: str) -> list[Row]:
+        if found := select(pattern):
+            return list(found)
+        raise argparse.ArgumentTypeError(f"no row matches '{pattern}'; the rows are: {', '.join(map(str, ROWS))}")
+
+    group = parser.add_argument_group("single-failures")
+    selection = "run only these rows, such as pair/daemon or '*/mains/idle'; can be repeated"
+    group.add_argument("--row", dest="rows", type=rows, action="append", metavar="SETUP[/PART[/ROLE]]", help=selection)
+    group.add_argument("--resume", action="store_true", help="skip the rows that have passed, even with other packages")
+    group.add_argument("--default-timeouts", action="store_true", help="use the default timeouts, not LAB_DETECTION")
+
+
+class Trial:
+    """Measures one row."""
+
+    def __init__(self, run: Run, row: Row, result: Result, replies: list[float]) -> None:
+        self.run, self.lab, self.row, self.result, self.replies = run, run.lab, row, result, replies
+        self.uses_had = row.setup != "pacemaker"
+
+    def is_ready(self) -> bool:
+        if not self.uses_had:
+            return bool(pacemaker.is_idle(self.lab))
+        status = self.lab.status()
+        return bool(status.get("settled")) and all(
+            node["standing"] == "MEMBER" and all(link["state"] == "UP" for link in node["links"])
+            for node in status["nodes"]
+        )
+
+    def boot_ids(self) -> dict[str, str]:
+        return {node.name: node.must("echo $(</proc/sys/kernel/random/boot_id)") for node in self.lab.each()}
+
+    def predict(self, victim: StockMachine, active: StockMachine) -> None:
+        status = self.lab.status()
+        self.result.leader, self.result.detection = status["leader"], status["detection"]["inForce"]
+        if self.row.part not in DOCTOR_PARTS:
+            return
+        output = self.lab.nodes[layout.other(active.name)].run("hactl doctor -o json 2>/dev/null")[1]
+        (layout.RUN / "doctor.json").write_text(output)
+        try:
+            entries = json.loads(output).get("whatIf", [])
+        except ValueError:
+            raise LabError(f"hactl doctor printed no JSON: {output[:200]}") from None
+        wanted = DOCTOR_PARTS[self.row.part] | {"node": victim.name}
+        for entry in entries:
+            if wanted.items() <= entry.items():
+                self.result.predicted = entry["vmsOnNode" if victim is active else "vmsOnOtherNodes"]
+
+    def inject(self, victim: StockMachine) -> None:
+        match self.row.part:
+            case "server" | "witness":
+                victim.lose_power()
+            case "mains":
+                wire_bridges.set_bmc(victim.name, reachable=False)
+                victim.lose_power()
+            case "bmc":
+                wire_bridges.set_bmc(victim.name, reachable=False)
+            case "disk-errors":
+                victim.set_disk(DiskState.FAILING)
+            case "disk-hang":
+                victim.set_disk(DiskState.HANGING)
+            case "lan":
+                victim.pull_cable("office")
+            case "direct":
+                self.lab.together(lambda node: node.pull_cable("direct"))
+            case "daemon" if self.uses_had:
+                victim.must("systemctl kill --kill-whom=main --signal=KILL had")
+            case "daemon":
+                victim.must("kill -KILL $(pidof pacemaker-controld)")
+            case "corosync":
+                victim.must("systemctl kill --kill-whom=main --signal=KILL corosync")
+
+    def gaps(self, start: float) -> tuple[float, float]:
+        now = time.monotonic()
+        written = [record.at for record in records.told(VM)]
+        return longest_gap(written, start, now), longest_gap(self.replies, start, now)
+
+    def is_steady(self, seconds: float = STEADY) -> bool:
+        return max(self.gaps(time.monotonic() - seconds)) < MAX_STEADY_GAP
+
+    def problems(self, node: StockMachine) -> list[str]:
+        status = self.lab.status(node) if self.uses_had else {}
+        return sorted({problem["code"] for problem in status.get("problems", []) if problem.get("code")})
+
+    def observe(self, survivor: StockMachine) -> bool:
+        """Returns whether the guest works while the fault lasts."""
+        deadline = time.monotonic() + MAX_OBSERVATION
+        time.sleep(MIN_OBSERVATION.get(self.row.part, DEFAULT_MIN_OBSERVATION))
+        if self.row.part == "disk-errors":  # The migration away from the failed disk belongs to the fault.
+            self.lab.wait("the cluster is idle", self.is_ready, MAX_OBSERVATION, pause=2)
+        awaits_alert = (self.row.part, self.row.role) == ("disk-hang", "active")
+        while not self.is_steady():
+            if time.monotonic() > deadline or (awaits_alert and FROZEN in self.problems(survivor)):
+                return self.is_steady(MAX_STEADY_GAP + 1)
+            time.sleep(2)
+        return True
+
+    def phase(self, start: float, before: Any, works: bool) -> Phase:
+        after = records.latest(VM)
+        outcome = Outcome.WAIT if not works else Outcome.CONTINUE if after.boot == before.boot else Outcome.RESTART
+        return Phase(outcome, after.node != before.node, *self.gaps(start), round(time.monotonic() - start, 1))
+
+    def repair(self) -> None:
+        if self.row.setup == "witness":
+            self.lab.witness.power("on")
+        self.result.records_on_both_replicas = stock_faults.recover(self.run, is_ready=self.is_ready)
+        self.lab.wait(f"{VM} writes and answers", lambda: self.is_steady(MAX_STEADY_GAP + 1), 60, pause=1)
+
+    def measure(self) -> None:
+        lab, result = self.lab, self.result
+        lab.wait("the cluster is ready", self.is_ready, 180, pause=2)
+        active = lab.nodes[records.latest(VM).node]
+        idle = lab.nodes[layout.other(active.name)]
+        victim = lab.witness if self.row.part == "witness" else idle if self.row.role == "idle" else active
+        survivor = idle if victim is active else active
+        result.failed_node = victim.name
+        if self.uses_had:
+            self.predict(victim, active)
+        boots = self.boot_ids()
+        lab.wait(f"{VM} writes and answers", lambda: self.is_steady(MAX_STEADY_GAP + 1), 60, pause=1)
+
+        result.started = datetime.now(UTC).isoformat(timespec="seconds")
+        self.run.act(f"{self.row}: the fault starts on {victim.name} at {result.started}")
+        before, start = records.latest(VM), time.monotonic()
+        self.inject(victim)
+        result.fault = self.phase(start, before, self.observe(survivor))
+        before, start = records.latest(VM), time.monotonic()
+        result.load_average = round(os.getloadavg()[0], 1)
+        result.problems = self.problems(survivor)
+
+        self.run.say(f"{result.fault.outcome}; the part is repaired")
+        self.repair()
+        result.repair = self.phase(start, before, works=True)
+        result.rebooted = [node for node, boot in self.boot_ids().items() if boot != boots[node]]
+
+
+def single_failures(run: TableRun) -> None:
+    """Fails each part in turn: in a pair, with a witness, and under Pacemaker. See --row and --resume."""
+    options = run.options
+    timeouts = DEFAULT_TIMEOUTS if options.default_timeouts else f"{DETECTION}s"
+    table = Table(layout.LAB / "single-failures.json")
+    rows = list(dict.fromkeys(row for selection in options.rows or [ROWS] for row in selection))
+    rows.sort(key=lambda row: failure_setups.SETUPS.index(row.setup))
+    is_broken = False
+    for row in rows:
+        if options.resume and table.has_passed(row, timeouts):
+            continue
+        if is_broken:
+            run.lab.end()
+        failure_setups.prepare(run.lab, row.setup, options.default_timeouts)
+        result = Result(str(row), timeouts, packages=(stock.INSTALLED / "complete").read_text()[:12])
+        try:
+            with lan_client.pinging() as replies:
+                Trial(run, row, result, replies).measure()
+        except LabError as error:
+            result.errors.append(str(error))
+        is_broken = bool(result.errors)
+        result.errors += violations(row, result)
+        journal.keep(run.lab, str(row).replace("/", "-"))
+        table.add(result)
+        run.say(markdown_line(result))
+    run.say(f"results: {table.file} and {table.file.with_suffix('.md')}")
+    if failed := [str(row) for row in rows if not table.has_passed(row, timeouts)]:
+        raise LabError(f"these rows failed: {', '.join(failed)}")
+
+
+scenario("single-failures", hosts=STOCK)(single_failures)
