@@ -59,6 +59,7 @@ Elect(s, dead) ==
   IN /\ terms < MaxTerms /\ terms' = terms + 1
      /\ IF dead = {} THEN Peer(s) \notin old.survivor \/ ~Rule("OutvoteSurvivor")
                      ELSE Peer(s) \in old.survivor /\ "force" \in Faults
+     /\ terms = 0 => s = "a" \* The servers are symmetric.
      /\ members' = {s, "w"}
      /\ Write(members',
               [term |-> old.term + (IF dead = {} THEN 1 ELSE Leap), index |-> 0,

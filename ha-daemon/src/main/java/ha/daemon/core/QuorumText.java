@@ -61,7 +61,7 @@ final class QuorumText {
     int total = (int) view.electorate().votesOf(view.electorate().nodes().keySet());
     int votes = (int) view.electorate().votesOf(together);
     boolean two = view.electorate().voters().size() == 2;
-    int needed = two && view.mayAct() ? votes : total / 2 + 1;
+    int needed = view.mayAct() && (two || 2 * votes <= total) ? votes : total / 2 + 1;
     if (!view.mayAct()) {
       StatusProblem problem =
           problem(view, missing, age, diagnosis).withTimes(Optional.of(since), Optional.empty());
@@ -73,6 +73,10 @@ final class QuorumText {
   }
 
   private static String reason(AgreementView view, boolean two) {
+    Optional<NodeName> peer = view.electorate().otherBesideWitness(view.self());
+    if (peer.isPresent() && view.members().size() == 1) {
+      return peer.get() + " is confirmed off";
+    }
     return two && view.members().size() == 1
         ? view.lastMan()
             .map(l -> l.peer() + (l.left() ? " shut down cleanly" : " is confirmed off"))
@@ -143,7 +147,10 @@ final class QuorumText {
             .orElse("");
     if (view.electorate().voters().size() != 2) {
       List<String> names = missing.stream().map(node -> named(view, node)).toList();
-      return List.of(Fix.advice("start " + Phrases.any(names) + port));
+      Fix start = Fix.advice("start " + Phrases.any(names) + port);
+      return view.waitReason().orElseThrow() instanceof WaitReason.PeerUnseen unseen
+          ? withoutPeer(view, unseen.peer(), start, age)
+          : List.of(start);
     }
     if (view.peers().stream().anyMatch(peer -> peer.node().equals(first) && peer.heard())) {
       return waitBecause(

@@ -228,7 +228,11 @@ public final class Agreement {
           state.journal.compact(written.index(), written.term(), written.state());
       case AgreementEvent.LeaveRequested ignored -> state.departure.request();
       case AgreementEvent.Condemned condemned -> state.awaitingFence.condemned(condemned.reason());
-      case AgreementEvent.LeadAloneOrdered ordered -> state.two.leadAloneOrdered(ordered);
+      case AgreementEvent.LeadAloneOrdered ordered -> {
+        if (!state.survivor.force(ordered)) {
+          state.two.leadAloneOrdered(ordered);
+        }
+      }
     }
   }
 
@@ -405,6 +409,7 @@ public final class Agreement {
       state.leaderTerm.upkeep();
     }
     state.lastManCheck.upkeep();
+    state.survivor.upkeep();
     state.grace.upkeep();
     state.two.upkeep();
     state.power.upkeep();

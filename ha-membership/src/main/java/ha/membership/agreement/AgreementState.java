@@ -38,6 +38,7 @@ final class AgreementState {
   final PeerPower power;
   final RestartGrace grace;
   final LastManCheck lastManCheck;
+  final SurvivorQuorum survivor;
   final Departure departure;
   final AwaitingFence awaitingFence;
   final Formats formats;
@@ -98,6 +99,7 @@ final class AgreementState {
     this.power = new PeerPower(this);
     this.grace = new RestartGrace(this);
     this.lastManCheck = new LastManCheck(this);
+    this.survivor = new SurvivorQuorum(this);
     this.departure = new Departure(this);
     this.awaitingFence = new AwaitingFence(this);
     this.formats = new Formats(this);
@@ -202,6 +204,12 @@ final class AgreementState {
 
   /** Whether {@code present} has quorum in all {@link #electorates}. */
   boolean hasQuorum(Set<NodeName> present) {
+    if (survivor.isMissingFrom(present)) {
+      return false;
+    }
+    if (present.contains(self) && survivor.mayBeAlone()) {
+      return true;
+    }
     for (Electorate electorate : electorates()) {
       if (!electorate.hasQuorum(present, node -> node.equals(self) && two.mayBeAlone(electorate))) {
         return false;

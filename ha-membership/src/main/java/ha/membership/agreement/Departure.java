@@ -59,7 +59,7 @@ final class Departure {
         state.journal.committedMembership().isOneOf(state.self, state.incarnation, Standing.LEFT);
     boolean last =
         state.two.other().isEmpty()
-            ? state.electorate().voters().size() <= 1
+            ? state.electorate().voters().size() <= 1 || state.survivor.mayBeAlone()
             : state.meta.lastMan().isPresent() && state.disk.durableMeta().lastMan().isPresent();
     if (recorded && last) {
       leave(true, "this was the last node online");

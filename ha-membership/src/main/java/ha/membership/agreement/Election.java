@@ -176,7 +176,8 @@ final class Election {
 
   private Term nextTerm() {
     Term term = state.highestTerm.next();
-    Term atLeast = state.meta.lastMan().map(last -> last.atLeast()).orElse(Term.NONE);
+    Term atLeast =
+        state.meta.lastMan().map(last -> last.atLeast()).orElseGet(state.survivor::minimumTerm);
     return atLeast.newerThan(term) ? atLeast : term;
   }
 
@@ -462,7 +463,12 @@ final class Election {
   Optional<WaitReason> lacksQuorum(Set<NodeName> present) {
     if (!state.hasQuorum(present)) {
       return Optional.of(
-          state.two.other().map(state.two::waitsFor).orElseGet(() -> needs(present)));
+          state
+              .two
+              .other()
+              .map(state.two::waitsFor)
+              .or(() -> state.survivor.waitsFor(present))
+              .orElseGet(() -> needs(present)));
     }
     boolean nobodyHasLedger =
         present.stream().allMatch(node -> position(node).equals(Position.START));

@@ -6,6 +6,7 @@ import ha.membership.ledger.Electorate;
 import ha.membership.ledger.LedgerSnapshot;
 import ha.membership.ledger.LogEntry;
 import ha.membership.ledger.MembershipRecord;
+import ha.membership.ledger.Survivor;
 import ha.model.Term;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
@@ -25,6 +26,7 @@ final class Journal {
   private MembershipRecord committedMembership;
   private MembershipRecord tailMembership;
   private final List<Electorate> electorates = new ArrayList<>();
+  private final List<Optional<Survivor>> survivors = new ArrayList<>();
   private final long knownCommitted;
 
   Journal(AgreementState state, Durable held) {
@@ -79,6 +81,11 @@ final class Journal {
 
   List<Electorate> electorates() {
     return electorates;
+  }
+
+  /** The committed survivor record, followed by each pending change of it. */
+  List<Optional<Survivor>> survivors() {
+    return survivors;
   }
 
   /** The position at an index; empty if it is before the snapshot or beyond the log. */
@@ -204,7 +211,8 @@ final class Journal {
       commit++;
       MembershipRecord before = committedMembership;
       committedMembership = before.apply(entry.entry(), state.config.reader());
-      if (!committedMembership.electorate().equals(before.electorate())) {
+      if (!committedMembership.electorate().equals(before.electorate())
+          || !committedMembership.survivor().equals(before.survivor())) {
         refold();
       }
       state.committed(entry, before);
@@ -246,6 +254,8 @@ final class Journal {
   private void refold() {
     tailMembership = committedMembership;
     electorates.clear();
+    survivors.clear();
+    survivors.add(committedMembership.survivor());
     state.othersChanged();
     electorates.add(committedMembership.electorate().orElse(state.config.seed()));
     pending().forEach(this::fold);
@@ -256,6 +266,9 @@ final class Journal {
     if (!next.electorate().equals(tailMembership.electorate())) {
       electorates.add(next.electorate().orElse(state.config.seed()));
       state.othersChanged();
+    }
+    if (!next.survivor().equals(tailMembership.survivor())) {
+      survivors.add(next.survivor());
     }
     tailMembership = next;
   }

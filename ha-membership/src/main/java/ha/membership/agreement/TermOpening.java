@@ -44,6 +44,7 @@ final class TermOpening {
         .filter(last -> !last.left() && !members.containsKey(last.peer()))
         .filter(last -> !membership.isOneOf(last.peer(), last.incarnation(), Standing.FENCED))
         .ifPresent(last -> entries.add(confirmation(state, last)));
+    entries.addAll(state.survivor.beginTerm(membership, members));
     state
         .formats
         .raisedBy(members.keySet(), membership)

@@ -23,6 +23,10 @@ public enum Unsafe {
   WELCOME_THE_DEAD,
   /** Use a last-man record found at startup without reading the peer's power. */
   TRUST_RESTORED_LAST_MAN,
+  /** Form a majority with the witness although the peer is recorded as the survivor. */
+  OUTVOTE_SURVIVOR,
+  /** Rely on the peer's watchdog although the witness may have lost its log. */
+  TRUST_RESTARTED_WITNESS,
   /** Keep the short default fence delay and turns of format 4. */
   SHORT_FENCE_DELAY,
   /** Keep the leadership although only another member can fence. */

@@ -94,6 +94,17 @@ public record Electorate(SortedMap<NodeName, Voter> nodes) {
     return Optional.of(voters.first().equals(self) ? voters.last() : voters.first());
   }
 
+  /** The other server, if the cluster is {@code self}, that server and a witness, one vote each. */
+  public Optional<NodeName> otherBesideWitness(NodeName self) {
+    if (nodes.size() != 3 || !votes(self) || isWitness(self)) {
+      return Optional.empty();
+    }
+    SortedSet<NodeName> others = voters();
+    boolean equalVotes = others.size() == 3 && votesOfAll() == 3;
+    others.removeIf(node -> node.equals(self) || isWitness(node));
+    return equalVotes && others.size() == 1 ? Optional.of(others.first()) : Optional.empty();
+  }
+
   /**
    * Whether the nodes have more than half of the votes. In a two-node cluster, quorum requires
    * either both nodes or one that may continue alone.

@@ -1,5 +1,6 @@
 package ha.membership.ledger;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.FixedMap;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -17,17 +18,24 @@ import java.util.TreeMap;
  * @param leader the leader of {@code term}; empty before the first term
  * @param raised the cluster's format; empty for format 0
  * @param electorate empty until a configuration has been applied
+ * @param survivor the node that has quorum without the witness, until the voters change
  */
 public record MembershipRecord(
     Term term,
     Optional<NodeName> leader,
     SortedMap<NodeName, Life> lives,
     Optional<Integer> raised,
-    Optional<Electorate> electorate) {
+    Optional<Electorate> electorate,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Survivor> survivor) {
   /** Before the first entry. */
   public static final MembershipRecord EMPTY =
       new MembershipRecord(
-          Term.NONE, Optional.empty(), new TreeMap<>(), Optional.empty(), Optional.empty());
+          Term.NONE,
+          Optional.empty(),
+          new TreeMap<>(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
 
   public MembershipRecord {
     lives = FixedMap.copyOf(lives);
@@ -51,10 +59,18 @@ public record MembershipRecord(
         Optional<Electorate> read = reader.read(applied.yaml());
         yield read.isEmpty() || read.equals(electorate)
             ? this
-            : new MembershipRecord(term, leader, lives, raised, read);
+            : new MembershipRecord(term, leader, lives, raised, read, Optional.empty());
       }
       case LedgerEntry.FormatRaised to ->
-          new MembershipRecord(term, leader, lives, Optional.of(to.format()), electorate);
+          new MembershipRecord(term, leader, lives, Optional.of(to.format()), electorate, survivor);
+      case LedgerEntry.SurvivorRecorded e ->
+          new MembershipRecord(
+              term,
+              leader,
+              lives,
+              raised,
+              electorate,
+              Optional.of(new Survivor(e.node(), e.incarnation(), e.peer())));
       case LedgerEntry.NodeKeeps ignored -> this;
       case LedgerEntry.NodeWatched ignored -> this;
       case LedgerEntry.FenceOrdered ignored -> this;
@@ -89,7 +105,12 @@ public record MembershipRecord(
         .members()
         .forEach((node, incarnation) -> next.put(node, new Life(incarnation, Standing.MEMBER)));
     return new MembershipRecord(
-        began.term(), Optional.of(began.leader()), next, raised, electorate);
+        began.term(),
+        Optional.of(began.leader()),
+        next,
+        raised,
+        electorate,
+        survivor.filter(s -> s.lastsWith(began.members())));
   }
 
   private MembershipRecord stands(NodeName node, Incarnation incarnation, Standing standing) {
@@ -106,7 +127,7 @@ public record MembershipRecord(
     }
     SortedMap<NodeName, Life> next = new TreeMap<>(lives);
     next.put(node, new Life(incarnation, standing));
-    return new MembershipRecord(term, leader, next, raised, electorate);
+    return new MembershipRecord(term, leader, next, raised, electorate, survivor);
   }
 
   /** The incarnations that have not left, been lost or been fenced. */

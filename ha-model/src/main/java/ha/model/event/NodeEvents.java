@@ -55,6 +55,14 @@ public interface NodeEvents {
     }
   }
 
+  /** The node no longer depends on the witness. */
+  record SurvivorHasQuorum(NodeName node, NodeName peer) implements Described {
+    @Override
+    public String text() {
+      return node + " keeps quorum even without the witness, until " + peer + " rejoins";
+    }
+  }
+
   /** The timeout is absent if the node has no watchdog any more. */
   record WatchdogChanged(NodeName node, Optional<Duration> timeout) implements Described {
     @Override

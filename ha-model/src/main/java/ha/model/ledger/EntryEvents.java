@@ -66,6 +66,8 @@ final class EntryEvents implements OutageUpdate.Listener {
               Gravity.CHANGE,
               e.node(),
               new NodeEvents.ResourcesLeftRunning(e.node(), List.copyOf(e.resources())));
+      case LedgerEntry.SurvivorRecorded e ->
+          ofNode(Gravity.ROUTINE, e.node(), new NodeEvents.SurvivorHasQuorum(e.node(), e.peer()));
       case LedgerEntry.NodeWatched e ->
           ofNode(
               Gravity.ROUTINE, e.node(), new NodeEvents.WatchdogChanged(e.node(), e.resetWithin()));

@@ -76,6 +76,10 @@ public sealed interface LedgerEntry {
     }
   }
 
+  /** This incarnation has quorum without the witness until its fenced peer rejoins. */
+  record SurvivorRecorded(Instant at, NodeName node, Incarnation incarnation, NodeName peer)
+      implements LedgerEntry {}
+
   /** The watchdog timeout of an incarnation; empty without a watchdog. See {@link NodeFact}. */
   record NodeWatched(
       Instant at, NodeName node, Incarnation incarnation, Optional<Duration> resetWithin)

@@ -20,6 +20,7 @@ final class LegacyHistoryText {
           e.node() + " is new, so nothing can run there before it has come";
       case LedgerEntry.NodeLeft e -> e.node() + " left the cluster";
       case LedgerEntry.NodeKeeps e -> e.node() + " leaves running: " + e.resources();
+      case LedgerEntry.SurvivorRecorded e -> e.node() + " has quorum without the witness";
       case LedgerEntry.NodeWatched e ->
           e.resetWithin()
               .map(within -> e.node() + " is guarded by its watchdog, " + within.toSeconds() + " s")

@@ -82,6 +82,7 @@ final class RecordUpdate {
       case LedgerEntry.NodeLeft e -> nodeIs(e.node(), e.incarnation(), Standing.LEFT, e.at(), "");
       case LedgerEntry.NodeKeeps e ->
           sameLife(e.node(), e.incarnation(), fact -> fact.keeping(e.resources()));
+      case LedgerEntry.SurvivorRecorded _ -> {}
       case LedgerEntry.NodeWatched e ->
           sameLife(e.node(), e.incarnation(), fact -> fact.watched(e.resetWithin()));
       case LedgerEntry.NodeLost e -> nodeLost(e);

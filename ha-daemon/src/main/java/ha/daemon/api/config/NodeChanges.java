@@ -102,7 +102,7 @@ public record NodeChanges(ApiView situation, Definitions now, Definitions next) 
     // A lone leader keeps its last-man status as long as its peer is unchanged.
     boolean suffices =
         after.hasQuorum(here, node -> before.otherOfTwo(node).equals(after.otherOfTwo(node)));
-    if (here.isEmpty() || suffices) {
+    if (here.isEmpty() || suffices || before.equals(after)) {
       return;
     }
     SortedSet<NodeName> missing = new TreeSet<>(after.voters());

@@ -6,6 +6,7 @@ import ha.api.Order;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.daemon.api.view.ApiView;
+import ha.daemon.api.view.QuorumProblems;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.call.Considered;
 import ha.membership.ledger.Electorate;
@@ -53,9 +54,11 @@ public record LeaderlessRequests(ApiView situation, String author) {
   }
 
   private Considered leadAlone(Order.LeadAloneOrder order) throws Refusal {
-    // Quorum can be forced only with exactly two voters.
+    // Quorum can be forced only with two voters, or if a survivor record decides it.
     Optional<Electorate> electorate = situation.definitions().map(Electorate::of);
-    if (electorate.isPresent() && electorate.get().otherOfTwo(situation.self()).isEmpty()) {
+    if (electorate.isPresent()
+        && electorate.get().otherOfTwo(situation.self()).isEmpty()
+        && !waitsForPeer()) {
       throw new Refusal(
           Kind.REFUSED,
           RequestError.CANNOT_FORCE_QUORUM,
@@ -73,6 +76,7 @@ public record LeaderlessRequests(ApiView situation, String author) {
     // The administrator must explicitly confirm every missing node as off.
     List<NodeName> left = new ArrayList<>(waitedFor().orElse(List.of()));
     left.removeAll(order.off());
+    electorate.ifPresent(voters -> left.removeIf(voters::isWitness));
     if (!left.isEmpty()) {
       throw new Refusal(
           Kind.REFUSED,
@@ -127,6 +131,15 @@ public record LeaderlessRequests(ApiView situation, String author) {
           node + " is not off: " + why.get(),
           fixes.toArray(Fix[]::new));
     }
+  }
+
+  private boolean waitsForPeer() {
+    return situation
+        .quorum()
+        .waiting()
+        .flatMap(Waiting::problem)
+        .filter(problem -> problem.is(QuorumProblems.WaitingForPeer.class))
+        .isPresent();
   }
 
   private Optional<List<NodeName>> waitedFor() {
