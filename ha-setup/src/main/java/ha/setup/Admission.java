@@ -341,22 +341,27 @@ public final class Admission {
     files.add(FirstServer.nodeFile(there.name()));
     files.add(new SetupFile(FirstServer.DEFINITIONS, text));
     done(new Keep(files));
-    // Accept the key before the node is configured, so that no other host can claim its name.
-    KnownKeys known = KnownKeys.NONE;
-    for (var node : cluster.keys().entrySet()) {
-      known = known.with(node.getKey(), new NodeKey(node.getValue()));
-    }
-    if (!known.nodes().isEmpty()) {
-      cluster.accept(
-          there.name(),
-          connection.ask(new JoinMessage.AskKey(known), JoinMessage.KeyTold.class, WORK).key());
-    }
+    exchangeKeys(cluster, there.name(), connection);
     cluster.write(text, there.name() + " joins");
     connection.say(new StartDaemon());
     machine.startDaemon();
     connection.hear(Done.class, WORK);
     terminals.well("The daemon runs on " + here.name() + " and " + there.name());
     connection.say(new JoinMessage.Farewell());
+  }
+
+  /** Accepts the key before the node is configured, so that no other host can claim its name. */
+  static void exchangeKeys(ClusterYaml cluster, String name, JoinConnection connection)
+      throws SetupFailure {
+    KnownKeys known = KnownKeys.NONE;
+    for (var node : cluster.keys().entrySet()) {
+      known = known.with(node.getKey(), new NodeKey(node.getValue()));
+    }
+    if (!known.nodes().isEmpty()) {
+      cluster.accept(
+          name,
+          connection.ask(new JoinMessage.AskKey(known), JoinMessage.KeyTold.class, WORK).key());
+    }
   }
 
   private List<PreflightIssue> done(JoinMessage order) throws SetupFailure {

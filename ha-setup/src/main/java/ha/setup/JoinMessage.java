@@ -41,6 +41,9 @@ public sealed interface JoinMessage {
   /** Applicant: the response to {@link AskBmc}. */
   record BmcTold(BmcAccess bmc) implements JoinMessage {}
 
+  /** Host: the applicant is to become the witness. It agrees with {@link Done}. */
+  record BecomeWitness() implements JoinMessage {}
+
   /** Host: requests the applicant's current time. */
   record AskTime() implements JoinMessage {}
 

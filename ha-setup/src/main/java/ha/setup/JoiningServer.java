@@ -66,10 +66,46 @@ public final class JoiningServer {
         if (wanted instanceof AskBmc(String complaint) && !complaint.isEmpty()) {
           told = askAgain(bmc, complaint, host, connection);
         }
-        answer(wanted, told, connection, received);
+        if (wanted instanceof AskBmc) {
+          connection.say(new BmcTold(told));
+        } else {
+          answer(wanted, connection, received);
+        }
         wanted = connection.hear(PERSON);
       }
     }
+  }
+
+  /** Becomes the witness; its daemon runs when this returns. */
+  public void joinAsWitness(String code) throws SetupFailure {
+    JoinClient client = knock(code);
+    try (JoinConnection connection = client.connection();
+        ReceivedFiles received = new ReceivedFiles(machine, dialogue)) {
+      String host = client.host().facts().name();
+      dialogue.well(host + " created this code for the cluster " + client.host().cluster());
+      dialogue.say("Waiting until " + host + " accepts this witness");
+      JoinMessage first = connection.hear(PERSON);
+      if (first instanceof Refused(String why, String remedy)) {
+        throw new SetupFailure(SetupCode.JOIN_REFUSED, why, remedy);
+      }
+      if (!(first instanceof JoinMessage.BecomeWitness)) {
+        throw refuse(
+            connection,
+            "this code is for a server, not for a witness",
+            "on " + host + ", run: hactl init --witness");
+      }
+      JoinMessage wanted = connection.ask(new Done(List.of()), JoinMessage.class, PERSON);
+      while (!(wanted instanceof Farewell)) {
+        answer(wanted, connection, received);
+        wanted = connection.hear(PERSON);
+      }
+    }
+  }
+
+  private static SetupFailure refuse(JoinConnection connection, String why, String remedy)
+      throws SetupFailure {
+    connection.say(new Refused(why, remedy));
+    return new SetupFailure(SetupCode.JOIN_REFUSED, why, remedy);
   }
 
   private JoinClient knock(String code) throws SetupFailure {
@@ -96,11 +132,11 @@ public final class JoiningServer {
     return bmc.ask();
   }
 
-  private void answer(
-      JoinMessage wanted, BmcAccess bmc, JoinConnection connection, ReceivedFiles received)
+  private void answer(JoinMessage wanted, JoinConnection connection, ReceivedFiles received)
       throws SetupFailure {
     switch (wanted) {
-      case AskBmc _ -> connection.say(new BmcTold(bmc));
+      case JoinMessage.BecomeWitness _ ->
+          throw refuse(connection, "this code is for a witness", "run: hactl join --witness");
       case AskTime _ -> connection.say(new TimeTold(clock.instant()));
       case ListenOnLinks listen -> tryLinks(listen, connection);
       case Keep(List<SetupFile> files) -> {

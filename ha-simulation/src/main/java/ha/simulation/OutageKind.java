@@ -23,7 +23,8 @@ enum OutageKind {
   FENCE_OFF,
   FENCE_CONFIRM,
   RESTORED_LAST_MAN,
-  RENAME_WHILE_AWAY;
+  RENAME_WHILE_AWAY,
+  SURVIVOR_LOSES_WITNESS;
 
   /** How often it is drawn for this cluster, relative to the others; 0 if it does not apply. */
   int weight(Blueprint blueprint) {
@@ -37,6 +38,7 @@ enum OutageKind {
       case MIGRATION_TARGET_CUT -> resets ? 6 : 1;
       case FENCE_OFF, FENCE_CONFIRM -> resets ? 0 : 1;
       case RESTORED_LAST_MAN -> nodes == 2 && !resets ? 2 : 0;
+      case SURVIVOR_LOSES_WITNESS -> hosts < nodes ? 4 : 0;
       case NODE_DIES,
           NODE_HANGS,
           DAEMON_DIES,

@@ -1,5 +1,6 @@
 package ha.simulation;
 
+import ha.membership.agreement.Build;
 import ha.membership.ledger.MemoryDisk;
 import ha.model.Incarnation;
 import ha.model.ResourceId;
@@ -99,6 +100,7 @@ final class OutageRun {
       case FENCE_OFF -> fenceOff(victim);
       case FENCE_CONFIRM -> fenceConfirm(victim);
       case RESTORED_LAST_MAN -> restoredLastMan(victim);
+      case SURVIVOR_LOSES_WITNESS -> survivorLosesWitness(victim);
       case RENAME_WHILE_AWAY -> renameWhileAway(host);
     }
   }
@@ -282,6 +284,24 @@ final class OutageRun {
       world.timeline().after(dice.millis(0, 10_000), machine::powerOn);
     }
     pacer.advance(AFTERMATH.plusSeconds(10));
+  }
+
+  /** The survivor is cut off from the witness, which the fenced server reaches when it returns. */
+  private void survivorLosesWitness(Machine victim) {
+    Machine survivor = others(victim).getFirst();
+    lose(victim, victim::breakDown);
+    if (survivor
+        .daemon()
+        .filter(d -> d.core().agreement().format() >= Build.SINGLE_FAILURES)
+        .isEmpty()) {
+      return;
+    }
+    isolate(survivor);
+    observe(1);
+    victim.repair();
+    victim.powerOn();
+    pacer.advance(takeoverTime());
+    observe(1);
   }
 
   /** A snapshot is taken while the node leads alone, and restored while its peer does. */

@@ -17,9 +17,12 @@ final class OutageTest {
   /** A change in the product alters the runs, so that a later seed may be needed. */
   private static final int MAX_RUNS = 20;
 
+  /** In place of a number of nodes: two servers and a witness. */
+  private static final int WITH_WITNESS = -1;
+
   private static Simulation simulation(long seed, int nodes, Variant variant) {
     return new Simulation(
-        new Simulation.Order(seed, nodes, false, variant, false, Optional.empty()));
+        new Simulation.Order(seed, nodes, nodes == WITH_WITNESS, variant, false, Optional.empty()));
   }
 
   private static LongStream seeds(OutageKind outage, int nodes, long first) {
@@ -31,8 +34,9 @@ final class OutageTest {
   @ParameterizedTest(name = "{0}")
   @EnumSource
   void theClusterHandlesIt(OutageKind outage) {
-    long seed = seeds(outage, 0, 1).findFirst().orElseThrow();
-    assertThat(simulation(seed, 0, Variant.SOUND).runOutage()).as("seed %d", seed).isEmpty();
+    int nodes = outage == OutageKind.SURVIVOR_LOSES_WITNESS ? WITH_WITNESS : 0;
+    long seed = seeds(outage, nodes, 1).findFirst().orElseThrow();
+    assertThat(simulation(seed, nodes, Variant.SOUND).runOutage()).as("seed %d", seed).isEmpty();
   }
 
   /** The wait for a watchdog proves nothing about the incarnation that boots after the reset. */

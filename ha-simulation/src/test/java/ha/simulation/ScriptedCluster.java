@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.Endpoint;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.membership.agreement.Unsafe;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
 import ha.simulation.cluster.Blueprint;
@@ -31,6 +32,10 @@ final class ScriptedCluster {
   final ServiceCheck health;
 
   ScriptedCluster(long seed, int nodes, UnaryOperator<Blueprint> changed) {
+    this(seed, nodes, changed, Set.of());
+  }
+
+  ScriptedCluster(long seed, int nodes, UnaryOperator<Blueprint> changed, Set<Unsafe> unsafe) {
     Dice dice = new Dice(seed);
     Blueprint blueprint =
         changed.apply(
@@ -39,7 +44,7 @@ final class ScriptedCluster {
     List<Oracle> oracle = new ArrayList<>();
     world =
         new World(
-            new World.Setup(blueprint, Set.of(), Set.of(), Boolean.getBoolean("trace")),
+            new World.Setup(blueprint, Set.of(), unsafe, Boolean.getBoolean("trace")),
             dice.split(),
             made -> {
               oracle.add(new Oracle(made));

@@ -16,6 +16,7 @@ import ha.setup.JoinRequest;
 import ha.setup.SetupFailure;
 import ha.setup.SetupFile;
 import ha.setup.SetupQuestions;
+import ha.setup.WitnessAdmission;
 import ha.setup.preflight.HostFacts;
 import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.SetupCode;
@@ -44,7 +45,7 @@ public final class InitCommand implements Callable<Integer> {
 
   private final Context context;
   private final TerminalDialogue dialogue;
-  private final JoinCodeOwner codeOwner = new JoinCodeOwner();
+  private JoinCodeOwner codeOwner = new JoinCodeOwner();
 
   @Mixin private final SetupOptions options = new SetupOptions();
 
@@ -53,6 +54,19 @@ public final class InitCommand implements Callable<Integer> {
       description =
           "Start the cluster with only this server. To add the second one, run hactl init again.")
   private boolean single;
+
+  @Option(
+      names = "--witness",
+      description =
+          "Add a small third computer as the witness, and set up watchdog fencing. A server that"
+              + " loses power then fails over automatically. In a new cluster, the second server"
+              + " joins first.")
+  private boolean witness;
+
+  /** Handles one computer that has presented the code. Returns whether it has joined. */
+  private interface JoinHandler {
+    boolean admit(JoinRequest applicant) throws SetupFailure;
+  }
 
   public InitCommand(Context context) {
     this.context = context;
@@ -66,9 +80,54 @@ public final class InitCommand implements Callable<Integer> {
     Optional<ClusterYaml> running = RunningCluster.here(context);
     HostFacts here = SetupOptions.look(machine, dialogue);
     ClusterYaml cluster = running.isPresent() ? running.get() : clusterText(machine, here);
+    witness |= questions.written("witness").isPresent();
+    if (single && witness) {
+      throw new SetupFailure(
+          SetupCode.ANSWER_INVALID,
+          "a witness needs two servers",
+          "omit --single, or add the witness later");
+    }
     if (single) {
       return startAlone(new FirstServer(questions, machine, here), cluster);
     }
+    boolean needsServer =
+        !witness || !cluster.inForce() || new Session(context).definitions().nodes().size() < 2;
+    int result = needsServer ? addServer(questions, machine, here, cluster) : ExitCode.OK;
+    return witness && result == ExitCode.OK ? addWitness(questions, machine, here) : result;
+  }
+
+  private int addWitness(SetupQuestions questions, FutureNode machine, HostFacts here)
+      throws SetupFailure {
+    Session session = new Session(context);
+    ClusterYaml cluster = new RunningCluster(context, session);
+    WitnessCompletion completion = new WitnessCompletion(context, dialogue, cluster);
+    if (!WitnessCompletion.hasOnlineWitness(session.status())) {
+      Optional<String> joined =
+          letIn(
+              open(questions, here, cluster),
+              "the witness",
+              "hactl join --witness ",
+              applicant -> {
+                WitnessAdmission admission =
+                    new WitnessAdmission(questions, machine, here, cluster, applicant);
+                if (!admission.welcome()) {
+                  return false;
+                }
+                codeOwner.bindTo(applicant);
+                completion.admit(admission);
+                return true;
+              });
+      if (joined.isEmpty()) {
+        return ExitCode.FAILED;
+      }
+    }
+    completion.armWatchdogs();
+    return ExitCode.OK;
+  }
+
+  private int addServer(
+      SetupQuestions questions, FutureNode machine, HostFacts here, ClusterYaml cluster)
+      throws SetupFailure {
     if (cluster.inForce()) {
       Session session = new Session(context);
       dialogue.say(
@@ -77,7 +136,12 @@ public final class InitCommand implements Callable<Integer> {
     } else {
       new FirstServer(questions, machine, here).prepare();
     }
-    Optional<String> joined = letIn(questions, machine, here, cluster);
+    Optional<String> joined =
+        letIn(
+            open(questions, here, cluster),
+            "the other server",
+            "hactl join ",
+            applicant -> admitServer(questions, machine, here, cluster, applicant));
     if (joined.isEmpty()) {
       return ExitCode.FAILED;
     }
@@ -137,17 +201,17 @@ public final class InitCommand implements Callable<Integer> {
 
   /** Listens until a server has joined, and returns its name. */
   private Optional<String> letIn(
-      SetupQuestions questions, FutureNode machine, HostFacts here, ClusterYaml cluster)
-      throws SetupFailure {
-    try (JoinListener door = open(questions, here, cluster)) {
-      dialogue.say("Type this on the other server, within " + OPEN.toMinutes() + " minutes:");
-      dialogue.command("hactl join " + door.code());
+      JoinListener door, String where, String command, JoinHandler handler) throws SetupFailure {
+    codeOwner = new JoinCodeOwner();
+    try (door) {
+      dialogue.say("Type this on " + where + ", within " + OPEN.toMinutes() + " minutes:");
+      dialogue.command(command + door.code());
       dialogue.say(
           "If that server has other users, omit the code from the command and paste the code at the"
               + " prompt.");
       Optional<JoinRequest> applicant = door.next();
       while (applicant.isPresent()) {
-        if (letIn(questions, machine, here, cluster, applicant.get())) {
+        if (letIn(handler, applicant.get())) {
           return Optional.of(applicant.get().facts().name());
         }
         dialogue.say("The code is still valid: run the same command again");
@@ -163,23 +227,28 @@ public final class InitCommand implements Callable<Integer> {
     }
   }
 
-  private boolean letIn(
+  private boolean admitServer(
       SetupQuestions questions,
       FutureNode machine,
       HostFacts here,
       ClusterYaml cluster,
-      JoinRequest applicant) {
+      JoinRequest applicant)
+      throws SetupFailure {
+    Admission admission =
+        new Admission(questions, machine, here, cluster, context.surroundings().clock(), applicant);
+
+    if (!admission.welcome(applicant.from())) {
+      return false;
+    }
+    codeOwner.bindTo(applicant);
+    admission.admit();
+    return true;
+  }
+
+  private boolean letIn(JoinHandler handler, JoinRequest applicant) {
     try (applicant) {
-      Admission admission =
-          new Admission(
-              questions, machine, here, cluster, context.surroundings().clock(), applicant);
       codeOwner.require(applicant);
-      if (!admission.welcome(applicant.from())) {
-        return false;
-      }
-      codeOwner.bindTo(applicant);
-      admission.admit();
-      return true;
+      return handler.admit(applicant);
     } catch (SetupFailure e) {
       dialogue.concern(e.issue());
       return false;

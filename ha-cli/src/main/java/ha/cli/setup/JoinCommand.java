@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code hactl join}. */
@@ -36,6 +37,12 @@ public final class JoinCommand implements Callable<Integer> {
               + " This is safer, because other local users can see arguments.")
   private String code = FROM_INPUT;
 
+  @Option(
+      names = "--witness",
+      description =
+          "Join as the witness, which only votes. Use the code from hactl init --witness.")
+  private boolean witness;
+
   public JoinCommand(Context context) {
     this.context = context;
   }
@@ -45,7 +52,10 @@ public final class JoinCommand implements Callable<Integer> {
     TerminalDialogue dialogue = new TerminalDialogue(context);
     FutureNode machine = options.machine();
     boolean runs = RunningCluster.here(context).isPresent();
-    HostFacts here = SetupOptions.look(machine, dialogue);
+    HostFacts here =
+        witness
+            ? SetupOptions.lookAtWitness(machine, dialogue)
+            : SetupOptions.look(machine, dialogue);
     if (runs || here.former().ledger()) {
       throw new SetupFailure(
           SetupCode.ALREADY_A_NODE,
@@ -56,8 +66,14 @@ public final class JoinCommand implements Callable<Integer> {
               + " cluster, first run: apt purge ha");
     }
     SetupQuestions questions = options.questions("hactl join", dialogue);
-    new JoiningServer(questions, machine, here, context.surroundings().clock())
-        .join(code(code, context.surroundings().inputIsTerminal(), context::ask));
+    JoiningServer server =
+        new JoiningServer(questions, machine, here, context.surroundings().clock());
+    String typed = code(code, context.surroundings().inputIsTerminal(), context::ask);
+    if (witness) {
+      server.joinAsWitness(typed);
+    } else {
+      server.join(typed);
+    }
     dialogue.say("Setup continues on the other server. To see the cluster, run: hactl status");
     return ExitCode.OK;
   }
@@ -73,7 +89,7 @@ public final class JoinCommand implements Callable<Integer> {
     String typed =
         readLine
             .apply(terminal ? "Code from hactl init: " : "")
-            .replaceFirst("^hactl join\\b", "")
+            .replaceFirst("^hactl join( --witness)?\\b", "")
             .strip();
     if (typed.isEmpty()) {
       throw new SetupFailure(

@@ -49,7 +49,8 @@ record SetupCheck(Context context, SetupQuestions questions) {
         "If a server and its BMC lose power together, failover waits until you confirm that the"
             + " server is powered off, for example: hactl fence confirm "
             + node,
-        "To avoid this, add a switched PDU or a shared disk as a second fencing level. See"
+        "Until then, its VMs stay down. To avoid this, add any small third computer as a witness:"
+            + " hactl init --witness. A switched PDU or a shared disk also works. See"
             + " docs/guides/fencing/configure.md");
   }
 

@@ -13,7 +13,9 @@ import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.SetupCode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -55,12 +57,28 @@ final class SetupOptions {
   /** Runs the preflight checks of this host, prints their issues, and returns the host's facts. */
   static HostFacts look(FutureNode machine, Dialogue dialogue) throws SetupFailure {
     HostPreflight survey = machine.survey();
-    survey.concerns().forEach(dialogue::concern);
-    Optional<PreflightIssue> refusal = PreflightIssue.refusal(survey.concerns());
+    report(survey.concerns(), dialogue);
+    machine.vmReadiness().forEach(dialogue::say);
+    return survey.facts();
+  }
+
+  /** As {@link #look}. A witness needs no watchdog, no second network and no VM software. */
+  static HostFacts lookAtWitness(FutureNode machine, Dialogue dialogue) throws SetupFailure {
+    HostPreflight survey = machine.survey();
+    var ignored = Set.of(SetupCode.WATCHDOG_UNAVAILABLE.code(), SetupCode.SINGLE_NETWORK.code());
+    report(
+        survey.concerns().stream()
+            .filter(issue -> issue.code().filter(ignored::contains).isEmpty())
+            .toList(),
+        dialogue);
+    return survey.facts();
+  }
+
+  private static void report(List<PreflightIssue> issues, Dialogue dialogue) throws SetupFailure {
+    issues.forEach(dialogue::concern);
+    Optional<PreflightIssue> refusal = PreflightIssue.refusal(issues);
     if (refusal.isPresent()) {
       throw new SetupFailure(refusal.get());
     }
-    machine.vmReadiness().forEach(dialogue::say);
-    return survey.facts();
   }
 }

@@ -1,5 +1,7 @@
 package ha.daemon.runtime;
 
+import ha.agents.command.CommandJournal;
+import ha.agents.command.CommandRunner;
 import ha.daemon.blackbox.BlackBox;
 import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.controller.state.WatchdogReport;
@@ -9,14 +11,19 @@ import ha.daemon.selffence.FenceDisks;
 import ha.daemon.selffence.NodeWatchdog;
 import ha.daemon.selffence.WatchdogFacts;
 import ha.daemon.selffence.WatchdogPromise;
+import ha.daemon.selffence.WatchdogSearch;
+import ha.fencing.watchdog.Countdown;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
+import ha.model.definition.AutomaticWatchdogs;
 import ha.model.definition.Definitions;
 import ha.model.yaml.NodeConfig;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,25 +31,46 @@ import org.slf4j.LoggerFactory;
 final class SelfFenceAdapter {
   private static final Logger LOG = LoggerFactory.getLogger("had");
 
+  private static final Duration SEARCH_INTERVAL = Duration.ofSeconds(30);
+
   private final NodeName node;
-  private final Optional<NodeWatchdog> watchdog;
+  private final BlackBox blackBox;
+  private final WatchdogSearch search;
   private final FenceDisks disks;
   private Optional<Duration> reportedResetTime = Optional.empty();
+  private Optional<NodeWatchdog> watchdog;
+
+  /** The configuration, while it asks for a watchdog that has not been found yet. */
+  private Optional<Definitions> wantedBy = Optional.empty();
+
+  private CompletableFuture<Optional<NodeWatchdog>> found =
+      CompletableFuture.completedFuture(Optional.empty());
+  private Optional<MonoTime> searchedAt = Optional.empty();
 
   SelfFenceAdapter(NodeConfig config, Incarnation incarnation, BlackBox blackBox)
       throws CannotStart {
     node = config.node();
-    watchdog = watchdog(config, blackBox);
+    this.blackBox = blackBox;
+    search =
+        new WatchdogSearch(
+            Path.of("/"),
+            config.runDirectory(),
+            (command, deadline) ->
+                CommandRunner.system(CommandJournal.none()).run(command, deadline),
+            Countdown::probe);
+    watchdog = watchdog(config, search, blackBox);
     disks = new FenceDisks(node, incarnation);
   }
 
-  private static Optional<NodeWatchdog> watchdog(NodeConfig config, BlackBox blackBox)
-      throws CannotStart {
-    if (config.watchdog().isEmpty()) {
-      return Optional.empty();
-    }
-    NodeConfig.Watchdog wanted = config.watchdog().get();
+  private static Optional<NodeWatchdog> watchdog(
+      NodeConfig config, WatchdogSearch search, BlackBox blackBox) throws CannotStart {
     try {
+      Optional<NodeConfig.Watchdog> known =
+          config.watchdog().isPresent() ? config.watchdog() : search.earlier();
+      if (known.isEmpty()) {
+        return Optional.empty();
+      }
+      NodeConfig.Watchdog wanted = known.get();
       return Optional.of(
           NodeWatchdog.open(wanted.path(), wanted.timeout(), config.runDirectory(), blackBox));
     } catch (IOException e) {
@@ -60,14 +88,47 @@ final class SelfFenceAdapter {
       w.relyOn(promise);
       disks.use(definitions);
     });
-    if (watchdog.isEmpty() && promise != WatchdogPromise.NOTHING) {
+    wantedBy =
+        Optional.of(definitions)
+            .filter(d -> watchdog.isEmpty() && AutomaticWatchdogs.timeout(d, node).isPresent());
+    if (watchdog.isEmpty() && wantedBy.isEmpty() && promise != WatchdogPromise.NOTHING) {
       LOG.warn(
           "the cluster uses watchdog fencing for this node, but no watchdog is configured: set"
               + " 'watchdog' in had.yaml");
     }
   }
 
+  /** Takes the result of the last search, or starts another search. */
+  private void acquire(Definitions definitions, MonoTime now) {
+    if (!found.isDone()) {
+      return;
+    }
+    watchdog = found.join();
+    if (watchdog.isPresent()) {
+      use(definitions);
+    } else if (searchedAt.filter(at -> now.before(at.plus(SEARCH_INTERVAL))).isEmpty()) {
+      searchedAt = Optional.of(now);
+      Duration timeout = AutomaticWatchdogs.timeout(definitions, node).orElseThrow();
+      found =
+          CompletableFuture.supplyAsync(
+              () -> find(timeout), Thread.ofPlatform().daemon().name("watchdog-search")::start);
+    }
+  }
+
+  private Optional<NodeWatchdog> find(Duration timeout) {
+    try {
+      return Optional.of(
+          NodeWatchdog.open(search.find(timeout).path(), timeout, search.runDirectory(), blackBox));
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("no usable watchdog was found: {}", e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return Optional.empty();
+  }
+
   void loopIsAlive(NodeCore core, MonoTime now, Loop loop) {
+    wantedBy.ifPresent(definitions -> acquire(definitions, now));
     watchdog.ifPresent(w -> {
       w.tick(
           now,
@@ -93,6 +154,7 @@ final class SelfFenceAdapter {
 
   /** {@code recorded}: the other nodes know that this node has left. */
   void leave(boolean recorded) {
+    wantedBy = Optional.empty();
     disks.leave(recorded);
     watchdog.ifPresent(w -> w.leave(recorded));
   }

@@ -3,6 +3,7 @@ package ha.fencing.watchdog;
 import ha.fencing.device.DeviceBuild;
 import ha.fencing.device.DeviceFactory;
 import ha.fencing.device.DeviceParameters;
+import ha.model.definition.AutomaticWatchdogs;
 import ha.model.definition.FenceDeviceDefinition;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +26,7 @@ public record WatchdogDeviceFactory(RecordedWatchdogs book, Duration lease)
   public DeviceBuild build(FenceDeviceDefinition definition, Path directory) {
     DeviceParameters in = new DeviceParameters(definition, directory);
     Duration margin = in.margin(lease);
+    in.text(AutomaticWatchdogs.PARAMETER); // Only validated here. The target node uses it.
     List<String> problems = in.problems();
     return problems.isEmpty()
         ? new DeviceBuild.Built(new WatchdogDevice(definition.id(), margin, book), List.of())

@@ -5,6 +5,7 @@ import ha.api.LastBackup;
 import ha.api.NodeCheckup;
 import ha.api.NodeCheckup.CertificateExpiry;
 import ha.api.NodeCheckup.LinkInterface;
+import ha.model.definition.AutomaticWatchdogs;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.message.Fix;
@@ -149,7 +150,8 @@ public final class LiveHost {
 
   /** A daemon does not start unless it can open its configured watchdog. */
   private void watchdog() {
-    if (config.watchdog().isEmpty()) {
+    if (config.watchdog().isEmpty()
+        && AutomaticWatchdogs.timeout(definitions, config.node()).isEmpty()) {
       String configure = "set 'watchdog' in had.yaml and restart the daemon";
       issues.add(
           Watchdogs.concerns(source, Watchdogs.of(source)).stream()

@@ -20,8 +20,10 @@ import ha.membership.agreement.Build;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.AlertDefinition;
+import ha.model.definition.AutomaticWatchdogs;
 import ha.model.definition.Definitions;
 import ha.model.definition.FenceDeviceDefinition;
+import ha.model.definition.NodeDefinition;
 import ha.model.definition.RestartGraceSettings;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
@@ -251,6 +253,21 @@ public final class ApplyHandler {
     }
   }
 
+  private static void requireWitnessFormat(ApiView s, Definitions next) throws Refusal {
+    requireFormat(Build.SINGLE_FAILURES, AutomaticWatchdogs.areSetIn(next), "'auto-timeout'", s);
+    long linkCounts =
+        next.nodes().values().stream()
+            .filter(NodeDefinition::hasLinks)
+            .map(node -> node.links().size())
+            .distinct()
+            .count();
+    requireFormat(
+        Build.SINGLE_FAILURES,
+        linkCounts > 1 && !next.witnesses().isEmpty(),
+        "a witness with fewer links than the servers",
+        s);
+  }
+
   /** Refuses a configuration that is valid in itself but unsafe for the running cluster. */
   private static void requireHarmless(ApiView s, Definitions next) throws Refusal {
     requireFormat(Build.ACCESS, !next.access().isEmpty(), "'access'", s);
@@ -281,6 +298,7 @@ public final class ApplyHandler {
         UplinkSettings.areSetIn(next),
         "'uplink-failover' or 'uplink-delay'",
         s);
+    requireWitnessFormat(s, next);
     requireFormat(Build.ALERTS, !next.alerts().isEmpty(), "'alerts'", s);
     requireFormat(
         Build.WEBHOOK_FORMATS,

@@ -37,10 +37,17 @@ record NodeChecks(
   }
 
   private void linkCounts(List<NodeDefinition> members) {
-    NodeDefinition model = members.getFirst();
+    NodeDefinition model =
+        members.stream()
+            .filter(node -> node.kind() != NodeDefinition.Kind.WITNESS)
+            .findFirst()
+            .orElse(members.getFirst());
     for (NodeDefinition node : members) {
       boolean tooMany = node.links().size() > NodeReader.MOST_LINKS;
-      if (node.links().size() != model.links().size() && !tooMany) {
+      // A witness cannot be connected to the direct cable between two servers.
+      boolean fewerAllowed =
+          node.kind() == NodeDefinition.Kind.WITNESS && node.links().size() < model.links().size();
+      if (node.links().size() != model.links().size() && !tooMany && !fewerAllowed) {
         findings.error(
             FindingCode.CONFIG_LINKS_MISMATCH,
             node.position(),

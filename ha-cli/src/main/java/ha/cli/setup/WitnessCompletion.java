@@ -1,0 +1,115 @@
+package ha.cli.setup;
+
+import ha.api.ClusterStatus;
+import ha.api.Endpoints;
+import ha.api.NodeStatus;
+import ha.cli.Context;
+import ha.cli.Session;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.definition.Definitions;
+import ha.model.definition.DeviceTrait;
+import ha.model.snapshot.Standing;
+import ha.setup.ClusterYaml;
+import ha.setup.Dialogue;
+import ha.setup.SetupFailure;
+import ha.setup.WatchdogLevel;
+import ha.setup.WitnessAdmission;
+import ha.setup.preflight.SetupCode;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+
+/** Brings a witness and the watchdogs into service. Each step can be repeated. */
+record WitnessCompletion(Context context, Dialogue dialogue, ClusterYaml cluster) {
+  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
+
+  static boolean hasOnlineWitness(ClusterStatus status) {
+    return status.quorum().held()
+        && status.nodes().stream()
+            .anyMatch(node ->
+                status.witnesses().contains(node.name()) && node.standing() == Standing.MEMBER);
+  }
+
+  /**
+   * Adds the witness and waits for it. A new one that cannot vote is removed again, because each
+   * server would depend on the other for quorum.
+   */
+  void admit(WitnessAdmission admission) throws SetupFailure {
+    Definitions before = new Session(context).definitions();
+    String name = admission.applicant().facts().name();
+    try {
+      admission.admit();
+      if (!await(WitnessCompletion::hasOnlineWitness)) {
+        throw new SetupFailure(
+            SetupCode.CLUSTER_NOT_FORMED,
+            "the witness " + name + " did not come online",
+            "open UDP port %d between it and both servers; on %s, run 'systemctl disable --now had' and delete /var/lib/had"
+                .formatted(before.cluster().port(), name));
+      }
+    } catch (SetupFailure e) {
+      if (before.witnesses().isEmpty()) {
+        admission.undo();
+      }
+      throw e;
+    }
+  }
+
+  /** Adds the fallback fencing level, and waits until every server has armed its watchdog. */
+  void armWatchdogs() throws SetupFailure {
+    dialogue.well("The witness is online");
+    String before = cluster.read();
+    String text = WatchdogLevel.addTo(before);
+    if (!text.equals(before)) {
+      cluster.write(text, "fence by watchdog if the BMC does not answer");
+    }
+    if (!await(status -> unarmed(status).isEmpty())) {
+      throw new SetupFailure(
+          SetupCode.WATCHDOG_UNAVAILABLE,
+          "no watchdog is armed on "
+              + Phrases.all(unarmed(new Session(context).status()))
+              + ", so a power loss there still needs 'hactl fence confirm'",
+          "fix the cause that 'journalctl -u had -g watchdog' shows there; then run: hactl init"
+              + " --witness");
+    }
+    if (new Session(context)
+        .status().nodes().stream().allMatch(n -> n.standing() == Standing.MEMBER)) {
+      dialogue.well(
+          "Watchdog fencing is ready: a server that loses power fails over automatically");
+    } else {
+      dialogue.say("To check the watchdogs, run this command again when all servers are online.");
+    }
+  }
+
+  /** A lone server has no peer that could check its devices. */
+  private static List<NodeName> unarmed(ClusterStatus status) {
+    List<NodeStatus> servers =
+        status.nodes().stream()
+            .filter(node ->
+                node.standing() == Standing.MEMBER && !status.witnesses().contains(node.name()))
+            .toList();
+    return servers.stream()
+        .filter(node ->
+            servers.size() > 1
+                && node.fenceDevices().stream()
+                    .noneMatch(device ->
+                        DeviceTrait.WATCHDOG.appliesTo(device.agent())
+                            && device.state() == NodeStatus.CheckState.OK))
+        .map(NodeStatus::name)
+        .toList();
+  }
+
+  private boolean await(Predicate<ClusterStatus> condition) {
+    Session session = new Session(context);
+    long end = System.nanoTime() + PATIENCE.toNanos();
+    while (session.attempt(Endpoints.STATUS).done().filter(condition).isEmpty()) {
+      if (System.nanoTime() - end > 0) {
+        return false;
+      }
+      LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+    }
+    return true;
+  }
+}

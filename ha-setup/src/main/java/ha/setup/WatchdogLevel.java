@@ -1,0 +1,71 @@
+package ha.setup;
+
+import ha.fencing.FenceTopology;
+import ha.model.DeviceId;
+import ha.model.Durations;
+import ha.model.NodeName;
+import ha.model.definition.AutomaticWatchdogs;
+import ha.model.definition.Definitions;
+import ha.model.definition.DeviceTrait;
+import ha.model.definition.NodeDefinition;
+import ha.model.yaml.syntax.YamlEdit;
+import ha.setup.preflight.SetupCode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Adds the watchdog as the last fencing level of each server. */
+public final class WatchdogLevel {
+  /** A crashed daemon can rejoin in this time, and a failover still takes less than a minute. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+  /** No node feeds its watchdog until a failed leader has been replaced. */
+  private static final Duration ELECTION = Duration.ofSeconds(3);
+
+  private WatchdogLevel() {}
+
+  /** The new configuration. Servers that already have such a level are not changed. */
+  public static String addTo(String text) throws SetupFailure {
+    Definitions definitions = Admission.read(text);
+    String device = "watchdog";
+    for (int n = 2; definitions.fenceDevices().containsKey(new DeviceId(device)); n++) {
+      device = "watchdog" + n;
+    }
+    List<NodeName> servers =
+        definitions.nodes().values().stream()
+            .filter(node -> node.kind() == NodeDefinition.Kind.MEMBER)
+            .map(NodeDefinition::name)
+            .filter(node -> !hasLevel(definitions, node))
+            .toList();
+    if (servers.isEmpty()) {
+      return text;
+    }
+    Duration timeout = Durations.max(TIMEOUT, definitions.cluster().range().most().plus(ELECTION));
+    String entry =
+        "{agent: watchdog, %s: %ds}".formatted(AutomaticWatchdogs.PARAMETER, timeout.toSeconds());
+    String changed = YamlEdit.add(text, "fence-devices", device, entry);
+    for (NodeName server : servers) {
+      List<List<DeviceId>> levels = new ArrayList<>(FenceTopology.levels(definitions, server));
+      levels.add(List.of(new DeviceId(device)));
+      changed =
+          YamlEdit.replace(changed, List.of("nodes", server.value(), "fence"), levels.toString());
+      if (!FenceTopology.levels(Admission.read(changed), server).equals(levels)) {
+        throw new SetupFailure(
+            SetupCode.SETUP_CONFIG_INVALID,
+            "cannot add a fencing level to "
+                + server
+                + ", because its levels are not all in its key 'fence'",
+            "add the device " + entry + " as the last level of each server: hactl config edit");
+      }
+    }
+    return changed;
+  }
+
+  private static boolean hasLevel(Definitions definitions, NodeName node) {
+    return FenceTopology.levels(definitions, node).stream()
+        .flatMap(List::stream)
+        .flatMap(id -> Optional.ofNullable(definitions.fenceDevices().get(id)).stream())
+        .anyMatch(device -> device.has(DeviceTrait.WATCHDOG));
+  }
+}
