@@ -281,7 +281,7 @@ public final class Daemon implements AutoCloseable {
   private void failed(Throwable cause) {
     LOG.error(
         "Bug: this daemon must exit. Its resources keep running, and the other nodes will fence"
-            + " this node before they take over the resources",
+            + " this node unless a new daemon rejoins in time",
         cause);
     blackBox.note(Note.Kind.BROKE, cause.toString());
     exitCode = FAILED;
