@@ -6,7 +6,7 @@ import traceback
 from collections.abc import Sequence
 from pathlib import Path
 
-from chaoslab import cluster, faults, rounds
+from chaoslab import cluster, faults, rounds, single_failures  # noqa: F401 (it registers cases)
 from chaoslab.cases import CASES
 from nslab import builds, lab
 from nslab.system import SetupError, interrupt_on_termination, require

@@ -28,6 +28,7 @@ PACKAGES = {
     "/usr/lib/ocf/resource.d/heartbeat/IPaddr2": "resource-agents",
 }
 FORMATION_TIMEOUT = 180
+FALLBACK_TIMEOUT = 20  # seconds, of the watchdog behind a BMC
 PERMANENT_SERVICES = ("single", "promoted", "grouped", "vip")
 
 
@@ -36,6 +37,7 @@ class Shape:
     hosts: int
     witness: bool = False
     watchdog: bool = False  # instead of BMCs
+    fallback: bool = False  # the watchdog is the second fencing level
 
     @property
     def nodes(self) -> int:
@@ -77,6 +79,8 @@ class Cluster:
             else {f"{node.name}-bmc": device(lab.bmcs[node]) for node in self.hosts},
             "resources": self._default_resources(),
         }
+        if shape.fallback:
+            self.config["fence-devices"]["self"] = {"agent": "watchdog"}
         for name in ("control", "records"):
             (lab.directory / name).mkdir()
         self.writer_program = lab.directory / "writer"
@@ -90,6 +94,8 @@ class Cluster:
         links = {"links": [node.address(link) for link in self.lab.links]}
         if node not in self.hosts:
             return links | {"kind": "witness"}
+        if self.shape.fallback:
+            return links | {"fence": [[f"{node.name}-bmc"], ["self"]]}
         return links | {"fence": ["self" if self.shape.watchdog else f"{node.name}-bmc"]}
 
     def _default_resources(self) -> dict[str, Any]:
@@ -98,7 +104,7 @@ class Cluster:
         promotable["with"]["promotable"] = "yes"
         vip = {"agent": "ocf:heartbeat:IPaddr2", "with": {"ip": VIRTUAL_IP, "cidr_netmask": "24", "nic": "eth0"}}
         return {
-            "single": self.writer("single"),
+            "single": self.vm("single"),
             "promoted": promotable,
             "web": {"group": {"vip": vip, "grouped": self.writer("grouped")}},
         }
@@ -115,6 +121,10 @@ class Cluster:
             },
         }
 
+    def vm(self, service: str) -> dict[str, Any]:
+        """The same for a writer that the cluster treats as a VM."""
+        return self.writer(service) | {"agent": "ocf:heartbeat:Xen"}
+
     def config_text(self) -> str:
         with self.config_lock:
             return json.dumps(self.config, indent=1) + "\n"  # JSON is valid YAML.
@@ -130,6 +140,9 @@ class Cluster:
                 self.lab.bmcs[node].start_redfish()
             elif node in self.hosts:
                 self.lab.bmcs[node].start_ipmi()
+            if node in self.hosts and self.shape.fallback:
+                had.add_setting(node, "watchdog", self.lab.add_watchdog(node, FALLBACK_TIMEOUT))
+                had.add_setting(node, "watchdog-timeout", f"{FALLBACK_TIMEOUT}s")
             if disk_images:
                 node.disk.convert_to_image()
         for node in self.nodes:

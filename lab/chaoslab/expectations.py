@@ -42,7 +42,7 @@ def may_be_fenced(faults: Sequence[Fault], shape: Shape, nodes: Sequence[str]) -
     if _heartbeat_faults_add_up(faults):
         # Two nodes cannot know which of them is at fault.
         allowed |= set(nodes) if shape.is_pair else {node for fault in faults for node in fault.disturbed}
-    if shape.watchdog and len(allowed) > shape.tolerated_losses:
+    if (shape.watchdog or shape.fallback) and len(allowed) > shape.tolerated_losses:
         return set(nodes)  # Without quorum, every watchdog resets its node (docs/guides/fencing/configure.md).
     return allowed
 

@@ -56,6 +56,21 @@ def together(*undos: Undo) -> Undo:
     return undo
 
 
+def pull_plug(cluster: Cluster, node: Node) -> Undo:
+    """Cuts the power of a server and its BMC. Undoing it brings back only the BMC."""
+    plug_in = cluster.lab.bmcs[node].unplug()
+    node.power_off()
+    return plug_in
+
+
+def after(seconds: float, action: Undo) -> Undo:
+    """Runs the action later. The result waits for it."""
+    timer = threading.Timer(seconds, action)
+    timer.daemon = True
+    timer.start()
+    return timer.join
+
+
 class Injector:
     """Injects the faults of one round."""
 
@@ -128,6 +143,19 @@ class Injector:
         return self.outage(f"kill had on {node.name}", [node], 3)
 
     @kind()
+    def kill_and_stay_down(self) -> Fault:
+        """The daemon of a VM's host returns before or after the end of its grace period."""
+        node, duration = self.busy_host(), self.rng.uniform(3, 40)
+        node.run("touch", "/run/had-stopped", check=False)
+        had.signal_daemon(node, signal.SIGKILL)
+
+        def start_again() -> None:
+            node.run("rm", "-f", "/run/had-stopped", check=False)
+
+        description = f"kill had on {node.name} for {duration:.0f} s"
+        return self.outage(description, [node], duration, after(duration, start_again))
+
+    @kind()
     def kill_all(self) -> Fault:
         for node in self.cluster.nodes:
             had.signal_daemon(node, signal.SIGKILL)
@@ -141,11 +169,8 @@ class Injector:
     @kind()
     def long_pause(self) -> Fault:
         node, duration = self.any_node(), self.rng.uniform(1, 2) * self.detection
-        resume = self.pause_daemon(node)
-        timer = threading.Timer(duration, resume)
-        timer.daemon = True
-        timer.start()
-        return self.outage(f"pause had on {node.name} for {duration:.0f} s", [node], duration, timer.join)
+        resumed = after(duration, self.pause_daemon(node))
+        return self.outage(f"pause had on {node.name} for {duration:.0f} s", [node], duration, resumed)
 
     @kind()
     def restart_daemon(self) -> Fault:
@@ -177,6 +202,20 @@ class Injector:
             time.sleep(1)
             node.power_on()
         return fault
+
+    @kind(needs_bmc=True)
+    def mains_loss(self) -> Fault:
+        node = self.any_host()
+        self.parked.add(node)
+        undo = together(pull_plug(self.cluster, node), node.power_on)
+        fault = self.outage(f"{node.name} and its BMC lose power", [node], self.long, undo)
+        return replace(fault, blocks_takeover=not self.cluster.shape.fallback)
+
+    @kind()
+    def reboot(self) -> Fault:
+        node, duration = self.any_node(), self.rng.uniform(0, self.long)
+        node.power_off()
+        return self.outage(f"{node.name} reboots in {duration:.0f} s", [node], duration, after(duration, node.power_on))
 
     @kind()
     def dead_node(self) -> Fault:
@@ -321,6 +360,15 @@ class Injector:
         fault.description += " while its BMC is dead"
         fault.undo, fault.blocks_takeover = together(fault.undo, plug_in), True
         return fault
+
+    @kind(needs_bmc=True, needs_current_version=True)
+    def staggered_return(self) -> Fault:
+        """A node's links and its BMC fail together, and each returns at a moment of its own."""
+        node, links, bmc = self.any_host(), self.rng.uniform(1, 60), self.rng.uniform(1, 60)
+        self.parked.add(node)
+        undo = together(after(bmc, self.lab.bmcs[node].unplug()), after(links, node.cut(self.lab.links)))
+        fault = self.split(f"{node.name} loses its links for {links:.0f} s and its BMC for {bmc:.0f} s", [node], undo)
+        return replace(fault, duration=max(links, bmc))
 
     @kind(needs_bmc=True, needs_current_version=True)
     def cut_with_false_reading(self) -> Fault:

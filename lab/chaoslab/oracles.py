@@ -37,6 +37,12 @@ def ran_twice(runs: Iterable[Run]) -> list[str]:
     ]
 
 
+def interrupted(runs: Iterable[Run], services: Collection[str], start: float, end: float) -> list[str]:
+    """One process of each service must have run from start to end."""
+    lasting = {run.service for run in runs if run.first <= start and run.last >= end}
+    return [f"interrupted: {service} did not keep running" for service in sorted(set(services) - lasting)]
+
+
 def lost_revisions(acknowledged: Iterable[Acknowledgement], stored: Mapping[str, Mapping[int, str]]) -> list[str]:
     """`stored` has the text of each revision as each node returns it."""
     return [

@@ -21,6 +21,7 @@ SHAPES = {
     "2-witness": Shape(2, witness=True),
     "3-watchdog": Shape(3, watchdog=True),
     "2-witness-watchdog": Shape(2, witness=True, watchdog=True),
+    "2-witness-fallback": Shape(2, witness=True, fallback=True),
 }
 MIXED_SHAPES = {"2-mixed": Shape(2), "3-mixed": Shape(3)}
 

@@ -141,7 +141,8 @@ class Watchdog:
 
     TIMEOUT = 10.0
 
-    def __init__(self, node: Node) -> None:
+    def __init__(self, node: Node, timeout: float | None = None) -> None:
+        self._timeout = timeout or self.TIMEOUT
         self.node = node
         self.path = node.directory / "watchdog"
         self._closed = threading.Event()
@@ -160,7 +161,7 @@ class Watchdog:
         while not self._closed.is_set():
             if select.select([self._pipe], [], [], 0.1)[0]:
                 disarmed = os.read(self._pipe, 4096).endswith(b"V") or not self.node.powered
-                deadline = float("inf") if disarmed else time.monotonic() + self.TIMEOUT
+                deadline = float("inf") if disarmed else time.monotonic() + self._timeout
                 power_cycle = self.node.power_cycles
             elif time.monotonic() >= deadline:
                 deadline = float("inf")

@@ -65,8 +65,8 @@ class Lab:
         if not self.keep:
             shutil.rmtree(self.directory, ignore_errors=True)
 
-    def add_watchdog(self, node: Node) -> Path:
-        watchdog = Watchdog(node)
+    def add_watchdog(self, node: Node, timeout: float | None = None) -> Path:
+        watchdog = Watchdog(node, timeout)
         self._cleanup.callback(watchdog.close)
         return watchdog.path
 

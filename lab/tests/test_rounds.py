@@ -46,7 +46,7 @@ class ExpectationsTest(unittest.TestCase):
 
 class ShapesTest(unittest.TestCase):
     def first(self, seed: int, old_build: Path | None) -> list[str]:
-        return list(itertools.islice(rounds.shape_sequence(rounds.Settings(seed, Path(), old_build)), 9))
+        return list(itertools.islice(rounds.shape_sequence(rounds.Settings(seed, Path(), old_build)), 10))
 
     def test_the_seed_decides_the_order(self) -> None:
         self.assertEqual(self.first(1, None), self.first(1, None))
