@@ -1,5 +1,6 @@
 package ha.daemon.api;
 
+import ha.daemon.controller.state.FormerConfigurations;
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.Endpoints;
 import ha.api.FencePeerAnswer;
@@ -48,6 +49,7 @@ public abstract class FencePeerScene {
 
   public final TreeMap<NodeName, NodeReport> reports = new TreeMap<>();
   protected ClusterRecord record = ClusterRecord.EMPTY;
+  protected Set<NodeName> restarting = Set.of();
   private final String agent;
   private final String yaml;
   private int calls;
@@ -91,7 +93,7 @@ public abstract class FencePeerScene {
         Optional.of(definitions()),
         new Term(1),
         Optional.of(ALICE),
-        Optional.of(new LeaderView(new Term(1), Plan.EMPTY, reports, true, Set.of(), List.of())),
+        Optional.of(new LeaderView(new Term(1), Plan.EMPTY, reports, true, Set.of(), List.of(), FormerConfigurations.NONE, restarting)),
         NodeReport.EMPTY,
         new QuorumStatus(true, 2, 2, 2, "2 nodes agree", Optional.empty()),
         new TreeMap<>(),

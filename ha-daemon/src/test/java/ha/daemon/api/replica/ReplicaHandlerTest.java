@@ -88,6 +88,17 @@ final class ReplicaHandlerTest extends FencePeerScene {
     return answer(known).word();
   }
 
+  /** During a migration, the VM may be running on the replica that would be marked. */
+  @Test
+  void noReplicaIsMarkedWhileItsDaemonRestarts() {
+    reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
+    restarting = Set.of(BOB);
+    assertThat(refusal(ask(ALICE, BOB))).contains("not yet checked");
+
+    reports(BOB, done("disk:1", "start"));
+    assertThat(wordOnBob()).isEqualTo(Word.OUTDATED);
+  }
+
   @Test
   void memberWhoseReplicaIsNotPromotedIsOutdatedOnceThatIsOnRecord() {
     reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
