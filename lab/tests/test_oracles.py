@@ -27,6 +27,13 @@ def history(text: str) -> list[PowerEvent]:
     return [PowerEvent(time, node, *STEPS[step]) for time, (node, step) in enumerate(steps)]
 
 
+class InterruptedTest(unittest.TestCase):
+    def test_reports_a_restart_and_a_stop(self) -> None:
+        runs = [Run("a", "n1", 0, 20), Run("b", "n1", 0, 9), Run("b", "n1", 10, 20), Run("c", "n1", 0, 9)]
+        expected = [f"interrupted: {service} did not keep running" for service in "bc"]
+        self.assertEqual(oracles.interrupted(runs, ["a", "b", "c"], 5, 15), expected)
+
+
 class RanTwiceTest(unittest.TestCase):
     def test_reports_an_overlap(self) -> None:
         runs = [Run("db", "n2", 9.5, 20), Run("db", "n1", 0, 10)]
