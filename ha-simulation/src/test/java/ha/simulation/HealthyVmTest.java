@@ -2,12 +2,12 @@ package ha.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.simulation.cluster.Blueprint;
 import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.daemon.call.ApiCall;
 import ha.model.json.Json;
+import ha.simulation.cluster.Blueprint;
 import ha.simulation.fault.Fault;
 import ha.simulation.fault.Fault.Kind;
 import ha.simulation.oracle.Violation;
@@ -85,7 +85,8 @@ final class HealthyVmTest {
   @ParameterizedTest(name = "node {0} crashes during {1}")
   @CsvSource({"0, STANDBY", "1, STANDBY", "0, REPLICATION_CUT"})
   void aDaemonCrashFencesNoHost(int node, Kind event) {
-    Fault crash = new Fault(Kind.DAEMON_KILL, Duration.ofSeconds(5), node, node, Duration.ofSeconds(12), 0);
+    Fault crash =
+        new Fault(Kind.DAEMON_KILL, Duration.ofSeconds(5), node, node, Duration.ofSeconds(12), 0);
     Run run = passing(fault(Kind.SLOW_AGENTS, 1, 0), fault(event, 2, 0), crash);
 
     assertThat(run.counters().of("fenced")).isZero();
@@ -93,11 +94,16 @@ final class HealthyVmTest {
 
   @Test
   void aFenceAfterASingleCrashIsReported() {
-    Fault crash = new Fault(Kind.DAEMON_KILL, Duration.ofSeconds(1), 0, 0, Duration.ofSeconds(12), 0);
+    Fault crash =
+        new Fault(Kind.DAEMON_KILL, Duration.ofSeconds(1), 0, 0, Duration.ofSeconds(12), 0);
     Simulation withoutGrace =
         new Simulation(
             order(1, Variant.SOUND).with(List.of(crash)),
-            cluster -> Blueprint.of(cluster.yaml().replace("cluster:\n", "cluster:\n  restart-grace: 0s\n"), cluster.rules(), cluster.hardware()));
+            cluster ->
+                Blueprint.of(
+                    cluster.yaml().replace("cluster:\n", "cluster:\n  restart-grace: 0s\n"),
+                    cluster.rules(),
+                    cluster.hardware()));
 
     assertThat(withoutGrace.run().violation().map(Violation::rule)).contains("S16");
   }

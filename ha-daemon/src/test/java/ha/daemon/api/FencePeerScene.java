@@ -1,6 +1,5 @@
 package ha.daemon.api;
 
-import ha.daemon.controller.state.FormerConfigurations;
 import ha.api.ClusterStatus.QuorumStatus;
 import ha.api.Endpoints;
 import ha.api.FencePeerAnswer;
@@ -11,6 +10,7 @@ import ha.daemon.api.replica.ReplicaHandler;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.Considered;
+import ha.daemon.controller.state.FormerConfigurations;
 import ha.daemon.controller.state.LeaderView;
 import ha.daemon.controller.state.NodeReport;
 import ha.membership.agreement.Build;
@@ -93,7 +93,16 @@ public abstract class FencePeerScene {
         Optional.of(definitions()),
         new Term(1),
         Optional.of(ALICE),
-        Optional.of(new LeaderView(new Term(1), Plan.EMPTY, reports, true, Set.of(), List.of(), FormerConfigurations.NONE, restarting)),
+        Optional.of(
+            new LeaderView(
+                new Term(1),
+                Plan.EMPTY,
+                reports,
+                true,
+                Set.of(),
+                List.of(),
+                FormerConfigurations.NONE,
+                restarting)),
         NodeReport.EMPTY,
         new QuorumStatus(true, 2, 2, 2, "2 nodes agree", Optional.empty()),
         new TreeMap<>(),
