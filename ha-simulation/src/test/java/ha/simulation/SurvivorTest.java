@@ -2,6 +2,7 @@ package ha.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.ApplyRequest;
 import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.OrderRequest;
@@ -115,6 +116,8 @@ final class SurvivorTest {
             run.cluster.pacer.await(
                 MINUTE, () -> Optional.of("running").filter(_ -> !run.running().isEmpty())))
         .contains("running");
+    var change = new ApplyRequest("ha.yaml", YAML.replace("2s", "3s"), false, Optional.empty(), "");
+    assertThat(run.cluster.ask(Endpoints.APPLY, change).succeeded()).isTrue();
     run.survivor.kill("job0");
     run.assertRunsOn(run.survivor);
 
