@@ -267,6 +267,7 @@ type ManagedVolume = {
   name: string;
   bytes: number;
   extraDisks?: { bytes: number }[];
+  oldReplicaOf?: string;
   complete: boolean;
   replicas: { node: string }[];
   verify: { last: { at: Instant; differentBytes: number } | null };

@@ -144,25 +144,37 @@ class BackupTest extends CommandTest {
     assertThat(etc.resolve("first.yaml")).hasContent("# revision 2");
   }
 
+  private static ManagedVolume volume(ResourceId name) {
+    return new ManagedVolume(
+        name,
+        "0123",
+        1 << 20,
+        2 << 20,
+        100,
+        7900,
+        Stream.of(Samples.ALICE, Samples.BOB)
+            .map(node -> new ManagedVolume.Backing(node, "127.0.0.1", "ha", "lv", Optional.empty()))
+            .toList(),
+        Optional.empty(),
+        true,
+        VerifyState.NONE,
+        Optional.empty());
+  }
+
+  @Test
+  void aSingleReplicaIsMarkedToo() throws IOException {
+    ManagedVolume volume = volume(new ResourceId("web-disk")).onlyOn(Samples.ALICE);
+    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(volume)));
+    assertThat(backup().code()).isZero();
+    assertThat(restoredStorage().marks())
+        .extracting(fact -> fact.override().key())
+        .contains("replica-behind/web-disk/alice");
+  }
+
   @Test
   void volumesAreRestoredWithEveryReplicaMarked() throws IOException {
     ResourceId name = new ResourceId("web-disk");
-    ManagedVolume volume =
-        new ManagedVolume(
-            name,
-            "0123",
-            1 << 20,
-            2 << 20,
-            100,
-            7900,
-            Stream.of(Samples.ALICE, Samples.BOB)
-                .map(node ->
-                    new ManagedVolume.Backing(node, "127.0.0.1", "ha", "lv", Optional.empty()))
-                .toList(),
-            Optional.empty(),
-            true,
-            VerifyState.NONE,
-            Optional.empty());
+    ManagedVolume volume = volume(name);
     var mark =
         new OverrideFact(
             new ReplicaBehind(name, Samples.BOB, 900), Instant.EPOCH, "cluster", "link cut");

@@ -196,4 +196,25 @@ class VolumeCommandsTest extends CommandTest {
     return new Measurement(
         step, node, JobResult.Workload.SEQUENTIAL_1M, mibPerSecond << 20, micros, 2 * micros);
   }
+
+  @Test
+  void replicateAsksBeforeItDeletesAnOldReplica() {
+    jobEndsWith(JobKind.REPLICATE, JobResult.NONE);
+    ManagedVolume old = VOLUME.oldReplica(Samples.BOB, 3);
+    daemon()
+        .on(
+            Endpoints.MANAGED_VOLUMES,
+            _ -> new ManagedVolumeList(List.of(VOLUME.onlyOn(Samples.ALICE), old)));
+    assertThat(run().hactl("volume", "replicate").out())
+        .contains("deletes the old replica of web on bob");
+    assertThat(run().hactl("volume", "replicate", "--dry-run", "-o", "json").code()).isZero();
+    assertThat(started()).isEmpty();
+    assertThat(run().hactl("volume", "replicate", "--yes").out())
+        .contains("web is in sync on alice and bob");
+    assertThat(started()).singleElement().isInstanceOf(VolumeRequest.ReplicateVolume.class);
+
+    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(old)));
+    assertThat(run().hactl("volume", "replicate", "--yes").code()).isZero();
+    assertThat(started().getLast()).isEqualTo(new VolumeRequest.RemoveVolume(old.name()));
+  }
 }

@@ -59,6 +59,7 @@ function VolumeTable({ status, open }) {
       const { current = [], inSync = true } =
         replicated.volumes.find((v) => v.resource === name) ?? {};
       const behind = replicas.map((r) => r.node).filter((node) => !current.includes(node));
+      const unsynced = replicas.length === 1 ? "only one replica" : "not in sync";
       const instances = allResources(status).find((r) => nameOf(r) === name)?.instances ?? [];
       const unknown =
         !status.leader ||
@@ -70,13 +71,13 @@ function VolumeTable({ status, open }) {
         resourceLink(name),
         `${sizes.join(" + ")} GiB`,
         !complete
-          ? signed("doubtful", "incomplete")
+          ? signed("doubtful", volume.oldReplicaOf ? "old replica" : "incomplete")
           : instances.some((i) => i.caveat === "FROZEN")
             ? signed("bad", "writes frozen")
             : behind.length || !inSync
               ? signed(
                   "doubtful",
-                  behind.length ? `not known to be in sync on ${behind.join(", ")}` : "not in sync",
+                  behind.length ? `not known to be in sync on ${behind.join(", ")}` : unsynced,
                 )
               : signed("ok", "in sync"),
         instances

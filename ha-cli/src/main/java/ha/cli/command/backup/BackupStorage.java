@@ -57,6 +57,10 @@ final class BackupStorage {
     }
     // The peer of a single replica is outside the cluster, and could never clear the mark.
     replicas.values().removeIf(nodes -> nodes.size() < 2);
+    // A managed volume may have gained a second replica with newer data since the backup.
+    volumes.stream()
+        .filter(volume -> volume.complete() && volume.isSingle())
+        .forEach(volume -> replicas.putIfAbsent(volume.name(), Set.copyOf(volume.nodes())));
     replicas.forEach((resource, nodes) -> {
       for (NodeName node : nodes) {
         ReplicaBehind mark = new ReplicaBehind(resource, node, 0);
