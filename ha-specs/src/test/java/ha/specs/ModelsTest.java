@@ -37,7 +37,8 @@ class ModelsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"Fencing", "Handover", "Leases", "Replicas", "Survivor", "Terms"})
+  @ValueSource(
+      strings = {"Fencing", "Handover", "Leases", "Replicas", "Takeover", "Survivor", "Terms"})
   void everyRuleHasADocumentedVariant(String model) throws IOException {
     String source = Files.readString(Tlc.MODELS.resolve(model + ".tla"));
     List<String> rules = RULE.matcher(source).results().map(rule -> rule.group()).toList();
