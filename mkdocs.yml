@@ -58,6 +58,7 @@ nav:
           - docs/guides/fencing/configure.md
           - docs/guides/fencing/redfish.md
           - docs/guides/fencing/test-devices.md
+          - docs/guides/fencing/takeover-window.md
           - docs/guides/fencing/witness.md
       - Operations:
           - docs/guides/operations/status-and-control.md
@@ -129,3 +130,4 @@ nav:
           - docs/development/adr/0008-a-command-that-starts-at-once.md
           - docs/development/adr/0009-a-key-for-each-node.md
           - docs/development/adr/0010-typed-vms-and-recorded-operations.md
+          - docs/development/adr/0011-takeover-window.md

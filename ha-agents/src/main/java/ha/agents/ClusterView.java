@@ -83,6 +83,11 @@ public interface ClusterView {
     return false;
   }
 
+  /** Whether this node may write to the volume without quorum, after the takeover window. */
+  default boolean continuesAlone(ResourceId resource) {
+    return false;
+  }
+
   /** Whether the nodes have reported a split brain of the resource. Returns immediately. */
   default boolean hasSplitBrain(ResourceId resource) {
     return false;

@@ -133,9 +133,21 @@ public record ClusterStatus(
    * @param needed the votes required for quorum
    * @param total the votes of all nodes
    * @param reason one sentence that explains the state
+   * @param takeover present without quorum, if {@code takeover-window} applies to a volume
    */
   public record QuorumStatus(
-      boolean held, int votes, int needed, int total, String reason, Optional<Waiting> waiting) {}
+      boolean held,
+      int votes,
+      int needed,
+      int total,
+      String reason,
+      Optional<Waiting> waiting,
+      Optional<TakeoverStatus> takeover) {
+    public QuorumStatus(
+        boolean held, int votes, int needed, int total, String reason, Optional<Waiting> waiting) {
+      this(held, votes, needed, total, reason, waiting, Optional.empty());
+    }
+  }
 
   /**
    * Describes a wait for quorum.

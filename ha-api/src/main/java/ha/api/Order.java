@@ -140,8 +140,17 @@ public sealed interface Order {
   /** An administrator states that a node's replica is current despite its outdated mark. */
   record ReplicaCurrentOrder(ResourceId resource, NodeName node, String reason) implements Order {}
 
-  /** An administrator states that a lost node is off. Its resources are then recovered. */
-  record FenceConfirmOrder(NodeName node, String reason) implements Order {}
+  /**
+   * An administrator states that a lost node is off. Its resources are then recovered.
+   *
+   * @param acceptDataLoss must be true if the node may have written alone after the takeover window
+   */
+  record FenceConfirmOrder(NodeName node, String reason, Optional<Boolean> acceptDataLoss)
+      implements Order {
+    public FenceConfirmOrder(NodeName node, String reason) {
+      this(node, reason, Optional.empty());
+    }
+  }
 
   /**
    * Lets the answering node lead without quorum.

@@ -36,6 +36,13 @@ final class DisconnectedPrimary {
     }
     DrbdPeers peers = DrbdPeers.of(facts, call, drbd.configuration(state));
     boolean held = state.isHeldByFencing();
+    if (held
+        && !peers.areKnown()
+        && state.isUpToDate()
+        && cluster.continuesAlone(call.resource())) {
+      drbd.admin("resume-io");
+      return;
+    }
     SortedSet<NodeName> away = peers.away(state);
     if (!peers.areKnown() || (!held && (away.isEmpty() || peers.configuration().asksCluster()))) {
       return;

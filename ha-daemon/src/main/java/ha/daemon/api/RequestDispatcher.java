@@ -29,6 +29,7 @@ import ha.daemon.api.config.OperatorDryRun;
 import ha.daemon.api.config.ResourcePrerequisites;
 import ha.daemon.api.replica.CurrentReplicas;
 import ha.daemon.api.replica.ReplicaHandler;
+import ha.daemon.api.replica.WritingAlone;
 import ha.daemon.api.request.LeaderlessRequests;
 import ha.daemon.api.request.OperatorRequestHandler;
 import ha.daemon.api.request.PromisedMigrations;
@@ -123,7 +124,10 @@ final class RequestDispatcher {
           : result;
     } else if (endpoint.equals(Endpoints.FENCE_PEER)) {
       FencePeerRequest request = call.read(FencePeerRequest.class);
-      return new ReplicaHandler(s, s.whileLeading(), call).take(request);
+      var alone = WritingAlone.answer(s, call.askedAt(), request);
+      return alone.isPresent()
+          ? Considered.answered(alone.get())
+          : new ReplicaHandler(s, s.whileLeading(), call).take(request);
     } else if (JobHandler.ENDPOINTS.contains(endpoint)) {
       return new JobHandler(s, applyHandler).take(call);
     } else if (endpoint.equals(Endpoints.WHAT_IF)) {

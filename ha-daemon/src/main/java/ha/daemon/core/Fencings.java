@@ -190,7 +190,7 @@ final class Fencings {
     if (later || rules.withPending(e.pending()).staysOff(e.node())) {
       return Optional.of(new AgreementEvent.PowerRestored(e.node(), later));
     }
-    String reason = "this node may have powered off the target node before this daemon restarted";
+    String reason = "an earlier fence of the target node ended without powering it on";
     start(
         CoreEffect.Fence.now(- ++requests, e.node(), e.incarnation(), FenceMode.ON, reason),
         rules,

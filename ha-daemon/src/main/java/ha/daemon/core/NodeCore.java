@@ -120,6 +120,7 @@ public final class NodeCore {
     this.agreement =
         new Agreement(config, incarnation, durable, () -> JsonText.of(controller.report()), now);
     agreement.annotateWith(losses::annotate);
+    agreement.takeoverFrom(new TakeoverVolumes(self, controller, reader));
     agreement.awaitRestarts(new VmRestartPolicy(controller));
     handler.feed().busyFrom(controller::busy);
     this.ledgerUpkeep = new LedgerUpkeep(seed, controller.record());
@@ -474,7 +475,7 @@ public final class NodeCore {
         controller.leader(),
         controller.leaderView(moment()),
         controller.report(),
-        quorum,
+        new TakeoverText(self, controller).addTo(quorum, agreement.takeover()),
         links,
         QuorumText.programs(agreement.view()),
         agreement.format(),

@@ -131,6 +131,15 @@ public final class Agreement {
     return state.grace.awaited();
   }
 
+  /** Enables the takeover window. */
+  public void takeoverFrom(TakeoverPolicy policy) {
+    state.takeover.use(policy);
+  }
+
+  public Optional<TakeoverView> takeover() {
+    return state.takeover.view();
+  }
+
   /** The cluster's format (protocol version). */
   public int format() {
     return state.formats.own().needs();
@@ -158,6 +167,7 @@ public final class Agreement {
     notePause(now);
     state.lastStep = now;
     state.awaitingFence.upkeep();
+    state.takeover.beforeEvent(mayAct(now));
     boolean routine = isRoutine(event);
     take(event);
     if (routine) {
@@ -205,7 +215,10 @@ public final class Agreement {
       case AgreementEvent.ProcessGone gone -> state.grace.portClosed(gone.node());
       case AgreementEvent.ProcessStarted started -> state.grace.processStarted(started.node());
       case AgreementEvent.PowerIsOff off -> earlyReading.answered(off);
-      case AgreementEvent.PeerPowerChecked checked -> state.lastManCheck.answered(checked);
+      case AgreementEvent.PeerPowerChecked checked -> {
+        state.lastManCheck.answered(checked);
+        state.takeover.powerChecked(checked);
+      }
       case AgreementEvent.LastManIsCurrent _ -> state.lastManCheck.verified();
       case AgreementEvent.HandOver handOver -> state.election.handOver(handOver);
       case AgreementEvent.Persisted done -> {

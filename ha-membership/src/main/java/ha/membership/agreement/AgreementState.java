@@ -35,6 +35,7 @@ final class AgreementState {
   final TermRole role;
   final Election election;
   final TwoNodes two;
+  final TakeoverRight takeover;
   final PeerPower power;
   final RestartGrace grace;
   final LastManCheck lastManCheck;
@@ -96,6 +97,7 @@ final class AgreementState {
     this.role = new TermRole(this);
     this.election = new Election(this);
     this.two = new TwoNodes(this);
+    this.takeover = new TakeoverRight(this);
     this.power = new PeerPower(this);
     this.grace = new RestartGrace(this);
     this.lastManCheck = new LastManCheck(this);

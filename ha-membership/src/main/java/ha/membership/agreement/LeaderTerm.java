@@ -340,8 +340,11 @@ final class LeaderTerm {
     stage = Stage.BEGINNING;
     List<LedgerEntry> entries = TermOpening.entries(state, membership, term, members);
     entries.replaceAll(state.annotation);
+    List<LedgerEntry> marks = state.takeover.marks(promises);
+    entries.addAll(marks);
     state.journal.append(term, entries);
-    beginning = state.journal.last().index() - entries.size() + 1;
+    // The term renews the right to take over, so it must not open without the marks.
+    beginning = state.journal.last().index() - (marks.isEmpty() ? entries.size() - 1 : 0);
     promises.forEach(replication::begin);
     progressAt = state.now;
   }

@@ -1,10 +1,12 @@
 package ha.membership.agreement;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.membership.ledger.LedgerSnapshot;
 import ha.membership.ledger.LogEntry;
 import ha.model.FixedMap;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.detection.Silence;
 import ha.model.json.JsonText;
@@ -138,6 +140,7 @@ public sealed interface PeerMessage {
    * @param leases the remaining time of leases that the sender granted to nodes outside the term
    * @param rank the sender's {@code FenceRace} rank; -1 for none
    * @param report the sender's resource state
+   * @param writtenAlone the volumes that the sender wrote alone since its last term
    */
   record Promise(
       Term term,
@@ -146,8 +149,25 @@ public sealed interface PeerMessage {
       Position commit,
       Duration leases,
       int rank,
-      JsonText report)
-      implements PeerMessage {}
+      JsonText report,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ResourceId> writtenAlone)
+      implements PeerMessage {
+    public Promise {
+      writtenAlone = List.copyOf(writtenAlone);
+    }
+
+    /** The promise of a node that wrote nothing alone. */
+    public Promise(
+        Term term,
+        long beat,
+        Position last,
+        Position commit,
+        Duration leases,
+        int rank,
+        JsonText report) {
+      this(term, beat, last, commit, leases, rank, report, List.of());
+    }
+  }
 
   /** Rejects a proposal, and reports the latest term that the sender promised to join. */
   record Refuse(Term term, Term promised, String why) implements PeerMessage {}

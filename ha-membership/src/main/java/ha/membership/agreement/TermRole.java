@@ -247,6 +247,10 @@ final class TermRole {
     if (!state.peers.hearsWithSelf().containsAll(propose.members().keySet())) {
       return;
     }
+    if (propose.lastMan()) {
+      // The peer has taken over, so its replicas must not be marked.
+      state.takeover.forgetWrites();
+    }
     promise(propose.term(), candidate, propose.members(), propose.beat(), this::answer);
   }
 
@@ -298,7 +302,8 @@ final class TermRole {
         state.journal.commitPosition(),
         leasesEnd.max(state.now).since(state.now),
         state.two.rank(),
-        state.report.get());
+        state.report.get(),
+        state.meta.writtenAlone());
   }
 
   /** Opens the promised term when its first entry is committed. */
@@ -308,6 +313,7 @@ final class TermRole {
       since = state.now;
       tellStage();
       state.two.opened(members);
+      state.takeover.forgetWrites();
       state.say(
           "Term %s is open: leader %s, members %s."
               .formatted(term, leader.node(), Phrases.list(members.keySet())));

@@ -95,7 +95,11 @@ final class TwoNodes {
       boolean recorded,
       String device,
       String author,
-      String how) {}
+      String how) {
+    boolean byPerson() {
+      return !left && device.isEmpty();
+    }
+  }
 
   private record Asked(NodeName node, Incarnation incarnation, Duration delay, boolean readsOff) {}
 
@@ -109,6 +113,11 @@ final class TwoNodes {
   /** With exactly two voters, the other one. */
   Optional<NodeName> other() {
     return state.electorate().otherOfTwo(state.self);
+  }
+
+  /** The other voter, if it has shared a term with this incarnation. */
+  Optional<NodeName> companion() {
+    return other().filter(companions::contains);
   }
 
   boolean isOther(NodeName node) {
@@ -317,6 +326,7 @@ final class TwoNodes {
     contact.upkeep(node);
     considerRecord(node, life);
     considerFence(node, life);
+    state.takeover.upkeep(node);
   }
 
   /**
@@ -330,6 +340,7 @@ final class TwoNodes {
     if (known == null
         || !isOver(node)
         || !entitled
+        || (state.takeover.isExpired() && !known.byPerson())
         || (state.departure.leaving() && !known.recorded())
         || state.rebirth
         || !state.settings.lastMan()
@@ -364,6 +375,10 @@ final class TwoNodes {
             && wouldHaveQuorum();
     if (!want) {
       cancelFence(node + " is back or no longer needs to be fenced");
+      return;
+    }
+    if (!state.takeover.allowsPowerOff()) {
+      cancelFence("the takeover window is ending");
       return;
     }
     int rank = Math.abs(race.rank(node));

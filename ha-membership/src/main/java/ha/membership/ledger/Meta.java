@@ -1,7 +1,9 @@
 package ha.membership.ledger;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.Term;
 import java.util.List;
 import java.util.Objects;
@@ -15,17 +17,20 @@ import java.util.Optional;
  * @param promised the latest term that this node promised to join
  * @param promisedTo the proposer of that term
  * @param fencing the nodes that this node may have powered off and not yet powered on
+ * @param writtenAlone the volumes that this node wrote without its peer and without quorum
  */
 public record Meta(
     Incarnation incarnation,
     Term promised,
     Optional<NodeLife> promisedTo,
     Optional<LastMan> lastMan,
-    List<NodeLife> fencing) {
+    List<NodeLife> fencing,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ResourceId> writtenAlone) {
   public Meta {
     Objects.requireNonNull(incarnation, "incarnation");
     Objects.requireNonNull(promised, "promised");
     fencing = List.copyOf(fencing);
+    writtenAlone = List.copyOf(writtenAlone);
   }
 
   /** One incarnation of a node. */
@@ -33,22 +38,27 @@ public record Meta(
 
   /** The metadata of a node that has never joined a cluster. */
   public static Meta fresh(Incarnation incarnation) {
-    return new Meta(incarnation, Term.NONE, Optional.empty(), Optional.empty(), List.of());
+    return new Meta(
+        incarnation, Term.NONE, Optional.empty(), Optional.empty(), List.of(), List.of());
   }
 
   public Meta withIncarnation(Incarnation next) {
-    return new Meta(next, promised, promisedTo, lastMan, fencing);
+    return new Meta(next, promised, promisedTo, lastMan, fencing, writtenAlone);
   }
 
   public Meta withPromise(Term term, NodeLife to) {
-    return new Meta(incarnation, term, Optional.of(to), lastMan, fencing);
+    return new Meta(incarnation, term, Optional.of(to), lastMan, fencing, writtenAlone);
   }
 
   public Meta withLastMan(Optional<LastMan> next) {
-    return new Meta(incarnation, promised, promisedTo, next, fencing);
+    return new Meta(incarnation, promised, promisedTo, next, fencing, writtenAlone);
   }
 
   public Meta withFencing(List<NodeLife> next) {
-    return new Meta(incarnation, promised, promisedTo, lastMan, next);
+    return new Meta(incarnation, promised, promisedTo, lastMan, next, writtenAlone);
+  }
+
+  public Meta withWrittenAlone(List<ResourceId> next) {
+    return new Meta(incarnation, promised, promisedTo, lastMan, fencing, next);
   }
 }

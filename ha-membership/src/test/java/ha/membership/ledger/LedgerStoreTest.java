@@ -50,6 +50,7 @@ final class LedgerStoreTest {
             new Term(term),
             Optional.of(new Meta.NodeLife(bob, new Incarnation(3))),
             term % 2 == 0 ? Optional.of(last) : Optional.empty(),
+            List.of(),
             List.of()));
   }
 

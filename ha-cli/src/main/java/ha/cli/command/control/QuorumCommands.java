@@ -5,6 +5,7 @@ import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
 import ha.api.Order;
 import ha.api.RequestError;
+import ha.api.TakeoverStatus;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
@@ -95,11 +96,21 @@ public record QuorumCommands(Context context) {
       List<NodeName> vouched = off.isEmpty() ? askWhichAreOff(runner, status) : List.copyOf(off);
       String names = Phrases.list(vouched);
       String reason = runner.requiredReason("how you verified that " + names + " is off");
+      String late =
+          status
+              .quorum()
+              .takeover()
+              .flatMap(TakeoverStatus::possibleLoss)
+              .map(loss -> " The takeover window has ended: " + loss + ".")
+              .orElse("");
       runner.confirm(
           List.of(
               status.answeredBy()
                   + " will become the leader and start every resource that it can run.",
-              "Newer configuration or data that exists only on " + names + " will be ignored.",
+              "Newer configuration or data that exists only on "
+                  + names
+                  + " will be ignored."
+                  + late,
               "If "
                   + names
                   + " kept running after "

@@ -8,6 +8,7 @@ import ha.api.FenceHistory.FenceRecord;
 import ha.api.NodeStatus;
 import ha.api.Order;
 import ha.api.OrderAccepted;
+import ha.api.TakeoverStatus;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
@@ -27,6 +28,7 @@ import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -130,19 +132,37 @@ public record FenceCommands(Context context) {
         description = "The node that you have verified to be powered off.")
     private NodeName node = new NodeName("none");
 
+    @Option(
+        names = "--accept-data-loss",
+        description =
+            "Take over even if the node may have written to its volumes after the takeover window.")
+    private boolean acceptDataLoss;
+
     @Override
     public Integer call() throws InterruptedException {
       RequestRunner runner = new RequestRunner(context, options);
       String reason = runner.requiredReason("how you made sure that " + node + " is off");
-      runner.confirm(
-          List.of(
-              "After your confirmation, the resources of " + node + " start on other nodes.",
-              "If "
-                  + node
-                  + " is still running, two nodes write to the same disks and data is lost.",
-              "Make sure that it is powered off, not just unresponsive."),
-          "Is " + node + " definitely powered off?");
-      OrderAccepted accepted = runner.session().order(new Order.FenceConfirmOrder(node, reason));
+      List<String> consequences =
+          new ArrayList<>(
+              List.of(
+                  "After your confirmation, the resources of " + node + " start on other nodes.",
+                  "If "
+                      + node
+                      + " is still running, two nodes write to the same disks and data is lost.",
+                  "Make sure that it is powered off, not just unresponsive."));
+      if (acceptDataLoss) {
+        runner
+            .session()
+            .status()
+            .quorum()
+            .takeover()
+            .flatMap(TakeoverStatus::possibleLoss)
+            .ifPresent(loss -> consequences.add("The takeover window has ended: " + loss + "."));
+      }
+      runner.confirm(consequences, "Is " + node + " definitely powered off?");
+      Optional<Boolean> accepts = Optional.of(true).filter(_ -> acceptDataLoss);
+      OrderAccepted accepted =
+          runner.session().order(new Order.FenceConfirmOrder(node, reason, accepts));
       String off = node + " is confirmed off";
       if (options.waits()) {
         ClusterStatus status = onceLed(runner.session());

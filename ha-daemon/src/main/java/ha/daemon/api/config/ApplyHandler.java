@@ -25,6 +25,7 @@ import ha.model.definition.Definitions;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.RestartGraceSettings;
+import ha.model.definition.TakeoverWindow;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Removal;
@@ -299,6 +300,11 @@ public final class ApplyHandler {
         "'uplink-failover' or 'uplink-delay'",
         s);
     requireWitnessFormat(s, next);
+    requireFormat(
+        Build.SINGLE_FAILURES,
+        next.clusterOption(TakeoverWindow.KEY).isPresent(),
+        "'" + TakeoverWindow.KEY + "'",
+        s);
     requireFormat(Build.ALERTS, !next.alerts().isEmpty(), "'alerts'", s);
     requireFormat(
         Build.WEBHOOK_FORMATS,

@@ -5,8 +5,10 @@ import ha.api.ClusterStatus.Waiting;
 import ha.api.Order;
 import ha.api.Refusal;
 import ha.api.RequestError;
+import ha.api.TakeoverStatus;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.QuorumProblems;
+import ha.daemon.api.view.TakeoverProblems;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.call.Considered;
 import ha.membership.ledger.Electorate;
@@ -48,6 +50,14 @@ public record LeaderlessRequests(ApiView situation, String author) {
           Fix.advice(
               "restore the quorum and repeat the command; until then, disconnect %s from power so that it stays off"
                   .formatted(node)));
+    }
+    Optional<String> loss = situation.quorum().takeover().flatMap(TakeoverStatus::possibleLoss);
+    if (loss.isPresent() && !order.acceptDataLoss().orElse(false)) {
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.DATA_LOSS_NOT_ACCEPTED,
+          node + " may have continued alone: " + loss.get(),
+          TakeoverProblems.afterExpiry(node).toArray(Fix[]::new));
     }
     return new Considered.Leaderless(
         List.of(confirmation), author + " confirmed that " + node + " is off");

@@ -238,6 +238,14 @@ public record ClusterFacts(
   }
 
   @Override
+  public boolean continuesAlone(ResourceId resource) {
+    return ask(Endpoints.STATUS)
+        .flatMap(status -> status.quorum().takeover())
+        .filter(takeover -> takeover.alone().contains(new ResourceId(resource.base())))
+        .isPresent();
+  }
+
+  @Override
   public boolean hasSplitBrain(ResourceId resource) {
     NodeAttributes attributes = new NodeAttributes(state.get().attributes());
     return Replica.splitBrain(Replica.all(attributes).getOrDefault(resource.base(), List.of()))

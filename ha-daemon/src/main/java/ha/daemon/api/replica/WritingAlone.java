@@ -1,0 +1,33 @@
+package ha.daemon.api.replica;
+
+import ha.api.FencePeerAnswer;
+import ha.api.FencePeerRequest;
+import ha.api.TakeoverStatus;
+import ha.daemon.api.view.ApiView;
+import ha.model.NodeName;
+import ha.model.definition.Definitions;
+import java.util.List;
+import java.util.Optional;
+
+/** Answers DRBD's fence-peer handler without a leader, after the takeover window (ADR 11). */
+public final class WritingAlone {
+  private WritingAlone() {}
+
+  /** Empty unless this node has durably recorded that it writes the device without that peer. */
+  public static Optional<FencePeerAnswer> answer(
+      ApiView view, NodeName askedAt, FencePeerRequest request) {
+    if (!askedAt.equals(view.self()) || request.device().isEmpty() || request.cause().isPresent()) {
+      return Optional.empty();
+    }
+    String text = request.peer() + " can no longer take over: its takeover window has ended";
+    return view.quorum()
+        .takeover()
+        .filter(status -> status.peer().equals(request.peer()))
+        .map(TakeoverStatus::alone)
+        .filter(alone ->
+            view.definitions().map(Definitions::primitives).orElse(List.of()).stream()
+                .filter(volume -> alone.contains(volume.id()))
+                .anyMatch(volume -> ReplicaHandler.device(volume).equals(request.device())))
+        .map(_ -> new FencePeerAnswer(FencePeerAnswer.Word.OUTDATED, 0, text));
+  }
+}

@@ -1,0 +1,32 @@
+package ha.membership.agreement;
+
+import ha.membership.ledger.LogEntry;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Supplies the facts about volumes that {@link TakeoverRight} needs. Called during a step. */
+public interface TakeoverPolicy {
+  /**
+   * The volumes that one node may write alone.
+   *
+   * @param window how long the other node may take them over
+   */
+  record SoleWrites(Duration window, List<ResourceId> volumes) {
+    public SoleWrites {
+      volumes = List.copyOf(volumes);
+    }
+  }
+
+  /** This node's volumes and the longest window, whichever pending entries are committed. */
+  Optional<SoleWrites> own(List<LogEntry> pending);
+
+  /** The peer's volumes and the shortest window, if any of the pending entries are committed. */
+  Optional<SoleWrites> ofPeer(NodeName peer, List<LogEntry> pending);
+
+  /** The local Primaries that are up to date and wait only for the fencing of their peer. */
+  Set<ResourceId> suspended();
+}

@@ -1,0 +1,212 @@
+package ha.membership.agreement;
+
+import ha.membership.agreement.TakeoverPolicy.SoleWrites;
+import ha.membership.ledger.LogEntry;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.ResourceId;
+import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride.ReplicaBehind;
+import ha.model.ledger.Position;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The expiring right of one of two nodes to take over its peer's volumes (ADR 11, Takeover.tla).
+ * The holder measures the window from a moment within its membership lease. The Primary's node
+ * measures it from the end of that lease, and then writes alone.
+ */
+final class TakeoverRight {
+  /** A later power-off would stop the peer's VMs, but be confirmed too late for a takeover. */
+  private static final Duration LAST_POWER_OFF = Duration.ofSeconds(5);
+
+  private static final Duration MIN_MARGIN = Duration.ofSeconds(1);
+
+  /** The two clocks may differ by one part in this many. */
+  private static final int DRIFT = 50;
+
+  private static final Duration VOLUME_CHECK = Duration.ofMillis(500);
+  private static final Duration POWER_CHECK = Duration.ofSeconds(30);
+
+  private final AgreementState state;
+  private @Nullable TakeoverPolicy policy;
+  private Optional<SoleWrites> own = Optional.empty();
+  private Optional<SoleWrites> ofPeer = Optional.empty();
+
+  /** The committed and the last log position from which {@link #own} and {@link #ofPeer} result. */
+  private List<Position> evaluated = List.of();
+
+  private MonoTime renewedAt;
+  private MonoTime nextVolumeCheck;
+  private MonoTime nextPowerCheck;
+  private boolean expiryLogged;
+
+  TakeoverRight(AgreementState state) {
+    this.state = state;
+    this.renewedAt = state.now;
+    this.nextVolumeCheck = state.now;
+    this.nextPowerCheck = state.now;
+  }
+
+  void use(TakeoverPolicy next) {
+    policy = next;
+  }
+
+  /** Runs before each event, when the caller has applied all entries that were committed so far. */
+  void beforeEvent(boolean hasLease) {
+    if (hasLease) {
+      renewedAt = state.now;
+      expiryLogged = false;
+    }
+    Optional<NodeName> peer = hasLease ? Optional.empty() : state.two.companion();
+    if (policy == null
+        || peer.isEmpty()
+        || state.meta.lastMan().isPresent()
+        || state.journal.tailMembership().format() < Build.SINGLE_FAILURES) {
+      own = Optional.empty();
+      ofPeer = Optional.empty();
+      evaluated = List.of();
+    } else if (!evaluated.equals(positions())) {
+      evaluated = positions();
+      List<LogEntry> pending = state.journal.pending();
+      boolean upgraded = state.journal.committedMembership().format() >= Build.SINGLE_FAILURES;
+      own = upgraded ? policy.own(pending) : Optional.empty();
+      ofPeer = policy.ofPeer(peer.get(), pending);
+    }
+  }
+
+  private List<Position> positions() {
+    return List.of(state.journal.commitPosition(), state.journal.last());
+  }
+
+  private Optional<MonoTime> expiry() {
+    return ofPeer.map(writes -> renewedAt.plus(writes.window()));
+  }
+
+  /** Whether the peer may have acknowledged writes that this node does not know of. */
+  boolean isExpired() {
+    return expiry().filter(end -> !state.now.before(end)).isPresent();
+  }
+
+  boolean allowsPowerOff() {
+    return expiry().map(end -> state.now.plus(LAST_POWER_OFF).before(end)).orElse(true);
+  }
+
+  /** When the peer's right has certainly expired; empty if this node cannot write alone. */
+  private Optional<MonoTime> resumption(NodeName peer) {
+    MonoTime leaseEnd = state.peers.of(peer).leasesEnd;
+    MonoTime free = state.role.freeSince();
+    MonoTime start = leaseEnd == null ? free : free.max(leaseEnd);
+    return own.filter(_ -> state.role.free() && state.fit())
+        .map(SoleWrites::window)
+        .map(window -> start.plus(window.plus(MIN_MARGIN).plusMillis(window.toMillis() / DRIFT)));
+  }
+
+  void upkeep(NodeName peer) {
+    if (own.isPresent()
+        && !state.now.before(nextVolumeCheck)
+        && resumption(peer).filter(at -> !state.now.before(at)).isPresent()) {
+      nextVolumeCheck = state.now.plus(VOLUME_CHECK);
+      continueAlone(peer, own.get().volumes());
+    }
+    if (!isExpired() || state.peers.isHeard(peer)) {
+      return;
+    }
+    if (!expiryLogged) {
+      expiryLogged = true;
+      state.say(
+          "The takeover window has ended, so %s may have newer data. This node stops fencing it and waits for it."
+              .formatted(peer));
+    }
+    if (!state.now.before(nextPowerCheck) && !state.peers.isBeingFenced(peer)) {
+      nextPowerCheck = state.now.plus(POWER_CHECK);
+      state.out.add(new AgreementEffect.CheckPeerPower(peer));
+    }
+  }
+
+  private void continueAlone(NodeName peer, List<ResourceId> allowed) {
+    if (policy == null || state.meta.writtenAlone().containsAll(allowed)) {
+      return;
+    }
+    TreeSet<ResourceId> volumes = new TreeSet<>(policy.suspended());
+    volumes.retainAll(allowed);
+    if (!state.meta.writtenAlone().containsAll(volumes)) {
+      String text =
+          "The takeover window of %s has ended. This node resumes the writes to %s alone."
+              .formatted(peer, Phrases.list(volumes));
+      volumes.addAll(state.meta.writtenAlone());
+      state.saveMeta(state.meta.withWrittenAlone(List.copyOf(volumes)), () -> state.say(text));
+    }
+  }
+
+  /** Only the peer can start its VMs now, so it is powered on as it would be after a fence. */
+  void powerChecked(AgreementEvent.PeerPowerChecked answer) {
+    NodeName peer = answer.node();
+    Optional<NodeName> lost =
+        state.two.companion().filter(node -> !state.two.saidGoodbye(node, state.newestLife(node)));
+    if (isExpired()
+        && answer.power() == AgreementEvent.PeerPowerChecked.Power.OFF
+        && lost.equals(Optional.of(peer))) {
+      state.out.add(
+          new AgreementEffect.RestorePeer(peer, state.newestLife(peer), state.journal.pending()));
+    }
+  }
+
+  /**
+   * Deletes the record, because the log has the marks or an administrator has accepted the loss.
+   */
+  void forgetWrites() {
+    if (!state.meta.writtenAlone().isEmpty()) {
+      state.saveMeta(state.meta.withWrittenAlone(List.of()), () -> {});
+    }
+  }
+
+  /** The outdated marks that every member must store before a term gives it a new lease. */
+  List<LedgerEntry> marks(Map<NodeName, PeerMessage.Promise> promises) {
+    List<LedgerEntry> marks = new ArrayList<>();
+    long epoch = state.journal.last().index() + 1;
+    promises.forEach((writer, promise) -> {
+      for (ResourceId volume : promise.writtenAlone()) {
+        String reason = writer + " continued alone after the takeover window";
+        // The last entries may add a node that the writer has not learned of.
+        state.electorates().stream()
+            .flatMap(electorate -> electorate.otherOfTwo(writer).stream())
+            .findFirst()
+            .map(peer -> new ReplicaBehind(volume, peer, epoch))
+            .ifPresent(mark ->
+                marks.add(new LedgerEntry.OverrideSet(state.wall, mark, "cluster", reason)));
+      }
+    });
+    return marks;
+  }
+
+  Optional<TakeoverView> view() {
+    List<ResourceId> alone =
+        state.disk.durableMeta().writtenAlone().stream()
+            .filter(state.meta.writtenAlone()::contains)
+            .toList();
+    return state
+        .two
+        .other()
+        .filter(_ -> own.isPresent() || ofPeer.isPresent() || !alone.isEmpty())
+        .map(peer ->
+            new TakeoverView(
+                peer,
+                ofPeer.map(SoleWrites::volumes).orElse(List.of()),
+                expiry().map(this::wall),
+                isExpired(),
+                resumption(peer).filter(state.now::before).map(this::wall),
+                alone));
+  }
+
+  private Instant wall(MonoTime time) {
+    return state.wall.plus(time.since(state.now));
+  }
+}
