@@ -93,7 +93,7 @@ final class Simulation {
     Dice all = new Dice(order.seed());
     this.kind = order.kind();
     List<VolumeWorkload> workloads = kind.workloads(all);
-    Blueprint random = changed.apply(cluster(order, all));
+    Blueprint random = changed.apply(optedIn(order, cluster(order, all)));
     Blueprint blueprint = workloads.isEmpty() ? random : VolumeWorkload.emptied(random, workloads);
     Dice faultDice = all.split();
     World.Setup setup =
@@ -134,6 +134,13 @@ final class Simulation {
           case VMS -> faultDice.millis(90_000, 150_000);
         };
     this.faults = order.schedule().orElseGet(() -> randomFaults(faultDice));
+  }
+
+  /** The other seeds stand for clusters that were set up by an earlier version. */
+  private static Blueprint optedIn(Order order, Blueprint cluster) {
+    return order.kind() == RunKind.SERVICES || order.seed() % 4 == 2
+        ? cluster
+        : TakeoverRun.withWindow(cluster);
   }
 
   private static Blueprint cluster(Order order, Dice all) {
@@ -183,7 +190,11 @@ final class Simulation {
   Run run() {
     boolean injected;
     try {
-      injected = runOutage().isEmpty();
+      if (runOutage().isEmpty() && seed % 4 == 3 && takeover().applies()) {
+        takeover().run();
+        repair();
+      }
+      injected = !pacer.isStopped();
       if (injected) {
         runRandomFaults();
       }
@@ -209,6 +220,15 @@ final class Simulation {
     if (!pacer.isStopped()) {
       lasting.run();
     }
+    repair();
+  }
+
+  TakeoverRun takeover() {
+    return new TakeoverRun(world, pacer, operators, new Dice(~seed));
+  }
+
+  /** Ends all faults, and requires the cluster to recover. */
+  void repair() {
     if (!pacer.isStopped()) {
       injector.heal();
       recover();

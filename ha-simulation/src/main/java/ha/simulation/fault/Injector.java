@@ -105,6 +105,9 @@ public final class Injector {
       case REPLICA_HOST_DIES -> {
         Machine host = replicaServer(fault).machine();
         host.breakDown();
+        if (fault.chosen(2, 0) == 1) {
+          host.bmc().fail(MachinePower.Fault.DEAD, endNanos(fault)); // It lost its mains power.
+        }
         after(
             fault.span(),
             () -> {

@@ -3,6 +3,7 @@ package ha.simulation.world;
 import ha.daemon.api.ApiHandler;
 import ha.daemon.api.config.ApplyHandler;
 import ha.daemon.core.NodeCore;
+import ha.daemon.core.TakeoverVolumes;
 import ha.membership.agreement.AgreementConfig;
 import ha.membership.agreement.Build;
 import ha.membership.ledger.Durable;
@@ -38,16 +39,22 @@ final class Cores {
             text -> library.definitions(text).map(d -> electorate(world, machine, d)),
             text -> library.definitions(text).map(d -> d.cluster().lease()),
             world.unsafe());
-    return new NodeCore(
-        config,
-        life,
-        store.durable(),
-        world.decider(),
-        library::definitions,
-        new ApiHandler(world.decider(), new ApplyHandler((label, text) -> library.read(text))),
-        new NodeCore.Seed(recorded.isPresent() ? "" : yaml, "root@" + machine),
-        machine.mono(),
-        machine.wall());
+    NodeCore core =
+        new NodeCore(
+            config,
+            life,
+            store.durable(),
+            world.decider(),
+            library::definitions,
+            new ApiHandler(world.decider(), new ApplyHandler((label, text) -> library.read(text))),
+            new NodeCore.Seed(recorded.isPresent() ? "" : yaml, "root@" + machine),
+            machine.mono(),
+            machine.wall());
+    if (world.has(Weakness.TAKEOVER_NEVER_EXPIRES)) {
+      var sound = new TakeoverVolumes(machine.name(), core.controller(), library::definitions);
+      core.agreement().takeoverFrom(new EndlessTakeover(sound));
+    }
+    return core;
   }
 
   /** The configuration with which a daemon starts. */

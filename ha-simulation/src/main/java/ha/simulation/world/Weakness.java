@@ -54,6 +54,8 @@ public enum Weakness {
   FAILED_DISK_IS_NOT_MARKED,
   /** A mark is lifted on the marked node's report alone, and the Primary does not restore it. */
   ONE_SIDE_LIFTS_MARK,
+  /** A node takes over after the takeover window, although its peer may have written alone. */
+  TAKEOVER_NEVER_EXPIRES,
   /** The planner does not know the dependencies of removed resources. */
   REMOVAL_FORGETS_ORDER,
   /** A timeout of a recurring monitor counts as a failure, also for a VM or its volume. */

@@ -1,0 +1,27 @@
+package ha.simulation.world;
+
+import ha.membership.agreement.TakeoverPolicy;
+import ha.membership.ledger.LogEntry;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Implements {@link Weakness#TAKEOVER_NEVER_EXPIRES}. */
+record EndlessTakeover(TakeoverPolicy sound) implements TakeoverPolicy {
+  @Override
+  public Optional<SoleWrites> own(List<LogEntry> pending) {
+    return sound.own(pending);
+  }
+
+  @Override
+  public Optional<SoleWrites> ofPeer(NodeName peer, List<LogEntry> pending) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Set<ResourceId> suspended() {
+    return sound.suspended();
+  }
+}
