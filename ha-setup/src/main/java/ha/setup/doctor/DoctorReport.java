@@ -20,13 +20,15 @@ import java.util.Optional;
  * @param checked the nodes that ran their host checks
  * @param findings the most serious first
  * @param ignored the findings that do not affect the state
+ * @param whatIf the effects of single failures; they do not affect the state
  */
 public record DoctorReport(
     DoctorState state,
     String summary,
     List<NodeName> checked,
     List<DoctorFinding> findings,
-    List<DoctorFinding> ignored) {
+    List<DoctorFinding> ignored,
+    List<FailurePrediction> whatIf) {
   private static final int MAX_CODES_IN_SUMMARY = 3;
 
   /** The states of a Nagios plugin. */
@@ -37,7 +39,8 @@ public record DoctorReport(
     UNKNOWN
   }
 
-  public static DoctorReport of(DoctorFacts facts, Duration maxBackupAge, List<Code> ignore) {
+  public static DoctorReport of(
+      DoctorFacts facts, List<FailurePrediction> whatIf, Duration maxBackupAge, List<Code> ignore) {
     List<DoctorFinding> all = new ArrayList<>(ClusterDiagnosis.of(facts));
     HostDiagnosis.of(facts, maxBackupAge).stream()
         .filter(finding -> !isInStatus(finding, facts.status()))
@@ -65,7 +68,7 @@ public record DoctorReport(
                 ignored.isEmpty() ? "" : "; " + ignored.size() + " ignored",
                 checked.size(),
                 Phrases.counted(facts.status().nodes().size(), "node"));
-    return new DoctorReport(state, summary, checked, List.copyOf(all), ignored);
+    return new DoctorReport(state, summary, checked, List.copyOf(all), ignored, whatIf);
   }
 
   /** The report if the local daemon did not provide the status. */
@@ -77,6 +80,7 @@ public record DoctorReport(
         DoctorState.UNKNOWN + ": " + finding.text(),
         List.of(),
         List.of(finding),
+        List.of(),
         List.of());
   }
 

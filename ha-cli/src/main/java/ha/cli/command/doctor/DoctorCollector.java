@@ -3,18 +3,25 @@ package ha.cli.command.doctor;
 import ha.api.ApiError;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
+import ha.api.NodeAttributes;
 import ha.api.NodeCheckup;
 import ha.api.NodeStatus;
 import ha.api.Queries;
 import ha.api.Reply;
+import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.cli.Context;
 import ha.cli.Session;
 import ha.cli.input.OfflineCheck;
 import ha.model.NodeName;
+import ha.model.definition.Definitions;
 import ha.model.ledger.Revision;
+import ha.model.yaml.YamlReader;
 import ha.model.yaml.syntax.Finding;
 import ha.setup.doctor.DoctorFacts;
 import ha.setup.doctor.DoctorFacts.TimedCheckup;
+import ha.setup.doctor.FailurePrediction;
+import ha.setup.doctor.FailurePredictor;
+import ha.setup.doctor.PredictionFacts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +49,26 @@ record DoctorCollector(Context context, Session session) {
     SortedMap<NodeName, TimedCheckup> hosts = new TreeMap<>();
     requests.forEach((node, request) -> hosts.put(node, request.join()));
     return new DoctorFacts(status, configuration, hosts);
+  }
+
+  /** Empty if a request fails. */
+  List<FailurePrediction> whatIf(DoctorFacts facts) {
+    Optional<Definitions> definitions =
+        session
+            .attempt(Endpoints.CONFIG, new Queries.OfRevision(Optional.empty()))
+            .done()
+            .flatMap(revision -> YamlReader.definitionsIn("configuration", revision.yaml()));
+    Optional<NodeAttributes> attributes = session.attempt(Endpoints.ATTRIBUTES).done();
+    Optional<ManagedVolumeList> managed = session.attempt(Endpoints.MANAGED_VOLUMES).done();
+    if (definitions.isEmpty() || attributes.isEmpty()) {
+      return List.of();
+    }
+    return FailurePredictor.predict(
+        PredictionFacts.of(
+            facts,
+            definitions.get(),
+            attributes.get(),
+            managed.map(ManagedVolumeList::volumes).orElse(List.of())));
   }
 
   private static boolean isOnline(NodeStatus node) {

@@ -29,7 +29,8 @@ import picocli.CommandLine.Option;
     description = {
       "Check all nodes for problems that could break the next failover. Changes nothing.",
       "Repeats the setup checks, and checks versions, clocks, fencing, certificates, backups and"
-          + " spare capacity. Exits with 3 if there are findings or if a check could not be run,"
+          + " spare capacity. Predicts the effect of each single failure on the VMs."
+          + " Exits with 3 if there are findings or if a check could not be run,"
           + " and with 4 if there is no quorum or the daemon is unreachable."
     },
     footer = {"", "Example: hactl doctor --ignore fence-shares-power"})
@@ -66,9 +67,10 @@ public final class DoctorCommand implements Callable<Integer> {
       case Reply.Failed<ClusterStatus>(ApiError error) ->
           show(DoctorReport.withoutStatus(error), error.kind().exitCode());
       case Reply.Done<ClusterStatus>(ClusterStatus status) -> {
-        DoctorFacts facts = new DoctorCollector(context, session).collect(status);
+        DoctorCollector collector = new DoctorCollector(context, session);
+        DoctorFacts facts = collector.collect(status);
         yield show(
-            DoctorReport.of(facts, maxBackupAge, ignored),
+            DoctorReport.of(facts, collector.whatIf(facts), maxBackupAge, ignored),
             status.quorum().held() ? ExitCode.CONDITION_FALSE : ExitCode.NO_QUORUM);
       }
     };

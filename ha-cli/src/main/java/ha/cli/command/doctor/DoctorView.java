@@ -7,7 +7,13 @@ import ha.cli.text.Page;
 import ha.cli.text.Tone;
 import ha.model.message.Fix;
 import ha.setup.doctor.DoctorReport;
+import ha.setup.doctor.FailurePrediction;
+import ha.setup.doctor.FailurePrediction.FailedPart;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Formats the report of {@code hactl doctor}. */
 final class DoctorView {
@@ -29,8 +35,44 @@ final class DoctorView {
     if (withIgnored) {
       section(page, "Ignored", report.ignored());
     }
+    whatIf(page, report.whatIf());
     if (!report.findings().isEmpty()) {
       page.gap().remark("To read more about a finding, run: hactl explain --code CODE");
+    }
+  }
+
+  /** Nodes with the same answer share a line. */
+  private static void whatIf(Page page, List<FailurePrediction> predictions) {
+    if (!predictions.isEmpty()) {
+      page.heading("What if this part fails?");
+    }
+    Map<List<Object>, List<FailurePrediction>> lines =
+        predictions.stream()
+            .collect(
+                Collectors.groupingBy(
+                    one -> List.of(one.label(), one.cause(), one.causeOnOtherNodes()),
+                    LinkedHashMap::new,
+                    Collectors.toList()));
+    for (List<FailurePrediction> same : lines.values()) {
+      FailurePrediction first = same.getFirst();
+      Line mark =
+          switch (Collections.max(List.of(first.vmsOnNode(), first.vmsOnOtherNodes()))) {
+            case CONTINUE, RESTART -> Line.GOOD;
+            case UNKNOWN -> Line.of(Tone.WARNING, "? ");
+            case WAIT_FOR_PERSON -> Line.WARNING;
+          };
+      String nodes =
+          same.stream().map(one -> one.node().value()).collect(Collectors.joining(" or "));
+      boolean isNode = first.part() == FailedPart.SERVER || first.part() == FailedPart.WITNESS;
+      page.add(
+          Line.of("  ").plus(mark),
+          Line.of(Tone.STRONG, first.label() + (isNode ? " " : " of ") + nodes + ": ")
+              .plus(first.text()));
+      same.stream()
+          .flatMap(one -> one.fixes().stream())
+          .distinct()
+          .forEach(fix ->
+              page.add(Line.of(Tone.FAINT, "    do     "), Line.of(Tone.COMMAND, fix.text())));
     }
   }
 

@@ -1,5 +1,6 @@
 package ha.daemon.controller.state;
 
+import ha.api.NodeAttributes;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.Optional;
@@ -9,7 +10,7 @@ public final class WatchdogReport {
   public static final String ATTRIBUTE = "#watchdog";
 
   /** An ordinary attribute with the timeout, which can be shorter than the time to the reset. */
-  public static final String TIMEOUT = "#watchdog-timeout";
+  public static final String TIMEOUT = NodeAttributes.WATCHDOG_TIMEOUT;
 
   private WatchdogReport() {}
 
