@@ -93,7 +93,8 @@ def witness_lost_after_fence(cluster: Cluster) -> list[str]:
 def boot_with_volume(cluster: Cluster) -> tuple[Node, Node]:
     """Returns the Primary and the Secondary."""
     cluster.config["cluster"] |= {"takeover-window": f"{WINDOW}s", "fence-delay": "2s"}
-    volume = cluster.writer("data") | {"agent": "ocf:linbit:drbd", "promotable": True}
+    volume = cluster.writer("data")
+    volume |= {"agent": "ocf:linbit:drbd", "promotable": True}
     volume["with"] |= {"promotable": "yes", "drbd_resource": "r0"}
     cluster.config["resources"] = {"data": volume}
     cluster.boot()

@@ -191,17 +191,20 @@ final class RestartGrace {
    */
   long turn(NodeName node, int usual) {
     boolean lends =
-        usual == Turns.SPARE
-            && state.journal.tailMembership().format() >= Build.SINGLE_FAILURES
+        state.journal.tailMembership().format() >= Build.SINGLE_FAILURES
             && policy.filter(RestartPolicy::isPossible).isPresent();
-    long first = lends ? usual + Turns.RANKS : usual;
     Duration doubt = state.detectionChange.doubt(node);
     long length = state.fenceDelay().toNanos();
     long needed = length == 0 ? 0 : Math.ceilDiv(period(node).minus(doubt).toNanos(), length);
+    return turn(usual, needed, lends, doubt.isZero());
+  }
+
+  static long turn(int usual, long needed, boolean lends, boolean borrows) {
+    long first = lends && usual == Turns.SPARE ? usual + Turns.RANKS : usual;
     if (needed <= first) {
       return first;
     }
-    return first == 0 && needed <= Turns.SPARE && doubt.isZero()
+    return first == 0 && needed <= Turns.SPARE && borrows
         ? Turns.SPARE
         : first + Math.ceilDiv(needed - first, Turns.RANKS) * Turns.RANKS;
   }
