@@ -22,6 +22,14 @@ public final class TakeoverWindow {
         .map(window -> Durations.max(window, minimum(definitions.cluster())));
   }
 
+  /** How long a fence may be postponed so that its next turn still ends within the window. */
+  static Optional<Duration> maxFenceWait(Definitions definitions) {
+    ClusterSettings settings = definitions.cluster();
+    return of(definitions)
+        .map(window -> window.minus(minimum(settings)).minus(settings.fenceDelay()))
+        .map(spare -> Durations.max(spare, settings.fenceDelay()));
+  }
+
   /** From the end of a lease until a fence in the last turn of the first round is confirmed. */
   private static Duration minimum(ClusterSettings settings) {
     return settings
