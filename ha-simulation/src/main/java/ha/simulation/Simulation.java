@@ -152,7 +152,7 @@ final class Simulation {
       return BlueprintWriter.withWitness(all.split());
     }
     return order.kind() == RunKind.VMS
-        ? BlueprintWriter.forVms(all.split(), nodes)
+        ? BlueprintWriter.forVms(all.split(), nodes, /* uplinks= */ order.seed() % 8 == 3)
         : BlueprintWriter.write(all.split(), nodes);
   }
 

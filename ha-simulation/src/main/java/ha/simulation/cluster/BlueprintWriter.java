@@ -59,13 +59,16 @@ public final class BlueprintWriter {
   }
 
   /** A cluster for runs with several VMs. Most have rare heartbeats, which make a run cheap. */
-  public static Blueprint forVms(Dice dice, int size) {
+  public static Blueprint forVms(Dice dice, int size, boolean uplinks) {
     List<String> options = new ArrayList<>(TIMES.get(dice.chance(0.1) ? 2 : 3));
     if (dice.chance(0.35)) {
       options.addAll(List.of("evacuation: true", "hardware-interval: 2s", "evacuation-delay: 5s"));
     }
     if (dice.chance(0.2)) {
       options.add("migration-limit: 2");
+    }
+    if (uplinks) {
+      options.add("uplink-delay: 3s");
     }
     String yaml = timed(dice, size, options).yaml();
     return Blueprint.of(

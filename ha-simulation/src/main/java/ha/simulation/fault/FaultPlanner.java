@@ -3,6 +3,7 @@ package ha.simulation.fault;
 import ha.model.definition.ClusterSettings;
 import ha.model.definition.Definitions;
 import ha.model.hardware.HardwareSettings;
+import ha.model.vm.UplinkSettings;
 import ha.simulation.fault.Fault.Kind;
 import ha.simulation.time.Dice;
 import java.time.Duration;
@@ -63,9 +64,11 @@ public final class FaultPlanner {
     List<Kind> enabled = new ArrayList<>();
     for (Kind kind : Kind.values()) {
       double usual = kind.needsVms() ? 0.45 : RARE_WITH_VMS.contains(kind) ? 0.15 : 0;
-      if ((kind == Kind.FAN_FAILS || kind == Kind.UPLINK_LOST)
+      if (kind == Kind.FAN_FAILS
           ? HardwareSettings.of(definitions).evacuation()
-          : dice.chance(FREQUENT_WITH_VMS.contains(kind) ? 0.7 : usual)) {
+          : kind == Kind.UPLINK_LOST
+              ? UplinkSettings.areSetIn(definitions)
+              : dice.chance(FREQUENT_WITH_VMS.contains(kind) ? 0.7 : usual)) {
         enabled.addAll(Collections.nCopies(kind.weight(), kind));
       }
     }

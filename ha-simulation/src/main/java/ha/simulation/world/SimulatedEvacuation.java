@@ -19,6 +19,7 @@ import ha.model.hardware.SensorReading;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterUplinks;
 import ha.model.vm.UplinkReport;
+import ha.model.vm.UplinkSettings;
 import ha.policy.Scheduler;
 import ha.policy.facts.ReportedMemory;
 import ha.simulation.cluster.VolumeWorkload;
@@ -43,7 +44,8 @@ final class SimulatedEvacuation {
   }
 
   static void startIfEnabled(SimulatedDaemon daemon) {
-    if (HardwareSettings.of(daemon.definitions()).evacuation()) {
+    if (HardwareSettings.of(daemon.definitions()).evacuation()
+        || UplinkSettings.areSetIn(daemon.definitions())) {
       SimulatedEvacuation evacuation = new SimulatedEvacuation(daemon);
       daemon.world().machines().forEach(host -> evacuation.publish(host, Source.BMC, List.of()));
       for (VolumeWorkload vm : VolumeWorkload.values()) {
@@ -80,7 +82,8 @@ final class SimulatedEvacuation {
   }
 
   private void check() {
-    if (daemon.core().agreement().format() >= Build.SINGLE_FAILURES) {
+    if (daemon.core().agreement().format() >= Build.SINGLE_FAILURES
+        && UplinkSettings.areSetIn(daemon.definitions())) {
       reportUplink();
     }
     Machine host = daemon.machine();
