@@ -52,9 +52,10 @@ def switch_to_pacemaker(lab: StockLab, default_timeouts: bool) -> None:
         node.add_packages(stock.IMAGES / "pacemaker")
         lab.boot([node])
         node.must(f"{pacemaker.ADAPT_HANDLER}systemctl unmask corosync pacemaker")
+        node.must("virsh domcapabilities", PATIENCE)  # Fills the cache of libvirt before anything is measured.
 
     lab.together(install)
-    pacemaker.start(lab, DEFAULT_TOKEN_MS if default_timeouts else DETECTION * 1000, pacemaker.CONFIGURATION_WITH_PING)
+    pacemaker.start(lab, DEFAULT_TOKEN_MS if default_timeouts else DETECTION * 1000, pacemaker.STOCK_CONFIGURATION)
     lab.wait(f"{VM} writes", lambda: writes(VM), PATIENCE)
 
 

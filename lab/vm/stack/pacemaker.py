@@ -110,7 +110,11 @@ PING = f"""\
   <rsc_location id="connected" rsc="volume"><rule id="no-ping" role="Promoted" score="-INFINITY">
     <expression id="ping-fails" attribute="pingd" operation="eq" value="0"/>
   </rule></rsc_location>"""
-CONFIGURATION_WITH_PING = CONFIGURATION.replace("</resources>\n<constraints>", PING)
+# On a slow host with one CPU, Pacemaker would otherwise run only one action at a time.
+NO_THROTTLING = '<nvpair id="load" name="load-threshold" value="1000%"/></cluster_property_set>'
+STOCK_CONFIGURATION = CONFIGURATION.replace("</resources>\n<constraints>", PING).replace(
+    "</cluster_property_set>", NO_THROTTLING
+)
 
 
 def start(lab: Lab, token_ms: int, configuration: str = CONFIGURATION) -> None:

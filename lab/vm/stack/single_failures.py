@@ -141,7 +141,8 @@ class Trial:
         """Returns whether the guest works while the fault lasts."""
         deadline = time.monotonic() + MAX_OBSERVATION
         time.sleep(MIN_OBSERVATION.get(self.row.part, DEFAULT_MIN_OBSERVATION))
-        if self.row.part == "disk-errors":  # The migration away from the failed disk belongs to the fault.
+        if self.row.part == "disk-errors" or (self.row.part == "daemon" and not self.uses_had):
+            # The guest still works, but the cluster may be about to move it.
             self.lab.wait("the cluster is idle", self.is_ready, MAX_OBSERVATION, pause=2)
         awaits_alert = (self.row.part, self.row.role) == ("disk-hang", "active")
         while not self.is_steady():
@@ -158,6 +159,9 @@ class Trial:
     def repair(self) -> None:
         if self.row.setup == "witness":
             self.lab.witness.power("on")
+        if (self.row.setup, self.row.part) == ("pacemaker", "daemon"):
+            # The node has lost its promotion score in the CIB, which would distort the next row.
+            self.lab.together(lambda node: node.run("attrd_updater --refresh"))
         self.result.records_on_both_replicas = stock_faults.recover(self.run, is_ready=self.is_ready)
         self.lab.wait(f"{VM} writes and answers", lambda: self.is_steady(MAX_STEADY_GAP + 1), 60, pause=1)
 
