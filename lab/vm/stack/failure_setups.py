@@ -9,7 +9,7 @@ from stack.volume_faults import PATIENCE, is_healthy
 from stack.xen_tutorial import VM
 
 SETUPS = ("pair", "witness", "pacemaker")
-MARKER = "/root/single-failures-setup"
+MARKER = "single-failures-setup"
 VM_SIZE = "--memory 64M --cpus 1 --disk 128M"  # The memory determines the duration of a migration.
 DEFAULT_TOKEN_MS = 3000
 
