@@ -10,6 +10,7 @@ import ha.daemon.call.ApiCall;
 import ha.membership.agreement.Unsafe;
 import ha.membership.ledger.MemoryDisk;
 import ha.model.json.Json;
+import ha.model.snapshot.Standing;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.Hardware;
 import ha.simulation.world.Machine;
@@ -118,6 +119,14 @@ final class SurvivorTest {
         .contains("running");
     var change = new ApplyRequest("ha.yaml", YAML.replace("2s", "3s"), false, Optional.empty(), "");
     assertThat(run.cluster.ask(Endpoints.APPLY, change).succeeded()).isTrue();
+    String fatal = YAML.replace("simulated", "simulated, last-man-standing: false");
+    assertThat(
+            run.cluster
+                .ask(
+                    Endpoints.APPLY,
+                    new ApplyRequest("ha.yaml", fatal, false, Optional.empty(), ""))
+                .body())
+        .contains("change-loses-quorum");
     run.survivor.kill("job0");
     run.assertRunsOn(run.survivor);
 
@@ -125,6 +134,22 @@ final class SurvivorTest {
     run.assertRunsOn(run.survivor);
     run.isolateSurvivor();
     run.assertRunsOn();
+  }
+
+  @Test
+  void confirmingACleanShutdownMakesTheOtherServerTheSurvivor() {
+    var run = new AfterPowerLoss();
+    run.dead.powerOn();
+    run.cluster.awaitHealth();
+    run.dead.unwant();
+    run.cluster.pacer.advance(Duration.ofSeconds(15));
+    assertThat(run.cluster.record().node(run.dead.name()).standing()).isEqualTo(Standing.LEFT);
+    run.dead.powerOff("for a repair");
+    run.cluster.ask(
+        Endpoints.ORDER, new OrderRequest(new Order.FenceConfirmOrder(run.dead.name(), "repair")));
+    run.cluster.pacer.advance(Duration.ofSeconds(5));
+    run.witness.powerOff("lost");
+    run.assertRunsOn(run.survivor);
   }
 
   @Test

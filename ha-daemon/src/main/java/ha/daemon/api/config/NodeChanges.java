@@ -99,10 +99,14 @@ public record NodeChanges(ApiView situation, Definitions now, Definitions next) 
             .orElseGet(TreeSet::new);
     Electorate before = Electorate.of(now);
     Electorate after = Electorate.of(next);
+    if (here.size() == 1 && before.otherBesideWitness(here.first()).isPresent()) {
+      requireSurvivorKeepsQuorum(before.equals(after));
+      return;
+    }
     // A lone leader keeps its last-man status as long as its peer is unchanged.
     boolean suffices =
         after.hasQuorum(here, node -> before.otherOfTwo(node).equals(after.otherOfTwo(node)));
-    if (here.isEmpty() || suffices || before.equals(after)) {
+    if (here.isEmpty() || suffices) {
       return;
     }
     SortedSet<NodeName> missing = new TreeSet<>(after.voters());
@@ -121,6 +125,17 @@ public record NodeChanges(ApiView situation, Definitions now, Definitions next) 
         fresh.stream().anyMatch(after::isWitness)
             ? Fix.advice("add the witness only when the other nodes are online")
             : withoutVotes(fresh.isEmpty() ? missing : fresh));
+  }
+
+  private void requireSurvivorKeepsQuorum(boolean sameVoters) throws Refusal {
+    if (!sameVoters || !next.cluster().lastMan()) {
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.CHANGE_LOSES_QUORUM,
+          "this server runs alone, and would lose quorum if the voting nodes or 'last-man-standing'"
+              + " changed",
+          Fix.advice("first start the witness or the other server"));
+    }
   }
 
   private static Fix withoutVotes(SortedSet<NodeName> absent) {

@@ -8,6 +8,7 @@ import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.call.Considered.ToRecord;
+import ha.membership.agreement.Build;
 import ha.membership.ledger.Electorate;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -98,7 +99,11 @@ record FenceRequestHandler(ApiView situation, Definitions definitions, String au
     if (fact.standing() == Standing.FENCED) {
       return keepOff(node, reason);
     }
-    if (left) {
+    // Beside a witness, the recorded confirmation makes this server the survivor.
+    boolean makesSurvivor =
+        situation.format() >= Build.SINGLE_FAILURES
+            && Electorate.of(definitions).otherBesideWitness(node).isPresent();
+    if (left && !makesSurvivor) {
       return accepted(List.of(), node + " is already known to be powered off");
     }
     return accepted(
