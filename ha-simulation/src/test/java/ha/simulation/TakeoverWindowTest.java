@@ -162,6 +162,9 @@ final class TakeoverWindowTest {
       scene.active.machine().powerOff("lost");
       scene.pass(40);
       assertThat(scene.active.machine().isPowered()).isTrue();
+      scene.active.machine().powerOff("for repair");
+      scene.pass(40);
+      assertThat(scene.active.machine().isPowered()).isFalse();
       assertThat(scene.idle.replica().isPrimary()).isFalse();
       scene.assertRecovers();
     }

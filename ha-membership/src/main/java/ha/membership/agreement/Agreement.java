@@ -230,7 +230,10 @@ public final class Agreement {
       case AgreementEvent.Append append -> append(append);
       case AgreementEvent.FenceConfirmed confirmed -> state.two.fenceConfirmed(confirmed);
       case AgreementEvent.FenceFailed failed -> state.two.fenceFailed(failed);
-      case AgreementEvent.PowerRestored restored -> state.power.restored(restored);
+      case AgreementEvent.PowerRestored restored -> {
+        state.power.restored(restored);
+        state.takeover.powerRestored(restored);
+      }
       case AgreementEvent.FencesUnderWay under -> {
         state.peers.fenced(under.nodes());
         state.power.underWay(under.nodes());

@@ -47,6 +47,10 @@ final class TakeoverRight {
   private MonoTime nextVolumeCheck;
   private MonoTime nextPowerCheck;
   private boolean expiryLogged;
+  private boolean powerOnRequested;
+
+  /** The peer is powered on only once, because an administrator may power it off again. */
+  private boolean poweredOn;
 
   TakeoverRight(AgreementState state) {
     this.state = state;
@@ -64,6 +68,8 @@ final class TakeoverRight {
     if (hasLease) {
       renewedAt = state.now;
       expiryLogged = false;
+      powerOnRequested = false;
+      poweredOn = false;
     }
     Optional<NodeName> peer = hasLease ? Optional.empty() : state.two.companion();
     if (policy == null
@@ -125,7 +131,7 @@ final class TakeoverRight {
           "The takeover window has ended, so %s may have newer data. This node stops fencing it and waits for it."
               .formatted(peer));
     }
-    if (!state.now.before(nextPowerCheck) && !state.peers.isBeingFenced(peer)) {
+    if (!poweredOn && !state.now.before(nextPowerCheck) && !state.peers.isBeingFenced(peer)) {
       nextPowerCheck = state.now.plus(POWER_CHECK);
       state.out.add(new AgreementEffect.CheckPeerPower(peer));
     }
@@ -154,9 +160,14 @@ final class TakeoverRight {
     if (isExpired()
         && answer.power() == AgreementEvent.PeerPowerChecked.Power.OFF
         && lost.equals(Optional.of(peer))) {
+      powerOnRequested = true;
       state.out.add(
           new AgreementEffect.RestorePeer(peer, state.newestLife(peer), state.journal.pending()));
     }
+  }
+
+  void powerRestored(AgreementEvent.PowerRestored event) {
+    poweredOn |= powerOnRequested && !event.later();
   }
 
   /**
