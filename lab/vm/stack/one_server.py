@@ -41,9 +41,9 @@ def start_alone(run: Run) -> None:
 
 def create_alone(run: Run) -> None:
     lab = run.lab
-    lab.together(lambda node: node.must("virsh domcapabilities --virttype qemu >/dev/null", TIMEOUT))  # slow only once
-    hactl(run, f"vm create {VM} --image /mnt/{lab.guest}.qcow2 {GUESTS[lab.guest]} --hypervisor qemu --disk /dev/vda")
-    hactl(run, "volume create data --size 16M")
+    hactl(run, "volume create data --size 16M --disk /dev/vda")
+    # Comparing all CPU models can exceed the time for the preflight checks on a busy machine.
+    hactl(run, f"vm create {VM} --image /mnt/{lab.guest}.qcow2 {GUESTS[lab.guest]} --hypervisor qemu --cpu-model qemu64")
     await_writes(lab, "alice")
     require_warnings(run, {"volume-single-replica"})
 

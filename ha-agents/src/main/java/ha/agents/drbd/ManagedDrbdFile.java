@@ -10,6 +10,8 @@ public final class ManagedDrbdFile {
   public static final String NO_PEER = "no-peer.invalid";
 
   private static final String MARK = "# Managed volume ";
+  private static final Pattern NO_PEER_SECTION =
+      Pattern.compile("(?m)^\\s*on\\s+" + Pattern.quote(NO_PEER) + "\\s*\\{");
   private static final Pattern VOLUME = Pattern.compile("\\bvolume\\s+([0-9]{1,5})\\s*\\{");
 
   private ManagedDrbdFile() {}
@@ -40,6 +42,6 @@ public final class ManagedDrbdFile {
 
   /** True for a managed volume with one replica. */
   public static boolean isSingle(String text) {
-    return isManaged(text) && text.contains("on " + NO_PEER + " {");
+    return isManaged(text) && NO_PEER_SECTION.matcher(text).find();
   }
 }
