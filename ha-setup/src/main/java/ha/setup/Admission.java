@@ -142,7 +142,17 @@ public final class Admission {
           all.addAll(done(new LookForManagers(text)));
           return all;
         });
-    start(text);
+    if (cluster.inForce() && definitions().nodes().size() == 1) {
+      questions
+          .dialogue()
+          .say(
+              there.name()
+                  + " gets its vote when it is online. If this command ends before that, remove"
+                  + " 'votes: 0' with: hactl config edit");
+      start(new SecondVote(there.name()).withheldIn(text));
+    } else {
+      start(text);
+    }
   }
 
   private Definitions definitions() throws SetupFailure {

@@ -43,6 +43,7 @@ class ConversationTest {
 
   private List<PreflightIssue> against = List.of();
   private boolean bobIsAway;
+  private boolean runsAlone;
   private final JoinCodeOwner codeOwner = new JoinCodeOwner();
   private final SortedMap<NodeName, String> keys = new ConcurrentSkipListMap<>();
   private final ClusterYaml text =
@@ -74,7 +75,7 @@ class ConversationTest {
 
         @Override
         public boolean inForce() {
-          return bobIsAway;
+          return bobIsAway || runsAlone;
         }
 
         @Override
@@ -140,6 +141,19 @@ class ConversationTest {
     }
     assertThat(keys).containsEntry(new NodeName("bob"), bob.key().text());
     assertThat(bob.known.of(new NodeName("alice"))).containsExactly(alice.key());
+  }
+
+  @Test
+  void theSecondServerOfARunningClusterGetsItsVoteLater() throws Exception {
+    prepare();
+    runsAlone = true;
+    bobJoins();
+    assertThat(Admission.read(text.read()).nodes().values())
+        .extracting(NodeDefinition::votes)
+        .containsExactly(1, 0);
+    assertThat(Admission.read(new SecondVote("bob").grantedIn(text.read())).nodes().values())
+        .extracting(NodeDefinition::votes)
+        .containsExactly(1, 1);
   }
 
   private void bobJoins() throws Exception {

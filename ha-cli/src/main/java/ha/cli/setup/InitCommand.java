@@ -13,6 +13,7 @@ import ha.setup.FutureNode;
 import ha.setup.JoinCodeOwner;
 import ha.setup.JoinListener;
 import ha.setup.JoinRequest;
+import ha.setup.SecondVote;
 import ha.setup.SetupFailure;
 import ha.setup.SetupFile;
 import ha.setup.SetupQuestions;
@@ -128,6 +129,7 @@ public final class InitCommand implements Callable<Integer> {
   private int addServer(
       SetupQuestions questions, FutureNode machine, HostFacts here, ClusterYaml cluster)
       throws SetupFailure {
+    boolean wasAlone = cluster.inForce() && new Session(context).definitions().nodes().size() == 1;
     if (cluster.inForce()) {
       Session session = new Session(context);
       dialogue.say(
@@ -147,6 +149,10 @@ public final class InitCommand implements Callable<Integer> {
     }
     SetupCheck check = new SetupCheck(context, questions);
     check.awaitWhole();
+    if (wasAlone) {
+      cluster.write(
+          new SecondVote(joined.get()).grantedIn(cluster.read()), joined.get() + " gets its vote");
+    }
     if (cluster.inForce()) {
       check.tellOthers(joined.get(), machine.read("secrets/" + joined.get() + "-bmc").orElse(""));
     }
