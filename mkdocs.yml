@@ -53,6 +53,7 @@ nav:
       - Storage:
           - docs/guides/storage/volumes.md
           - docs/guides/storage/disk-failures.md
+          - docs/guides/storage/one-server.md
           - docs/guides/storage/manual-setup.md
       - Fencing:
           - docs/guides/fencing/configure.md
