@@ -6,6 +6,7 @@ import ha.model.Incarnation;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.definition.ClusterSettings;
+import ha.model.snapshot.Standing;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.ConfigEditor.Change;
 import ha.simulation.cluster.Hardware;
@@ -296,6 +297,20 @@ final class OutageRun {
         .isEmpty()) {
       return;
     }
+    // If the victim ran nothing, all services are up before its fence is committed.
+    pacer.require(
+        takeoverTime(),
+        "the fence of " + victim,
+        () ->
+            health
+                    .leader()
+                    .filter(leader ->
+                        leader.core().controller().record().node(victim.name()).standing()
+                            == Standing.FENCED)
+                    .isPresent()
+                ? Optional.empty()
+                : Optional.of(victim + " is not confirmed off"));
+    pacer.advance(Duration.ofSeconds(1));
     isolate(survivor);
     observe(1);
     victim.repair();
