@@ -2,8 +2,8 @@ package ha.simulation.fault;
 
 import ha.model.definition.ClusterSettings;
 import ha.model.definition.Definitions;
+import ha.model.definition.UplinkSettings;
 import ha.model.hardware.HardwareSettings;
-import ha.model.vm.UplinkSettings;
 import ha.simulation.fault.Fault.Kind;
 import ha.simulation.time.Dice;
 import java.time.Duration;

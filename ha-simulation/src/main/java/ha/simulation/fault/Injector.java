@@ -102,21 +102,23 @@ public final class Injector {
         after(fault.span(), replica::returnDisk);
       }
       case REPLICATION_CUT -> world.volumes().forEach(volume -> volume.cut(fault.span()));
-      case REPLICA_HOST_DIES -> {
-        Machine host = replicaServer(fault).machine();
-        host.breakDown();
-        if (fault.chosen(2, 0) == 1) {
-          host.bmc().fail(MachinePower.Fault.DEAD, endNanos(fault)); // It lost its mains power.
-        }
-        after(
-            fault.span(),
-            () -> {
-              host.repair();
-              host.powerOn();
-            });
-      }
+      case REPLICA_HOST_DIES -> replicaHostDies(fault);
       default -> injectLocal(fault, a);
     }
+  }
+
+  private void replicaHostDies(Fault fault) {
+    Machine host = replicaServer(fault).machine();
+    host.breakDown();
+    if (fault.chosen(2, 0) == 1) {
+      host.bmc().fail(MachinePower.Fault.DEAD, endNanos(fault)); // It lost its mains power.
+    }
+    after(
+        fault.span(),
+        () -> {
+          host.repair();
+          host.powerOn();
+        });
   }
 
   private ReplicaServer replicaServer(Fault fault) {

@@ -26,12 +26,12 @@ import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.RestartGraceSettings;
 import ha.model.definition.TakeoverWindow;
+import ha.model.definition.UplinkSettings;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Removal;
 import ha.model.ledger.Revision;
 import ha.model.message.Fix;
-import ha.model.vm.UplinkSettings;
 import ha.model.volume.ResyncRates;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
@@ -269,8 +269,8 @@ public final class ApplyHandler {
         s);
   }
 
-  /** Refuses a configuration that is valid in itself but unsafe for the running cluster. */
-  private static void requireHarmless(ApiView s, Definitions next) throws Refusal {
+  /** Refuses keys that an older daemon of the cluster could not read. */
+  private static void requireKnownKeys(ApiView s, Definitions next) throws Refusal {
     requireFormat(Build.ACCESS, !next.access().isEmpty(), "'access'", s);
     requireFormat(
         Build.SILENCES,
@@ -312,6 +312,11 @@ public final class ApplyHandler {
             .anyMatch(a -> a.channel() instanceof AlertDefinition.ByWebhook w && w.isCustomized()),
         "'format', 'template' or 'headers' of a webhook",
         s);
+  }
+
+  /** Refuses a configuration that is valid in itself but unsafe for the running cluster. */
+  private static void requireHarmless(ApiView s, Definitions next) throws Refusal {
+    requireKnownKeys(s, next);
     if (s.definitions().isEmpty()) {
       return;
     }

@@ -10,9 +10,9 @@ import ha.daemon.controller.plan.Decider;
 import ha.model.MonoTime;
 import ha.model.Term;
 import ha.model.definition.Definitions;
+import ha.model.definition.UplinkSettings;
 import ha.model.hardware.HardwareSettings;
 import ha.model.ledger.ClusterUplinks;
-import ha.model.vm.UplinkSettings;
 import java.util.List;
 
 /**

@@ -2,8 +2,8 @@ package ha.daemon.api.evacuation;
 
 import ha.model.MonoTime;
 import ha.model.NodeName;
+import ha.model.definition.UplinkSettings;
 import ha.model.ledger.ClusterUplinks;
-import ha.model.vm.UplinkSettings;
 import ha.model.vm.UplinkState;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,6 @@
-package ha.model.vm;
+package ha.model.definition;
 
 import ha.model.Durations;
-import ha.model.definition.Definitions;
 import ha.model.definition.OptionNames.Cluster;
 import java.time.Duration;
 
