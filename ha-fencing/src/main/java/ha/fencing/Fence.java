@@ -24,8 +24,6 @@ final class Fence {
   /** Effectively unlimited, so that the device's own timeout applies. */
   private static final Duration ITS_OWN = Duration.ofDays(1);
 
-  private static final Duration LOGIN = Duration.ofSeconds(8);
-
   private final FenceRequest request;
   private final MergedRequests requests;
   private final FencerSettings settings;
@@ -37,6 +35,7 @@ final class Fence {
   private final FenceReport report;
   private final FenceLevels levels;
   private final PowerWatch watch;
+  private final PowerOffTiming timing;
   private final OffReadings verifications = new OffReadings();
   private FenceStage stage = FenceStage.BEHIND;
   private Optional<FenceOutcome> confirmed = Optional.empty();
@@ -51,12 +50,6 @@ final class Fence {
   private MonoTime now;
 
   private MonoTime notBefore;
-
-  /** After all levels have failed, the next pass waits until this time. */
-  private MonoTime resumeAt;
-
-  /** Until this time, a power-off does not wait for this node's turn. */
-  private MonoTime graceEnd;
 
   private Optional<PowerOnPhase> powerOn = Optional.empty();
 
@@ -82,8 +75,7 @@ final class Fence {
     this.watch = new PowerWatch(settings);
     this.now = now;
     this.notBefore = now;
-    this.resumeAt = now;
-    this.graceEnd = now;
+    this.timing = new PowerOffTiming(requests, now);
   }
 
   // ---- requests --------------------------------------------------------------------------------
@@ -208,14 +200,18 @@ final class Fence {
     return Stream.of(
         powerOn.map(PowerOnPhase::notBefore).orElse(notBefore),
         requests.inTurn(now),
-        watchEnd(),
+        timing.sendAt(now),
+        timing.loginAt(),
         requests.deadline());
   }
 
   /** The last check before each power-off: it must still be wanted, and in this node's turn. */
   private void answerThoseAboutToOrder() {
     boolean wanted = !requests.areStopped();
-    if (wanted && !watch.saysOff() && !now.before(graceEnd) && now.before(requests.inTurn(now))) {
+    if (wanted && !watch.saysOff() && now.before(timing.sendAt(now))) {
+      if (orders.areNone() && timing.isTooEarly(now)) {
+        calls.mayOrder(false);
+      }
       return;
     }
     for (FenceDevice device : calls.mayOrder(wanted)) {
@@ -273,31 +269,29 @@ final class Fence {
     return true;
   }
 
-  private MonoTime watchEnd() {
-    return requests.delayEnd().max(resumeAt);
-  }
-
   /** Reads the power while no power-off may be sent: the node may be off already. */
   private boolean watch() {
-    boolean waits = now.before(watchEnd());
+    boolean waits = now.before(timing.loginAt());
     if (requests.areStopped() || (!waits && !now.before(requests.deadline()))) {
       awaitOrders();
     } else if (watch.saysOff() || !(waits || (watch.isUndecided() && isLimited()))) {
       stage = FenceStage.SWITCHING_OFF;
-      graceEnd = requests.delayEnd().plus(requests.grace());
+      timing.loginStarted();
     } else if (now.before(notBefore)) {
       return false;
     } else {
       Duration limit = settings.readTimeout();
+      timing.readingStarted(now);
       call(
           Step.WATCH,
           levels.devices(),
-          waits ? Durations.min(watchEnd().since(now), limit) : limit);
+          waits ? Durations.min(timing.loginAt().since(now), limit) : limit);
     }
     return true;
   }
 
   private void watched(List<FenceDevice> devices) {
+    timing.readingEnded(calls.areOff(devices), now);
     notBefore = now.plus(watch.add(calls, devices, now));
     if (watch.saysOff() && orders.open().containsAll(devices)) {
       off(devices);
@@ -381,11 +375,9 @@ final class Fence {
     }
   }
 
-  /** The call starts before the turn, so that a slow login does not miss it again and again. */
   private void resumeForTurn(MonoTime earliest) {
     stage = FenceStage.DELAYED;
-    resumeAt =
-        requests.inTurn(earliest).plus(LOGIN.negated()).max(earliest).min(requests.deadline());
+    timing.retry(earliest, now);
   }
 
   /**

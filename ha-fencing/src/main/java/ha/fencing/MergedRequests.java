@@ -119,6 +119,10 @@ final class MergedRequests {
     return turns.grace();
   }
 
+  boolean hasOneRound() {
+    return turns.oneRound();
+  }
+
   MonoTime delayEnd() {
     return delayEnd;
   }

@@ -110,6 +110,35 @@ class PowerProofTest {
     assertThat(fencer.news()).startsWith("45.0 order one", "45.1 one off");
   }
 
+  @Test
+  void aSlowLoginDoesNotMissTheOnlyTurn() {
+    fencer.login(Duration.ofSeconds(4));
+    fencer.request(
+        1, 7, FenceMode.OFF, DELAY, Turns.of(1, DELAY, Duration.ZERO).withOneRound(), "one");
+    fencer.pass(LONG);
+    assertThat(fencer.news()).startsWith("15.0 order one", "15.1 one off");
+  }
+
+  @Test
+  void aFailedEarlyLoginDoesNotCostTheOnlyTurn() {
+    fencer.mood("one", Mood.SILENT);
+    fencer.request(
+        1, 7, FenceMode.OFF, DELAY, Turns.of(1, DELAY, Duration.ZERO).withOneRound(), "one");
+    fencer.pass(Duration.ofSeconds(14));
+    fencer.mood("one", Mood.WELL);
+    fencer.pass(Duration.ofSeconds(4));
+    assertThat(fencer.isOn("one")).isFalse();
+  }
+
+  @Test
+  void aSlowLoginOfRankZeroUsesTheSpareTurn() {
+    fencer.login(Duration.ofSeconds(4));
+    Turns turns = Turns.of(0, DELAY, Duration.ZERO).withOneRound().withSpareTurn();
+    fencer.request(1, 7, FenceMode.OFF, Duration.ZERO, turns, "one");
+    fencer.pass(LONG);
+    assertThat(fencer.news()).startsWith("30.0 order one", "30.1 one off");
+  }
+
   /** The term ended after the power-off had left. That is no reason to power the node on. */
   @Test
   void aNodeThatIsToStayOffStaysOffWhenTheFenceIsWithdrawnTooLate() {

@@ -221,6 +221,8 @@ final class VirtualFencer {
     } else if (call.step() == FenceAttempt.Step.OFF) {
       later(login, () -> step(new AboutToOrder(number)));
       later(call.within(), () -> answer(number, FenceResult.failed(Cause.UNREACHABLE, "late")));
+    } else if (login.compareTo(WORK) > 0 && login.compareTo(call.within()) > 0) {
+      later(call.within(), () -> answer(number, FenceResult.failed(Cause.UNREACHABLE, "late")));
     } else {
       later(
           WORK,

@@ -12,8 +12,16 @@ import java.time.Duration;
  * @param length of a turn; zero means at any time
  * @param window the part of a turn in which a power-off may be sent
  * @param grace for this long after the request's delay, a power-off does not wait for a turn
+ * @param oneRound a power-off in a later round would be too late for a takeover
+ * @param borrowsSpare this node has rank 0, and may also use the first turn of rank 2
  */
-public record Turns(Duration first, Duration length, Duration window, Duration grace) {
+public record Turns(
+    Duration first,
+    Duration length,
+    Duration window,
+    Duration grace,
+    boolean oneRound,
+    boolean borrowsSpare) {
   /** No other node may be about to fence this one. */
   public static final Turns ANY_TIME =
       new Turns(Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO);
@@ -32,6 +40,10 @@ public record Turns(Duration first, Duration length, Duration window, Duration g
 
   private static final Duration LOGIN = Duration.ofSeconds(1);
   private static final Duration MAX_LENGTH_IN_FORMAT_4 = Duration.ofSeconds(3);
+
+  public Turns(Duration first, Duration length, Duration window, Duration grace) {
+    this(first, length, window, grace, false, false);
+  }
 
   /** The turns of a rank, some time after the two nodes have lost each other. */
   public static Turns of(int rank, Duration fenceDelay, Duration sinceLost) {
@@ -61,12 +73,15 @@ public record Turns(Duration first, Duration length, Duration window, Duration g
 
   /** The same turns, but the first attempt need not wait for one: the peer is known to be off. */
   public Turns withGrace() {
-    return new Turns(first, length, window, PROMPT);
+    return new Turns(first, length, window, PROMPT, oneRound, borrowsSpare);
   }
 
-  /** The same turns, and one more window that starts when the request's delay ends. */
-  public Turns withExtraWindow() {
-    return new Turns(first, length, window, window);
+  public Turns withSpareTurn() {
+    return new Turns(first, length, window, grace, oneRound, true);
+  }
+
+  public Turns withOneRound() {
+    return new Turns(first, length, window, grace, true, borrowsSpare);
   }
 
   /** How long a power-off has to wait, some time after the request; zero within a window. */
@@ -76,6 +91,10 @@ public record Turns(Duration first, Duration length, Duration window, Duration g
     }
     long round = length.toNanos() * RANKS;
     long into = Math.floorMod(sinceRequest.minus(first).toNanos(), round);
-    return into < window.toNanos() ? Duration.ZERO : Duration.ofNanos(round - into);
+    Duration own = into < window.toNanos() ? Duration.ZERO : Duration.ofNanos(round - into);
+    Duration spare = first.plus(length.multipliedBy(SPARE)).minus(sinceRequest);
+    return borrowsSpare && spare.plus(window).isPositive()
+        ? Durations.min(own, Durations.max(spare, Duration.ZERO))
+        : own;
   }
 }

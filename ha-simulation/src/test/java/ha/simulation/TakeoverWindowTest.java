@@ -3,6 +3,7 @@ package ha.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ApiError;
+import ha.api.ApplyRequest;
 import ha.api.ClusterStatus;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
@@ -15,6 +16,7 @@ import ha.daemon.api.view.TakeoverProblems;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.model.json.Json;
+import ha.model.yaml.syntax.YamlEdit;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.Hardware;
 import ha.simulation.oracle.Violation;
@@ -167,6 +169,33 @@ final class TakeoverWindowTest {
       assertThat(scene.active.machine().isPowered()).isFalse();
       assertThat(scene.idle.replica().isPrimary()).isFalse();
       scene.assertRecovers();
+    }
+  }
+
+  /** The idle server gets rank 0, as one of two active servers has it. */
+  @Test
+  void rankZeroFencesInTheSpareTurnAfterItHasMissedItsOwn() {
+    try (var scene = new TakeoverScene("45s", Variant.SOUND)) {
+      var core = scene.idle.machine().daemon().orElseThrow().core();
+      String job =
+          "{agent: dummy, with: {service: job}, priority: 1000, only-on: [%s]}"
+              .formatted(scene.idle.machine());
+      String yaml =
+          YamlEdit.add(
+              core.controller().record().revision().orElseThrow().yaml(), "resources", "job", job);
+      scene.call(
+          scene.idle,
+          Endpoints.APPLY,
+          Json.text(new ApplyRequest("test", yaml, false, Optional.empty(), "", List.of())));
+      scene.pass(5);
+      assertThat(scene.idle.machine().instance("job").isUp()).isTrue();
+
+      scene.faults.split();
+      scene.pass(20);
+      scene.active.machine().bmc().heal();
+      scene.pass(25);
+      assertThat(writes(scene.idle)).isTrue();
+      assertThat(scene.violation()).isEmpty();
     }
   }
 

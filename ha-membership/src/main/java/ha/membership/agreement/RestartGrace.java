@@ -1,5 +1,6 @@
 package ha.membership.agreement;
 
+import ha.membership.ledger.MembershipRecord;
 import ha.model.Durations;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
@@ -190,13 +191,10 @@ final class RestartGrace {
    * @param usual the turn without a grace period
    */
   long turn(NodeName node, int usual) {
-    boolean lends =
-        state.journal.tailMembership().format() >= Build.SINGLE_FAILURES
-            && policy.filter(RestartPolicy::isPossible).isPresent();
     Duration doubt = state.detectionChange.doubt(node);
     long length = state.fenceDelay().toNanos();
     long needed = length == 0 ? 0 : Math.ceilDiv(period(node).minus(doubt).toNanos(), length);
-    return turn(usual, needed, lends, doubt.isZero());
+    return turn(usual, needed, lends(state.journal.tailMembership()), doubt.isZero());
   }
 
   static long turn(int usual, long needed, boolean lends, boolean borrows) {
@@ -207,5 +205,15 @@ final class RestartGrace {
     return first == 0 && needed <= Turns.SPARE && borrows
         ? Turns.SPARE
         : first + Math.ceilDiv(needed - first, Turns.RANKS) * Turns.RANKS;
+  }
+
+  /** Whether the peer leaves the first turn of rank 2 unused. */
+  boolean isSpareTurnFree(NodeName node) {
+    return lends(state.journal.committedMembership()) && state.detectionChange.doubt(node).isZero();
+  }
+
+  private boolean lends(MembershipRecord log) {
+    return log.format() >= Build.SINGLE_FAILURES
+        && policy.filter(RestartPolicy::isPossible).isPresent();
   }
 }

@@ -421,10 +421,13 @@ final class TwoNodes {
           whom.node, whom.incarnation, Duration.ZERO, turns.withGrace(), reason);
     }
     Duration left = whom.delay.minus(sinceLost);
-    if (rank == 0
-        && left.isPositive()
-        && whom.delay.equals(state.fenceDelay().multipliedBy(Turns.SPARE))) {
-      turns = turns.withExtraWindow(); // The turn is borrowed; see RestartGrace.turn.
+    boolean oneRound = state.takeover.view().flatMap(TakeoverView::expires).isPresent();
+    turns = oneRound ? turns.withOneRound() : turns;
+    boolean postponed =
+        left.isPositive() && whom.delay.equals(state.fenceDelay().multipliedBy(Turns.SPARE));
+    boolean mayRetry = oneRound && !skipsRound && state.grace.isSpareTurnFree(whom.node);
+    if (rank == 0 && (postponed || mayRetry)) {
+      turns = turns.withSpareTurn(); // See RestartGrace.turn.
     }
     boolean late = left.plus(state.settings.heartbeat()).isNegative();
     Duration begin = late ? turns.until(Duration.ZERO) : Durations.max(left, Duration.ZERO);
