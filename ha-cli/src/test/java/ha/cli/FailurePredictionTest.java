@@ -255,6 +255,8 @@ class FailurePredictionTest extends CommandTest {
     bob = Standing.FENCED;
     expect("witness", CAROL, UNAFFECTED, UNAFFECTED);
     expect("server", ALICE, NO_SPARE_SERVER, UNAFFECTED);
+    configure("shop", "shop, last-man-standing: false");
+    expect("witness", CAROL, QUORUM_LOST, QUORUM_LOST);
   }
 
   @Test

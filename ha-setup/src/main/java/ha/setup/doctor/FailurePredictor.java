@@ -229,6 +229,7 @@ public final class FailurePredictor {
     if (facts.hasQuorumWithout(node)) {
       all = UNAFFECTED;
     } else if (othersAreOff
+        && facts.definitions().cluster().lastMan()
         && facts
             .servers()
             .anyMatch(server ->
