@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -152,7 +153,9 @@ final class RestartGrace {
   Set<NodeName> awaited() {
     return closed.isEmpty()
         ? Set.of()
-        : closed.keySet().stream().filter(this::isAwaited).collect(Collectors.toUnmodifiableSet());
+        : closed.keySet().stream()
+            .filter(this::isAwaited)
+            .collect(Collectors.toCollection(TreeSet::new));
   }
 
   boolean isAwaited(NodeName node) {
