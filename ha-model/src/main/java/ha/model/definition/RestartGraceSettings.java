@@ -12,7 +12,7 @@ import java.util.List;
  * @param vms the resources for which the cluster waits
  */
 public record RestartGraceSettings(Duration period, List<ResourceId> vms) {
-  public static final String OPTION = "restart-grace";
+  public static final String OPTION = OptionNames.Cluster.RESTART_GRACE;
 
   public RestartGraceSettings {
     vms = List.copyOf(vms);

@@ -8,7 +8,7 @@ import java.util.Optional;
  * Interprets {@code takeover-window}: how long one of two nodes may take over a volume (ADR 11).
  */
 public final class TakeoverWindow {
-  public static final String KEY = "takeover-window";
+  public static final String KEY = OptionNames.Cluster.TAKEOVER_WINDOW;
 
   /** Covers the login to a BMC and its latency. */
   private static final Duration POWER_OFF = Duration.ofSeconds(13);
