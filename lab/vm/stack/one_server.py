@@ -34,6 +34,8 @@ def start_alone(run: Run) -> None:
     lab = run.lab
     lab.boot_fresh_hosts()
     lab.together(write_answers)
+    # The first query of QEMU can exceed the time for the preflight checks on a busy machine.
+    lab.together(lambda node: node.must("virsh domcapabilities", TIMEOUT))
     lab.alice.must("printf 'cluster: vms\\nlinks: 10.0.0.1, 192.168.9.1\\nadmit: bob\\n' >>answers.yaml")
     run.say(lab.alice.must("hactl init --single --answers answers.yaml 2>&1", TIMEOUT))
     set_timing(lab, ", ".join(EMULATION))
@@ -43,7 +45,8 @@ def create_alone(run: Run) -> None:
     lab = run.lab
     hactl(run, "volume create data --size 16M --disk /dev/vda")
     # Comparing all CPU models can exceed the time for the preflight checks on a busy machine.
-    hactl(run, f"vm create {VM} --image /mnt/{lab.guest}.qcow2 {GUESTS[lab.guest]} --hypervisor qemu --cpu-model qemu64")
+    hardware = f"{GUESTS[lab.guest]} --hypervisor qemu --cpu-model qemu64"
+    hactl(run, f"vm create {VM} --image /mnt/{lab.guest}.qcow2 {hardware}")
     await_writes(lab, "alice")
     require_warnings(run, {"volume-single-replica"})
 
