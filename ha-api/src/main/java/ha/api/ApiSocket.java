@@ -12,7 +12,7 @@ import jdk.net.UnixDomainPrincipal;
 
 /** Locates the daemon's socket, and checks the credentials of its peer. */
 public final class ApiSocket {
-  /** Where {@code had} listens unless told otherwise. */
+  /** The default path of the daemon's API socket. */
   public static final Path DEFAULT = Path.of("/run/had/api.sock");
 
   /** Environment variable that names another socket. */

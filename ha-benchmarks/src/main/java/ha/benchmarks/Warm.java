@@ -53,7 +53,7 @@ public class Warm {
     return input.decidedAfterEvent();
   }
 
-  /** From the bytes of a CIB to definitions and snapshot. */
+  /** Parses the bytes of a CIB into a configuration and a snapshot. */
   @Benchmark
   public Cib readCib(Input input) {
     return input.parsed();

@@ -52,7 +52,7 @@ record Run(int code, String out, String err) {
       return this;
     }
 
-    /** What the user types. */
+    /** Sets the text that the user types. */
     How typing(String text) {
       input = text;
       return this;

@@ -1,6 +1,6 @@
 package ha.demo;
 
-/** What the demo does to the daemon that runs the service. */
+/** The fault that the demo injects into the daemon that runs the service. */
 enum DemoFault {
   /** The daemon is killed (SIGKILL). The other nodes notice that its port is closed. */
   KILL("kill -9 of the daemon", "KILL", "daemon killed"),

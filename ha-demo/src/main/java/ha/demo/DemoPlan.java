@@ -30,8 +30,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What the demo runs: the resources of {@code config-examples/demo.yaml}, with nodes, addresses and
- * ports of this machine, and with a web service that shows a double start.
+ * The demo's configuration. It has the resources of {@code config-examples/demo.yaml}, local nodes,
+ * addresses and ports, and a web service that reveals a double start.
  */
 record DemoPlan(
     List<NodeName> nodes, int linkPort, int bmcPort, int servicePort, Definitions example) {

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** What happened when, in milliseconds from the kill. */
+/** The events of the demo, with their times in milliseconds since the kill. */
 final class DemoTimeline {
   private final Instant zero;
   private final List<Event> events = new ArrayList<>();
@@ -25,7 +25,7 @@ final class DemoTimeline {
    */
   record Event(long ms, String what, String node) {}
 
-  /** What {@code --report} writes. */
+  /** The output of {@code --report}. */
   record Report(
       int nodes,
       List<Event> events,

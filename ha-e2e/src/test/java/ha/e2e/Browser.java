@@ -137,7 +137,7 @@ final class Browser implements AutoCloseable {
         Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
   }
 
-  /** What the operating system prefers: {@code dark} or {@code light}. */
+  /** Emulates the operating system's color scheme: {@code dark} or {@code light}. */
   void colours(String scheme) {
     driver.executeCdpCommand(
         "Emulation.setEmulatedMedia",

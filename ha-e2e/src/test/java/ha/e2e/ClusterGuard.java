@@ -35,7 +35,7 @@ final class ClusterGuard implements ParameterResolver, AfterEachCallback, AfterA
   }
 
   /**
-   * @param prepared what is done to each node before it is started for the first time
+   * @param prepared sets up each node before its first start
    */
   ClusterGuard(int nodes, Site.Fencing fencing, Consumer<TestNode> prepared) {
     this.nodes = nodes;

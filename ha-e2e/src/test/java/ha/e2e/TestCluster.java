@@ -382,7 +382,7 @@ final class TestCluster implements AutoCloseable {
         .count();
   }
 
-  /** A line for people who read the history. */
+  /** Adds a human-readable note to the history. */
   void note(String text) {
     site.storage().history().add(Happening.of(System.nanoTime(), Happening.Kind.NOTE, "-", text));
   }

@@ -275,7 +275,7 @@ final class TestNode implements PowerSwitch, AutoCloseable {
     try {
       return Files.readSymbolicLink(output).startsWith(site.directory(name));
     } catch (IOException e) {
-      // It has ended, or is somebody else's.
+      // The process has exited, or belongs to another user.
       return false;
     }
   }

@@ -329,7 +329,7 @@ class TwoNodesTest {
         .orElseThrow();
   }
 
-  /** One node dies and stays off; the other goes on, and records something that the first lacks. */
+  /** Kills one node and keeps it off. The survivor then commits a change that this node misses. */
   private static long goOnAlone(
       TestCluster cluster, TestNode dies, TestNode goesOn, String resource) {
     dies.staysOff(true);

@@ -14,10 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * A new version on one node after the other, as docs/guides/operations/upgrade.md says, under what
- * runs.
- */
+/** Tests a rolling upgrade while resources run; see docs/guides/operations/upgrade.md. */
 class UpgradeTest {
   @RegisterExtension
   static final ClusterGuard GUARD = new ClusterGuard(2, Site.Fencing.BMC, node -> node.knows(0));

@@ -67,7 +67,7 @@ class WitnessTest {
     cluster.awaitWhole();
   }
 
-  /** What follows these words in a remedy. */
+  /** The text after {@code words} in the first suggested fix that contains them. */
   private static Optional<String> remedy(ClusterStatus status, String words) {
     return status.problems().stream()
         .map(problem -> problem.remedy())

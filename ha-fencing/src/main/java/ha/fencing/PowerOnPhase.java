@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** The last phase of a fence: which devices are asked next to power the node on, and when. */
 final class PowerOnPhase {
-  /** What follows an attempt. */
+  /** The next step after a power-on attempt. */
   enum Next {
     RETRY,
     DONE,

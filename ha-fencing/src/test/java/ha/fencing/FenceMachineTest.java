@@ -9,7 +9,7 @@ import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** The rules of fencing in virtual time: what happened, and after how many seconds. */
+/** Tests the order and timing of fencing events, in virtual time. */
 class FenceMachineTest {
   private static final Duration NONE = Duration.ZERO;
   private static final Duration LONG = Duration.ofMinutes(3);

@@ -10,7 +10,7 @@ import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What a fence accepts as proof that a node is off, in virtual time. */
+/** Tests which evidence a fence accepts as proof that a node is off. Runs in virtual time. */
 class PowerProofTest {
   private static final Duration DELAY = Duration.ofSeconds(15);
   private static final Duration LONG = Duration.ofMinutes(3);
@@ -151,7 +151,7 @@ class PowerProofTest {
     assertThat(fencer.isOn("one")).isFalse();
   }
 
-  /** The node was reset, and its new daemon was heard while the device still waited. */
+  /** The node was reset, and its new daemon became reachable while the device was still waiting. */
   @Test
   void aWatchdogConfirmsNoLaterIncarnation() {
     fencer.request(1, 7, FenceMode.REBOOT, "watchdog");

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Programs of the machine that some tests need. */
+/** Finds and runs the external programs that some tests need. */
 public final class Programs {
   private Programs() {}
 
@@ -35,7 +35,7 @@ public final class Programs {
         .findFirst();
   }
 
-  /** What a program printed, and its exit code. */
+  /** The exit code and the output of a program. */
   public record Ran(int code, String output) {}
 
   /** Runs a program with this input. */

@@ -32,7 +32,7 @@ final class VirtualFencer {
     WELL,
     /** Answers nothing and does nothing. */
     SILENT,
-    /** Says that the password is wrong. */
+    /** Rejects the password. */
     REFUSING,
     /** Receives the command, and reports a failure immediately. */
     FAILING,

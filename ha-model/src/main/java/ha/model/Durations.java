@@ -130,8 +130,8 @@ public final class Durations {
   }
 
   /**
-   * The shortest exact spelling in hours, minutes, seconds or milliseconds; what is finer than a
-   * millisecond is cut off.
+   * Formats a duration in the largest exact unit: hours, minutes, seconds or milliseconds.
+   * Fractions of a millisecond are dropped.
    */
   public static String text(Duration duration) {
     long millis = duration.toMillis();

@@ -70,7 +70,7 @@ public final class Sizes {
     return Long.toString(number);
   }
 
-  /** A number of bytes for people, with at most one decimal: {@code 1.5 GiB}. */
+  /** A human-readable size with at most one decimal, such as {@code 1.5 GiB}. */
   public static String rounded(long bytes) {
     for (Unit unit : UNITS.subList(0, 4)) {
       if (bytes >= unit.bytes()) {

@@ -166,7 +166,7 @@ final class OutageRun {
         .isPresent();
   }
 
-  /** The fault goes on. The services must keep running, without further fences. */
+  /** While the fault persists, the services must keep running without further fences. */
   private void observe(long maxFences) {
     pacer.advance(AFTERMATH);
     requireFences(maxFences);

@@ -110,7 +110,7 @@ final class EmulatedHost implements StorageHost, AutoCloseable {
     await()
         .atMost(Duration.ofMinutes(4))
         .until(() -> shell("true", Duration.ofSeconds(2)) instanceof CommandOutcome.Exited);
-    // The tests play the cluster's part, which is to say that the peer is outdated.
+    // This stub handler replaces the cluster, and always reports that the peer is outdated.
     must("printf '#!/bin/sh\\nexit 4\\n' >" + fenceHandler() + "; chmod +x " + fenceHandler());
   }
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the leader refuses, and how it handles cancellation. */
+/** Tests which requests the leader refuses, and how it handles cancellation. */
 final class JobPlannerTest {
   private static final long GIB = 1L << 30;
   private static final ResourceId WEB = new ResourceId("web");

@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A file that is there while the resource runs. */
+/** An agent that keeps a flag file in place while the resource runs. */
 final class FlagAgent implements ResourceAgent {
   private static final AgentMetadata METADATA =
       new AgentMetadata(
@@ -47,7 +47,7 @@ final class FlagAgent implements ResourceAgent {
     return METADATA;
   }
 
-  /** What is done with the file, once the parameters are known to be good. */
+  /** An operation on the flag file. It runs after the parameters have been validated. */
   @FunctionalInterface
   private interface Step {
     AgentResult take(Path file, ParameterValues values) throws IOException;
@@ -60,7 +60,7 @@ final class FlagAgent implements ResourceAgent {
     } catch (IllegalArgumentException e) {
       return AgentResult.invalid(String.valueOf(e.getMessage()));
     } catch (IOException e) {
-      // What cannot be told is never "not running".
+      // If the state cannot be determined, report "unknown" and never "not running".
       return call.operation().onlyLooks()
           ? new Unknown(e.toString())
           : AgentResult.failed(e.toString());

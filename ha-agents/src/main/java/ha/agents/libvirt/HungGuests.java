@@ -31,7 +31,7 @@ final class HungGuests {
   /** Since when a guest has been unresponsive, with these disk request counters. */
   private record Unresponsive(MonoTime since, List<String> counters) {}
 
-  /** The operations of one resource never run at the same time. */
+  /** The state of one guest. It needs no lock, because a resource runs one operation at a time. */
   private static final class WatchedGuest {
     Optional<Unresponsive> silence = Optional.empty();
     boolean failed;

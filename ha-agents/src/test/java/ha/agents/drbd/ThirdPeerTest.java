@@ -22,7 +22,7 @@ class ThirdPeerTest {
   private final Map<NodeName, Standing> nodes =
       new TreeMap<>(Map.of(ALICE, Standing.MEMBER, BOB, Standing.MEMBER));
 
-  /** What {@code drbdadm dump r0 --verbose} of drbd-utils 9.22 prints. */
+  /** The output of {@code drbdadm dump r0 --verbose} in drbd-utils 9.22. */
   private static String dump() throws IOException {
     String name = "/drbd/dump-tie-breaker.txt";
     try (InputStream in = ThirdPeerTest.class.getResourceAsStream(name)) {

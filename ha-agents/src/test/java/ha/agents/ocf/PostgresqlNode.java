@@ -120,7 +120,7 @@ final class PostgresqlNode {
 
   // ---- operations of the cluster -------------------------------------------------------------
 
-  /** Performs an operation; {@code others} are the unpromoted ones, as the plan would say. */
+  /** Performs an operation. {@code others} names the nodes of the unpromoted instances. */
   AgentResult perform(Operation operation, String others) throws InterruptedException {
     calls.withEnvironment(
         Map.of("promoted_max", "1", "master_max", "1", "notify_slave_uname", others));
@@ -132,7 +132,7 @@ final class PostgresqlNode {
     return asOwner("psql -h %s -p %d -Atqc \"%s\"".formatted(home, port, sql)).strip();
   }
 
-  /** Ends the server as a loss of power does. */
+  /** Stops the server abruptly, to simulate a power loss. */
   void die() throws IOException, InterruptedException {
     Path pid = data().resolve("postmaster.pid");
     if (Files.exists(pid)) {

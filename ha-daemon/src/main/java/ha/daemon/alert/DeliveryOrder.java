@@ -47,15 +47,16 @@ final class DeliveryOrder {
   }
 
   /**
-   * The alerts of one message.
+   * The alerts that are sent together in one message.
    *
-   * @param brief send the short form of its only alert
+   * @param brief whether to send the short form; if true, the batch has exactly one alert
    */
   record Batch(List<Alert> alerts, boolean brief) {}
 
   /**
-   * @param agent Pacemaker ignores exit codes, so some agents fail on every alert that does not
-   *     interest them. An agent gets single alerts, never shortened, and they are skipped at once.
+   * @param agent whether the recipient is an alert agent. An agent gets one alert at a time, never
+   *     in the short form. A failed alert is skipped immediately: Pacemaker ignores exit codes, so
+   *     some agents fail on every alert that they do not handle.
    */
   DeliveryOrder(boolean agent, Outcomes outcomes) {
     this.agent = agent;

@@ -3,7 +3,7 @@ package ha.daemon.alert;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A recipient did not accept a message. The reason is for people and contains no secrets. */
+/** A recipient did not accept a message. The reason is human-readable and contains no secrets. */
 final class Undelivered extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -44,7 +44,10 @@ record TakeoverText(NodeName self, Controller controller) {
         Optional.of(status));
   }
 
-  /** The record outlasts a reboot and a disk failure, after which nothing is written alone. */
+  /**
+   * Lists a volume as running alone only while the local replica is Primary and up to date. The
+   * takeover record is not enough, because it remains after a reboot or a disk failure.
+   */
   private TakeoverStatus status(TakeoverView view) {
     var reported = Map.of(self, controller.report().attributes());
     List<ResourceId> alone =

@@ -55,7 +55,8 @@ public final class ApiHttpHandler {
   private final Timeouts timeouts;
   private final Executor threads;
 
-  // Separate, so that a slow sender delays no caller who has more rights.
+  // Each privilege level has its own memory budget, so that a slow sender cannot delay a more
+  // privileged caller.
   private final RequestMemory rootsRoom = new RequestMemory(RequestLimits.LARGE_BYTES);
   private final RequestMemory adminsRoom = new RequestMemory(RequestLimits.LARGE_BYTES);
   private final RequestMemory othersRoom = new RequestMemory(RequestLimits.LARGE_BYTES);

@@ -53,8 +53,8 @@ public final class ApiServer implements AutoCloseable {
    *
    * @param socket created with mode 0600, replacing a stale socket
    * @param node name appended to callers' user names
-   * @param loop answers a call
-   * @throws IOException if the socket cannot be created; the message says why
+   * @param loop passes an API call to the event loop and returns the reply
+   * @throws IOException if the socket cannot be created; the message gives the reason
    */
   public static ApiServer start(
       Path socket, String node, Function<ApiCall, CompletableFuture<ApiReply>> loop)

@@ -33,7 +33,7 @@ public final class Listeners implements AutoCloseable {
   /**
    * Starts listening.
    *
-   * @param loop answers a call
+   * @param loop passes an API call to the event loop and returns the reply
    */
   public Listeners(
       NodeConfig config, Definitions first, Function<ApiCall, CompletableFuture<ApiReply>> loop)

@@ -131,7 +131,8 @@ public final class NodeWatchdog {
   /** Feeds the watchdog unless this node must be reset. */
   public void tick(MonoTime now, WatchdogFacts facts) {
     if (running.isEmpty()) {
-      // One more tick can follow the departure, and nobody would feed the watchdog after it.
+      // One more tick can arrive after the node has left. It must not arm the watchdog, because no
+      // later tick would feed it.
       if (!left && (facts.mayAct() || !suspicious)) {
         beginOrComplain(now);
       }

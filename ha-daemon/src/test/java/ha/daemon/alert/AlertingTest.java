@@ -32,7 +32,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who sends what, and how often. */
+/** Tests which node sends each alert, and how often. */
 class AlertingTest {
   private static final String FAILED = "monitor of web on bob failed (exit code 7): gone";
 

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What recipients learn about services that are down. */
+/** Tests the alerts about services that are down. */
 class OutageAlertsTest {
   @TempDir private Path directory;
 

@@ -124,7 +124,7 @@ public final class Together {
     return incarnations.getOrDefault(name, new Incarnation(1));
   }
 
-  /** Replaces the daemon of a node; the new one has the record and no results. */
+  /** Restarts a node's daemon. It keeps the cluster state but loses its operation results. */
   void restart(NodeName name) {
     Incarnation next = new Incarnation(incarnation(name).number() + 1);
     incarnations.put(name, next);

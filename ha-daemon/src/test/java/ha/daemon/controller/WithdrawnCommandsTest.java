@@ -16,7 +16,7 @@ import ha.model.snapshot.OperationRecord.Status;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a member does with a command that its leader has taken back. */
+/** Tests how a member handles a command that its leader has withdrawn. */
 final class WithdrawnCommandsTest {
   private static final PlannedAction.Operation START = Samples.operation(WEB, "start", ALICE);
 

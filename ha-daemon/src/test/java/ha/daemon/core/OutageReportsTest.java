@@ -41,7 +41,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What the API of two whole nodes reports about outages, fences and links. */
+/** Tests the API's reports about outages, fences and links in a two-node cluster. */
 final class OutageReportsTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final NodeName BOB = new NodeName("bob");

@@ -79,7 +79,7 @@ final class TroubledClusters {
 
   private final Map<String, String> said = new LinkedHashMap<>();
 
-  /** What the status says while this node may not act. */
+  /** The status messages while this node may not act. */
   static Map<String, String> nobodyLeads() {
     TroubledClusters all = new TroubledClusters();
     Bus oneOfTwo = aloneForAWhile();
@@ -100,7 +100,7 @@ final class TroubledClusters {
     return all.said;
   }
 
-  /** What the status says of nodes, links and fence devices. */
+  /** The status messages about nodes, links and fence devices. */
   static Map<String, String> nodes() {
     TroubledClusters all = new TroubledClusters();
     Bus bus = cluster(THREE, ALICE, BOB, CAROL);
@@ -109,7 +109,7 @@ final class TroubledClusters {
     bus.pass(Duration.ofSeconds(2));
     all.status(bus);
     fence(bus, leader, new FenceProgress.Failed("pdu", "10.0.9.1 does not answer"));
-    // Another member takes over, and tries for itself.
+    // Another member becomes the leader and retries the fence.
     bus.pass(Duration.ofSeconds(1));
     leader = bus.leader();
     all.status(bus);
@@ -147,14 +147,14 @@ final class TroubledClusters {
     return all.said;
   }
 
-  /** What the status says of resources. */
+  /** The status messages about resources. */
   static Map<String, String> resources() {
     TroubledClusters all = new TroubledClusters();
     all.status(keptAway());
     return all.said;
   }
 
-  /** What {@code hactl explain} says of nodes where a resource may not be. */
+  /** The messages of {@code hactl explain} about nodes that cannot run a resource. */
   static Map<String, String> explanations() {
     TroubledClusters all = new TroubledClusters();
     Bus bus = keptAway();

@@ -13,31 +13,31 @@ import java.util.Optional;
  */
 public record Happening(
     long nanos, Kind kind, String node, String resource, long pid, String detail) {
-  /** What happened. */
+  /** The event type. */
   public enum Kind {
     /** The kernel started the resource's process. */
     LAUNCHED,
-    /** The resource begins to be active: from here on it may do harm. */
+    /** The resource is starting. From now on it is active and could cause damage. */
     START_BEGIN,
-    /** It holds its disk and serves. */
+    /** The resource has locked its disk and serves clients. */
     START_END,
     STOP_BEGIN,
     /** The resource has released its disk and is inactive. */
     STOP_END,
-    /** It found its disk in use. */
+    /** The resource found its disk already in use, which indicates a double start. */
     DOUBLED,
     OFF_BEGIN,
     /** All processes of the node are dead. */
     OFF_END,
     /** The node may not start anything until it has joined a term again. */
     DOUBT,
-    /** The node takes part in a term. */
+    /** The node has joined a term. */
     AGREED,
-    /** Something that the test did; for people who read the history. */
+    /** A human-readable note about an action of the test. */
     NOTE
   }
 
-  /** Something that is about a node as a whole. */
+  /** Creates an event that concerns a node and no particular resource. */
   public static Happening of(long nanos, Kind kind, String node, String detail) {
     return new Happening(nanos, kind, node, "-", 0, detail);
   }
@@ -53,7 +53,7 @@ public record Happening(
         detail.replace('\n', ' '));
   }
 
-  /** Reads a line; empty for one that was not written to its end. */
+  /** Parses a line. Returns empty if the line is incomplete. */
   static Optional<Happening> parse(String line) {
     String[] parts = line.split(" ", 6);
     if (parts.length < 6) {

@@ -41,7 +41,7 @@ public final class Service {
     this.node = cluster.toRealPath().relativize(output).getName(0).toString();
   }
 
-  /** Serves until it is told to end. */
+  /** Serves clients until the process is terminated. */
   public static void main(String[] args) throws IOException {
     Service service = new Service(args[0], Path.of(args[1]));
     try (FileChannel disk =
@@ -61,9 +61,7 @@ public final class Service {
     }
   }
 
-  /**
-   * When the kernel began this process, at most a tick (10 ms) late; proc_pid_stat(5), field 22.
-   */
+  /** The process start time, at most one tick (10 ms) late. See proc_pid_stat(5), field 22. */
   private static long launchedNanos() throws IOException {
     String stat = Files.readString(Path.of("/proc/self/stat"));
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");

@@ -23,8 +23,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The BMC simulator of OpenIPMI in a process of its own, in front of a power switch: its chassis
- * program asks this object over a socket. The simulator answers nobody while a command lasts.
+ * Runs OpenIPMI's BMC simulator as a child process, connected to a power switch. The simulator's
+ * chassis program calls this object over a socket. The simulator answers no requests while a
+ * command is running.
  */
 public final class IpmiSim implements AutoCloseable {
   private static final Duration START = Duration.ofSeconds(30);
@@ -35,11 +36,11 @@ public final class IpmiSim implements AutoCloseable {
   private final Process process;
 
   /**
-   * Starts it and waits until it answers.
+   * Starts the simulator and waits until it responds.
    *
-   * @param directory for its files; created if necessary
+   * @param directory the directory for its files; created if necessary
    * @param user an administrator account
-   * @param password of 20 bytes at most
+   * @param password at most 20 bytes long
    */
   public IpmiSim(
       Path directory, InetSocketAddress address, String user, String password, PowerSwitch power)
@@ -77,7 +78,7 @@ public final class IpmiSim implements AutoCloseable {
     awaitAnswer();
   }
 
-  /** One at a free port of 127.0.0.1. */
+  /** Starts a simulator on a free port of 127.0.0.1. */
   static IpmiSim of(Path directory, PowerSwitch power) throws IOException {
     return of(directory, Rig.PASSWORD, power);
   }
@@ -97,9 +98,7 @@ public final class IpmiSim implements AutoCloseable {
     }
   }
 
-  /**
-   * Program by which the simulator reads ({@code get power}) and switches ({@code set power 0}).
-   */
+  /** Writes the script that the simulator calls with {@code get power} or {@code set power 0}. */
   private Path program(Path directory) throws IOException {
     return ProgramFiles.write(
         directory.resolve("chassis"),

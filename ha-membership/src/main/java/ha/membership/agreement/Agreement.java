@@ -97,9 +97,11 @@ public final class Agreement {
   }
 
   /**
-   * Returns the time of the next heartbeat if this node can be idle until then: either no lease or
-   * member can time out earlier, or the node is only waiting for a proposal. Until that time, the
-   * caller may skip ticks and delay incoming heartbeats.
+   * Returns the time of the next heartbeat if this node can be idle until then. While the node is
+   * idle, the caller may skip ticks and delay incoming heartbeats.
+   *
+   * <p>The node can be idle if neither its lease nor any member can time out before that heartbeat.
+   * It can also be idle if it is only waiting for another node to propose a term.
    */
   public Optional<MonoTime> calmUntil() {
     MonoTime due = state.beats.dueAt();

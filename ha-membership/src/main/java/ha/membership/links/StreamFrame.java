@@ -8,7 +8,7 @@ sealed interface StreamFrame {
   /** The maximum payload of a part, in bytes. */
   int PART = 16 << 10;
 
-  /** Replaces the total length in all parts of a message except the first. */
+  /** The value of the total-length field in every part of a message after the first. */
   int LATER = -1;
 
   byte KIND_PART = 1;

@@ -15,7 +15,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class BrokenVariantsTest {
   private static final int MOST = 120;
 
-  /** Carol is excluded although the leader still hears her, and may act until her lease expires. */
+  /**
+   * Carol is excluded although her heartbeats still reach the leader. She may act until her lease
+   * expires.
+   */
   @ParameterizedTest
   @CsvSource({"false", "true"})
   void whoIsLeftOutHasNoLeaseAnyMoreWhenTheNewTermActs(boolean broken) {

@@ -37,7 +37,7 @@ final class Chaos {
     this.swarm = random.nextLong();
   }
 
-  /** What went wrong; empty if nothing did. */
+  /** Runs the simulation. Returns a description of the failure, or empty on success. */
   Optional<String> run() {
     world.startAll();
     world.run(Duration.ofMillis(random.nextInt(3000)));
@@ -89,7 +89,7 @@ final class Chaos {
     return hosts.stream().filter(host -> electorate.nodes().containsKey(host.name)).toList();
   }
 
-  /** Two or more of the nodes. */
+  /** Returns a random configuration with at least two of the nodes. */
   private String definitions() {
     List<String> names = new ArrayList<>();
     hosts.forEach(host -> names.add(host.name.value()));

@@ -77,7 +77,7 @@ final class PromiseTest {
         .orElse(0);
   }
 
-  /** Alice and bob are heard, and hear carol. */
+  /** Delivers heartbeats from alice and bob that report carol as reachable. */
   private void hear() {
     hear(ALICE, BOB);
   }

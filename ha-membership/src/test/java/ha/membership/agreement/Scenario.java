@@ -230,8 +230,9 @@ final class Scenario {
   }
 
   /**
-   * {@code fencing fails}, {@code fencing works}; {@code fencing takes 10m}. {@code fencing reads
-   * 50ms}: early readings are answered, after so long; {@code fencing misreads}: always with off.
+   * {@code fencing fails}, {@code fencing works} and {@code fencing takes 10m} set the result and
+   * duration of a fence. {@code fencing reads 50ms} answers early power queries after that delay.
+   * {@code fencing misreads} always answers them with "off".
    */
   private void fencing(String[] words) {
     switch (words[0]) {
@@ -259,7 +260,7 @@ final class Scenario {
     }
   }
 
-  /** {@code show}: who is in which term, and what a node that may not act waits for. */
+  /** {@code show}: prints each node's term, and the reason why it waits if it may not act. */
   private void show(Host host) {
     say(host.name + ": " + state(host));
   }

@@ -73,7 +73,7 @@ final class SilencesTest {
     assertTold("carol", Silence.Kind.PAUSED, 2000);
   }
 
-  /** A resuming node hears its peers one by one, and reports the incomplete view in between. */
+  /** A resuming node sees its peers return one by one, and reports an incomplete view meanwhile. */
   @Test
   void aPauseBetweenLeaseAndDetectionCostsNobodyElseItsPlace() {
     ClusterSettings patient = world.settings.with(Duration.ofSeconds(3), Duration.ofMillis(800));

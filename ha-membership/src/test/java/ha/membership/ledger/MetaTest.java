@@ -6,7 +6,7 @@ import ha.model.Incarnation;
 import ha.model.json.Json;
 import org.junit.jupiter.api.Test;
 
-/** What daemons of format 1 wrote. */
+/** Tests reading the metadata that daemons of format 1 wrote. */
 class MetaTest {
   @Test
   void whoIsFencedWasNotWrittenDownInFormat1() {

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A peer's process is killed while its host lives on. */
+/** A peer's process is killed while its host keeps running. */
 @Timeout(180)
 class ProcessGoneTest {
   private static final Duration SOON = Duration.ofSeconds(30);

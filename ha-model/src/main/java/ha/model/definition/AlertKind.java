@@ -1,6 +1,6 @@
 package ha.model.definition;
 
-/** What an alert is about; a recipient chooses among these. */
+/** The alert categories that a recipient can subscribe to. */
 public enum AlertKind {
   /** A problem that the status shows as an error. */
   ERROR,

@@ -22,7 +22,7 @@ public record MountedFileSystem(
     options = List.copyOf(options);
   }
 
-  /** What the resource mounts; empty if its agent mounts nothing. */
+  /** The file system that the resource mounts; empty if its agent mounts nothing. */
   public static Optional<MountedFileSystem> of(Primitive resource) {
     if (!resource.agent().has(AgentTrait.FILESYSTEM)) {
       return Optional.empty();

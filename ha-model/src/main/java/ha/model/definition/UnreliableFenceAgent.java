@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param instead the recommended alternative
  */
 public record UnreliableFenceAgent(Use use, String why, String instead) {
-  /** What the agent may be used for. */
+  /** The permitted use of the agent. */
   public enum Use {
     NOTHING,
     /** Only to notify other systems, while another device in the level cuts the power. */

@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The kinds of values that a hypervisor's definition or a guest's settings can contain. */
+/** Validators for the value types in VM settings, such as sizes, paths and MAC addresses. */
 public final class TextForms {
   public static final String SIZE = "size with unit";
 

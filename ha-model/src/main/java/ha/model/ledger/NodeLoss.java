@@ -42,7 +42,7 @@ public record NodeLoss(
   /** A failed attempt to fence the node. */
   public record FailedFence(Instant at, String device, String cause) {}
 
-  /** When the node stopped working, as far as anybody knows. */
+  /** The best estimate of when the node stopped working. */
   public Instant began() {
     return lastHeartbeat.filter(detected::isAfter).orElse(detected);
   }

@@ -122,8 +122,9 @@ public sealed interface OperatorOverride {
   }
 
   /**
-   * A move in progress: the resource leaves {@code from} for {@code to} (or wherever is best). Ends
-   * when it has arrived or {@code expires}; nothing is left behind.
+   * A request to move a resource from {@code from} to {@code to}, or to the best node if {@code to}
+   * is empty. The override is removed when the resource arrives or the request expires. It leaves
+   * no constraint behind.
    *
    * @param evacuation true if the cluster moves a VM off failing hardware; such a move stays active
    *     after the VM has arrived

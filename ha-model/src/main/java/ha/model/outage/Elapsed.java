@@ -3,7 +3,7 @@ package ha.model.outage;
 import ha.model.Durations;
 import java.time.Duration;
 
-/** The length of an outage or of a part of it, for people. */
+/** Formats the length of an outage, or of one of its phases, as human-readable text. */
 public final class Elapsed {
   private Elapsed() {}
 

@@ -117,7 +117,7 @@ public sealed interface PlannedAction {
     }
   }
 
-  /** What is done to a node's power. */
+  /** The power action of a fence. */
   enum FenceMode {
     REBOOT,
     OFF,

@@ -54,7 +54,7 @@ public record Reason(
     return new Reason(rule, meaning, definition, position, Optional.of(added));
   }
 
-  /** One sentence for people, naming the things involved. */
+  /** One human-readable sentence that names the objects involved. */
   @JsonProperty("text")
   public String text() {
     return meaning.text();

@@ -33,7 +33,7 @@ public record CannotRun(String resource, NodeName node, String why) {
         .toList();
   }
 
-  /** One sentence for people. */
+  /** One human-readable sentence. */
   public String text() {
     return resource + " cannot run on " + node + ": " + why;
   }

@@ -49,7 +49,7 @@ public final class Fingerprint {
     return recorded.startsWith(PACEMAKER);
   }
 
-  /** What Pacemaker would have recorded. */
+  /** The digest that Pacemaker would record for these parameters. */
   public static String asPacemaker(Map<String, String> parameters) {
     return PACEMAKER + md5(parameters);
   }

@@ -13,10 +13,10 @@ import java.util.SortedMap;
 /**
  * Facts about one node.
  *
- * @param attributes transient and lasting ones; they override those of the definitions
- * @param history operations run there in this incarnation, oldest first
+ * @param attributes transient and permanent attributes, which override the configured ones
+ * @param history the operations that ran in this incarnation of the node, oldest first
  * @param failures fail counts by resource and operation
- * @param fenceWanted somebody asked for this node to be fenced
+ * @param fenceWanted whether a fence of this node was requested
  */
 public record NodeState(
     NodeName name,

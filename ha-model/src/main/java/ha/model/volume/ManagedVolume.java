@@ -375,8 +375,7 @@ public record ManagedVolume(
   }
 
   /**
-   * The record of a replica that is given up. It reserves the minors and the port in the node's
-   * files.
+   * The record of a dropped replica. It reserves the minors and the port that the node's files use.
    */
   public ManagedVolume oldReplica(NodeName node, long job) {
     return onlyOn(node).renamed(new ResourceId(name + "_old" + job), Optional.of(name));

@@ -190,7 +190,7 @@ public final class NodeConfigReader {
     return value(key).map(text -> file.toAbsolutePath().resolveSibling(text).normalize());
   }
 
-  /** The file cannot be used; the message is for people. */
+  /** The file cannot be used. The message is human-readable. */
   public static final class InvalidNodeConfig extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -8,7 +8,7 @@ import ha.model.yaml.syntax.Finding;
 import ha.model.yaml.write.YamlWriter;
 import java.util.List;
 
-/** Writes definitions and reads them back. */
+/** Writes a configuration as YAML and reads it back. */
 final class RoundTrip {
   private RoundTrip() {}
 

@@ -16,7 +16,7 @@ class RoundTripTest {
     }
   }
 
-  /** The ledger keeps definitions as JSON. */
+  /** The replicated log stores the configuration as JSON. */
   @Test
   void definitionsComeBackFromJson() {
     for (long seed = 0; seed < 50; seed++) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What crm shell writes means the same as the XML that it was made from. */
+/** Tests that crm shell output has the same meaning as the XML that it was generated from. */
 class CrmTextTest {
   private static final String CRM =
       """
@@ -231,7 +231,7 @@ class CrmTextTest {
         .hasMessageContaining(message);
   }
 
-  /** As of Pacemaker 2.1.8 a rule for the role Started counts; before, it had no effect. */
+  /** Since Pacemaker 2.1.8, a rule for the role Started takes effect. Older versions ignore it. */
   @ParameterizedTest
   @CsvSource({
     "rule $role=Started 100: #uname eq bob, 2.1.8, true",

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a file may not make its reader do. */
+/** Tests that the XML reader rejects malicious input. */
 class HardenedXmlTest {
   @TempDir private Path directory;
 

@@ -5,13 +5,13 @@ import java.util.List;
 import org.w3c.dom.Document;
 import tools.jackson.databind.JsonNode;
 
-/** A difference in words. */
+/** Formats the differences between two plans as text. */
 final class Report {
   private static final int MOST_LINES = 12;
 
   private Report() {}
 
-  /** What differs, and how large the situation is. */
+  /** Lists the differences and the size of the CIB. */
   static String text(String name, Document cib, Verdict verdict) {
     StringBuilder text = new StringBuilder();
     int elements = Xml.all(cib, e -> true).size();
@@ -24,7 +24,7 @@ final class Report {
     return text.toString();
   }
 
-  /** Both plans. */
+  /** Formats Pacemaker's plan and ours. */
   static String plans(Verdict verdict) {
     return verdict.peer().map(plan -> "\ntheirs\n" + plan(plan)).orElse("")
         + "\nours\n"

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a {@code corosync.conf} says besides addresses. */
+/** Tests the import of {@code corosync.conf} settings other than addresses. */
 class CorosyncSettingsTest {
   private final Notes notes = new Notes();
 

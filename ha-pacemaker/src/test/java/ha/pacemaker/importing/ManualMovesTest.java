@@ -10,7 +10,7 @@ import java.time.ZoneOffset;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What {@code crm_resource --ban} and {@code --move} leave behind. */
+/** Tests the import of constraints left by {@code crm_resource --ban} and {@code --move}. */
 class ManualMovesTest {
   private static final String CIB =
       """

@@ -1,4 +1,4 @@
-/** The examples of {@code config-examples} under the real engine. */
+/** Tests the files in {@code config-examples} with the real policy engine. */
 @NullMarked
 package ha.policy.examples;
 

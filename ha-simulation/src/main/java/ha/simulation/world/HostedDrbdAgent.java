@@ -188,7 +188,7 @@ final class HostedDrbdAgent implements MonoClock, Commands, AttributeSink {
       publish(name, value);
       return;
     }
-    // The node supplies the confirmation that should come from its peer.
+    // Deliberate bug: the node itself publishes the confirmation that should come from its peer.
     String peers = ReplicaEvidence.peersAttribute(volume.name());
     if (name.equals(ReplicaEvidence.ownAttribute(volume.name()))) {
       publish(

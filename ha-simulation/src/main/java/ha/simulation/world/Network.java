@@ -121,7 +121,7 @@ public final class Network {
     }
   }
 
-  /** The links report a closed port only if they hear nothing from that node meanwhile. */
+  /** The links report a closed port only if no packet arrives from that node meanwhile. */
   private void rejected(SimulatedDaemon sender, Machine host) {
     Machine from = sender.machine();
     if (rejects.containsKey(path(from, host)) && !isOpen(host, from)) {

@@ -5,7 +5,7 @@ import ha.agents.OcfCodes;
 import ha.model.snapshot.OcfExitCode;
 import ha.model.snapshot.OperationRecord.Status;
 
-/** What an agent reported. */
+/** The result that an agent reported. */
 public record Outcome(Status status, int exitCode) {
   static final Outcome OK = done(OcfExitCode.OK);
   static final Outcome FAILED = done(OcfExitCode.GENERIC_ERROR);
@@ -33,12 +33,12 @@ public record Outcome(Status status, int exitCode) {
     };
   }
 
-  /** Whether the agent said that the operation succeeded. */
+  /** Whether the agent reported success. */
   public boolean isOk() {
     return is(OcfExitCode.OK);
   }
 
-  /** Whether the agent ended with this code. */
+  /** Whether the agent exited with this code. */
   public boolean is(int code) {
     return status == Status.DONE && exitCode == code;
   }

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * What the steps of jobs have really done on all machines. It checks the order that makes a crash
+ * Tracks the job steps that each host has executed. It checks the order that makes a crash
  * harmless: a step never starts before the previous one is done everywhere, nor after a later one.
  */
 public final class SimulatedStorage {

@@ -218,7 +218,8 @@ final class DiskChanges {
   }
 
   /**
-   * The volume without a replica that would miss the change. It is given up as late as possible.
+   * Returns the volume without any replica that would miss the change. The job drops that replica
+   * as late as possible.
    */
   private ManagedVolume changeable(ManagedVolume volume, boolean mayBeStopped) throws Refusal {
     List<NodeName> nodes = preflight.available(volume.nodes());

@@ -233,7 +233,7 @@ final class JobPlans {
       boolean newAddresses) {
     JobPlans plan = new JobPlans();
     List<NodeName> node = List.of(old.node());
-    // A good replica is given up only if the other one is readable.
+    // Before replacing a healthy replica, verify that the other one is readable.
     plan.addIf(inSync, VERIFY, volume, first(volume));
     plan.addEmptyReplica(volume, node);
     plan.addIf(configureOcfs2, CONFIGURE_OCFS2, volume, node);

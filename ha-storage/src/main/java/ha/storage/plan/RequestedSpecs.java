@@ -125,7 +125,10 @@ public final class RequestedSpecs {
                     + " parameters, use hactl resource set"));
   }
 
-  /** What a node must inspect for a request. Empty if the leader needs nothing or will refuse. */
+  /**
+   * The query that a node must answer for a request. Empty if the leader needs no facts or will
+   * refuse the request.
+   */
   public static Optional<VmQuery> query(
       VolumeRequest.VmRequest request, Definitions definitions, TypedVms state, NodeName node)
       throws Refusal {

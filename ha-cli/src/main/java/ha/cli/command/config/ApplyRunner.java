@@ -264,7 +264,7 @@ final class ApplyRunner {
   }
 
   /**
-   * What these definitions changed has to run.
+   * Checks the result of an apply. The resources that the change affects must be running.
    *
    * @param excused resources whose failure is not caused by the change
    */

@@ -211,7 +211,10 @@ public final class ApplyHandler {
         List.of());
   }
 
-  /** What nodes lack is a risk while it is new, and else only said again. */
+  /**
+   * Queries the nodes for missing prerequisites. Only those that this change introduces are risks;
+   * existing ones are just reported again.
+   */
   private static Considered asking(
       ApplyAnswer answer,
       Definitions next,

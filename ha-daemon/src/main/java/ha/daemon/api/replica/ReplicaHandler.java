@@ -177,7 +177,8 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
       requireOther(node, "drbd.conf");
       requireFitToGoOn(resource, call.askedAt());
     }
-    // Of two disconnected primaries, only the fence-peer handler may choose one.
+    // Both disconnected replicas may be Primary. Only the fence-peer handler may choose between
+    // them, so refuse to mark a replica that may be promoted.
     if (cause == OutdatedCause.DISCONNECTED
         && (isUnseen(resource, node) || isWritable(resource, node))) {
       throw new Refusal(

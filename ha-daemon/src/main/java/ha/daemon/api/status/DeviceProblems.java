@@ -74,7 +74,7 @@ public interface DeviceProblems {
     }
   }
 
-  /** A Redfish device that picks one of its systems by itself. */
+  /** A Redfish device has no configured system, so its agent may select the wrong one. */
   record FenceDeviceAmbiguous(DeviceId device, String agent, NodeName node) implements ProblemKind {
     @Override
     public String text() {

@@ -101,7 +101,7 @@ public interface FailureProblems {
   /**
    * The resource is banned from some nodes, and no other node can run it.
    *
-   * @param exclusions of the nodes on which it did not fail
+   * @param exclusions the reasons why the other nodes cannot run it
    */
   record ResourceDownAfterFailures(ResourceId resource, List<Ban> nodes, List<Exclusion> exclusions)
       implements Bans {

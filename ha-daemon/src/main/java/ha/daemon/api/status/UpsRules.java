@@ -28,7 +28,10 @@ record UpsRules(ApiView view, Definitions definitions, List<String> upsAttribute
             .toList());
   }
 
-  /** Replaces "no eligible node" for such a resource, because nobody has to act. */
+  /**
+   * Replaces "no eligible node" with a warning if the resource is only waiting for power, because
+   * the administrator does not need to act.
+   */
   StatusProblem explain(StatusProblem problem) {
     return problem
         .resource()

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * decision may use it.
  */
 public final class CurrentState {
-  /** A daemon that has just started needs up to this time to hear the other nodes. */
+  /** The maximum time that a starting daemon needs to receive the other nodes' heartbeats. */
   private static final Duration STARTUP = Duration.ofSeconds(10);
 
   private CurrentState() {}

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * Counts the file descriptors of this process. It keeps some in reserve and releases them when the
- * rest is used up, so that the ledger, the agents and {@code hactl} keep working. For one thread.
+ * rest is used up, so that the replicated log, the agents and {@code hactl} keep working. Not
+ * thread-safe.
  */
 final class DescriptorCheck implements AutoCloseable {
   private static final int RESERVE = 48;

@@ -24,7 +24,7 @@ public final class HostMonitor implements AutoCloseable {
   private static final Duration BOOT_INTERVAL = Duration.ofSeconds(10);
   private static final Duration DISK_INTERVAL = Duration.ofSeconds(5);
 
-  /** Shorter than the time for which the ledger may be unwritable, at the default settings. */
+  /** Shorter than the time for which the replicated log may be unwritable by default. */
   private static final Duration DESCRIPTOR_INTERVAL = Duration.ofSeconds(2);
 
   private final StateDiskCheck disk;
@@ -84,7 +84,7 @@ public final class HostMonitor implements AutoCloseable {
     }
   }
 
-  /** From any thread: why the last write of the ledger failed, or empty if it succeeded. */
+  /** Records the result of the last write to the replicated log; empty on success. Thread-safe. */
   public void ledgerWritten(Optional<IOException> failure) {
     ledger = failure.map(disk::unwritable);
   }

@@ -17,8 +17,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Tests the file system of the state directory. An idle cluster does not write to its ledger, so it
- * would notice a bad disk only during the next failover.
+ * Tests the file system of the state directory. An idle cluster does not write to its replicated
+ * log, so it would notice a bad disk only during the next failover.
  */
 public final class StateDiskCheck {
   private static final Duration HANGING = Duration.ofSeconds(10);

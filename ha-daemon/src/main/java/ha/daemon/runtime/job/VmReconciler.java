@@ -30,7 +30,7 @@ final class VmReconciler {
   private final AtomicBoolean busy = new AtomicBoolean();
   private final Map<ResourceId, String> logged = new ConcurrentHashMap<>();
 
-  // Of the loop's thread.
+  // Only the event loop's thread uses these fields.
   private long checkedRevision;
   private Optional<MonoTime> nextCheck = Optional.empty();
 

@@ -28,7 +28,10 @@ final class AddressDefense {
   private final BiFunction<Integer, Duration, Duration> silence;
   private final Consumer<InetAddress> announce;
 
-  /** By link: the silence at the last announcement, or zero if no peer is silent. */
+  /**
+   * For each link, how long a peer had been unresponsive at the last announcement. Zero if all
+   * peers respond.
+   */
   private final Duration[] announcedAt;
 
   private boolean started;

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Who keeps a volume with two primaries when the replication link is cut during a migration from
- * bob to alice.
+ * Tests which node keeps a dual-primary volume when the replication link is cut during a migration
+ * from bob to alice.
  */
 final class ClaimsTest {
   private static final NodeName ALICE = new NodeName("alice");

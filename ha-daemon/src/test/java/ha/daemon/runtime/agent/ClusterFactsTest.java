@@ -165,7 +165,7 @@ final class ClusterFactsTest {
     assertThat(view().facts().present(new ResourceId("db"))).containsExactly(BOB);
   }
 
-  /** The copy on alice cannot be promoted, so nobody need wait for it. */
+  /** The replica on alice cannot be promoted, so no node needs to wait for it. */
   @Test
   void aCopyOnRecordAsBehindIsNotPresentUnlessItIsPromoted() {
     orders = List.of(behind(ALICE), behind(BOB));

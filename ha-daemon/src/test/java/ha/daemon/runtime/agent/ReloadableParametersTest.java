@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With the real agents' metadata and the real engine: what a changed parameter leads to. */
+/** Tests the actions after a parameter change, with the real agent metadata and policy engine. */
 final class ReloadableParametersTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");

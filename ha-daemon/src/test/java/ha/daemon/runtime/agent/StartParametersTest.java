@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What was started with some parameters is stopped with them. */
+/** Tests that a resource is stopped with the parameters that it was started with. */
 final class StartParametersTest {
   private static final ResourceId ADDRESS = new ResourceId("address");
   private static final Map<String, String> OLD = Map.of("ip", "10.0.0.1");

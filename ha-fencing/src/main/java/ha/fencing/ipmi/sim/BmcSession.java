@@ -26,6 +26,6 @@ final class BmcSession {
     this.suite = suite;
   }
 
-  /** A key exchange under way. */
+  /** A key exchange in progress. */
   record Exchange(BmcUser user, Rakp rakp) {}
 }

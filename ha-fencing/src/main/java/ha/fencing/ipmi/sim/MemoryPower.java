@@ -30,12 +30,12 @@ public final class MemoryPower implements PowerSwitch {
     return on;
   }
 
-  /** How often it was switched off. */
+  /** The number of power-off operations. */
   public int offs() {
     return offs.get();
   }
 
-  /** How often it was switched on. */
+  /** The number of power-on operations. */
   public int ons() {
     return ons.get();
   }

@@ -73,7 +73,7 @@ public final class Findings {
     }
   }
 
-  /** An error for each call of {@link #needsUpgrade}, by position. */
+  /** The errors that {@link #needsUpgrade} has recorded, sorted by source position. */
   public List<Finding> errorsBeforeUpgrade() {
     return List.copyOf(beforeUpgrade);
   }

@@ -58,7 +58,7 @@ public sealed interface Yaml {
     return find(key).map(Entry::value);
   }
 
-  /** The single value with this name, as it is written. */
+  /** The text of the scalar under this key. Empty if the key is missing or is not a scalar. */
   default Optional<String> text(String key) {
     return get(key).flatMap(Yaml::asText);
   }
