@@ -85,6 +85,8 @@ class VmCommandsTest extends CommandTest {
           7900,
           List.of(
               new ManagedVolume.Backing(
+                  Samples.ALICE, "192.168.9.1", "ha", "vm1-disk", Optional.empty()),
+              new ManagedVolume.Backing(
                   Samples.BOB, "192.168.9.2", "ha", "vm1-disk", Optional.empty())),
           Optional.empty(),
           true,
