@@ -85,9 +85,11 @@ def change_alone(run: Run) -> None:
     lab.bob.lose_power()
     await_writes(lab, "alice")
     hactl(run, f"vm resize {VM} --disk +16M")
-    hactl(run, f"vm disk add {VM} logs --size 16M")
+    hactl(run, f"vm disk add {VM} logs --size 32M")  # The guest writes its records there too, from 16 MiB on.
     hactl(run, f"vm disk add {VM} spare --size 8M")
+    hactl(run, f"stop {VM} --yes --timeout 10min")  # The tiny guest cannot release a disk.
     hactl(run, f"vm disk remove {VM} spare --delete --confirm spare")
+    hactl(run, f"start {VM} --yes --timeout 10min")
     hactl(run, "volume remove data --confirm data")
     hactl(run, "volume create data --size 32M --filesystem ext4")
     await_writes(lab, "alice")
@@ -120,7 +122,7 @@ def one_server(run: Run) -> None:
     replicate_and_migrate(run, "--disk /dev/vda", boots=1)
     change_alone(run)
     reboot_both(run)
-    replicate_and_migrate(run, "--yes", boots=2)
+    replicate_and_migrate(run, "--yes", boots=3)
 
 
 scenario("one-server", hosts=STOCK)(one_server)
