@@ -87,6 +87,7 @@ nav:
       - docs/concepts/overview.md
       - docs/concepts/failure-detection.md
       - docs/concepts/quorum.md
+      - docs/concepts/single-failures.md
       - docs/concepts/safety-rules.md
       - docs/concepts/limits.md
       - SECURITY.md
