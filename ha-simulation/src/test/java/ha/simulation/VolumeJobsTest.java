@@ -2,6 +2,7 @@ package ha.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.ApplyRequest;
 import ha.api.Endpoints;
 import ha.api.Replica;
 import ha.api.job.CloudInitSettings;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -153,6 +155,27 @@ final class VolumeJobsTest {
       assertThat(cluster.record().volumes()).singleElement().matches(volume -> !volume.isSingle());
       assertThat(Replica.of(cluster.record().attributes(), VOLUME, BOB)).isPresent();
     }
+  }
+
+  @Test
+  void aRollbackDoesNotStartTheOldReplicaOfARemovedVolume() {
+    ScriptedCluster cluster = prepared(JobKind.REMOVE, 0, 2);
+    String yaml = cluster.record().revision().orElseThrow().yaml();
+    Machine bob = cluster.world.machine(1);
+    bob.breakDown();
+    cluster.pacer.advance(Duration.ofMinutes(2));
+    start(cluster, request(JobKind.REMOVE, 2));
+    awaitDone(cluster);
+    bob.repair();
+    bob.powerOn();
+    cluster.pacer.advance(Duration.ofMinutes(2));
+    assertThat(cluster.record().node(BOB).standing()).isEqualTo(Standing.MEMBER);
+
+    var rollback = new ApplyRequest("ha.yaml", yaml, false, Optional.empty(), "");
+    assertThat(cluster.ask(Endpoints.APPLY, rollback).succeeded()).isTrue();
+    cluster.pacer.advance(Duration.ofSeconds(30));
+
+    assertThat(bob.instance(VOLUME.value()).isUp()).isFalse();
   }
 
   private static void awaitDone(ScriptedCluster cluster) {

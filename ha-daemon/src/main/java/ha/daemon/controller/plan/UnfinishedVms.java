@@ -48,11 +48,9 @@ public final class UnfinishedVms {
         });
     // Another node may have an old replica under the same DRBD name (S15).
     for (var resource : definitions.primitives()) {
-      Optional<String> name = DrbdVolumes.name(resource);
-      record.volumes().stream()
-          .filter(volume -> volume.complete() && name.equals(Optional.of(volume.name().value())))
-          .forEach(
-              volume -> constraints.addAll(onlyOn(resource.id(), volume.nodes(), definitions)));
+      DrbdVolumes.name(resource)
+          .map(name -> allowedNodes(name, definitions, record))
+          .ifPresent(nodes -> constraints.addAll(onlyOn(resource.id(), nodes, definitions)));
     }
     // A missing record is no reason to stop a resource that is already running.
     active.forEach(id -> held.remove(new ResourceId(id.base())));
@@ -67,6 +65,19 @@ public final class UnfinishedVms {
               ""));
     }
     return EffectiveConfig.apply(definitions.withConstraints(constraints), stops, Instant.EPOCH);
+  }
+
+  private static List<NodeName> allowedNodes(
+      String drbdName, Definitions definitions, ClusterRecord record) {
+    List<NodeName> nodes = new ArrayList<>(definitions.nodes().keySet());
+    for (ManagedVolume volume : record.volumes()) {
+      if (volume.oldReplicaOf().filter(name -> name.value().equals(drbdName)).isPresent()) {
+        nodes.removeAll(volume.nodes());
+      } else if (volume.complete() && volume.name().value().equals(drbdName)) {
+        nodes.retainAll(volume.nodes());
+      }
+    }
+    return nodes;
   }
 
   private static List<Constraint.Location> onlyOn(
