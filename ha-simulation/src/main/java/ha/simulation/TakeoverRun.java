@@ -87,7 +87,10 @@ record TakeoverRun(World world, Pacer pacer, Operators operators, Dice dice) {
     cutHeartbeats();
   }
 
+  /** Missed heartbeats justify a fence, but only while the window is open. */
   void cutHeartbeats() {
+    // The oracle adds the duration of a fence to this time.
+    world.machines().forEach(host -> world.guests().unreachable(host, window().minus(RESUME)));
     world.network().cut(world.machine(0), world.machine(1));
     world.network().cut(world.machine(1), world.machine(0));
   }
