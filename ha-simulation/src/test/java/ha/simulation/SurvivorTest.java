@@ -3,9 +3,11 @@ package ha.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ApplyRequest;
+import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.OrderRequest;
+import ha.daemon.api.status.NodeProblems;
 import ha.daemon.call.ApiCall;
 import ha.membership.agreement.Unsafe;
 import ha.membership.ledger.MemoryDisk;
@@ -16,6 +18,7 @@ import ha.simulation.cluster.Hardware;
 import ha.simulation.world.Machine;
 import ha.simulation.world.MachinePower;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -107,6 +110,26 @@ final class SurvivorTest {
       cluster.pacer.advance(MINUTE);
       assertThat(running().size() == 2 || cluster.verdict.violation().isPresent()).isTrue();
     }
+  }
+
+  @Test
+  void aDeadWitnessIsReported() {
+    var run = new AfterPowerLoss();
+    run.dead.powerOn();
+    run.cluster.awaitHealth();
+    run.witness.powerOff("lost");
+    run.cluster.pacer.advance(MINUTE);
+
+    List<ClusterStatus> answers = new ArrayList<>();
+    run.cluster
+        .leader()
+        .call(
+            ApiCall.to(Endpoints.STATUS, "", "root@" + run.survivor),
+            reply -> answers.add(Json.read(reply.body(), ClusterStatus.class)));
+    run.cluster.await("the status", () -> !answers.isEmpty());
+    assertThat(answers.getFirst().problems())
+        .filteredOn(problem -> problem.node().equals(Optional.of(run.witness.name())))
+        .anyMatch(problem -> problem.is(NodeProblems.NodeOffline.class));
   }
 
   @Test

@@ -55,7 +55,8 @@ public interface NodeProblems {
     FENCED,
     POWERING_ON,
     BOOTING,
-    OVERDUE
+    OVERDUE,
+    UNREACHABLE
   }
 
   /**
@@ -71,6 +72,7 @@ public interface NodeProblems {
       String how =
           switch (state) {
             case SHUT_DOWN -> " has left the cluster";
+            case UNREACHABLE -> " does not respond";
             case FENCED, POWERING_ON -> " was fenced and is powered off";
             case BOOTING -> " was fenced, has been powered on and is booting";
             case OVERDUE -> " was fenced and powered on again, but has not rejoined";
@@ -96,6 +98,7 @@ public interface NodeProblems {
           Fix.advice(
               switch (state) {
                 case SHUT_DOWN -> "boot " + node + ", or start the daemon on it";
+                case UNREACHABLE -> "check the power, the network and the daemon of " + node;
                 case FENCED -> "power " + node + " on";
                 case POWERING_ON, BOOTING, OVERDUE ->
                     "if "

@@ -205,7 +205,12 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
     NodeFact fact = situation.record().node(name);
     boolean member = situation.reports().containsKey(name);
     boolean lives = situation.diagnosis().oneWay(name).isPresent();
-    boolean off = fact.standing() == Standing.FENCED || fact.standing() == Standing.LEFT;
+    boolean witness = node.kind() == NodeDefinition.Kind.WITNESS;
+    // A witness is never fenced, so it stays lost.
+    boolean off =
+        fact.standing() == Standing.FENCED
+            || fact.standing() == Standing.LEFT
+            || (witness && fact.standing() == Standing.LOST);
     boolean meant =
         situation.record().override("maintenance/" + name).isPresent()
             || situation.record().override("standby/" + name).isPresent();
@@ -216,10 +221,7 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
         fact.isNewcomer()
             ? new NodeNeverJoined(name)
             : new NodeOffline(
-                name,
-                offlineState(name),
-                node.kind() == NodeDefinition.Kind.WITNESS,
-                OwedPower.staysOff(situation.record(), name));
+                name, offlineState(name), witness, OwedPower.staysOff(situation.record(), name));
     return Optional.of(
         StatusProblem.of(Severity.WARNING, name, kind)
             .withTimes(Optional.of(fact.since()), Optional.empty()));
@@ -228,6 +230,9 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
   private OfflineState offlineState(NodeName node) {
     if (situation.record().node(node).standing() == Standing.LEFT) {
       return OfflineState.SHUT_DOWN;
+    }
+    if (situation.record().node(node).standing() == Standing.LOST) {
+      return OfflineState.UNREACHABLE;
     }
     if (OwedPower.isOwed(situation.record(), node) || situation.poweringOn().contains(node)) {
       return OfflineState.POWERING_ON;
