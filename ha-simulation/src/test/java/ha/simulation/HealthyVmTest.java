@@ -230,6 +230,7 @@ final class HealthyVmTest {
     "40928, a VM restarts while its move is waiting",
     "41857, the result of a monitor crosses its cancellation",
     "52970, the target of a waiting move becomes usable during the start of the VM",
+    "70185, the first result of a monitor crosses a cleanup",
   })
   void coincidingEventsHarmNoVm(long seed, String situation) {
     passing(

@@ -199,7 +199,10 @@ public final class MemberState {
   }
 
   void cancel(PlannedAction.CancelRecurring c, Step step) {
-    OperationKey key = new OperationKey(c.resource(), c.operation(), c.interval());
+    cancel(new OperationKey(c.resource(), c.operation(), c.interval()), step);
+  }
+
+  private void cancel(OperationKey key, Step step) {
     history.removeRecurring(key);
     inFlight.values().stream()
         .filter(f -> f.key().equals(key))
@@ -208,11 +211,20 @@ public final class MemberState {
         .forEach(this::ended);
     send(
         new ControllerMessage.CancelRecurring(
-            term, commandIds.get(), c.resource(), c.operation(), c.interval()),
+            term, commandIds.get(), key.resource(), key.operation(), key.interval()),
         step);
   }
 
   void forget(ResourceId resource, Step step) {
+    // The member cancels its monitors. A first result in transit would make one appear active.
+    inFlight.values().stream()
+        .map(InFlight::key)
+        .filter(key ->
+            key.recurs()
+                && (key.resource().equals(resource)
+                    || key.resource().base().equals(resource.value())))
+        .toList()
+        .forEach(key -> cancel(key, step));
     leftovers.addIfActive(resource, history, arrivals);
     history.forget(resource);
     arrivals.forget(resource);
