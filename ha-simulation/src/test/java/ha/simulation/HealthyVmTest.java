@@ -231,6 +231,7 @@ final class HealthyVmTest {
     "41857, the result of a monitor crosses its cancellation",
     "52970, the target of a waiting move becomes usable during the start of the VM",
     "70185, the first result of a monitor crosses a cleanup",
+    "70310, the source of a waiting move is lost and rejoins",
   })
   void coincidingEventsHarmNoVm(long seed, String situation) {
     passing(

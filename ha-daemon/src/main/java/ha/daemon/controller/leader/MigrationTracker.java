@@ -11,6 +11,7 @@ import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.snapshot.OperationRecord;
+import ha.model.snapshot.Standing;
 import ha.model.vm.VmOperation;
 import ha.model.vm.VmOperation.MigrationPhase;
 import ha.model.vm.VmOperation.VmMigration;
@@ -138,7 +139,10 @@ final class MigrationTracker {
   private Optional<VmMigration> next(VmMigration migration, ClusterRecord record) {
     MemberState source = members.get(migration.source());
     if (source == null) {
-      return Optional.empty();
+      // Until it is fenced, the source can rejoin with the VM still running.
+      boolean mayRejoin = record.node(migration.source()).standing() == Standing.LOST;
+      return Optional.of(migration.in(MigrationPhase.QUEUED))
+          .filter(_ -> mayRejoin && hasSentNothing(migration) && isRequested(migration, record));
     }
     if (source.isSending(migration.resource())) {
       return Optional.of(migration.in(MigrationPhase.SENDING));
