@@ -232,6 +232,7 @@ final class HealthyVmTest {
     "52970, the target of a waiting move becomes usable during the start of the VM",
     "70185, the first result of a monitor crosses a cleanup",
     "70310, the source of a waiting move is lost and rejoins",
+    "80854, both daemons restart during a migration to a slow host",
   })
   void coincidingEventsHarmNoVm(long seed, String situation) {
     passing(
