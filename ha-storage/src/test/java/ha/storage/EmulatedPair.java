@@ -21,8 +21,8 @@ import ha.model.job.JobState;
 import ha.model.job.JobStep;
 import ha.model.volume.ManagedVolume;
 import ha.storage.host.HostInspector;
-import ha.storage.host.StepRunner;
 import ha.storage.plan.TestDiskJobs;
+import ha.storage.run.NodeSteps;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -164,7 +164,7 @@ abstract class EmulatedPair {
                 !step.action().needsOneNode()
                     || leader.states.get(List.of(step.volume(), node)) == State.PROMOTED)
             .toList();
-    HostTask<StepOutcome> task = host -> StepRunner.run(host, host.name, job, _ -> {});
+    HostTask<StepOutcome> task = host -> NodeSteps.run(host, host.name, job, _ -> {});
     List<StepOutcome> outcomes =
         step.action() == JobAction.JOIN_DISKS
             ? whileMonitored(step.volume(), task)

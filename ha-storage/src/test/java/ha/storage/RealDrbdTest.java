@@ -20,8 +20,8 @@ import ha.model.job.JobStep;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeFileSystem;
 import ha.storage.host.DrbdConfigFile;
-import ha.storage.host.StepRunner;
 import ha.storage.job.JobUpdate;
+import ha.storage.run.NodeSteps;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -121,7 +121,7 @@ final class RealDrbdTest extends EmulatedPair {
               Optional.empty(),
               Optional.empty());
       assertThat(
-              StepRunner.run(
+              NodeSteps.run(
                   host(ALICE), ALICE, JobUpdate.start(9, plan, "root", leader.now), _ -> {}))
           .isEqualTo(
               new StepOutcome.StepFailed(
@@ -207,7 +207,7 @@ final class RealDrbdTest extends EmulatedPair {
     assertThat(host(ALICE).must("dmesg")).contains("--assume-clean").doesNotContain("Inconsistent");
     // This block held the old metadata.
     host(BOB).must("echo new | dd of=/dev/drbd100 bs=4k seek=5119 conv=sync,fsync");
-    assertThat(StepRunner.run(host(ALICE), ALICE, append, _ -> {}))
+    assertThat(NodeSteps.run(host(ALICE), ALICE, append, _ -> {}))
         .isInstanceOf(StepOutcome.StepDone.class);
     assertThat(
             host(ALICE).must("dd if=/dev/ha/web bs=4k skip=5119 count=1 iflag=direct status=none"))
@@ -350,7 +350,7 @@ final class RealDrbdTest extends EmulatedPair {
   void deletesADiskOnlyIfItIsClosed() throws Exception {
     String pid = host(ALICE).must("exec 3>/dev/drbd102; sleep 600 >&3 2>&3 & echo $!");
     diskJobs().delete(WEB, 1);
-    assertThat(StepRunner.run(host(ALICE), ALICE, leader.job(), _ -> {}))
+    assertThat(NodeSteps.run(host(ALICE), ALICE, leader.job(), _ -> {}))
         .asString()
         .contains("held open");
     host(ALICE).must("kill " + pid + "; dmesg -C");

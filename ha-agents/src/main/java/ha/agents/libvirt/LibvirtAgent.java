@@ -103,6 +103,9 @@ public final class LibvirtAgent implements ResourceAgent {
     ManagedDomain domain = domain(call);
     domain.reportUtilization(call);
     boolean expected = rememberedDomain(call).isPresent();
+    if (new TypedGuest(call, cluster).mayBeFrozen()) {
+      hangs.clear(call);
+    }
     AgentResult result =
         new DomainMonitor(
                 call, domain, processes, hangs, permit, expected, startPending.isSet(call))

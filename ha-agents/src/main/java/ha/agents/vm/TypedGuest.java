@@ -4,8 +4,11 @@ import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.ClusterView;
 import ha.agents.Operation;
+import ha.model.ledger.ClusterRecord;
+import ha.model.vm.VmOperation;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
+import ha.model.volume.ManagedVolume;
 import ha.vm.PendingChange;
 import ha.vm.RunningVm;
 import ha.vm.TypedVms;
@@ -29,11 +32,29 @@ public record TypedGuest(AgentCall call, ClusterView cluster) {
     return call.parameter(VmSpec.PARAMETER).isPresent() && record().isEmpty();
   }
 
+  private boolean isHalfWritten() {
+    return record()
+        .flatMap(vm -> cluster.record().volume(vm.volume()))
+        .flatMap(ManagedVolume::halfWritten)
+        .isPresent();
+  }
+
+  /** True while a job may keep the guest frozen for a snapshot. */
+  public boolean mayBeFrozen() {
+    ClusterRecord state = cluster.record();
+    return state.operation(call.resource()).orElse(null) instanceof VmOperation.JobLock lock
+        && state.job(lock.job()).flatMap(job -> job.plan().snapshot()).isPresent();
+  }
+
   /** The result of an operation that needs the missing record. The executor retries the start. */
   public Optional<AgentResult> earlyResult() {
     if (isUnfinished() && call.operation() == Operation.START) {
       return Optional.of(
           new AgentResult.Unknown("the VM has not been created yet; see: hactl jobs"));
+    }
+    if (call.operation() == Operation.START && isHalfWritten()) {
+      return Optional.of(
+          new AgentResult.Unknown("the disks of the VM are half written; see: hactl status"));
     }
     return Optional.of(AgentResult.OK)
         .filter(_ -> isUnfinished() && call.operation() == Operation.VALIDATE);

@@ -87,6 +87,9 @@ public interface JobMessages {
     record StepFailed(String cause) implements StepOutcome {}
 
     record StepInterrupted() implements StepOutcome {}
+
+    /** The leader asks itself whether the step waits for a node that is off. Since format 8. */
+    record StepWatched() implements StepOutcome {}
   }
 
   /** The leader's answer to a {@link StepReport}. */

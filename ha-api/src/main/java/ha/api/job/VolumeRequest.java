@@ -162,6 +162,24 @@ public sealed interface VolumeRequest {
     }
   }
 
+  /** A request about the snapshots of a VM. It needs format 8. */
+  sealed interface SnapshotRequest extends VolumeRequest {}
+
+  record CreateSnapshot(ResourceId name, String snapshot) implements SnapshotRequest {}
+
+  /**
+   * Destroys all that the VM has written since the snapshot.
+   *
+   * @param id if present, the snapshot must have it; a name can be reused after the confirmation
+   */
+  record RollBackSnapshot(ResourceId name, String snapshot, Optional<String> id, boolean keepSettings)
+      implements SnapshotRequest {}
+
+  record RemoveSnapshot(ResourceId name, String snapshot) implements SnapshotRequest {}
+
+  /** Starts no job. A daemon reports that its copy of a snapshot of a volume is invalid or gone. */
+  record ReportLostSnapshot(ResourceId name, String id, NodeName node) implements SnapshotRequest {}
+
   /** Starts no job. It is refused if one of these nodes is too small for a VM with this memory. */
   record CheckVmMemory(List<NodeName> nodes, HypervisorType hypervisor, long memoryBytes)
       implements VolumeRequest {

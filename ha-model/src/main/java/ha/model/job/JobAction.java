@@ -37,6 +37,21 @@ public enum JobAction {
   CHECK_CLOSED("check that nothing uses %s", Trait.INTERRUPTIBLE),
   WAIT_UNTIL_VM_STARTED("wait until the cluster has started the VM", Trait.INTERRUPTIBLE),
 
+  LOCK_VM("keep %s from migrating", Trait.PLAIN),
+  UNLOCK_VM("let %s migrate again", Trait.PLAIN),
+  FREEZE_GUEST("prepare %s for the snapshot, and freeze its guest", Trait.FAILS_IF_OFF),
+  CREATE_SNAPSHOT("take the snapshot of %s", Trait.FAILS_IF_OFF),
+  THAW_GUEST("thaw the guest on %s, and check the snapshot", Trait.FAILS_IF_OFF),
+  CANCEL_FREEZE("thaw the guest on %s", Trait.SKIPPED_IF_OFF),
+  RECORD_SNAPSHOT("record the snapshot of %s", Trait.PLAIN),
+  FORGET_SNAPSHOT("remove the snapshot of %s from the cluster state", Trait.PLAIN),
+  DELETE_SNAPSHOT("delete the snapshot of %s", Trait.SKIPPED_IF_OFF),
+  CHECK_SNAPSHOT("check that the snapshot of %s is valid", Trait.FAILS_IF_OFF),
+  STOP_USER("request the stop of the VM or file system on %s", Trait.PLAIN),
+  BEGIN_OVERWRITE("wait until %s is unused, and mark it as half written", Trait.INTERRUPTIBLE),
+  WRITE_SNAPSHOT("write the snapshot to %s", Trait.FAILS_IF_OFF),
+  END_OVERWRITE("let the cluster use %s again", Trait.PLAIN),
+
   UNCONFIGURE("delete the temporary DRBD resource %s, and keep its data", Trait.PLAIN),
   RECORD_DISK("record the change of %s in the cluster state", Trait.PLAIN),
   JOIN_DISKS("add the new disks to the DRBD resource %s", Trait.INTERRUPTIBLE),
@@ -91,7 +106,11 @@ public enum JobAction {
   private enum Trait {
     PLAIN,
     INTERRUPTIBLE,
-    ONE_NODE
+    ONE_NODE,
+    /** Interruptible. The step fails if one of its nodes is fenced or shuts down. */
+    FAILS_IF_OFF,
+    /** A cleanup that a node which is fenced or has shut down does when it returns. */
+    SKIPPED_IF_OFF
   }
 
   private final String text;
@@ -108,7 +127,16 @@ public enum JobAction {
 
   /** True if the step may take long, and stops early when the job fails or is canceled. */
   public boolean isInterruptible() {
-    return trait != Trait.PLAIN;
+    return trait != Trait.PLAIN && trait != Trait.SKIPPED_IF_OFF;
+  }
+
+  /** False if the job does not wait for a node that is fenced or has shut down. */
+  public boolean waitsForOfflineNode() {
+    return trait != Trait.FAILS_IF_OFF && trait != Trait.SKIPPED_IF_OFF;
+  }
+
+  public boolean skipsOfflineNode() {
+    return trait == Trait.SKIPPED_IF_OFF;
   }
 
   /** True if only the node with the Primary can do it. The step ends when one node has done it. */

@@ -5,6 +5,7 @@ import ha.model.ResourceId;
 import ha.model.key.Spelling;
 import ha.model.vm.PlannedVm;
 import ha.model.volume.ManagedVolume;
+import ha.model.volume.SnapshotSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,12 +30,27 @@ public record JobPlan(
     Optional<ManagedVolume.Backing> replaced,
     Optional<Duration> testDuration,
     Optional<PlannedVm> vm,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<VmTarget> target) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<VmTarget> target,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<JobDetail> detail) {
 
   public JobPlan {
     volumes = List.copyOf(volumes);
     steps = List.copyOf(steps);
     rollback = List.copyOf(rollback);
+  }
+
+  /** A plan without a {@link JobDetail}. */
+  public JobPlan(
+      JobKind kind,
+      List<ManagedVolume> volumes,
+      List<JobStep> steps,
+      List<JobStep> rollback,
+      int pointOfNoReturn,
+      Optional<ManagedVolume.Backing> replaced,
+      Optional<Duration> testDuration,
+      Optional<PlannedVm> vm,
+      Optional<VmTarget> target) {
+    this(kind, volumes, steps, rollback, pointOfNoReturn, replaced, testDuration, vm, target, Optional.empty());
   }
 
   /** A plan without a {@link VmTarget}. */
@@ -59,6 +75,14 @@ public record JobPlan(
         Optional.empty());
   }
 
+  public JobPlan with(JobDetail value) {
+    return new JobPlan(kind, volumes, steps, rollback, pointOfNoReturn, replaced, testDuration, vm, target, Optional.of(value));
+  }
+
+  public Optional<SnapshotSpec> snapshot() {
+    return detail.flatMap(JobDetail::snapshot);
+  }
+
   public Optional<ResourceId> vmName() {
     return target.map(VmTarget::name).or(() -> vm.map(PlannedVm::name));
   }
@@ -78,11 +102,17 @@ public record JobPlan(
     CONVERT_VM,
     ADOPT_VM,
     REMOVE_VM,
+    CREATE_SNAPSHOT,
+    ROLL_BACK_SNAPSHOT,
+    REMOVE_SNAPSHOT,
     REPLICATE
   }
 
   /** Such as {@code volume create web}. */
   public String title() {
+    if (detail.isPresent()) {
+      return detail.get().title();
+    }
     if (vmName().isPresent() && kind != JobKind.GROW && kind != JobKind.REPLICATE) {
       return "vm " + Spelling.of(kind).replace("-vm", "") + " " + vmName().get();
     }

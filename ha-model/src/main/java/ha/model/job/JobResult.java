@@ -17,22 +17,33 @@ public record JobResult(
     Optional<Long> differentBytes,
     List<Measurement> measurements,
     List<SshIdentity> identities,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> pending) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> pending,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StepFinding> findings) {
   public static final JobResult NONE = new JobResult(Optional.empty(), List.of(), List.of());
 
   public JobResult {
     measurements = List.copyOf(measurements);
     identities = List.copyOf(identities);
     pending = List.copyOf(pending);
+    findings = List.copyOf(findings);
   }
 
   public JobResult(
       Optional<Long> differentBytes, List<Measurement> measurements, List<SshIdentity> identities) {
-    this(differentBytes, measurements, identities, List.of());
+    this(differentBytes, measurements, identities, List.of(), List.of());
   }
 
   public static JobResult ofPending(List<String> reasons) {
-    return new JobResult(Optional.empty(), List.of(), List.of(), reasons);
+    return new JobResult(Optional.empty(), List.of(), List.of(), reasons, List.of());
+  }
+
+  public static JobResult of(StepFinding finding) {
+    return new JobResult(Optional.empty(), List.of(), List.of(), List.of(), List.of(finding));
+  }
+
+  /** In the order in which the steps have reported them. */
+  public <T extends StepFinding> List<T> findings(Class<T> type) {
+    return findings.stream().filter(type::isInstance).map(type::cast).toList();
   }
 
   /**
@@ -72,6 +83,7 @@ public record JobResult(
         more.differentBytes.or(() -> differentBytes),
         Stream.concat(measurements.stream(), more.measurements.stream()).toList(),
         Stream.concat(identities.stream(), more.identities.stream()).toList(),
-        Stream.concat(pending.stream(), more.pending.stream()).toList());
+        Stream.concat(pending.stream(), more.pending.stream()).toList(),
+        Stream.concat(findings.stream(), more.findings.stream()).toList());
   }
 }

@@ -43,6 +43,7 @@ public record VmSpec(
 
   public static final String MEMORY = "memory";
   public static final String CPUS = "cpus";
+  public static final String FREEZE = "freeze";
   public static final String RAW = "raw";
   public static final String RESTART_SERIAL = "restart-serial";
 
@@ -87,6 +88,11 @@ public record VmSpec(
 
   public int restartSerial() {
     return Integer.parseInt(value(RESTART_SERIAL).orElseThrow());
+  }
+
+  /** Whether a snapshot freezes the guest's file systems through its agent. */
+  public boolean freezes() {
+    return flag(FREEZE);
   }
 
   public Optional<String> iso() {
@@ -150,7 +156,7 @@ public record VmSpec(
   /** The VM's entry as nested maps, for writing YAML. */
   public Map<String, Object> toYaml() {
     Map<String, Object> vm =
-        mapping("", VmKeyGroup.CREATION, VmKeyGroup.SETTINGS, VmKeyGroup.RESTART);
+        mapping("", VmKeyGroup.CREATION, VmKeyGroup.SETTINGS, VmKeyGroup.RESTART, VmKeyGroup.SNAPSHOTS);
     vm.put("disks", devices("disks.", disks, VmKeyGroup.DISK, VmKeyGroup.DISK_IMAGE));
     vm.put("networks", devices("networks.", networks, VmKeyGroup.NETWORK));
     vm.put("storage", mapping("storage.", VmKeyGroup.STORAGE));

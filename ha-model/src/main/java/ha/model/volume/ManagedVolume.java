@@ -25,6 +25,9 @@ import java.util.stream.Stream;
  * @param seed belongs to the guest on this volume, and exists wherever the volume has a replica
  * @param extraDisks the further volumes of its DRBD resource; the other components describe disk 0
  * @param oldReplicaOf present if this is only the leftover of that volume on a node that was off
+ * @param snapshots the named ones, oldest first
+ * @param halfWritten the title of the job that has begun to overwrite the disks. Nothing may use
+ *     them until such a job has finished.
  */
 public record ManagedVolume(
     ResourceId name,
@@ -39,10 +42,13 @@ public record ManagedVolume(
     VerifyState verify,
     Optional<CloudInitSeed> seed,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExtraDisk> extraDisks,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<ResourceId> oldReplicaOf) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<ResourceId> oldReplicaOf,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VolumeSnapshot> snapshots,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> halfWritten) {
 
   public ManagedVolume {
     replicas = List.copyOf(replicas);
+    snapshots = List.copyOf(snapshots);
     extraDisks = extraDisks.stream().sorted(Comparator.comparingInt(ExtraDisk::number)).toList();
   }
 
@@ -71,6 +77,8 @@ public record ManagedVolume(
         complete,
         verify,
         seed,
+        List.of(),
+        Optional.empty(),
         List.of(),
         Optional.empty());
   }
@@ -196,7 +204,9 @@ public record ManagedVolume(
           verify,
           seed,
           extraDisks,
-          oldReplicaOf);
+          oldReplicaOf,
+          snapshots,
+          halfWritten);
     }
     List<ExtraDisk> all = new ArrayList<>(keepingDisks(other -> other != number).extraDisks);
     all.add(
@@ -223,7 +233,9 @@ public record ManagedVolume(
         verify,
         seed,
         value,
-        oldReplicaOf);
+        oldReplicaOf,
+        snapshots,
+        halfWritten);
   }
 
   public List<NodeName> nodes() {
@@ -274,7 +286,9 @@ public record ManagedVolume(
         verify,
         seed,
         extraDisks,
-        oldReplicaOf);
+        oldReplicaOf,
+        snapshots,
+        halfWritten);
   }
 
   /** Adds the replica of disk 0, or replaces the one on its node. */
@@ -290,7 +304,7 @@ public record ManagedVolume(
 
   /** The volume with only this node's replica of each disk. */
   public ManagedVolume onlyOn(NodeName node) {
-    ManagedVolume next = this;
+    ManagedVolume next = withSnapshots(snapshots.stream().map(one -> one.keeping(node::equals)).toList());
     for (int number : numbers()) {
       ManagedVolume disk = disk(number);
       next = next.withDisk(number, disk.withReplicas(List.of(disk.on(node).orElseThrow())));
@@ -312,7 +326,9 @@ public record ManagedVolume(
         verify,
         seed,
         extraDisks,
-        oldReplicaOf);
+        oldReplicaOf,
+        snapshots,
+        halfWritten);
   }
 
   public ManagedVolume with(VerifyState state) {
@@ -329,7 +345,9 @@ public record ManagedVolume(
         state,
         seed,
         extraDisks,
-        oldReplicaOf);
+        oldReplicaOf,
+        snapshots,
+        halfWritten);
   }
 
   public ManagedVolume withSeed(Optional<CloudInitSeed> value) {
@@ -346,7 +364,9 @@ public record ManagedVolume(
         verify,
         value,
         extraDisks,
-        oldReplicaOf);
+        oldReplicaOf,
+        snapshots,
+        halfWritten);
   }
 
   public ManagedVolume withComplete(boolean value) {
@@ -363,7 +383,40 @@ public record ManagedVolume(
         verify,
         seed,
         extraDisks,
-        oldReplicaOf);
+        oldReplicaOf,
+        snapshots,
+        halfWritten);
+  }
+
+  public Optional<VolumeSnapshot> snapshot(String snapshot) {
+    return snapshots.stream().filter(one -> one.name().equals(snapshot)).findFirst();
+  }
+
+  public ManagedVolume withSnapshots(List<VolumeSnapshot> value) {
+    return with(value, halfWritten);
+  }
+
+  public ManagedVolume withHalfWritten(Optional<String> value) {
+    return with(snapshots, value);
+  }
+
+  private ManagedVolume with(List<VolumeSnapshot> named, Optional<String> writer) {
+    return new ManagedVolume(
+        name,
+        id,
+        bytes,
+        backingBytes,
+        minor,
+        port,
+        replicas,
+        fileSystem,
+        complete,
+        verify,
+        seed,
+        extraDisks,
+        oldReplicaOf,
+        named,
+        writer);
   }
 
   public boolean isSingle() {
@@ -400,6 +453,8 @@ public record ManagedVolume(
         VerifyState.NONE,
         seed,
         extraDisks,
-        former);
+        former,
+        List.of(),
+        Optional.empty());
   }
 }

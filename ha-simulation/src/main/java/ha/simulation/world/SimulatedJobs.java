@@ -33,6 +33,7 @@ final class SimulatedJobs {
   void poll() {
     Controller controller = daemon.core().controller();
     if (!controller.record().jobs().isEmpty()) {
+      world.storage().snapshots().keep(daemon);
       worker
           .poll(controller.record().jobs(), controller.isLeading(), daemon.machine().mono())
           .forEach(this::carryOut);

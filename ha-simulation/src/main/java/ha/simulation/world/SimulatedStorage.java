@@ -4,7 +4,6 @@ import ha.api.job.JobMessages.StepOutcome;
 import ha.model.NodeName;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
-import ha.model.job.JobResult;
 import ha.model.job.JobState;
 import ha.model.job.JobStep;
 import ha.simulation.time.Dice;
@@ -31,6 +30,7 @@ public final class SimulatedStorage {
   private final Map<SimulatedDaemon, Job> running = new LinkedHashMap<>();
   private final List<String> violations = new ArrayList<>();
   private final Set<NodeName> diskless = new TreeSet<>();
+  private final SimulatedSnapshots snapshots = new SimulatedSnapshots();
   private BiConsumer<Job, Duration> onBegin = (_, _) -> {};
   private Predicate<Job> fails = _ -> false;
 
@@ -43,6 +43,10 @@ public final class SimulatedStorage {
     fails = condition;
   }
 
+  public SimulatedSnapshots snapshots() {
+    return snapshots;
+  }
+
   public void loseDisk(NodeName node) {
     diskless.add(node);
   }
@@ -51,11 +55,14 @@ public final class SimulatedStorage {
     return List.copyOf(violations);
   }
 
-  /** Whether the step is done on all its nodes, or on one if that is enough. */
+  /** Whether the step is done on all its nodes, or on as many as are necessary. */
   public boolean isDone(Job job, JobState state, int position) {
     JobStep step =
         (state == JobState.RUNNING ? job.plan().steps() : job.plan().rollback()).get(position);
     Set<NodeName> nodes = done.getOrDefault(new Job.StepId(job.id(), state, position), Set.of());
+    if (step.action().skipsOfflineNode()) {
+      return true;
+    }
     return step.action().needsOneNode() ? !nodes.isEmpty() : nodes.containsAll(step.nodes());
   }
 
@@ -90,6 +97,7 @@ public final class SimulatedStorage {
       violations.add(what + " starts while another step is running");
     }
     running.put(daemon, job);
+    snapshots.begin(daemon, job);
     Duration time = dice.millis(200, 4000);
     onBegin.accept(job, time);
     return time;
@@ -103,11 +111,15 @@ public final class SimulatedStorage {
     if (fails.test(job)) {
       return new StepOutcome.StepFailed("simulated failure");
     }
+    StepOutcome outcome = snapshots.finish(daemon, job);
+    if (outcome instanceof StepOutcome.StepFailed) {
+      return outcome;
+    }
     done.computeIfAbsent(job.stepId(), _ -> new TreeSet<>()).add(daemon.machine().name());
     if (job.step().orElseThrow().action() == JobAction.ATTACH) {
       diskless.remove(daemon.machine().name());
     }
-    return new StepOutcome.StepDone(JobResult.NONE);
+    return outcome;
   }
 
   private static int rank(Job job) {

@@ -11,16 +11,16 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** The DRBD commands for one managed volume, or for its disk {@code number}. */
-record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Integer> number) {
+public record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Integer> number) {
   private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(1);
   private static final Duration SINGLE_TIMEOUT = Duration.ofMinutes(10);
   private static final Pattern VERSION_9 = Pattern.compile("(?m)^version: (9|[1-9][0-9])\\.");
 
-  DrbdDevice(StorageTools tools, ManagedVolume volume) {
+  public DrbdDevice(StorageTools tools, ManagedVolume volume) {
     this(tools, volume, Optional.empty());
   }
 
-  DrbdDevice only(int disk) {
+  public DrbdDevice only(int disk) {
     return new DrbdDevice(tools, volume, Optional.of(disk));
   }
 
@@ -29,7 +29,7 @@ record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Integer> nu
   }
 
   /** The argument for {@code drbdadm}. */
-  String target() {
+  public String target() {
     return volume.extraDisks().isEmpty() || number.isEmpty() ? name() : name() + "/" + number.get();
   }
 
@@ -46,7 +46,7 @@ record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Integer> nu
   }
 
   /** Empty if the replica is stopped. */
-  Optional<DrbdStatistics> statistics() throws IOException, InterruptedException {
+  public Optional<DrbdStatistics> statistics() throws IOException, InterruptedException {
     return DrbdStatistics.parse(name(), states(), disk -> number.orElse(disk) == disk);
   }
 
@@ -55,12 +55,12 @@ record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Integer> nu
     return isModuleLoaded(tools.host()) ? tools.query(DrbdStatistics.command("all")) : "";
   }
 
-  boolean is(Predicate<DrbdStatistics> state) throws IOException, InterruptedException {
+  public boolean is(Predicate<DrbdStatistics> state) throws IOException, InterruptedException {
     return statistics().filter(state).isPresent();
   }
 
   /** True if every replica that the volume has is up to date. */
-  boolean isCurrent(DrbdStatistics state) {
+  public boolean isCurrent(DrbdStatistics state) {
     return volume.isSingle() ? state.disk().equals("UpToDate") : state.isInSync();
   }
 
@@ -190,7 +190,7 @@ record DrbdDevice(StorageTools tools, ManagedVolume volume, Optional<Integer> nu
   }
 
   /** Retries, because DRBD refuses a role change while the peer is making one. */
-  void changeRole(String role) throws IOException, InterruptedException {
+  public void changeRole(String role) throws IOException, InterruptedException {
     for (int attempt = 0; attempt < 5; attempt++) {
       if (tools.succeeds("drbdadm", role, name())) {
         return;

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * second tag until it is handed to the cluster. Without both, nothing here overwrites it (safety
  * rule S14), whatever the cluster state says.
  */
-record Lvm(StorageTools tools) {
-  static final String VOLUME_TAG = "ha.volume=";
+public record Lvm(StorageTools tools) {
+  public static final String VOLUME_TAG = "ha.volume=";
   private static final String UNUSED_TAG = "ha.unused";
 
   /** Opening a DRBD device would block while its I/O is suspended, and would show a guest's LVM. */
@@ -40,16 +40,16 @@ record Lvm(StorageTools tools) {
   private record Report(List<SortedMap<String, List<SortedMap<String, String>>>> report) {}
 
   /** One line of a report, by column. */
-  record LvmRow(SortedMap<String, String> columns) {
-    String text(String column) {
+  public record LvmRow(SortedMap<String, String> columns) {
+    public String text(String column) {
       return columns.getOrDefault(column, "");
     }
 
-    long number(String column) {
+    public long number(String column) {
       return text(column).matches("[0-9]{1,18}") ? Long.parseLong(text(column)) : 0;
     }
 
-    List<String> tags(String column) {
+    public List<String> tags(String column) {
       return List.of(text(column).split(",", -1));
     }
 
@@ -73,7 +73,7 @@ record Lvm(StorageTools tools) {
       return !text("lv_device_open").isEmpty();
     }
 
-    String name() {
+    public String name() {
       return text("vg_name") + "/" + text("lv_name");
     }
   }
@@ -82,7 +82,7 @@ record Lvm(StorageTools tools) {
     return report("lvs", "vg_name,lv_name,lv_size,lv_tags,lv_device_open");
   }
 
-  List<LvmRow> physicalVolumes() throws IOException, InterruptedException {
+  public List<LvmRow> physicalVolumes() throws IOException, InterruptedException {
     return report(
         "pvs",
         "pv_name,pv_uuid,pv_free,pv_used,pv_tags,"
@@ -127,7 +127,7 @@ record Lvm(StorageTools tools) {
     return logicalVolumes().stream().filter(row -> row.name().equals(name(replica))).findFirst();
   }
 
-  LvmRow requireOwn(ManagedVolume volume, ManagedVolume.Backing replica)
+  public LvmRow requireOwn(ManagedVolume volume, ManagedVolume.Backing replica)
       throws IOException, InterruptedException {
     return find(replica)
         .filter(row -> row.isOf(volume))
@@ -257,7 +257,7 @@ record Lvm(StorageTools tools) {
   /**
    * For a command that briefly suspends a logical volume. Killing it could leave the I/O blocked.
    */
-  void remap(String command, String... arguments) throws IOException, InterruptedException {
+  public void remap(String command, String... arguments) throws IOException, InterruptedException {
     StorageTools.runToCompletion(
         () -> tools.run(REMAP_TIMEOUT, List.of(command(command, arguments))));
   }
@@ -285,7 +285,7 @@ record Lvm(StorageTools tools) {
   }
 
   /** LVM refuses this while the logical volume is open. */
-  void remove(LvmRow logicalVolume) throws IOException, InterruptedException {
+  public void remove(LvmRow logicalVolume) throws IOException, InterruptedException {
     run("lvremove", "--yes", logicalVolume.name());
     flush(logicalVolume.text("vg_name"));
   }
@@ -309,7 +309,7 @@ record Lvm(StorageTools tools) {
   }
 
   /** LVM leaves its metadata in the disks' write caches, so a power loss can undo a change. */
-  void flush(String volumeGroup) throws IOException, InterruptedException {
+  public void flush(String volumeGroup) throws IOException, InterruptedException {
     for (LvmRow disk : physicalVolumes()) {
       // A missing disk has the name "[unknown]".
       if (disk.text("vg_name").equals(volumeGroup) && disk.text("pv_name").startsWith("/")) {
@@ -336,11 +336,11 @@ record Lvm(StorageTools tools) {
     return VOLUME_TAG + volume.id();
   }
 
-  static String name(ManagedVolume.Backing replica) {
+  public static String name(ManagedVolume.Backing replica) {
     return replica.volumeGroup() + "/" + replica.logicalVolume();
   }
 
-  List<LvmRow> report(String command, String columns, String... more)
+  public List<LvmRow> report(String command, String columns, String... more)
       throws IOException, InterruptedException {
     Stream<String> format =
         Stream.of("--reportformat=json", "--units=b", "--nosuffix", "--options=" + columns);
@@ -354,7 +354,7 @@ record Lvm(StorageTools tools) {
         .toList();
   }
 
-  void run(String command, String... arguments) throws IOException, InterruptedException {
+  public void run(String command, String... arguments) throws IOException, InterruptedException {
     tools.run(command(command, arguments));
   }
 

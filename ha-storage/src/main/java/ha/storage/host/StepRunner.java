@@ -2,7 +2,6 @@ package ha.storage.host;
 
 import ha.agents.command.MonoClock;
 import ha.agents.drbd.DrbdStatistics;
-import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.VmHost.InspectedImage;
 import ha.model.NodeName;
 import ha.model.job.Job;
@@ -57,24 +56,15 @@ public final class StepRunner {
   }
 
   /** {@code listener} gets the percentage of a long step whenever that changes. */
-  public static StepOutcome run(StorageHost host, NodeName self, Job job, IntConsumer listener) {
-    try {
-      Optional<VmTarget> vm = job.plan().target();
-      Optional<JobResult> result =
-          vm.isEmpty()
-              ? Optional.empty()
-              : new VmStepRunner(new StorageTools(host), vm.get())
-                  .run(job.plan(), job.step().orElseThrow());
-      return new StepOutcome.StepDone(
-          result.isPresent() ? result.get() : new StepRunner(host, self, job, listener).result());
-    } catch (InterruptedException e) {
-      return new StepOutcome.StepInterrupted();
-    } catch (IOException e) {
-      // Some file operations report an interruption as an I/O error.
-      return Thread.interrupted()
-          ? new StepOutcome.StepInterrupted()
-          : new StepOutcome.StepFailed(String.valueOf(e.getMessage()));
-    }
+  public static JobResult run(StorageHost host, NodeName self, Job job, IntConsumer listener)
+      throws IOException, InterruptedException {
+    Optional<VmTarget> vm = job.plan().target();
+    Optional<JobResult> result =
+        vm.isEmpty()
+            ? Optional.empty()
+            : new VmStepRunner(new StorageTools(host), vm.get())
+                .run(job.plan(), job.step().orElseThrow());
+    return result.isPresent() ? result.get() : new StepRunner(host, self, job, listener).result();
   }
 
   private JobResult result() throws IOException, InterruptedException {

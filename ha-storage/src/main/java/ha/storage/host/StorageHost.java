@@ -1,6 +1,7 @@
 package ha.storage.host;
 
 import ha.agents.vm.CheckedHost;
+import java.io.IOException;
 
 /** The programs and files of one node. */
 public interface StorageHost extends CheckedHost {
@@ -9,4 +10,9 @@ public interface StorageHost extends CheckedHost {
 
   /** The path of {@code had-fence-peer}. */
   String fenceHandler();
+
+  /** Opens an existing block device. */
+  default DiskFile open(String device, boolean writable) throws IOException {
+    return LocalDiskFile.open(device, writable);
+  }
 }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Runs the storage tools. Any failure is an {@link IOException} with the tool's last output. */
-record StorageTools(StorageHost host) {
+public record StorageTools(StorageHost host) {
   /** Generous, because a step that times out makes its job fail. */
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
@@ -24,26 +24,26 @@ record StorageTools(StorageHost host) {
 
   /** Something that is checked repeatedly. */
   @FunctionalInterface
-  interface Check {
+  public interface Check {
     boolean passes() throws IOException, InterruptedException;
   }
 
   /** Work without a result. */
   @FunctionalInterface
-  interface StorageTask {
+  public interface StorageTask {
     void run() throws IOException, InterruptedException;
   }
 
-  void run(String... arguments) throws IOException, InterruptedException {
+  public void run(String... arguments) throws IOException, InterruptedException {
     run(TIMEOUT, List.of(arguments));
   }
 
-  void run(Duration timeout, List<String> arguments) throws IOException, InterruptedException {
+  public void run(Duration timeout, List<String> arguments) throws IOException, InterruptedException {
     output(Command.of(arguments, Tools.environment()), timeout);
   }
 
   /** An interruption takes effect only after the task has ended. */
-  static void runToCompletion(StorageTask task) throws IOException, InterruptedException {
+  public static void runToCompletion(StorageTask task) throws IOException, InterruptedException {
     Optional<Exception> failure =
         CompletableFuture.<Optional<Exception>>supplyAsync(
                 () -> {
@@ -64,22 +64,22 @@ record StorageTools(StorageHost host) {
     }
   }
 
-  void zero(String device, long offset, long bytes) throws IOException, InterruptedException {
+  public void zero(String device, long offset, long bytes) throws IOException, InterruptedException {
     run("blkdiscard", "--force", "--zeroout", "--offset=" + offset, "--length=" + bytes, device);
   }
 
-  boolean succeeds(String... arguments) throws InterruptedException {
+  public boolean succeeds(String... arguments) throws InterruptedException {
     return host.run(Command.of(List.of(arguments), Tools.environment()), TIMEOUT)
             instanceof CommandOutcome.Exited exited
         && exited.code() == 0;
   }
 
-  String query(String... arguments) throws IOException, InterruptedException {
+  public String query(String... arguments) throws IOException, InterruptedException {
     return query(List.of(arguments));
   }
 
   /** The standard output of a tool that changes nothing. */
-  String query(List<String> arguments) throws IOException, InterruptedException {
+  public String query(List<String> arguments) throws IOException, InterruptedException {
     Command command = Command.of(arguments, Tools.environment());
     try {
       return output(command.forParsing(), TIMEOUT);
@@ -89,7 +89,7 @@ record StorageTools(StorageHost host) {
     }
   }
 
-  String output(Command command, Duration timeout) throws IOException, InterruptedException {
+  public String output(Command command, Duration timeout) throws IOException, InterruptedException {
     List<String> arguments = command.arguments();
     String tool = String.join(" ", arguments.subList(0, Math.min(2, arguments.size())));
     return switch (host.run(command, timeout)) {
@@ -106,13 +106,13 @@ record StorageTools(StorageHost host) {
   }
 
   /** Waits without a time limit. Canceling the job interrupts it. */
-  static void await(Check check) throws IOException, InterruptedException {
+  public static void await(Check check) throws IOException, InterruptedException {
     while (!check.passes()) {
       Thread.sleep(POLL);
     }
   }
 
-  static void await(Duration limit, String failure, Check check)
+  public static void await(Duration limit, String failure, Check check)
       throws IOException, InterruptedException {
     MonoTime end = MonoClock.SYSTEM.now().plus(limit);
     while (!check.passes()) {

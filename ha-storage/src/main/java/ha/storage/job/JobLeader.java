@@ -36,6 +36,9 @@ public record JobLeader(JobContext context) {
             .filter(j -> j.stepId().equals(report.step()))
             .orElse(null);
     JobStep step = job == null ? null : job.step().orElse(null);
+    if (job != null && step != null && report.outcome() instanceof StepOutcome.StepWatched) {
+      return withoutOfflineNode(job, step);
+    }
     if (job == null
         || step == null
         || !(step.nodes().isEmpty() || job.waitingFor().contains(from))) {
@@ -68,8 +71,25 @@ public record JobLeader(JobContext context) {
           changed(List.of(), update.failed(node, failed.cause()), StepVerdict.OVER);
       case StepOutcome.StepInterrupted _ when job.stopsAfterStep() ->
           changed(List.of(), update.finishedOn(node), StepVerdict.OVER);
-      case StepOutcome.StepInterrupted _ -> reply(StepVerdict.ASK_AGAIN);
+      case StepOutcome.StepInterrupted _, StepOutcome.StepWatched _ -> reply(StepVerdict.ASK_AGAIN);
     };
+  }
+
+  private JobDecision<StepReply> withoutOfflineNode(Job job, JobStep step) {
+    Optional<NodeName> off =
+        job.waitingFor().stream()
+            .filter(node -> context.off().contains(node) || context.isConfirmedOff(node))
+            .findFirst();
+    if (off.isEmpty() || step.action().waitsForOfflineNode()) {
+      return reply(StepVerdict.ASK_AGAIN);
+    }
+    JobUpdate update = new JobUpdate(job, context.at());
+    return changed(
+        List.of(),
+        step.action().skipsOfflineNode()
+            ? update.finishedOn(off)
+            : update.failed(off, "the node was fenced or has shut down"),
+        StepVerdict.ASK_AGAIN);
   }
 
   /** One configuration change can create several VMs, whose jobs would write the same files. */
@@ -147,10 +167,12 @@ public record JobLeader(JobContext context) {
 
   private JobDecision<Job> recorded(Job job) {
     List<LedgerEntry> entries = new ArrayList<>();
-    if (job.plan().target().isPresent()
-        && !job.state().isActive()
-        && job.state() != JobState.DONE) {
-      entries.addAll(new VmLeaderSteps(context, job).afterFailure());
+    if (!job.state().isActive() && job.state() != JobState.DONE) {
+      if (job.plan().target().isPresent()) {
+        entries.addAll(new VmLeaderSteps(context, job).afterFailure());
+      } else if (job.plan().detail().isPresent()) {
+        entries.addAll(new JobEntries(context, job).liftOwnOverrides());
+      }
     }
     entries.add(new LedgerEntry.JobChanged(context.at(), job, ""));
     return new JobDecision<>(entries, job);

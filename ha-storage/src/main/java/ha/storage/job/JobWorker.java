@@ -62,6 +62,8 @@ public final class JobWorker {
   /** By job: a node runs the steps of one job one after the other. */
   private final Map<Long, Task> tasks = new TreeMap<>();
 
+  private Optional<MonoTime> lastWatch = Optional.empty();
+
   public JobWorker(NodeName self) {
     this.self = self;
   }
@@ -82,7 +84,18 @@ public final class JobWorker {
     for (Task task : tasks.values()) {
       advance(task, Optional.ofNullable(mine.get(task.job.stepId())), now, effects);
     }
+    if (leader && lastWatch.filter(last -> now.before(last.plus(PROGRESS_INTERVAL))).isEmpty()) {
+      lastWatch = Optional.of(now);
+      jobs.stream().filter(this::mayLoseNode).forEach(job ->
+          effects.add(new WorkerEffect.SendReport(new StepReport(job.stepId(), new StepOutcome.StepWatched()))));
+    }
     return effects;
+  }
+
+  /** A node that is off cannot report, so the leader has to check for it. */
+  private boolean mayLoseNode(Job job) {
+    return job.step().filter(step -> !step.action().waitsForOfflineNode()).isPresent()
+        && job.waitingFor().stream().anyMatch(node -> !node.equals(self));
   }
 
   private static void advance(

@@ -40,6 +40,11 @@ record LeaderSteps(JobContext context, Job job) {
       case START_VM -> vm().isStopped() ? Optional.of(log().liftOwnOverrides()) : Optional.empty();
       case REMOVE_VM -> vm().isStopped() ? Optional.of(vm().remove()) : Optional.empty();
       case WAIT_UNTIL_VM_STARTED -> vm().isStarted() ? Optional.of(List.of()) : Optional.empty();
+      case LOCK_VM, UNLOCK_VM, RECORD_SNAPSHOT, FORGET_SNAPSHOT ->
+          Optional.of(new SnapshotRecords(context, job).entries(action));
+      case STOP_USER -> Optional.of(new OverwriteRecords(context, job).stopUser());
+      case BEGIN_OVERWRITE -> new OverwriteRecords(context, job).begin();
+      case END_OVERWRITE -> Optional.of(new OverwriteRecords(context, job).end());
       case RECORD_DISK -> Optional.of(DiskRecords.entries(context, job));
       case RESTART_RESOURCES -> Optional.of(log().liftOwnOverrides());
       case STOP_RESOURCES -> Optional.of(stopRequests());
@@ -152,6 +157,23 @@ record LeaderSteps(JobContext context, Job job) {
               + missing);
     }
     return false;
+  }
+
+  /** For a resource whose stop the job has requested. */
+  boolean isStopped(ResourceId name) throws Refusal {
+    if (!context.isStopRequested(name)) {
+      throw LeaderSteps.failure("another command has started " + name + " again");
+    }
+    // A lost node, or one that has not reported to a new leader yet, may still run it.
+    boolean known =
+        context.settled()
+            || context.definitions().nodes().keySet().stream()
+                .allMatch(node -> context.members().contains(node) || context.off().contains(node));
+    boolean stopped = known && context.states(name).stream().allMatch(State.STOPPED::equals);
+    if (!stopped && hasGivenUp()) {
+      throw LeaderSteps.failure("the cluster has not stopped " + name + "; run: hactl explain " + name);
+    }
+    return stopped;
   }
 
   private boolean isStopped() {

@@ -118,19 +118,7 @@ final class VmLeaderSteps {
   }
 
   boolean isStopped() throws Refusal {
-    if (!context.isStopRequested(name)) {
-      throw LeaderSteps.failure("another command has started " + name + " again");
-    }
-    // A lost node, or one that has not reported to a new leader yet, may still run the VM.
-    boolean known =
-        context.settled()
-            || context.definitions().nodes().keySet().stream()
-                .allMatch(node -> context.members().contains(node) || context.off().contains(node));
-    boolean stopped = known && context.states(name).stream().allMatch(State.STOPPED::equals);
-    if (!stopped && new LeaderSteps(context, job).hasGivenUp()) {
-      throw LeaderSteps.failure("the cluster has not stopped the VM; run: hactl explain " + name);
-    }
-    return stopped;
+    return new LeaderSteps(context, job).isStopped(name);
   }
 
   boolean isStarted() throws Refusal {

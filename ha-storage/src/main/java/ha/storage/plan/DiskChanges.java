@@ -135,6 +135,7 @@ final class DiskChanges {
           "give the new total size, or put a plus sign before the size to add space");
     }
     NewVolumes.requireSize(bytes, Optional.empty());
+    new SnapshotConflicts(context, current).requireNoneOfDisk(number, "grown");
     ManagedVolume volume = changeable(current, false);
     disk = volume.disk(number);
     long promoted =
@@ -160,6 +161,7 @@ final class DiskChanges {
           "the first disk of '" + current.name() + "' can be deleted only with the whole volume",
           "detach the disk and keep its data, or remove the VM");
     }
+    new SnapshotConflicts(context, current).requireNoneOfDisk(number, "deleted");
     ManagedVolume volume = changeable(current, true);
     ManagedVolume disk = volume.disk(number);
     temporary.add(disk);

@@ -48,6 +48,7 @@ record DiskReplacement(
     if (inSync) {
       Optional<ManagedVolume.Backing> moved = moved(volume, old, host);
       if (moved.isPresent()) {
+        new SnapshotConflicts(context, volume).requireNoneOn(node);
         requireSameSectors(moved.get(), peer);
         warnings.add(
             "The old disk stays in use until all its volumes have moved. Do not unplug it while"
@@ -64,7 +65,7 @@ record DiskReplacement(
       warnings.add("The data is copied only after you run: hactl unstandby " + node);
     }
     SpaceAllocator space = SpaceAllocator.of(host, replace.target(), context.record().volumes());
-    ManagedVolume next = volume;
+    ManagedVolume next = new SnapshotConflicts(context, volume).afterRebuild(node, warnings);
     for (int number : volume.numbers()) {
       next = next.withDisk(number, rebuilt(volume.disk(number), space));
     }

@@ -54,7 +54,7 @@ public final class JobPlanner {
   /** These jobs must not overlap with a live migration of their VM. */
   private static final Set<JobKind> LOCKING =
       Set.of(
-          JobKind.GROW, JobKind.REMOVE, JobKind.CHANGE_VM, JobKind.CONVERT_VM, JobKind.REMOVE_VM);
+          JobKind.GROW, JobKind.REMOVE, JobKind.CHANGE_VM, JobKind.CONVERT_VM, JobKind.REMOVE_VM, JobKind.ROLL_BACK_SNAPSHOT);
 
   /** After these refusals, the leader repeats an automatic request. */
   private static final List<Coded> TEMPORARY =
@@ -118,6 +118,8 @@ public final class JobPlanner {
       case CreateVolume create -> Optional.of(create(create));
       case CreateVm create -> Optional.of(vms.create(create));
       case VolumeRequest.VmRequest vm -> vms.plan(vm);
+      case VolumeRequest.SnapshotRequest snapshot ->
+          new SnapshotRequests(context, preflight, draft).plan(snapshot);
       case VolumeRequest.SetUpSsh ssh ->
           Optional.of(JobPlans.setUpSsh(known.replicated(ssh.name())));
       case GrowVolume grow -> Optional.of(grow(grow));
@@ -171,7 +173,7 @@ public final class JobPlanner {
 
   private void warnOfSingleReplica(JobPlan plan) {
     ManagedVolume volume = plan.volumes().stream().findFirst().orElse(null);
-    if (volume == null || !volume.isSingle()) {
+    if (volume == null || !volume.isSingle() || plan.detail().isPresent()) {
       return;
     }
     if (plan.kind() != JobKind.REMOVE) {

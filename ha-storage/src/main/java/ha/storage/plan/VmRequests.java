@@ -180,11 +180,15 @@ record VmRequests(JobContext context, Preflight preflight, JobDraft draft) {
   private boolean startsWhenCreated(ResourceId name) {
     return context.record().vm(name).isEmpty()
         && !context.isStopRequested(name)
-        && ConfiguredVm.named(context.definitions(), name)
+        && !isStoppedByOption(context, name);
+  }
+
+  static boolean isStoppedByOption(JobContext context, ResourceId name) {
+    return ConfiguredVm.named(context.definitions(), name)
             .flatMap(
                 vm -> AttributeSet.first(vm.resource().options(), OptionNames.Resource.TARGET_ROLE))
             .filter("stopped"::equalsIgnoreCase)
-            .isEmpty();
+            .isPresent();
   }
 
   private Optional<JobPlan> convert(ResourceId name) throws Refusal {

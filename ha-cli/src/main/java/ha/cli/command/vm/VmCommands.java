@@ -40,6 +40,7 @@ public record VmCommands(Context context) {
         new SetVmCommand(context),
         new VmDeviceCommands(context).disks(),
         new VmDeviceCommands(context).networks(),
+        new SnapshotCommands(context).group(),
         new ApplyVmCommand(),
         new ConvertVmCommand(),
         new ResizeVmCommand(context),

@@ -73,7 +73,7 @@ public record JobStarter(Context context, JobOptions options) {
   }
 
   /** Asks only after a dry run has shown that the job would be accepted. */
-  int runConfirmed(VolumeRequest request, String question) {
+  public int runConfirmed(VolumeRequest request, String question) {
     if (!options.dryRun && !options.yes) {
       new Consent(context, false).ask(send(request, true).warnings(), question);
     }
@@ -137,7 +137,7 @@ public record JobStarter(Context context, JobOptions options) {
           .ask(Endpoints.START_JOB, new JobRequest(request, dryRun, options.reason));
     } catch (CommandFailure e) {
       // An older daemon cannot decode these requests.
-      throw request instanceof VolumeRequest.VmRequest
+      throw (request instanceof VolumeRequest.VmRequest || request instanceof VolumeRequest.SnapshotRequest)
               && e.error().is(RequestError.MALFORMED_REQUEST)
           ? new CommandFailure(VmErrors.upgradeRequired())
           : e;

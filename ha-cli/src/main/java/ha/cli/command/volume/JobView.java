@@ -194,6 +194,7 @@ final class JobView {
     long different = job.result().differentBytes().orElse(0L);
     return switch (job.plan().kind()) {
       case CREATE -> ready(volumes.getFirst());
+      case CREATE_SNAPSHOT, ROLL_BACK_SNAPSHOT, REMOVE_SNAPSHOT -> SnapshotView.done(job);
       case CHANGE_VM ->
           name
               + " was changed"

@@ -32,6 +32,7 @@ import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Removal;
 import ha.model.ledger.Revision;
 import ha.model.message.Fix;
+import ha.model.vm.VmSpec;
 import ha.model.volume.ResyncRates;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
@@ -301,6 +302,11 @@ public final class ApplyHandler {
         Build.SINGLE_FAILURES,
         UplinkSettings.areSetIn(next),
         "'uplink-failover' or 'uplink-delay'",
+        s);
+    requireFormat(
+        Build.SINGLE_FAILURES,
+        next.vms().values().stream().anyMatch(vm -> vm.values().containsKey(VmSpec.FREEZE)),
+        "'freeze'",
         s);
     requireWitnessFormat(s, next);
     requireFormat(

@@ -47,6 +47,7 @@ import ha.model.plan.PlannedAction;
 import ha.model.plan.Problem.Severity;
 import ha.model.snapshot.Standing;
 import ha.storage.job.JobProblems;
+import ha.storage.job.SnapshotProblems;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -238,6 +239,7 @@ public record StatusBuilder(ApiView situation) {
     situation
         .leading()
         .ifPresent(l -> all.addAll(JobProblems.of(situation.record(), l.members().keySet())));
+    all.addAll(SnapshotProblems.of(situation.record(), situation.at()));
     situation.definitions().ifPresent(d -> all.addAll(JobProblems.ofVms(situation.record(), d)));
     situation
         .definitions()

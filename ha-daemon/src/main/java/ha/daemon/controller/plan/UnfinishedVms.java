@@ -16,13 +16,16 @@ import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * Keeps the scheduler away from the resources of a typed VM until its job has handed them over. A
- * probe would fail, or would find and stop the volume that the job is filling.
+ * probe would fail, or would find and stop the volume that the job is filling. Also keeps the
+ * user of a half-written volume stopped.
  */
 public final class UnfinishedVms {
   private UnfinishedVms() {}
@@ -34,7 +37,7 @@ public final class UnfinishedVms {
       return definitions;
     }
     List<Constraint> constraints = new ArrayList<>(definitions.constraints());
-    List<ResourceId> held = new ArrayList<>();
+    Set<ResourceId> held = new LinkedHashSet<>();
     definitions
         .vms()
         .forEach((vm, spec) -> {
@@ -46,6 +49,14 @@ public final class UnfinishedVms {
             held.add(spec.volume(vm));
           }
         });
+    for (ManagedVolume volume : record.volumes()) {
+      if (volume.halfWritten().isPresent()) {
+        record.vms().stream()
+            .filter(vm -> vm.volumeId().equals(volume.id()) && definitions.vms().containsKey(vm.name()))
+            .forEach(vm -> held.add(vm.name()));
+        volume.fileSystem().ifPresent(_ -> held.add(volume.mountResource()));
+      }
+    }
     // Another node may have an old replica under the same DRBD name (S15).
     for (var resource : definitions.primitives()) {
       DrbdVolumes.name(resource)

@@ -7,6 +7,7 @@ import ha.api.Endpoints;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.api.job.JobMessages.JobRequest;
+import ha.api.job.JobMessages.JobSubmission;
 import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.JobMessages.StepReply;
 import ha.api.job.JobMessages.StepReport;
@@ -14,12 +15,14 @@ import ha.api.job.JobMessages.StepVerdict;
 import ha.api.job.VolumeRequest;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
+import ha.daemon.controller.plan.EffectiveConfig;
 import ha.daemon.core.NodeCore;
 import ha.daemon.runtime.agent.AgentAdapter;
 import ha.daemon.runtime.host.InstalledVersion;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.definition.Definitions;
 import ha.model.job.Job;
 import ha.model.job.JobPlan;
 import ha.model.job.JobStep;
@@ -29,16 +32,18 @@ import ha.model.volume.ManagedVolume;
 import ha.model.yaml.NodeConfig;
 import ha.storage.host.DrbdConfigFile;
 import ha.storage.host.LocalStorageHost;
-import ha.storage.host.StepRunner;
 import ha.storage.host.StorageHost;
 import ha.storage.job.JobWorker;
 import ha.storage.job.JobWorker.WorkerEffect;
+import ha.storage.run.NodeSteps;
+import ha.storage.snapshot.SnapshotKeeper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -65,6 +70,7 @@ public final class JobAdapter implements AutoCloseable {
   private final JobRequests requests;
   private final VolumeReconciler reconciler;
   private final VmReconciler vms;
+  private final SnapshotWatch snapshots;
   private final ExecutorService owner =
       new ThreadPoolExecutor(
           0,
@@ -108,6 +114,17 @@ public final class JobAdapter implements AutoCloseable {
             host,
             pass -> Thread.ofPlatform().daemon().name("drbd-settings").start(pass),
             this::retryStart);
+    this.snapshots =
+        new SnapshotWatch(
+            self,
+            new SnapshotKeeper(host, self, MonoClock.SYSTEM),
+            pass -> Thread.ofPlatform().daemon().name("snapshots").start(pass),
+            this::reportLost);
+  }
+
+  private void reportLost(VolumeRequest.ReportLostSnapshot lost) {
+    JobRequest request = new JobRequest(lost, false, "");
+    var _ = api.apply(ApiCall.to(Endpoints.SUBMIT_JOB, Json.text(new JobSubmission(request, List.of(), new TreeMap<>())), "had@" + self));
   }
 
   /** The replica may have failed to start while its DRBD file was missing. */
@@ -130,10 +147,12 @@ public final class JobAdapter implements AutoCloseable {
     core.controller().definitions().ifPresent(requests::use);
     reconciler.tick(
         core.mayAct(now) ? core.controller().definitions() : Optional.empty(), current, now);
+    snapshots.tick(current, mayDeleteSnapshots(core, now), now);
     if (!current.jobs().equals(handedOver) || (active && !now.before(nextPoll))) {
       handedOver = current.jobs();
       active = handedOver.stream().anyMatch(job -> job.state().isActive());
       nextPoll = now.plus(POLL);
+      yieldToDemotion(core, current);
       post(() -> {
         record = current;
         leader = leads;
@@ -146,6 +165,30 @@ public final class JobAdapter implements AutoCloseable {
       nextScheduleCheck = now.plus(Duration.ofMinutes(1));
       owner.execute(() -> startDueVerification(current, now));
     }
+  }
+
+  /** DRBD cannot demote a device that a job is writing to, and the node would be fenced. */
+  private void yieldToDemotion(NodeCore core, ClusterRecord current) {
+    for (ManagedVolume volume : current.volumes()) {
+      if (volume.halfWritten().isPresent()
+          && core.controller().report().inFlight().stream()
+              .anyMatch(operation ->
+                  operation.resource().base().equals(volume.name().value())
+                      && List.of("demote", "stop").contains(operation.operation()))) {
+        current.activeJob(volume.name()).map(job -> steps.get(job.stepId())).ifPresent(Thread::interrupt);
+      }
+    }
+  }
+
+  private boolean mayDeleteSnapshots(NodeCore core, MonoTime now) {
+    ClusterRecord current = core.controller().record();
+    Optional<Definitions> definitions = core.controller().definitions();
+    return !current.volumes().isEmpty()
+        && core.mayAct(now)
+        && SnapshotKeeper.isRecent(current, self, core.life())
+        && definitions.isPresent()
+        && !EffectiveConfig.inMaintenance(definitions.get(), current)
+        && current.override("maintenance/" + self).isEmpty();
   }
 
   private void post(Runnable change) {
@@ -187,7 +230,7 @@ public final class JobAdapter implements AutoCloseable {
     StepOutcome outcome;
     try {
       outcome =
-          StepRunner.run(
+          NodeSteps.run(
               host, self, job, percent -> report.accept(new StepOutcome.StepProgress(percent)));
     } catch (RuntimeException e) {
       LOG.error("Bug: a step of job {} failed with an exception", job.id(), e);
@@ -239,5 +282,6 @@ public final class JobAdapter implements AutoCloseable {
     reconciler.stop();
     owner.shutdownNow();
     steps.values().forEach(Thread::interrupt);
+    snapshots.stop();
   }
 }

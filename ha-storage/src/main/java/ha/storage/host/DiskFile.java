@@ -1,0 +1,16 @@
+package ha.storage.host;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/** An open block device. Positions are in bytes. */
+public interface DiskFile extends Closeable {
+  /** Fills the rest of the buffer, or fails at the end of the device. */
+  void read(ByteBuffer target, long position) throws IOException;
+
+  void write(ByteBuffer source, long position) throws IOException;
+
+  /** Makes all writes to the device durable. */
+  void flush() throws IOException;
+}

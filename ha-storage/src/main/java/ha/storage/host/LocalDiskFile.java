@@ -1,0 +1,47 @@
+package ha.storage.host;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/** A block device of the node on which this process runs. */
+record LocalDiskFile(String device, FileChannel channel) implements DiskFile {
+  static DiskFile open(String device, boolean writable) throws IOException {
+    Path path = Path.of(device);
+    return new LocalDiskFile(
+        device,
+        writable
+            ? FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)
+            : FileChannel.open(path));
+  }
+
+  @Override
+  public void read(ByteBuffer target, long position) throws IOException {
+    long start = position - target.position();
+    while (target.hasRemaining()) {
+      if (channel.read(target, start + target.position()) < 0) {
+        throw new IOException(device + " ends after " + (start + target.position()) + " bytes");
+      }
+    }
+  }
+
+  @Override
+  public void write(ByteBuffer source, long position) throws IOException {
+    long start = position - source.position();
+    while (source.hasRemaining()) {
+      channel.write(source, start + source.position());
+    }
+  }
+
+  @Override
+  public void flush() throws IOException {
+    channel.force(false);
+  }
+
+  @Override
+  public void close() throws IOException {
+    channel.close();
+  }
+}

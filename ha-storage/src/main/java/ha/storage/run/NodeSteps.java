@@ -1,0 +1,46 @@
+package ha.storage.run;
+
+import ha.api.job.JobMessages.StepOutcome;
+import ha.model.NodeName;
+import ha.model.job.Job;
+import ha.model.job.JobAction;
+import ha.model.job.JobResult;
+import ha.storage.host.StepRunner;
+import ha.storage.host.StorageHost;
+import ha.storage.snapshot.SnapshotRunner;
+import java.io.IOException;
+import java.util.function.IntConsumer;
+
+/** Runs this node's part of a job's current step. Every step can be repeated after a crash. */
+public final class NodeSteps {
+  private NodeSteps() {}
+
+  /** {@code listener} gets the percentage of a long step whenever that changes. */
+  public static StepOutcome run(StorageHost host, NodeName self, Job job, IntConsumer listener) {
+    try {
+      return new StepOutcome.StepDone(result(host, self, job, listener));
+    } catch (InterruptedException e) {
+      return new StepOutcome.StepInterrupted();
+    } catch (IOException e) {
+      // Some file operations report an interruption as an I/O error.
+      return Thread.interrupted()
+          ? new StepOutcome.StepInterrupted()
+          : new StepOutcome.StepFailed(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static JobResult result(StorageHost host, NodeName self, Job job, IntConsumer listener)
+      throws IOException, InterruptedException {
+    return switch (job.step().orElseThrow().action()) {
+      case FREEZE_GUEST,
+          CREATE_SNAPSHOT,
+          THAW_GUEST,
+          CANCEL_FREEZE,
+          DELETE_SNAPSHOT,
+          CHECK_SNAPSHOT,
+          WRITE_SNAPSHOT ->
+          new SnapshotRunner(host, self, job).run(listener);
+      case JobAction _ -> StepRunner.run(host, self, job, listener);
+    };
+  }
+}
