@@ -75,6 +75,14 @@ public final class CommandRunner implements Commands {
     return new CommandFollower(command, lines, launcher, processes, journal).begin();
   }
 
+  @Override
+  public PipedProgram open(Command command) throws IOException {
+    Process process = launcher.start(command, b -> b.redirectInput(ProcessBuilder.Redirect.PIPE));
+    Optional<Path> note = noted(process);
+    return new PipedProgram(
+        process, new ProcessSession(processes, process.pid()), () -> forget(note));
+  }
+
   private CommandOutcome await(
       Command command, Process process, InputStream stream, MonoTime began, MonoTime deadline)
       throws InterruptedException {

@@ -1,6 +1,7 @@
 package ha.agents.command;
 
 import ha.model.MonoTime;
+import java.io.IOException;
 import java.util.function.Consumer;
 
 /** Runs programs. */
@@ -18,5 +19,10 @@ public interface Commands {
    */
   default Following follow(Command command, Consumer<String> lines) {
     return Following.NONE;
+  }
+
+  /** Starts a program whose standard streams the caller reads and writes. */
+  default PipedProgram open(Command command) throws IOException {
+    throw new IOException(command + " cannot be connected to pipes on this host");
   }
 }

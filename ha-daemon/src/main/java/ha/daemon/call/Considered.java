@@ -72,7 +72,7 @@ public sealed interface Considered {
     public boolean changesJobs() {
       return entries.stream()
           .anyMatch(
-              e -> e instanceof LedgerEntry.JobChanged || e instanceof LedgerEntry.VolumeChanged);
+              e -> e instanceof LedgerEntry.JobChanged || e instanceof LedgerEntry.VolumeChanged || e instanceof LedgerEntry.BackupChanged);
     }
 
     /** For entries that do not depend on the location of the VMs. */

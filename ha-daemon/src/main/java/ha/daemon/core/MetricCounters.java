@@ -27,6 +27,7 @@ final class MetricCounters {
           .filter(kind -> !kind.equals(LedgerEntry.VmOperationChanged.class))
           .filter(kind -> !kind.equals(LedgerEntry.VmOperationEnded.class))
           .filter(kind -> !kind.equals(LedgerEntry.VmChanged.class))
+          .filter(kind -> !kind.equals(LedgerEntry.BackupChanged.class))
           .collect(
               Collectors.toMap(
                   kind -> kind, MetricCounters::name, (a, _) -> a, LinkedHashMap::new));

@@ -88,6 +88,7 @@ public record MembershipRecord(
           LedgerEntry.JobChanged _,
           LedgerEntry.VmOperationChanged _,
           LedgerEntry.VmOperationEnded _,
+          LedgerEntry.BackupChanged _,
           LedgerEntry.VmChanged _,
           LedgerEntry.VolumeChanged _ ->
           this;

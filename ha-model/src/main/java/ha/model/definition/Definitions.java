@@ -1,9 +1,11 @@
 package ha.model.definition;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.DeviceId;
 import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.backup.BackupSettings;
 import ha.model.definition.Constraint.Preference.ScoredRule;
 import ha.model.vm.VmSpec;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ import java.util.stream.Stream;
  *     group:NAME}
  * @param alerts the alert recipients, by name
  * @param vms the typed VMs; {@code resources} includes the resources that they expand to
+ * @param backup absent if the cluster makes no backups
  */
 public record Definitions(
     ClusterSettings cluster,
@@ -43,7 +46,8 @@ public record Definitions(
     SortedMap<String, List<ResourceId>> tags,
     SortedMap<AccessRole, List<String>> access,
     SortedMap<String, AlertDefinition> alerts,
-    SortedMap<ResourceId, VmSpec> vms) {
+    SortedMap<ResourceId, VmSpec> vms,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<BackupSettings> backup) {
   public Definitions {
     clusterOptions = List.copyOf(clusterOptions);
     nodes = FixedMap.copyOf(nodes);
@@ -59,7 +63,7 @@ public record Definitions(
     vms = FixedMap.copyOf(vms);
   }
 
-  /** A configuration without typed VMs. */
+  /** A configuration without typed VMs and backups. */
   public Definitions(
       ClusterSettings cluster,
       List<AttributeSet> clusterOptions,
@@ -86,7 +90,8 @@ public record Definitions(
         tags,
         access,
         alerts,
-        new TreeMap<>());
+        new TreeMap<>(),
+        Optional.empty());
   }
 
   /** Every primitive, also those in groups, clones and bundles, in the order written. */
@@ -166,7 +171,8 @@ public record Definitions(
         tags,
         access,
         alerts,
-        vms);
+        vms,
+        backup);
   }
 
   /** Returns a copy without the alerts, which affect no plan and whose URLs are secrets. */
@@ -184,7 +190,8 @@ public record Definitions(
         tags,
         access,
         new TreeMap<>(),
-        vms);
+        vms,
+        backup);
   }
 
   public Definitions withOperationDefaults(List<AttributeSet> sets) {
@@ -230,7 +237,8 @@ public record Definitions(
         tags,
         access,
         alerts,
-        vms);
+        vms,
+        backup);
   }
 
   /** The first value of a cluster option, regardless of its rule. Empty if it is not set. */

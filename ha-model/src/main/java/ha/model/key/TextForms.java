@@ -9,6 +9,8 @@ import java.util.function.Predicate;
 public final class TextForms {
   public static final String SIZE = "size with unit";
 
+  public static final Kind IDENTIFIER = named("identifier").orElseThrow();
+
   private TextForms() {}
 
   static Optional<Kind> named(String name) {

@@ -7,6 +7,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Score;
 import ha.model.Term;
+import ha.model.backup.BackupStatus;
 import ha.model.detection.Experience;
 import ha.model.job.Job;
 import ha.model.outage.OutageLog;
@@ -49,6 +50,7 @@ import java.util.stream.Stream;
  * @param volumes those that jobs have created
  * @param operations on VMs, including those that wait for a lock
  * @param vms the typed VMs that jobs have created or converted
+ * @param backups the results of backups and restore tests; see {@link BackupCoverage}
  */
 public record ClusterRecord(
     Position position,
@@ -71,7 +73,8 @@ public record ClusterRecord(
     List<Job> jobs,
     List<ManagedVolume> volumes,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VmOperation> operations,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VmRecord> vms) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VmRecord> vms,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BackupStatus> backups) {
   public static final int HISTORY_KEPT = 1000;
   static final int REVISIONS_KEPT = 50;
 
@@ -97,6 +100,7 @@ public record ClusterRecord(
           List.of(),
           List.of(),
           List.of(),
+          List.of(),
           List.of());
 
   public ClusterRecord {
@@ -114,6 +118,7 @@ public record ClusterRecord(
     jobs = List.copyOf(jobs);
     volumes = List.copyOf(volumes);
     vms = List.copyOf(vms);
+    backups = List.copyOf(backups);
     operations = List.copyOf(operations);
   }
 

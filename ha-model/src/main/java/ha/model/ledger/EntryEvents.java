@@ -103,6 +103,7 @@ final class EntryEvents implements OutageUpdate.Listener {
           LedgerEntry.ServicesChanged _,
           LedgerEntry.VmOperationChanged _,
           LedgerEntry.VmOperationEnded _,
+          LedgerEntry.BackupChanged _,
           LedgerEntry.VmChanged _,
           LedgerEntry.VolumeChanged _ -> {}
     }

@@ -6,6 +6,8 @@ import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
+import ha.model.backup.BackupStatus;
+import ha.model.backup.BackupSubject;
 import ha.model.detection.Experience;
 import ha.model.job.Job;
 import ha.model.message.Code;
@@ -23,6 +25,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * One change of the cluster state. {@code at} is the proposer's wall clock; {@code author} is who
@@ -329,6 +332,20 @@ public sealed interface LedgerEntry {
 
   /** The new record of a typed VM, or (absent) its removal. From format 7 on. */
   record VmChanged(Instant at, ResourceId name, Optional<VmRecord> vm) implements LedgerEntry {}
+
+  /** The new backup results of a subject, or (absent) their removal. From format 8 on. */
+  record BackupChanged(Instant at, BackupSubject subject, Optional<BackupStatus> status)
+      implements LedgerEntry {
+    public static BackupChanged to(Instant at, BackupStatus status) {
+      return new BackupChanged(at, status.subject(), Optional.of(status));
+    }
+
+    List<BackupStatus> applyTo(List<BackupStatus> before) {
+      return Stream.concat(
+              before.stream().filter(other -> !other.subject().equals(subject)), status.stream())
+          .toList();
+    }
+  }
 
   /** The new state of a managed volume, or (absent) its removal. From format 5 on. */
   record VolumeChanged(Instant at, ResourceId name, Optional<ManagedVolume> volume)

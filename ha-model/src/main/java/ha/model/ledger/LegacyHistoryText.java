@@ -50,6 +50,7 @@ final class LegacyHistoryText {
           LedgerEntry.JobChanged _,
           LedgerEntry.VmOperationChanged _,
           LedgerEntry.VmOperationEnded _,
+          LedgerEntry.BackupChanged _,
           LedgerEntry.VmChanged _,
           LedgerEntry.VolumeChanged _,
           LedgerEntry.ServicesChanged _ ->

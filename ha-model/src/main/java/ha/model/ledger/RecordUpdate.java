@@ -101,12 +101,13 @@ final class RecordUpdate {
       case LedgerEntry.JobChanged e -> jobChanged(e.job());
       case LedgerEntry.VolumeChanged e -> volumeChanged(e);
       case LedgerEntry.VmChanged e -> vmChanged(e);
-      case LedgerEntry.VmOperationChanged _,
+      case LedgerEntry.BackupChanged _,
+          LedgerEntry.VmOperationChanged _,
           LedgerEntry.VmOperationEnded _,
           LedgerEntry.FormatRaised _,
           LedgerEntry.Noted _,
           LedgerEntry.ServicesChanged _ -> {
-        // These change only the operations, the history and the outages.
+        // These change only the backups, the operations, the history and the outages.
       }
     }
     return result(at, entry);
@@ -140,7 +141,8 @@ final class RecordUpdate {
         jobs,
         volumes,
         EntryOperations.after(former, entry),
-        vms);
+        vms,
+        entry instanceof LedgerEntry.BackupChanged e ? e.applyTo(former.backups()) : former.backups());
   }
 
   private void jobChanged(Job job) {

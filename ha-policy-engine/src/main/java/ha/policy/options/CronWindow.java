@@ -47,7 +47,7 @@ final class CronWindow {
     }
   }
 
-  private static Optional<LocalDateTime> next(CronExpression cron, LocalDateTime after) {
+  static Optional<LocalDateTime> next(CronExpression cron, LocalDateTime after) {
     Date next = cron.getNextValidTimeAfter(Date.from(after.toInstant(ZoneOffset.UTC)));
     return Optional.ofNullable(next)
         .map(time -> LocalDateTime.ofInstant(time.toInstant(), ZoneOffset.UTC));

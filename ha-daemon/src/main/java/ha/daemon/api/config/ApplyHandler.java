@@ -309,6 +309,7 @@ public final class ApplyHandler {
         "'freeze'",
         s);
     requireWitnessFormat(s, next);
+    requireFormat(Build.SINGLE_FAILURES, next.backup().isPresent(), "'backup'", s);
     requireFormat(
         Build.SINGLE_FAILURES,
         next.clusterOption(TakeoverWindow.KEY).isPresent(),

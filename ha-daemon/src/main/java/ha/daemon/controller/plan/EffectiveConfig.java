@@ -78,7 +78,8 @@ public final class EffectiveConfig {
         definitions.tags(),
         definitions.access(),
         definitions.alerts(),
-        definitions.vms());
+        definitions.vms(),
+        definitions.backup());
   }
 
   /**

@@ -94,7 +94,8 @@ public final class DefinitionsReader {
             .map(DefinitionsReader::access)
             .orElseGet(TreeMap::new),
         new AlertReader(context).read(file.entries("alerts")),
-        VmReader.read(file, resources.values()));
+        VmReader.read(file, resources.values()),
+        BackupReader.read(file));
   }
 
   private static SortedMap<String, List<ResourceId>> tags(

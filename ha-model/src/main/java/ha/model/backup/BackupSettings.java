@@ -1,0 +1,49 @@
+package ha.model.backup;
+
+import ha.model.ResourceId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The section {@code backup} of the configuration.
+ *
+ * @param schedule a Quartz expression; absent if backups run only on request
+ * @param zone the time zone of both schedules and of the retention periods
+ * @param bytesPerSecond the maximum rate at which a backup reads; absent if it is unlimited
+ * @param exclude the VMs and volumes that are backed up only on request
+ */
+public record BackupSettings(
+    RepositoryAddress repository,
+    Optional<String> schedule,
+    RestoreTestSettings restoreTest,
+    String zone,
+    Retention keep,
+    Optional<Long> bytesPerSecond,
+    List<ResourceId> exclude) {
+  public static final String SECTION = "backup";
+
+  /** The value that turns a schedule off. */
+  public static final String NEVER = "never";
+
+  /** The value that turns the rate limit off. */
+  public static final String UNLIMITED = "unlimited";
+
+  /**
+   * The settings of the restore tests.
+   *
+   * @param schedule a Quartz expression; absent if they run only on request
+   * @param timeout how long a test waits for the guest agent
+   * @param skipBoot the VMs of which only the checksums are verified
+   */
+  public record RestoreTestSettings(
+      Optional<String> schedule, Duration timeout, List<ResourceId> skipBoot) {
+    public RestoreTestSettings {
+      skipBoot = List.copyOf(skipBoot);
+    }
+  }
+
+  public BackupSettings {
+    exclude = List.copyOf(exclude);
+  }
+}

@@ -1,0 +1,105 @@
+package ha.model.backup;
+
+import ha.model.NodeName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The results of the backups and restore tests of one subject in one repository. It is part of the
+ * cluster state. The repository has the full list of backups.
+ *
+ * @param since when the cluster began to back up the subject to this repository
+ * @param last the newest complete backup
+ * @param failure present if the latest attempt failed or was canceled
+ * @param test the latest restore test
+ * @param passedTest the latest restore test that passed; retention keeps its backup
+ */
+public record BackupStatus(
+    BackupSubject subject,
+    RepositoryAddress repository,
+    Instant since,
+    Optional<StoredBackup> last,
+    Optional<BackupFailure> failure,
+    Optional<RestoreTestResult> test,
+    Optional<RestoreTestResult> passedTest) {
+  private static final Duration FIRST_RETRY = Duration.ofMinutes(10);
+
+  /**
+   * A backup job that did not finish.
+   *
+   * @param attempts the number of such jobs since the last complete backup
+   */
+  public record BackupFailure(Instant at, long job, String cause, boolean canceled, int attempts) {}
+
+  /**
+   * The result of a restore test.
+   *
+   * @param backup the {@link StoredBackup#id} of the tested backup
+   * @param booted true if the guest was booted and its agent responded
+   * @param detail the cause of a failure, or the reason why the guest was not booted
+   */
+  public record RestoreTestResult(
+      Instant at, long job, NodeName node, String backup, boolean passed, boolean booted, String detail) {}
+
+  public static BackupStatus initial(
+      BackupSubject subject, RepositoryAddress repository, Instant at) {
+    return new BackupStatus(
+        subject,
+        repository,
+        at,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  public BackupStatus completed(StoredBackup backup) {
+    return new BackupStatus(
+        subject, repository, since, Optional.of(backup), Optional.empty(), test, passedTest);
+  }
+
+  public BackupStatus failed(Instant at, long job, String cause, boolean canceled) {
+    int attempts = failure.map(BackupFailure::attempts).orElse(0) + 1;
+    Optional<BackupFailure> next =
+        Optional.of(new BackupFailure(at, job, cause, canceled, attempts));
+    return new BackupStatus(subject, repository, since, last, next, test, passedTest);
+  }
+
+  public BackupStatus tested(RestoreTestResult result) {
+    Optional<RestoreTestResult> latest = Optional.of(result);
+    return new BackupStatus(
+        subject, repository, since, last, failure, latest, result.passed() ? latest : passedTest);
+  }
+
+  /**
+   * The first scheduled time after the last complete backup. If it is long past, a backup was
+   * missed. Empty without a schedule.
+   */
+  public Optional<Instant> due(BackupSettings settings, CronTimes times) {
+    return scheduledAfter(last.map(StoredBackup::at).orElse(since), settings, times);
+  }
+
+  /**
+   * When the cluster starts the next backup. The delay after a failure doubles each time, up to the
+   * next scheduled time. A canceled backup is not retried.
+   */
+  public Optional<Instant> nextAttempt(BackupSettings settings, CronTimes times) {
+    Optional<Instant> due = due(settings, times);
+    if (failure.isEmpty() || due.isEmpty() || due.get().isAfter(failure.get().at())) {
+      return due;
+    }
+    BackupFailure failed = failure.get();
+    Optional<Instant> regular = scheduledAfter(failed.at(), settings, times);
+    Instant retry =
+        failed.at().plus(FIRST_RETRY.multipliedBy(1L << Math.clamp(failed.attempts() - 1, 0, 7)));
+    return failed.canceled() || regular.filter(retry::isAfter).isPresent()
+        ? regular
+        : Optional.of(retry);
+  }
+
+  private static Optional<Instant> scheduledAfter(
+      Instant after, BackupSettings settings, CronTimes times) {
+    return settings.schedule().flatMap(cron -> times.next(cron, settings.zone(), after));
+  }
+}

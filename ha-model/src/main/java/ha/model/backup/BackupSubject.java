@@ -1,0 +1,44 @@
+package ha.model.backup;
+
+import ha.model.NodeName;
+import ha.model.vm.VmRecord;
+import ha.model.volume.ManagedVolume;
+
+/**
+ * The VM, volume or node that a backup contains.
+ *
+ * @param name the name of the VM, the volume or the node
+ * @param source the ID of the managed volume, or the name of the cluster. A new VM with an old name
+ *     is a different subject, so its backups never make those of the old VM expire.
+ */
+public record BackupSubject(SubjectKind kind, String name, String source) {
+  /** The kinds of backups. */
+  public enum SubjectKind {
+    VM,
+    /** A volume with a file system. */
+    VOLUME,
+    /** The archive that {@code hactl backup} writes on one node. */
+    CLUSTER
+  }
+
+  public static BackupSubject of(VmRecord vm) {
+    return new BackupSubject(SubjectKind.VM, vm.name().value(), vm.volumeId());
+  }
+
+  public static BackupSubject of(ManagedVolume volume) {
+    return new BackupSubject(SubjectKind.VOLUME, volume.name().value(), volume.id());
+  }
+
+  public static BackupSubject of(String cluster, NodeName node) {
+    return new BackupSubject(SubjectKind.CLUSTER, node.value(), cluster);
+  }
+
+  /** Such as {@code the VM web}. */
+  public String text() {
+    return switch (kind) {
+      case VM -> "the VM " + name;
+      case VOLUME -> "the volume " + name;
+      case CLUSTER -> "the cluster files of " + name;
+    };
+  }
+}

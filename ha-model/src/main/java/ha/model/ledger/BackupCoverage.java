@@ -1,0 +1,97 @@
+package ha.model.ledger;
+
+import ha.model.ResourceId;
+import ha.model.backup.BackupSettings;
+import ha.model.backup.BackupStatus;
+import ha.model.backup.BackupSubject;
+import ha.model.backup.RepositoryAddress;
+import ha.model.definition.Definitions;
+import ha.model.definition.NodeDefinition;
+import ha.model.vm.VmRecord;
+import ha.model.volume.ManagedVolume;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The subjects that the cluster can back up, and their recorded results. */
+public record BackupCoverage(Definitions definitions, ClusterRecord record) {
+  /** The typed VMs, the volumes with a file system, and the servers. */
+  public List<BackupSubject> subjects() {
+    Stream<BackupSubject> vms =
+        record.vms().stream()
+            .filter(vm -> vm.complete() && definitions.vms().containsKey(vm.name()))
+            .map(BackupSubject::of);
+    Stream<BackupSubject> volumes =
+        record.volumes().stream()
+            .filter(volume -> volume.complete() && volume.fileSystem().isPresent())
+            .map(BackupSubject::of);
+    Stream<BackupSubject> nodes =
+        definitions.nodes().entrySet().stream()
+            .filter(node -> node.getValue().hasLinks())
+            .filter(node -> node.getValue().kind() != NodeDefinition.Kind.WITNESS)
+            .map(node -> BackupSubject.of(definitions.cluster().name(), node.getKey()));
+    return Stream.of(vms, volumes, nodes).flatMap(some -> some).toList();
+  }
+
+  /** False if the configuration excludes the subject from the schedule. */
+  public boolean isIncluded(BackupSubject subject) {
+    return definitions.backup().isPresent()
+        && (subject.kind() == BackupSubject.SubjectKind.CLUSTER
+            || !definitions.backup().get().exclude().contains(new ResourceId(subject.name())));
+  }
+
+  /** The results in the configured repository. The leader adds a new subject within a minute. */
+  public Optional<BackupStatus> status(BackupSubject subject) {
+    return definitions.backup().flatMap(settings -> status(subject, settings.repository()));
+  }
+
+  private Optional<BackupStatus> status(BackupSubject subject, RepositoryAddress repository) {
+    return record.backups().stream()
+        .filter(status -> status.subject().equals(subject))
+        .filter(status -> status.repository().equals(repository))
+        .findFirst();
+  }
+
+  /** The recorded results in this repository, or the initial ones. */
+  public BackupStatus statusOrNew(BackupSubject subject, RepositoryAddress repository, Instant at) {
+    return status(subject, repository).orElseGet(() -> BackupStatus.initial(subject, repository, at));
+  }
+
+  /** The results of all {@link #subjects} in the configured repository. */
+  public List<BackupStatus> statuses() {
+    return subjects().stream().flatMap(subject -> status(subject).stream()).toList();
+  }
+
+  public Optional<VmRecord> vm(BackupSubject subject) {
+    return record.vms().stream().filter(vm -> BackupSubject.of(vm).equals(subject)).findFirst();
+  }
+
+  public Optional<ManagedVolume> volume(BackupSubject subject) {
+    return subject.kind() == BackupSubject.SubjectKind.CLUSTER
+        ? Optional.empty()
+        : record.volumes().stream()
+            .filter(volume -> volume.id().equals(subject.source()) && !volume.isOldReplica())
+            .findFirst();
+  }
+
+  /** The entries that add the new subjects, and remove those that no longer exist. */
+  public List<LedgerEntry> updates(Instant at) {
+    Optional<RepositoryAddress> repository = definitions.backup().map(BackupSettings::repository);
+    if (repository.isEmpty()) {
+      return List.of();
+    }
+    List<BackupSubject> subjects = subjects();
+    Stream<LedgerEntry> added =
+        subjects.stream()
+            .filter(subject -> status(subject).isEmpty())
+            .map(subject ->
+                LedgerEntry.BackupChanged.to(at, statusOrNew(subject, repository.get(), at)));
+    Stream<LedgerEntry> removed =
+        record.backups().stream()
+            .map(BackupStatus::subject)
+            .filter(subject -> !subjects.contains(subject))
+            .map(subject -> new LedgerEntry.BackupChanged(at, subject, Optional.empty()));
+    return Stream.concat(added, removed).toList();
+  }
+}
