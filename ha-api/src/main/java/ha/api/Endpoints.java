@@ -9,6 +9,13 @@ import static ha.model.definition.AccessRole.OPERATOR;
 import static ha.model.definition.AccessRole.VIEWER;
 
 import ha.api.Endpoint.Reach;
+import ha.api.backup.BackupMessages.BackupDescription;
+import ha.api.backup.BackupMessages.BackupList;
+import ha.api.backup.BackupMessages.BackupQuery;
+import ha.api.backup.BackupMessages.CredentialOffer;
+import ha.api.backup.BackupMessages.CredentialReceipt;
+import ha.api.backup.BackupMessages.RepositoryReady;
+import ha.api.backup.BackupMessages.RepositorySetup;
 import ha.api.job.HostInventory;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobCancel;
@@ -292,6 +299,36 @@ public final class Endpoints {
           ANY_DOOR,
           "check new memory and CPU sizes of a VM, and return the edited configuration; changes"
               + " nothing");
+
+  public static final Endpoint<Queries.All, BackupList> BACKUPS =
+      get("/v1/backups", BackupList.class, OPERATOR, "the complete backups in the repository");
+
+  public static final Endpoint<BackupQuery, BackupDescription> BACKUP_MANIFEST =
+      get(
+          "/v1/backups/manifest",
+          BackupQuery.class,
+          BackupDescription.class,
+          OPERATOR,
+          "the manifest of one backup");
+
+  public static final Endpoint<RepositorySetup, RepositoryReady> SET_UP_BACKUP =
+      post(
+          "/v1/backups/setup",
+          RepositorySetup.class,
+          RepositoryReady.class,
+          ADMIN,
+          SOCKET_ONLY,
+          "open or create a backup repository, and store its credentials on all servers");
+
+  /** The node is named in the URL, {@code ?node=bob}. */
+  public static final Endpoint<CredentialOffer, CredentialReceipt> NODE_BACKUP_CREDENTIALS =
+      post(
+          "/v1/node-backup-credentials",
+          CredentialOffer.class,
+          CredentialReceipt.class,
+          ADMIN,
+          SOCKET_ONLY,
+          "test and store the credentials of a backup repository on a node; used between daemons");
 
   public static final Endpoint<Queries.All, Dependencies> DEPENDENCIES =
       get("/v1/dependencies", Dependencies.class, VIEWER, "the dependencies between resources");

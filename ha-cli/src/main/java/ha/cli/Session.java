@@ -31,6 +31,9 @@ public final class Session {
           Endpoints.CONSOLE,
           Endpoints.START_JOB,
           Endpoints.PLAN_VM_RESIZE,
+          Endpoints.BACKUPS,
+          Endpoints.BACKUP_MANIFEST,
+          Endpoints.SET_UP_BACKUP,
           Endpoints.RENEW_KEY,
           Endpoints.FENCE_PASSWORD);
 

@@ -79,7 +79,10 @@ final class NodeYaml {
         definitions.alerts().values().stream()
             .flatMap(alert -> alert.channel().files().stream())
             .filter(file -> !file.startsWith("/"));
-    return Stream.concat(ofDevices, ofAlerts).distinct().toList();
+    Stream<String> ofBackups =
+        definitions.backup().stream()
+            .flatMap(settings -> settings.repository().credentialFiles().stream());
+    return Stream.of(ofDevices, ofAlerts, ofBackups).flatMap(some -> some).distinct().toList();
   }
 
   /** Adds or updates a node and its BMC. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.backup.BackupSubject.SubjectKind;
 import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
 import ha.model.volume.VerifyState;
@@ -179,6 +180,18 @@ public sealed interface VolumeRequest {
 
   /** Starts no job. A daemon reports that its copy of a snapshot of a volume is invalid or gone. */
   record ReportLostSnapshot(ResourceId name, String id, NodeName node) implements SnapshotRequest {}
+
+  /** A request about the backup repository. It needs format 8. */
+  sealed interface BackupRequest extends VolumeRequest {}
+
+  /** With {@code automatic}, a lasting refusal is recorded as a failed backup. */
+  record RunBackup(SubjectKind kind, String name, boolean automatic) implements BackupRequest {}
+
+  /** Applies the retention rules, or deletes only the backup with the full ID {@code remove}. */
+  record PruneBackups(Optional<String> remove, boolean automatic) implements BackupRequest {}
+
+  /** Starts no job. Records since when each VM, volume and node needs backups. */
+  record TrackBackups() implements BackupRequest {}
 
   /** Starts no job. It is refused if one of these nodes is too small for a VM with this memory. */
   record CheckVmMemory(List<NodeName> nodes, HypervisorType hypervisor, long memoryBytes)

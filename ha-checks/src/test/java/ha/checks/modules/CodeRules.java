@@ -47,6 +47,7 @@ final class CodeRules {
     "ha.fencing.redfish..",
     "ha.fencing.watchdog..",
     "ha.storage.host..",
+    "ha.storage.restic..",
     "ha.e2e.."
   };
 

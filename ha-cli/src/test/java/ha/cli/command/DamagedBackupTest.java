@@ -3,7 +3,7 @@ package ha.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import ha.cli.command.backup.Backup;
+import ha.api.backup.Backup;
 import ha.model.NodeName;
 import ha.model.json.Json;
 import java.io.IOException;

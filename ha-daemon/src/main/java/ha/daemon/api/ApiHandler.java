@@ -61,6 +61,7 @@ public final class ApiHandler {
           Endpoints.NODE_STORAGE,
           Endpoints.RESTART_DAEMON,
           Endpoints.NODE_SECRETS,
+          Endpoints.NODE_BACKUP_CREDENTIALS,
           Endpoints.AUDIT,
           Endpoints.NODE_ALERTS,
           Endpoints.TEST_ALERTS,
@@ -72,6 +73,9 @@ public final class ApiHandler {
       List.of(
           Endpoints.START_JOB,
           Endpoints.PLAN_VM_RESIZE,
+          Endpoints.BACKUPS,
+          Endpoints.BACKUP_MANIFEST,
+          Endpoints.SET_UP_BACKUP,
           Endpoints.RENEW_KEY,
           Endpoints.FENCE_PASSWORD,
           Endpoints.NODE_KEYS,

@@ -46,4 +46,10 @@ public record BackupSettings(
   public BackupSettings {
     exclude = List.copyOf(exclude);
   }
+
+  /** False if the subject is excluded from the schedule. */
+  public boolean includes(BackupSubject subject) {
+    return subject.kind() == BackupSubject.SubjectKind.CLUSTER
+        || !exclude.contains(new ResourceId(subject.name()));
+  }
 }

@@ -28,6 +28,7 @@ public record BackupStatus(
   /**
    * A backup job that did not finish.
    *
+   * @param job 0 if the job could not be started
    * @param attempts the number of such jobs since the last complete backup
    */
   public record BackupFailure(Instant at, long job, String cause, boolean canceled, int attempts) {}
@@ -57,6 +58,10 @@ public record BackupStatus(
   public BackupStatus completed(StoredBackup backup) {
     return new BackupStatus(
         subject, repository, since, Optional.of(backup), Optional.empty(), test, passedTest);
+  }
+
+  public BackupStatus withLast(Optional<StoredBackup> newest) {
+    return new BackupStatus(subject, repository, since, newest, failure, test, passedTest);
   }
 
   public BackupStatus failed(Instant at, long job, String cause, boolean canceled) {

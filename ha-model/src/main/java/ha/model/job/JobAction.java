@@ -52,6 +52,14 @@ public enum JobAction {
   WRITE_SNAPSHOT("write the snapshot to %s", Trait.FAILS_IF_OFF),
   END_OVERWRITE("let the cluster use %s again", Trait.PLAIN),
 
+  WAIT_FOR_REPOSITORY("wait for earlier jobs that use the backup repository", Trait.INTERRUPTIBLE),
+  CHECK_REPOSITORY("check the backup repository", Trait.FAILS_IF_OFF),
+  STORE_DISK("store %s in the repository", Trait.FAILS_IF_OFF),
+  STORE_MANIFEST("complete the backup with its manifest", Trait.FAILS_IF_OFF),
+  STORE_CLUSTER_FILES("store the configuration, keys and records", Trait.FAILS_IF_OFF),
+  DELETE_BACKUPS("delete the backups that are no longer needed", Trait.FAILS_IF_OFF),
+  PRUNE_REPOSITORY("free the unused space in the repository", Trait.FAILS_IF_OFF),
+
   UNCONFIGURE("delete the temporary DRBD resource %s, and keep its data", Trait.PLAIN),
   RECORD_DISK("record the change of %s in the cluster state", Trait.PLAIN),
   JOIN_DISKS("add the new disks to the DRBD resource %s", Trait.INTERRUPTIBLE),

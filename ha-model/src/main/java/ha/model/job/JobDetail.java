@@ -4,12 +4,17 @@ import ha.model.volume.SnapshotSpec;
 import java.util.Optional;
 
 /** The part of a {@link JobPlan} that only one family of jobs has. It needs format 8. */
-public sealed interface JobDetail permits SnapshotDetail {
+public sealed interface JobDetail permits BackupDetail, PruneDetail, SnapshotDetail {
   /** Such as {@code vm snapshot create web}. */
   String title();
 
   /** The snapshot that the job takes, reads or deletes. It is kept while the job is active. */
   default Optional<SnapshotSpec> snapshot() {
     return Optional.empty();
+  }
+
+  /** True if no backup may be deleted meanwhile. The first step must be WAIT_FOR_REPOSITORY. */
+  default boolean usesRepository() {
+    return false;
   }
 }

@@ -105,6 +105,8 @@ public record JobPlan(
     CREATE_SNAPSHOT,
     ROLL_BACK_SNAPSHOT,
     REMOVE_SNAPSHOT,
+    BACK_UP,
+    PRUNE_BACKUPS,
     REPLICATE
   }
 

@@ -1,4 +1,5 @@
 package ha.model.job;
 
 /** A result of a step that later steps of its job need. It needs format 8. */
-public sealed interface StepFinding permits SnapshotFindings.ReplicaPrepared, SnapshotFindings.SnapshotCreated, SnapshotFindings.GuestThawed {}
+public sealed interface StepFinding permits BackupDetail.FileStored, BackupDetail.ManifestStored, PruneDetail.BackupsDeleted,
+ SnapshotFindings.ReplicaPrepared, SnapshotFindings.SnapshotCreated, SnapshotFindings.GuestThawed {}

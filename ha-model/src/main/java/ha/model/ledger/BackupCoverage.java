@@ -1,6 +1,5 @@
 package ha.model.ledger;
 
-import ha.model.ResourceId;
 import ha.model.backup.BackupSettings;
 import ha.model.backup.BackupStatus;
 import ha.model.backup.BackupSubject;
@@ -18,12 +17,17 @@ import java.util.stream.Stream;
 public record BackupCoverage(Definitions definitions, ClusterRecord record) {
   /** The typed VMs, the volumes with a file system, and the servers. */
   public List<BackupSubject> subjects() {
+    return subjects(definitions, record.vms(), record.volumes());
+  }
+
+  public static List<BackupSubject> subjects(
+      Definitions definitions, List<VmRecord> vmRecords, List<ManagedVolume> managed) {
     Stream<BackupSubject> vms =
-        record.vms().stream()
+        vmRecords.stream()
             .filter(vm -> vm.complete() && definitions.vms().containsKey(vm.name()))
             .map(BackupSubject::of);
     Stream<BackupSubject> volumes =
-        record.volumes().stream()
+        managed.stream()
             .filter(volume -> volume.complete() && volume.fileSystem().isPresent())
             .map(BackupSubject::of);
     Stream<BackupSubject> nodes =
@@ -36,9 +40,7 @@ public record BackupCoverage(Definitions definitions, ClusterRecord record) {
 
   /** False if the configuration excludes the subject from the schedule. */
   public boolean isIncluded(BackupSubject subject) {
-    return definitions.backup().isPresent()
-        && (subject.kind() == BackupSubject.SubjectKind.CLUSTER
-            || !definitions.backup().get().exclude().contains(new ResourceId(subject.name())));
+    return definitions.backup().filter(settings -> settings.includes(subject)).isPresent();
   }
 
   /** The results in the configured repository. The leader adds a new subject within a minute. */

@@ -20,6 +20,7 @@ public final class CodeCatalog {
           "cluster",
           "resources",
           "volumes",
+          "backups",
           "guests",
           "history",
           "requests",

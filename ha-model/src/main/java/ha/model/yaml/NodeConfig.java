@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param agentDirectory jars with further agents
  * @param watchdog device (or pipe) that resets this host when it is not fed
  * @param metrics the address of the HTTP metrics listener
+ * @param file the file that has these settings
  */
 public record NodeConfig(
     NodeName node,
@@ -32,7 +33,8 @@ public record NodeConfig(
     Optional<Path> agentDirectory,
     Optional<Watchdog> watchdog,
     Optional<InetSocketAddress> metrics,
-    Console console) {
+    Console console,
+    Path file) {
   /** The default path. */
   public static final String USUAL_FILE = "/etc/had/had.yaml";
 

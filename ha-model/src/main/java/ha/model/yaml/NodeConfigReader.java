@@ -174,7 +174,8 @@ public final class NodeConfigReader {
             Spelling.constant(NodeConfig.Opening.class, value("console").orElseThrow()),
             value("console-address").flatMap(NodeConfigReader::address).orElseThrow(),
             path("console-certificate"),
-            path("console-key")));
+            path("console-key")),
+        file);
   }
 
   private Duration timeout() {

@@ -174,6 +174,9 @@ public record JobLeader(JobContext context) {
         entries.addAll(new JobEntries(context, job).liftOwnOverrides());
       }
     }
+    if (!job.state().isActive() && job.plan().detail().isPresent()) {
+      entries.addAll(new BackupRecords(context, job).results());
+    }
     entries.add(new LedgerEntry.JobChanged(context.at(), job, ""));
     return new JobDecision<>(entries, job);
   }

@@ -45,6 +45,8 @@ record LeaderSteps(JobContext context, Job job) {
       case STOP_USER -> Optional.of(new OverwriteRecords(context, job).stopUser());
       case BEGIN_OVERWRITE -> new OverwriteRecords(context, job).begin();
       case END_OVERWRITE -> Optional.of(new OverwriteRecords(context, job).end());
+      case WAIT_FOR_REPOSITORY ->
+          new BackupRecords(context, job).isQueued() ? Optional.empty() : Optional.of(List.of());
       case RECORD_DISK -> Optional.of(DiskRecords.entries(context, job));
       case RESTART_RESOURCES -> Optional.of(log().liftOwnOverrides());
       case STOP_RESOURCES -> Optional.of(stopRequests());

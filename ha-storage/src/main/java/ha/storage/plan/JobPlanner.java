@@ -120,6 +120,8 @@ public final class JobPlanner {
       case VolumeRequest.VmRequest vm -> vms.plan(vm);
       case VolumeRequest.SnapshotRequest snapshot ->
           new SnapshotRequests(context, preflight, draft).plan(snapshot);
+      case VolumeRequest.BackupRequest backup ->
+          new BackupPlanner(context, preflight, draft).plan(backup);
       case VolumeRequest.SetUpSsh ssh ->
           Optional.of(JobPlans.setUpSsh(known.replicated(ssh.name())));
       case GrowVolume grow -> Optional.of(grow(grow));

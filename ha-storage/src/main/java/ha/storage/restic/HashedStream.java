@@ -21,9 +21,6 @@ final class HashedStream extends InputStream {
   private static final int CHUNK_BYTES = 1 << 20;
   private static final int CHUNKS = 8;
 
-  /** Direct I/O needs aligned buffers. */
-  private static final int ALIGNMENT = 4096;
-
   private final BlockingQueue<ByteBuffer> free = new LinkedBlockingQueue<>();
   private final BlockingQueue<ByteBuffer> filled = new LinkedBlockingQueue<>();
   private final BlockingQueue<ByteBuffer> hashed = new LinkedBlockingQueue<>();
@@ -52,7 +49,7 @@ final class HashedStream extends InputStream {
   }
 
   private static ByteBuffer allocate() {
-    return ByteBuffer.allocateDirect(CHUNK_BYTES + ALIGNMENT).alignedSlice(ALIGNMENT);
+    return ByteBuffer.allocateDirect(CHUNK_BYTES + BackupSource.BLOCK).alignedSlice(BackupSource.BLOCK);
   }
 
   private void fill(ReadableByteChannel source, long limit) {

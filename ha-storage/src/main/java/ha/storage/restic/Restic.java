@@ -187,6 +187,7 @@ public final class Restic {
       throw new IOException(
           "%s ended after %d of %d bytes".formatted(source.path(), data.position(), source.bytes()));
     }
+    source.requireReadable();
     pipe.close();
     return true;
   }
@@ -195,10 +196,7 @@ public final class Restic {
     try {
       return data.next();
     } catch (IOException e) {
-      throw new IOException(
-          "cannot read %s after %d bytes: %s"
-              .formatted(source.path(), data.position(), e.getMessage()),
-          e);
+      throw source.unreadable(data.position(), e);
     }
   }
 
@@ -213,6 +211,12 @@ public final class Restic {
       files.add(file.inSnapshot(fullId(before, file.snapshot())));
     }
     BackupManifest manifest = draft.withFiles(files);
+    List<String> snapshots = StoredBackup.of("", manifest).snapshots();
+    for (StoredBackup earlier : before.backups()) {
+      if (earlier.snapshots().equals(snapshots)) {
+        return earlier; // The step is repeated after a crash.
+      }
+    }
     PrivateFiles.makeDirectory(lines.work());
     Path directory = Files.createTempDirectory(lines.work(), "manifest");
     Path file = directory.resolve(BackupManifest.FILE);

@@ -5,10 +5,13 @@ import ha.model.NodeName;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobResult;
+import ha.storage.backup.BackupHost;
+import ha.storage.backup.BackupRunner;
 import ha.storage.host.StepRunner;
 import ha.storage.host.StorageHost;
 import ha.storage.snapshot.SnapshotRunner;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 
 /** Runs this node's part of a job's current step. Every step can be repeated after a crash. */
@@ -17,8 +20,14 @@ public final class NodeSteps {
 
   /** {@code listener} gets the percentage of a long step whenever that changes. */
   public static StepOutcome run(StorageHost host, NodeName self, Job job, IntConsumer listener) {
+    return run(host, Optional.empty(), self, job, listener);
+  }
+
+  /** {@code backups} must be present for a step that accesses the backup repository. */
+  public static StepOutcome run(
+      StorageHost host, Optional<BackupHost> backups, NodeName self, Job job, IntConsumer listener) {
     try {
-      return new StepOutcome.StepDone(result(host, self, job, listener));
+      return new StepOutcome.StepDone(result(host, backups, self, job, listener));
     } catch (InterruptedException e) {
       return new StepOutcome.StepInterrupted();
     } catch (IOException e) {
@@ -29,7 +38,7 @@ public final class NodeSteps {
     }
   }
 
-  private static JobResult result(StorageHost host, NodeName self, Job job, IntConsumer listener)
+  private static JobResult result(StorageHost host, Optional<BackupHost> backups, NodeName self, Job job, IntConsumer listener)
       throws IOException, InterruptedException {
     return switch (job.step().orElseThrow().action()) {
       case FREEZE_GUEST,
@@ -40,6 +49,13 @@ public final class NodeSteps {
           CHECK_SNAPSHOT,
           WRITE_SNAPSHOT ->
           new SnapshotRunner(host, self, job).run(listener);
+      case CHECK_REPOSITORY,
+          STORE_DISK,
+          STORE_MANIFEST,
+          STORE_CLUSTER_FILES,
+          DELETE_BACKUPS,
+          PRUNE_REPOSITORY ->
+          new BackupRunner(backups.orElseThrow(), self, job, listener).run();
       case JobAction _ -> StepRunner.run(host, self, job, listener);
     };
   }

@@ -4,10 +4,14 @@ import ha.api.ApiError.Kind;
 import ha.api.ClusterStatus;
 import ha.api.ConfigRevisions;
 import ha.api.ConfigRevisions.ConfigRevision;
+import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.LastBackup;
 import ha.api.Queries;
+import ha.api.Refusal;
 import ha.api.RequestError;
+import ha.api.backup.Backup;
+import ha.api.backup.NodeArchive;
 import ha.cli.CommandError;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -48,8 +52,6 @@ import picocli.CommandLine.Parameters;
     footer = {"", "Example: hactl backup alice.zip"})
 public final class BackupCommand implements Callable<Integer> {
   private final Context context;
-  private final NavigableSet<Path> own = new TreeSet<>();
-  private final SortedMap<String, byte[]> files = new TreeMap<>();
 
   @Parameters(paramLabel = "FILE", description = "The file to create. It must not exist.")
   private Path file = Path.of("backup.zip");
@@ -67,26 +69,16 @@ public final class BackupCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Session session = new Session(context);
-    ClusterStatus status = session.status();
+    var _ = session.status(); // Reports a missing daemon or permission before any file is read.
+    List<String> files;
     try {
       NodeConfig node = NodeConfigReader.read(config, finding -> {});
-      ownFiles(node);
-      definitions(session);
-      files.put(BackupStorage.STATUS, bytes(Json.pretty(session.status())));
-      volumes(session);
-      record("fence-history", session.ask(Endpoints.FENCE_HISTORY));
-      record("history", session.ask(Endpoints.HISTORY, Queries.OfHistory.WHOLE));
-      new Backup(
-              new Backup.About(
-                  status.cluster(),
-                  node.node(),
-                  context.now(),
-                  status.revision(),
-                  plain(node.clusterFile()).toString(),
-                  plain(node.stateDirectory().resolve("ledger")).toString()),
-              files)
-          .write(file);
-      recordBackup(node, status.revision());
+      Backup backup = NodeArchive.collect(node, queries(session), context.now());
+      backup.write(file);
+      recordBackup(node, backup.about().revision());
+      files = List.copyOf(backup.files().keySet());
+    } catch (Refusal e) {
+      throw new CommandFailure(e.error());
     } catch (InvalidNodeConfig e) {
       throw new CommandFailure(
           Kind.USAGE, CommandError.BACKUP_FAILED, String.valueOf(e.getMessage()));
@@ -104,7 +96,7 @@ public final class BackupCommand implements Callable<Integer> {
           Fix.advice("run the command as root"));
     }
     context.show(
-        new Written(file.toString(), List.copyOf(files.keySet())),
+        new Written(file.toString(), files),
         page ->
             page.add(Line.GOOD, file + ": " + files.size() + " files of this node were backed up")
                 .add(
@@ -128,51 +120,16 @@ public final class BackupCommand implements Callable<Integer> {
   /** The JSON output. */
   record Written(String file, List<String> files) {}
 
-  /** Adds the node's configuration directory, and the key file, which may be elsewhere. */
-  private void ownFiles(NodeConfig node) throws IOException {
-    List<Path> others = List.of(plain(node.stateDirectory()), plain(node.runDirectory()));
-    try (Stream<Path> all = Files.walk(plain(config).resolveSibling(".").normalize())) {
-      Stream.concat(all, Stream.of(plain(node.keyFile())))
-          .filter(Files::isRegularFile)
-          .filter(each -> others.stream().noneMatch(each::startsWith))
-          .forEach(own::add);
-    }
-    for (Path each : own) {
-      files.put(Backup.OWN + each, Files.readAllBytes(each));
-    }
-  }
-
-  private static Path plain(Path path) {
-    return path.toAbsolutePath().normalize();
-  }
-
-  private void definitions(Session session) {
-    Revision now = session.revision(Optional.empty());
-    files.put(Backup.DEFINITIONS, bytes(now.yaml()));
-    ConfigRevisions known = session.ask(Endpoints.CONFIG_REVISIONS);
-    files.put("revisions/revisions.json", bytes(Json.pretty(known)));
-    for (ConfigRevision each : known.revisions()) {
-      String yaml = session.revision(Optional.of(each.number())).yaml();
-      files.put("revisions/" + each.number() + ".yaml", bytes(yaml));
-    }
-  }
-
-  /** A daemon that does not know the request has no managed volumes. */
-  private void volumes(Session session) {
-    try {
-      files.put(BackupStorage.VOLUMES, bytes(Json.pretty(session.ask(Endpoints.MANAGED_VOLUMES))));
-    } catch (CommandFailure e) {
-      if (e.error().kind() != Kind.NOT_FOUND) {
-        throw e;
+  private static NodeArchive.ArchiveQueries queries(Session session) {
+    return new NodeArchive.ArchiveQueries() {
+      @Override
+      public <Q extends Record, A> A ask(Endpoint<Q, A> endpoint, Q query) throws Refusal {
+        try {
+          return session.ask(endpoint, query);
+        } catch (CommandFailure e) {
+          throw new Refusal(e.error());
+        }
       }
-    }
-  }
-
-  private void record(String name, Object answer) {
-    files.put("record/" + name + ".json", bytes(Json.pretty(answer)));
-  }
-
-  private static byte[] bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
+    };
   }
 }

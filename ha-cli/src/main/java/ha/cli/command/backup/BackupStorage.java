@@ -2,6 +2,8 @@ package ha.cli.command.backup;
 
 import ha.api.ApiError;
 import ha.api.ResourceStatus;
+import ha.api.backup.Backup;
+import ha.api.backup.NodeArchive;
 import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.cli.CommandError;
 import ha.cli.CommandFailure;
@@ -24,9 +26,6 @@ import java.util.TreeSet;
 
 /** Reads the volumes, VMs and outdated marks from a backup. Older backups have only the marks. */
 final class BackupStorage {
-  static final String VOLUMES = "record/volumes.json";
-  static final String STATUS = "record/status.json";
-
   private static final String REASON =
       "the cluster was restored from a backup, and the replicas have not been compared since";
 
@@ -40,9 +39,9 @@ final class BackupStorage {
    * @throws CommandFailure if the records are invalid
    */
   static RestoredStorage of(Backup backup) {
-    ManagedVolumeList saved = read(backup, VOLUMES, ManagedVolumeList.class);
+    ManagedVolumeList saved = read(backup, NodeArchive.VOLUMES, ManagedVolumeList.class);
     List<ManagedVolume> volumes = saved.volumes();
-    SavedStatus status = read(backup, STATUS, SavedStatus.class);
+    SavedStatus status = read(backup, NodeArchive.STATUS, SavedStatus.class);
     SortedMap<String, OverrideFact> marks = new TreeMap<>();
     SortedMap<ResourceId, Set<NodeName>> replicas = new TreeMap<>();
     status.resources().forEach(resource -> addReplicas(resource, replicas));

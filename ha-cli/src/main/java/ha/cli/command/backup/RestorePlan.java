@@ -1,6 +1,7 @@
 package ha.cli.command.backup;
 
 import ha.api.ApiError.Kind;
+import ha.api.backup.Backup;
 import ha.cli.CommandError;
 import ha.cli.CommandFailure;
 import ha.model.json.Json;

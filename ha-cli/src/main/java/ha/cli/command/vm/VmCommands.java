@@ -41,6 +41,7 @@ public record VmCommands(Context context) {
         new VmDeviceCommands(context).disks(),
         new VmDeviceCommands(context).networks(),
         new SnapshotCommands(context).group(),
+        new VmBackupCommands(context).group(),
         new ApplyVmCommand(),
         new ConvertVmCommand(),
         new ResizeVmCommand(context),

@@ -152,7 +152,7 @@ final class JobView {
 
   /** A repeated {@code grow --size +SIZE} would add the space twice. */
   private static Line nextStep(JobPlan plan) {
-    if (plan.kind() == JobPlan.JobKind.REPLICATE) {
+    if (plan.kind() == JobPlan.JobKind.REPLICATE || plan.volumes().isEmpty()) {
       return Line.of("fix the cause, and repeat the command");
     }
     if (plan.target().isPresent()) {
@@ -190,11 +190,17 @@ final class JobView {
 
   private static String done(Job job) {
     List<ManagedVolume> volumes = job.plan().volumes();
-    String name = job.plan().vmName().orElseGet(() -> volumes.getFirst().name()).value();
+    String name =
+        job.plan()
+            .vmName()
+            .or(() -> volumes.stream().map(ManagedVolume::name).findFirst())
+            .map(ResourceId::value)
+            .orElse("");
     long different = job.result().differentBytes().orElse(0L);
     return switch (job.plan().kind()) {
       case CREATE -> ready(volumes.getFirst());
       case CREATE_SNAPSHOT, ROLL_BACK_SNAPSHOT, REMOVE_SNAPSHOT -> SnapshotView.done(job);
+      case BACK_UP, PRUNE_BACKUPS -> BackupView.done(job);
       case CHANGE_VM ->
           name
               + " was changed"

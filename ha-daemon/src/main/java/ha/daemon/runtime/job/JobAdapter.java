@@ -30,6 +30,7 @@ import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
 import ha.model.volume.ManagedVolume;
 import ha.model.yaml.NodeConfig;
+import ha.storage.backup.BackupHost;
 import ha.storage.host.DrbdConfigFile;
 import ha.storage.host.LocalStorageHost;
 import ha.storage.host.StorageHost;
@@ -70,6 +71,8 @@ public final class JobAdapter implements AutoCloseable {
   private final JobRequests requests;
   private final VolumeReconciler reconciler;
   private final VmReconciler vms;
+  private final BackupHost backups;
+  private final BackupScheduler backupScheduler;
   private final SnapshotWatch snapshots;
   private final ExecutorService owner =
       new ThreadPoolExecutor(
@@ -103,7 +106,10 @@ public final class JobAdapter implements AutoCloseable {
         new LocalStorageHost(
             settings.commands(),
             InstalledVersion.home().resolve("drbd").resolve(DrbdConfigFile.HANDLER).toString());
-    this.requests = new JobRequests(self, host, api);
+    BackupCalls backupCalls = new BackupCalls(config, settings.commands(), api);
+    this.backups = backupCalls.host();
+    this.requests = new JobRequests(self, host, backupCalls, api);
+    this.backupScheduler = new BackupScheduler(request -> requests.start(request, "had@" + self));
     this.vms =
         new VmReconciler(
             request -> requests.start(request, "had@" + self), Thread::startVirtualThread);
@@ -160,6 +166,7 @@ public final class JobAdapter implements AutoCloseable {
     }
     if (leads) {
       core.controller().definitions().ifPresent(all -> vms.tick(all, current, now));
+      core.controller().definitions().ifPresent(all -> backupScheduler.tick(all, current, now));
     }
     if (leads && !current.volumes().isEmpty() && !now.before(nextScheduleCheck)) {
       nextScheduleCheck = now.plus(Duration.ofMinutes(1));
@@ -231,7 +238,7 @@ public final class JobAdapter implements AutoCloseable {
     try {
       outcome =
           NodeSteps.run(
-              host, self, job, percent -> report.accept(new StepOutcome.StepProgress(percent)));
+              host, Optional.of(backups), self, job, percent -> report.accept(new StepOutcome.StepProgress(percent)));
     } catch (RuntimeException e) {
       LOG.error("Bug: a step of job {} failed with an exception", job.id(), e);
       outcome = new StepOutcome.StepFailed("internal error: " + e);

@@ -64,12 +64,14 @@ public final class JobRequests {
 
   private final NodeName self;
   private final StorageHost host;
+  private final BackupCalls backups;
   private final Function<ApiCall, CompletableFuture<ApiReply>> api;
   private volatile Optional<Definitions> definitions = Optional.empty();
 
-  JobRequests(NodeName self, StorageHost host, Function<ApiCall, CompletableFuture<ApiReply>> api) {
+  JobRequests(NodeName self, StorageHost host, BackupCalls backups, Function<ApiCall, CompletableFuture<ApiReply>> api) {
     this.self = self;
     this.host = host;
+    this.backups = backups;
     this.api = api;
   }
 
@@ -79,12 +81,16 @@ public final class JobRequests {
 
   public static boolean takes(ApiCall call) {
     return call.isTo(Endpoints.START_JOB)
+        || BackupCalls.takes(call)
         || call.isTo(Endpoints.NODE_STORAGE)
         || call.isTo(Endpoints.PLAN_VM_RESIZE);
   }
 
   public ApiReply answer(ApiCall call) {
     try {
+      if (BackupCalls.takes(call)) {
+        return ApiReply.ok(backups.answer(call));
+      }
       if (call.isTo(Endpoints.PLAN_VM_RESIZE)) {
         return ApiReply.ok(
             new VmResizePlanner(api, call.author()).plan(call.read(VmResizeRequest.class)));
@@ -194,6 +200,8 @@ public final class JobRequests {
   private Map<NodeName, InventoryQuery> queries(
       VolumeRequest request, ClusterStatus status, String author) throws Refusal {
     if (request instanceof VolumeRequest.ScheduleVerify
+        || request instanceof VolumeRequest.TrackBackups
+        || request instanceof VolumeRequest.PruneBackups
         || request instanceof AdoptVm
         || (request instanceof RemoveVm remove && remove.deleteVolumes().isEmpty())) {
       return Map.of();

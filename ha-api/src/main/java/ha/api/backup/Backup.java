@@ -1,4 +1,4 @@
-package ha.cli.command.backup;
+package ha.api.backup;
 
 import ha.model.NodeName;
 import ha.model.json.Json;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Backup(About about, SortedMap<String, byte[]> files) {
   /** The archive prefix of the node's own files. */
-  static final String OWN = "files";
+  public static final String OWN = "files";
 
   /** The entry with the current configuration. */
   public static final String DEFINITIONS = "definitions.yaml";

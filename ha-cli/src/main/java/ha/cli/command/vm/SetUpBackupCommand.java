@@ -1,0 +1,256 @@
+package ha.cli.command.vm;
+
+import ha.api.ApiError;
+import ha.api.ApiError.Kind;
+import ha.api.ApplyRequest;
+import ha.api.Endpoints;
+import ha.api.RequestError;
+import ha.api.backup.BackupError;
+import ha.api.backup.BackupMessages.RepositoryReady;
+import ha.api.backup.BackupMessages.RepositorySetup;
+import ha.api.job.JobMessages.ManagedVolumeList;
+import ha.model.yaml.syntax.Finding;
+import ha.cli.CommandError;
+import ha.cli.CommandFailure;
+import ha.cli.Consent;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.Session;
+import ha.cli.text.Line;
+import ha.cli.text.Page;
+import ha.cli.text.Times;
+import ha.model.NodeName;
+import ha.model.Phrases;
+import ha.model.backup.BackupSettings;
+import ha.model.backup.BackupSubject;
+import ha.model.backup.RepositoryAddress;
+import ha.model.backup.RepositoryAddress.CredentialFile;
+import ha.model.definition.Definitions;
+import ha.model.ledger.BackupCoverage;
+import ha.model.ledger.Revision;
+import ha.model.message.Fix;
+import ha.model.yaml.YamlReader;
+import ha.model.yaml.syntax.YamlEdit;
+import ha.policy.options.QuartzCron;
+import java.time.ZoneOffset;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hactl vm backup setup}. */
+@Command(
+    name = "setup",
+    description = {
+      "Create or open a backup repository, store its credentials on all servers, and schedule the"
+          + " backups.",
+      "Repeat the command to change a setting or a credential. Other settings stay unchanged."
+    },
+    footer = {"", "Example: hactl vm backup setup sftp:backup@nas:/srv/backup"})
+final class SetUpBackupCommand implements Callable<Integer> {
+  private final Context context;
+  private final Map<String, Object> settings = new LinkedHashMap<>();
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "REPOSITORY",
+      description =
+          "A directory that all servers mount, sftp:USER@HOST:/PATH or s3:https://HOST/BUCKET."
+              + " Default: the configured one.")
+  private @Nullable String repository;
+
+  @Mixin private final BackupCredentialOptions credentials = new BackupCredentialOptions();
+
+  @Option(
+      names = "--password-saved",
+      description = "Confirm that a copy of the password is stored outside the cluster.")
+  private boolean passwordSaved;
+
+  @Option(names = "--local-disk", description = "Allow a new repository on the root file system.")
+  private boolean localDisk;
+
+  @Option(names = "--new-host-key", description = "Accept a changed host key of the SFTP server.")
+  private boolean newHostKey;
+
+  @Option(
+      names = "--schedule",
+      paramLabel = "CRON",
+      description = "Quartz cron expression, or 'never' (default: \"0 0 2 * * ?\", daily at 02:00).")
+  private @Nullable String schedule;
+
+  @Option(
+      names = "--test-schedule",
+      paramLabel = "CRON",
+      description = "Quartz cron expression for restore tests (default: never).")
+  private @Nullable String testSchedule;
+
+  @Option(
+      names = "--keep",
+      split = ",",
+      paramLabel = "PERIOD=N",
+      description = "Retention (default: last=3,daily=7,weekly=4,monthly=6).")
+  private Map<String, String> keep = new LinkedHashMap<>();
+
+  @Option(
+      names = "--max-rate",
+      paramLabel = "SIZE",
+      description = "Maximum data read per second, or 'unlimited' (default: 100M).")
+  private @Nullable String maxRate;
+
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description = "Reason for the change, recorded in the history.")
+  private String reason = "backup setup";
+
+  SetUpBackupCommand(Context context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    Session session = new Session(context);
+    Optional<BackupSettings> before = session.definitions().backup();
+    RepositoryAddress address = address(before);
+    collectSettings(address, before.isEmpty());
+    var _ = configure(session, true);
+    RepositoryReady ready = connect(session, address);
+    Definitions after = configure(session, false);
+    context.show(ready, page -> show(page, ready, after, session.ask(Endpoints.MANAGED_VOLUMES)));
+    return ExitCode.OK;
+  }
+
+  /** The error omits the argument, which may contain a password. */
+  private RepositoryAddress address(Optional<BackupSettings> before) {
+    return (repository == null
+            ? before.map(BackupSettings::repository)
+            : RepositoryAddress.parse(repository))
+        .orElseThrow(() ->
+            new CommandFailure(
+                Kind.USAGE,
+                RequestError.INVALID_ARGUMENT,
+                repository == null ? "the repository is missing" : "the repository is not valid",
+                Fix.advice("use " + RepositoryAddress.EXPECTED)));
+  }
+
+  private void collectSettings(RepositoryAddress address, boolean first) {
+    settings.put("repository", address.text());
+    if (first && !context.zone().normalized().equals(ZoneOffset.UTC)) {
+      settings.put("zone", context.zone().getId());
+    }
+    Optional.ofNullable(schedule).ifPresent(value -> settings.put("schedule", value));
+    Optional.ofNullable(testSchedule).ifPresent(value -> settings.put("test-schedule", value));
+    Optional.ofNullable(maxRate).ifPresent(value -> settings.put("max-rate", value));
+    keep.forEach((period, count) -> settings.put("keep-" + period, count));
+  }
+
+  private Definitions configure(Session session, boolean dryRun) {
+    Revision current = session.revision(Optional.empty());
+    YamlEdit edit = YamlEdit.of(current.yaml()).orElseThrow();
+    try {
+      for (Map.Entry<String, Object> setting : settings.entrySet()) {
+        edit = edit.put(List.of(BackupSettings.SECTION, setting.getKey()), setting.getValue());
+      }
+    } catch (YamlEdit.UnsafeEdit e) {
+      throw new CommandFailure(
+          Kind.INVALID,
+          CommandError.INVALID_INPUT_FILE,
+          "'" + e.getMessage() + "' cannot be changed without changing other values",
+          Fix.hactl("edit"));
+    }
+    ApplyRequest request =
+        new ApplyRequest(
+            ApplyRequest.EDITED, edit.text(), dryRun, Optional.of(current.number()), reason);
+    for (Finding finding : session.ask(Endpoints.APPLY, request).findings()) {
+      if (finding.severity() == Finding.Severity.ERROR) {
+        throw new CommandFailure(
+            ApiError.of(
+                    Kind.USAGE,
+                    RequestError.INVALID_ARGUMENT,
+                    finding.message(),
+                    Fix.advice(finding.fix()))
+                .at("", finding.expected()));
+      }
+    }
+    return YamlReader.definitionsIn(ApplyRequest.EDITED, edit.text()).orElseThrow();
+  }
+
+  /** The daemon reports what it still needs, and a terminal user is then asked for it. */
+  private RepositoryReady connect(Session session, RepositoryAddress address) {
+    SortedMap<String, String> files = credentials.given(context);
+    boolean asked = false;
+    while (true) {
+      try {
+        return session.ask(
+            Endpoints.SET_UP_BACKUP,
+            new RepositorySetup(address.text(), files, passwordSaved, localDisk, newHostKey));
+      } catch (CommandFailure e) {
+        boolean canAsk = new Consent(context, false).canAsk();
+        if (canAsk && !asked && e.error().is(BackupError.BACKUP_CREDENTIALS_MISSING)) {
+          BackupCredentialOptions.complete(context, address, files);
+          asked = true;
+        } else if (canAsk && !passwordSaved && e.error().is(BackupError.BACKUP_PASSWORD_NOT_SAVED)) {
+          confirmPassword(e.error().message(), files);
+        } else {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private void confirmPassword(String warning, Map<String, String> files) {
+    context.print(context.page().add(Line.WARNING, warning + "."));
+    String copy =
+        BackupCredentialOptions.hidden(
+            context, "To create it, store the password, and enter it from your copy: ");
+    if (!files.computeIfAbsent(CredentialFile.PASSWORD.fileName(), _ -> copy).equals(copy)) {
+      throw new CommandFailure(
+          Kind.REFUSED,
+          CommandError.NOT_CONFIRMED,
+          "the passwords do not match; nothing was changed");
+    }
+    passwordSaved = true;
+  }
+
+  private void show(
+      Page page, RepositoryReady ready, Definitions definitions, ManagedVolumeList state) {
+    BackupSettings backup = definitions.backup().orElseThrow();
+    page.add(
+        Line.GOOD,
+        "The repository %s %s, and works on %s."
+            .formatted(
+                ready.repository(),
+                ready.created() ? "was created" : "exists",
+                Phrases.all(ready.nodes())));
+    page.add(
+        backup
+            .schedule()
+            .flatMap(cron -> new QuartzCron().next(cron, backup.zone(), context.now()))
+            .map(at -> "The next backups start " + Times.ahead(at, context.now(), context.zone()))
+            .orElse("No backups are scheduled")
+            + ". To back up now, run: hactl vm backup run");
+    for (NodeName node : ready.offline()) {
+      page.add(
+          Line.WARNING,
+          node + " is offline and lacks the credentials; repeat this command when it is online");
+    }
+    List<String> covered =
+        BackupCoverage.subjects(definitions, state.vms(), state.volumes()).stream()
+            .map(BackupSubject::source)
+            .toList();
+    state.volumes().stream()
+        .filter(volume -> volume.complete() && !covered.contains(volume.id()))
+        .forEach(volume ->
+            page.add(
+                Line.WARNING,
+                "the volume %s is not backed up, because it has neither a file system nor a VM in the section 'vms'"
+                    .formatted(volume.name())));
+  }
+}

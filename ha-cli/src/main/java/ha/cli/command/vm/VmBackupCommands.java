@@ -1,0 +1,190 @@
+package ha.cli.command.vm;
+
+import ha.api.Endpoints;
+import ha.api.backup.BackupError;
+import ha.api.backup.BackupMessages.BackupDescription;
+import ha.api.backup.BackupMessages.BackupList;
+import ha.api.backup.BackupMessages.BackupQuery;
+import ha.api.job.JobMessages.ManagedVolumeList;
+import ha.api.job.VolumeRequest.PruneBackups;
+import ha.api.job.VolumeRequest.RunBackup;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.cli.ExitCode;
+import ha.cli.Session;
+import ha.cli.command.support.CommandGroup;
+import ha.cli.command.volume.BackupView;
+import ha.cli.command.volume.JobBatch;
+import ha.cli.command.volume.JobOptions;
+import ha.cli.command.volume.JobStarter;
+import ha.cli.text.Times;
+import ha.model.ResourceId;
+import ha.model.backup.BackupSettings;
+import ha.model.backup.BackupSubject;
+import ha.model.backup.BackupSubject.SubjectKind;
+import ha.model.backup.StoredBackup;
+import ha.model.definition.Definitions;
+import ha.model.ledger.BackupCoverage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hactl vm backup}. */
+record VmBackupCommands(Context context) {
+  CommandLine group() {
+    return CommandGroup.of(
+        "backup",
+        "Back up VMs, volumes and the cluster's own files to a restic repository.",
+        "use a subcommand such as 'setup', 'run' or 'list'",
+        new SetUpBackupCommand(context),
+        new RunBackupCommand(),
+        new ListBackupsCommand(),
+        new ShowBackupCommand(),
+        new PruneBackupsCommand(),
+        new RemoveBackupCommand());
+  }
+
+  @Command(
+      name = "run",
+      description = {
+        "Back up now. Without arguments, back up everything that the schedule includes.",
+        "The backups run one after the other, and continue if you close the terminal."
+      },
+      footer = {"", "Example: hactl vm backup run web"})
+  final class RunBackupCommand implements Callable<Integer> {
+    @Mixin private final JobOptions options = new JobOptions();
+
+    @Parameters(paramLabel = "NAME", description = "A VM, or a volume with a file system.")
+    private List<ResourceId> names = new ArrayList<>();
+
+    @Option(
+        names = "--cluster-files",
+        description = "Back up the configuration, keys and records of each server.")
+    private boolean clusterFiles;
+
+    @Override
+    public Integer call() {
+      Session session = new Session(context);
+      Definitions definitions = session.definitions();
+      BackupSettings settings =
+          definitions
+              .backup()
+              .orElseThrow(() -> new CommandFailure(BackupError.notConfigured().error()));
+      ManagedVolumeList state = session.ask(Endpoints.MANAGED_VOLUMES);
+      List<BackupSubject> all = BackupCoverage.subjects(definitions, state.vms(), state.volumes());
+      boolean everything = names.isEmpty() && !clusterFiles;
+      Stream<RunBackup> named =
+          names.stream()
+              .distinct()
+              .map(name ->
+                  new RunBackup(
+                      definitions.vms().containsKey(name) ? SubjectKind.VM : SubjectKind.VOLUME,
+                      name.value(),
+                      false));
+      Stream<RunBackup> implied =
+          all.stream()
+              .filter(subject ->
+                  everything
+                      ? settings.includes(subject)
+                      : clusterFiles && subject.kind() == SubjectKind.CLUSTER)
+              .map(subject -> new RunBackup(subject.kind(), subject.name(), false));
+      return new JobBatch(context, options).run(Stream.concat(named, implied).toList());
+    }
+  }
+
+  @Command(name = "list", description = "List the complete backups in the repository.")
+  final class ListBackupsCommand implements Callable<Integer> {
+    @Parameters(arity = "0..1", paramLabel = "NAME", description = "A VM, a volume or a node.")
+    private @Nullable String name;
+
+    @Override
+    public Integer call() {
+      Session session = new Session(context);
+      BackupList all = session.ask(Endpoints.BACKUPS);
+      BackupList shown =
+          new BackupList(
+              all.repository(),
+              all.backups().stream()
+                  .filter(backup -> name == null || backup.subject().name().equals(name))
+                  .toList(),
+              all.incomplete());
+      context.show(
+          shown, page -> BackupView.list(page, shown, session.status().cluster(), context.zone()));
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "show",
+      description = "Show the files of a backup, and how to restore them with restic alone.")
+  final class ShowBackupCommand implements Callable<Integer> {
+    @Parameters(paramLabel = "ID", description = "The ID from 'hactl vm backup list'.")
+    private String id = "";
+
+    @Override
+    public Integer call() {
+      BackupDescription found =
+          new Session(context).ask(Endpoints.BACKUP_MANIFEST, new BackupQuery(id));
+      context.show(found, page -> BackupView.show(page, found, context.zone()));
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "prune",
+      description = {
+        "Delete the backups that the retention settings no longer keep, and free their space.",
+        "The cluster also does this automatically after new backups."
+      })
+  final class PruneBackupsCommand implements Callable<Integer> {
+    @Mixin private final JobOptions options = new JobOptions();
+
+    @Override
+    public Integer call() {
+      return new JobStarter(context, options).run(new PruneBackups(Optional.empty(), false));
+    }
+  }
+
+  @Command(
+      name = "remove",
+      aliases = "delete",
+      description = "Delete one backup, such as a backup of a VM that no longer exists.")
+  final class RemoveBackupCommand implements Callable<Integer> {
+    @Mixin private final JobOptions options = new JobOptions();
+
+    @Parameters(paramLabel = "ID", description = "The ID from 'hactl vm backup list'.")
+    private String id = "";
+
+    @Option(
+        names = "--confirm",
+        paramLabel = "NAME",
+        description = "The name of the backup's VM, volume or node, instead of the question.")
+    private @Nullable String confirm;
+
+    @Override
+    public Integer call() {
+      StoredBackup backup =
+          new Session(context).ask(Endpoints.BACKUP_MANIFEST, new BackupQuery(id)).backup();
+      return new JobStarter(context, options)
+          .runConfirmedByName(
+              new PruneBackups(Optional.of(backup.id()), false),
+              switch (backup.subject().kind()) {
+                case VM -> "VM";
+                case VOLUME -> "volume";
+                case CLUSTER -> "node";
+              },
+              new ResourceId(backup.subject().name()),
+              confirm,
+              "this permanently deletes the backup of %s from %s"
+                  .formatted(backup.subject().text(), Times.minute(backup.at(), context.zone())));
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package ha.storage.job;
+
+import ha.model.backup.BackupStatus;
+import ha.model.backup.RepositoryAddress;
+import ha.model.job.BackupDetail;
+import ha.model.job.Job;
+import ha.model.job.JobDetail;
+import ha.model.job.JobPlan.JobKind;
+import ha.model.job.PruneDetail;
+import ha.model.job.PruneDetail.BackupsDeleted;
+import ha.model.ledger.BackupCoverage;
+import ha.model.ledger.LedgerEntry;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The leader's part of backup and prune jobs. */
+record BackupRecords(JobContext context, Job job) {
+  /**
+   * Backups run one at a time. A prune job runs alone, because it would take the disks of a running
+   * backup for leftovers, and could delete a backup that is being restored.
+   */
+  boolean isQueued() {
+    JobKind kind = job.plan().kind();
+    return context.record().jobs().stream()
+        .filter(other -> other.id() < job.id() && other.state().isActive())
+        .filter(other -> other.plan().detail().filter(JobDetail::usesRepository).isPresent())
+        .map(other -> other.plan().kind())
+        .anyMatch(other ->
+            kind == JobKind.PRUNE_BACKUPS
+                || other == JobKind.PRUNE_BACKUPS
+                || (kind == JobKind.BACK_UP && other == JobKind.BACK_UP));
+  }
+
+  /** The results of a job that has ended. They are committed together with its end. */
+  List<LedgerEntry> results() {
+    Stream<BackupStatus> changed =
+        switch (job.plan().detail().orElseThrow()) {
+          case BackupDetail backup -> Stream.of(afterBackup(backup));
+          case PruneDetail prune ->
+              job.result().findings(BackupsDeleted.class).stream()
+                  .flatMap(deleted -> afterPrune(prune, deleted));
+          case JobDetail _ -> Stream.empty();
+        };
+    return changed
+        .filter(status -> isConfigured(status.repository()))
+        .<LedgerEntry>map(status -> LedgerEntry.BackupChanged.to(context.at(), status))
+        .toList();
+  }
+
+  private boolean isConfigured(RepositoryAddress repository) {
+    return context.definitions().backup().filter(s -> s.repository().equals(repository)).isPresent();
+  }
+
+  private BackupStatus afterBackup(BackupDetail backup) {
+    BackupStatus status =
+        coverage().statusOrNew(backup.subject(), backup.settings().repository(), job.started());
+    return BackupDetail.stored(job)
+        .map(status::completed)
+        .orElseGet(
+            () -> status.failed(context.at(), job.id(), job.cause(), job.canceledBy().isPresent()));
+  }
+
+  /** The cluster state must not show a backup that the repository no longer has (S17). */
+  private Stream<BackupStatus> afterPrune(PruneDetail prune, BackupsDeleted deleted) {
+    return prune.statuses().stream()
+        .flatMap(planned -> coverage().status(planned.subject()).stream())
+        .filter(status -> status.repository().equals(prune.settings().repository()))
+        .flatMap(status ->
+            Stream.of(
+                    status.withLast(
+                        deleted.newest().stream()
+                            .filter(backup -> backup.subject().equals(status.subject()))
+                            .findFirst()))
+                .filter(next -> !next.equals(status)));
+  }
+
+  private BackupCoverage coverage() {
+    return new BackupCoverage(context.definitions(), context.record());
+  }
+}
