@@ -205,3 +205,31 @@ tests:
           - {labels: 'ALERTS{alertstate="firing",alertname="HaHardwareCritical",severity="critical",job="ha",node="a",component="fan",sensor="F1"}', value: 1}
           - {labels: 'ALERTS{alertstate="firing",alertname="HaHardwareWarning",severity="warning",job="ha",node="a",component="fan",sensor="F2"}', value: 1}
           - {labels: 'ALERTS{alertstate="firing",alertname="HaHardwareUnreadable",severity="warning",job="ha",node="b"}', value: 1}
+
+  # Backups and snapshots. Two nodes that report the same problem cause one alert.
+  - interval: 1m
+    input_series:
+      - series: 'had_problem{job="ha",instance="a",code="volume-half-written",resource="db"}'
+        values: '1+0x10'
+      - series: 'had_problem{job="ha",instance="a",code="backup-missed",resource="web"}'
+        values: '1+0x10'
+      - series: 'had_problem{job="ha",instance="a",code="backup-failed",node="b"}'
+        values: '1+0x10'
+      - series: 'had_problem{job="ha",instance="a",code="restore-test-failed",resource="web"}'
+        values: '1+0x10'
+      - series: 'had_problem{job="ha",instance="a",code="snapshot-lost",resource="web"}'
+        values: '1+0x10'
+      - series: 'had_problem{job="ha",instance="a",code="snapshot-old",resource="web"}'
+        values: '1+0x10'
+      - series: 'had_problem{job="ha",instance="b",code="backup-missed",resource="web"}'
+        values: '1+0x10'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 6m
+        exp_samples:
+          - {labels: 'ALERTS{alertstate="firing",alertname="HaVolumeHalfWritten",severity="critical",job="ha",resource="db"}', value: 1}
+          - {labels: 'ALERTS{alertstate="firing",alertname="HaBackupMissed",severity="warning",job="ha",resource="web"}', value: 1}
+          - {labels: 'ALERTS{alertstate="firing",alertname="HaBackupFailed",severity="warning",job="ha",node="b"}', value: 1}
+          - {labels: 'ALERTS{alertstate="firing",alertname="HaRestoreTestFailed",severity="warning",job="ha",resource="web"}', value: 1}
+          - {labels: 'ALERTS{alertstate="firing",alertname="HaSnapshotProblem",severity="warning",job="ha",resource="web",code="snapshot-lost"}', value: 1}
+          - {labels: 'ALERTS{alertstate="firing",alertname="HaSnapshotProblem",severity="warning",job="ha",resource="web",code="snapshot-old"}', value: 1}

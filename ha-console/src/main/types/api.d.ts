@@ -32,6 +32,16 @@ type ClusterStatus = {
   overrides: OverrideFact[];
   problems: StatusProblem[];
   down?: DownService[];
+  backups?: BackupHealth[];
+};
+
+type BackupSubject = { kind: "VM" | "VOLUME" | "CLUSTER"; name: string };
+
+type BackupHealth = {
+  subject: BackupSubject;
+  state: "ON_SCHEDULE" | "UNSCHEDULED" | "MISSED" | "FAILED";
+  lastBackup: Instant | null;
+  lastTest: { at: Instant; outcome: "BOOTED" | "VERIFIED" | "FAILED" } | null;
 };
 
 type DownService = {
@@ -284,6 +294,7 @@ type Job = {
     rollback: JobStep[];
     vm?: { name: string } | null;
     target?: { name: string };
+    detail?: { subject?: BackupSubject };
   };
   author: string;
   started: Instant;

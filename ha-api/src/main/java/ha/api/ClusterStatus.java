@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  * @param detection absent without a configuration, and from older daemons
  * @param down the services that should run and do not; empty from older daemons
  * @param failover absent without a leader, in a one-node cluster, and just after a leader election
+ * @param backups empty if the configuration has no section {@code backup}
  */
 public record ClusterStatus(
     Instant at,
@@ -50,7 +51,8 @@ public record ClusterStatus(
     List<StatusProblem> problems,
     Optional<DetectionStatus> detection,
     List<DownService> down,
-    Optional<FailoverReadiness> failover) {
+    Optional<FailoverReadiness> failover,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BackupHealth> backups) {
   public ClusterStatus {
     nodes = List.copyOf(nodes);
     witnesses = List.copyOf(witnesses);
@@ -58,6 +60,12 @@ public record ClusterStatus(
     overrides = List.copyOf(overrides);
     problems = List.copyOf(problems);
     down = List.copyOf(down);
+    backups = List.copyOf(backups);
+  }
+
+  /** The status of a cluster without backups. */
+  public ClusterStatus(Instant at, String cluster, NodeName answeredBy, Optional<NodeName> leader, Term term, QuorumStatus quorum, long revision, Optional<LastChange> lastChange, boolean maintenance, boolean settled, List<NodeStatus> nodes, List<NodeName> witnesses, List<ResourceStatus> resources, List<OverrideFact> overrides, List<StatusProblem> problems, Optional<DetectionStatus> detection, List<DownService> down, Optional<FailoverReadiness> failover) {
+    this(at, cluster, answeredBy, leader, term, quorum, revision, lastChange, maintenance, settled, nodes, witnesses, resources, overrides, problems, detection, down, failover, List.of());
   }
 
   /** A status without the fields that older daemons do not report. */

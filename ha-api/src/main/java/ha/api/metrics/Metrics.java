@@ -32,6 +32,7 @@ public final class Metrics {
     status.ifPresent(known -> StatusMetrics.add(known, families));
     status.flatMap(ClusterStatus::detection).ifPresent(d -> DetectionMetrics.add(d, families));
     status.ifPresent(known -> HardwareMetrics.add(known, families));
+    status.ifPresent(known -> BackupMetrics.add(known, families));
     DaemonMetrics.add(facts, families);
     OutageMetrics.add(facts, families);
     return families.text();

@@ -1,5 +1,7 @@
 package ha.api.metrics;
 
+import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.api.ClusterStatus;
 import ha.api.FailoverReadiness;
 import ha.api.ResourceStatus;
@@ -43,6 +45,9 @@ final class StatusMetrics {
           "severity",
           severity.name().toLowerCase(Locale.ROOT));
     }
+    MetricFamily byCode =
+        families.gauge("had_problem", "A problem that 'hactl status' shows; the value is always 1.");
+    status.problems().forEach(problem -> problem(problem, byCode));
     MetricFamily down =
         families.gauge(
             "had_resource_down",
@@ -63,6 +68,15 @@ final class StatusMetrics {
             "had_override_set_timestamp_seconds",
             "Time at which the active override was set, in Unix seconds.");
     status.overrides().forEach(fact -> override(fact, overrides));
+  }
+
+  /** Older daemons report no codes. */
+  private static void problem(StatusProblem problem, MetricFamily family) {
+    String resource = problem.resource().map(ResourceId::base).orElse("");
+    String node = problem.node().map(NodeName::value).orElse("");
+    problem
+        .code()
+        .ifPresent(code -> family.add(1, "code", code.value(), "resource", resource, "node", node));
   }
 
   private static long pending(ClusterStatus status) {

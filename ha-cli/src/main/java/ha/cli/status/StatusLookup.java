@@ -89,7 +89,8 @@ public final class StatusLookup {
             .toList(),
         status.detection(),
         status.down().stream().filter(down -> down.node().map(node::equals).orElse(true)).toList(),
-        status.failover());
+        status.failover(),
+        status.backups());
   }
 
   /** The missing quorum concerns every node, whichever one is waited for. */

@@ -1,4 +1,4 @@
-// The virtual machines, their migrations, and the jobs that create them.
+// The virtual machines, their migrations and backups, and their jobs.
 
 import { useAnswer } from "../base/answer.js";
 import { get } from "../base/api.js";
@@ -8,6 +8,7 @@ import { may } from "../base/live.js";
 import { allResources, nameOf, nodesOf, resourceLook } from "../base/looks.js";
 import { address, resourceLink } from "../base/route.js";
 import { duration, precise, rough } from "../base/time.js";
+import { Backups } from "../parts/backups.js";
 import { field } from "../parts/command-dialog.js";
 import { dialogButton } from "../parts/config-editor.js";
 import { gibBytes, JobForm } from "../parts/job-form.js";
@@ -26,7 +27,7 @@ export function Vms({ status }) {
   const [started, setStarted] = useState(0);
   const asked = useAnswer(
     () =>
-      get("jobs").then(({ jobs }) => ({ jobs: jobs.filter(({ plan }) => plan.target ?? plan.vm) })),
+      get("jobs").then(({ jobs }) => ({ jobs: jobs.filter(({ plan }) => plan.target ?? plan.vm ?? plan.detail) })),
     String(started),
   );
   const onClose = () => setCreating(false);
@@ -41,6 +42,7 @@ export function Vms({ status }) {
       may("ADMIN") && dialogButton("Create", () => setCreating(true)),
     ),
     panel("VMs", VmTable, { status }),
+    panel("Backups", Backups, { backups: status.backups ?? [] }),
     panel("Jobs", Jobs, { asked }),
     creating && h(Modal, { title: "Create a VM", onClose }, h(VmForm, { status, onStarted })),
   ];

@@ -39,7 +39,9 @@ function JobItem({ job }) {
   const { id, plan, state, position, percent } = job;
   const active = isActive(job);
   const steps = state === "ROLLING_BACK" ? plan.rollback : plan.steps;
-  const title = `Job ${id}: ${words(plan.kind)} ${(plan.target ?? plan.vm)?.name ?? plan.volumes.map((v) => v.name).join(", ")}`;
+  const subject = plan.target ?? plan.vm ?? plan.detail?.subject;
+  const name = subject?.name ?? plan.volumes.map((v) => v.name).join(", ");
+  const title = `Job ${id}: ${words(plan.kind)} ${name}`.trimEnd();
   const progress = active
     ? `, step ${position + 1} of ${steps.length}${percent == null ? "" : `, ${percent}%`}`
     : "";

@@ -35,6 +35,10 @@ public record BackupSubject(SubjectKind kind, String name, String source) {
 
   /** Such as {@code the VM web}. */
   public String text() {
+    return text(kind, name);
+  }
+
+  public static String text(SubjectKind kind, String name) {
     return switch (kind) {
       case VM -> "the VM " + name;
       case VOLUME -> "the volume " + name;

@@ -1,5 +1,7 @@
 package ha.setup.doctor;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import ha.api.BackupHealth;
 import ha.api.ApiError;
 import ha.api.ClusterStatus;
 import ha.api.DoctorFinding;
@@ -21,6 +23,7 @@ import java.util.Optional;
  * @param findings the most serious first
  * @param ignored the findings that do not affect the state
  * @param whatIf the effects of single failures; they do not affect the state
+ * @param backups for information; their problems are among the findings
  */
 public record DoctorReport(
     DoctorState state,
@@ -28,7 +31,8 @@ public record DoctorReport(
     List<NodeName> checked,
     List<DoctorFinding> findings,
     List<DoctorFinding> ignored,
-    List<FailurePrediction> whatIf) {
+    List<FailurePrediction> whatIf,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BackupHealth> backups) {
   private static final int MAX_CODES_IN_SUMMARY = 3;
 
   /** The states of a Nagios plugin. */
@@ -68,7 +72,7 @@ public record DoctorReport(
                 ignored.isEmpty() ? "" : "; " + ignored.size() + " ignored",
                 checked.size(),
                 Phrases.counted(facts.status().nodes().size(), "node"));
-    return new DoctorReport(state, summary, checked, List.copyOf(all), ignored, whatIf);
+    return new DoctorReport(state, summary, checked, List.copyOf(all), ignored, whatIf, facts.status().backups());
   }
 
   /** The report if the local daemon did not provide the status. */
@@ -80,6 +84,7 @@ public record DoctorReport(
         DoctorState.UNKNOWN + ": " + finding.text(),
         List.of(),
         List.of(finding),
+        List.of(),
         List.of(),
         List.of());
   }

@@ -1,5 +1,6 @@
 package ha.cli.command.doctor;
 
+import java.time.Instant;
 import ha.api.ApiError;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
@@ -65,12 +66,13 @@ public final class DoctorCommand implements Callable<Integer> {
     Session session = new Session(context);
     return switch (session.attempt(Endpoints.STATUS)) {
       case Reply.Failed<ClusterStatus>(ApiError error) ->
-          show(DoctorReport.withoutStatus(error), error.kind().exitCode());
+          show(DoctorReport.withoutStatus(error), context.now(), error.kind().exitCode());
       case Reply.Done<ClusterStatus>(ClusterStatus status) -> {
         DoctorCollector collector = new DoctorCollector(context, session);
         DoctorFacts facts = collector.collect(status);
         yield show(
             DoctorReport.of(facts, collector.whatIf(facts), maxBackupAge, ignored),
+            status.at(),
             status.quorum().held() ? ExitCode.CONDITION_FALSE : ExitCode.NO_QUORUM);
       }
     };
@@ -98,8 +100,8 @@ public final class DoctorCommand implements Callable<Integer> {
     return code;
   }
 
-  private int show(DoctorReport report, int exitCodeOfFindings) {
-    context.show(report, page -> DoctorView.onto(page, report, context.wide()));
+  private int show(DoctorReport report, Instant now, int exitCodeOfFindings) {
+    context.show(report, page -> DoctorView.onto(page, report, now, context.wide()));
     if (!nagios) {
       return report.findings().isEmpty() ? ExitCode.OK : exitCodeOfFindings;
     }

@@ -1,5 +1,9 @@
 package ha.cli.command.doctor;
 
+import ha.api.BackupHealth;
+import ha.cli.status.BackupAges;
+import ha.cli.text.Table;
+import java.time.Instant;
 import ha.api.DoctorFinding;
 import ha.api.DoctorFinding.Grade;
 import ha.cli.text.Line;
@@ -19,7 +23,7 @@ import java.util.stream.Collectors;
 final class DoctorView {
   private DoctorView() {}
 
-  static void onto(Page page, DoctorReport report, boolean withIgnored) {
+  static void onto(Page page, DoctorReport report, Instant now, boolean withIgnored) {
     // Monitoring systems show the first line, so it is never wrapped.
     page.exactly(Line.of(Tone.STRONG, report.summary()));
     for (Grade grade : Grade.values()) {
@@ -35,10 +39,25 @@ final class DoctorView {
     if (withIgnored) {
       section(page, "Ignored", report.ignored());
     }
+    backups(page, report.backups(), new BackupAges(now));
     whatIf(page, report.whatIf());
     if (!report.findings().isEmpty()) {
       page.gap().remark("To read more about a finding, run: hactl explain --code CODE");
     }
+  }
+
+  private static void backups(Page page, List<BackupHealth> backups, BackupAges ages) {
+    if (backups.isEmpty()) {
+      return;
+    }
+    Table table =
+        Table.of(3)
+            .row(
+                Line.of(Tone.FAINT, "backup of"),
+                Line.of(Tone.FAINT, "last backup"),
+                Line.of(Tone.FAINT, "restore test"));
+    backups.forEach(one -> table.row(Line.of(one.subject().text()), ages.backup(one), ages.test(one)));
+    table.onto(page.heading("Backups"), 2);
   }
 
   /** Nodes with the same answer share a line. */

@@ -1,5 +1,7 @@
 package ha.cli.command.vm;
 
+import ha.api.BackupHealth;
+import ha.model.backup.BackupSubject;
 import ha.agents.guest.ConfiguredVm;
 import ha.api.ApiError;
 import ha.api.ClusterStatus;
@@ -32,10 +34,14 @@ record ClusterVm(
     Optional<ResourceStatus> status,
     VolumeOwnership ownership,
     Optional<VmSpec> spec,
-    Optional<VmRecord> record) {
+    Optional<VmRecord> record,
+    Optional<BackupHealth> backup) {
 
   static List<ClusterVm> all(Session session) {
-    ClusterStatus status = session.status();
+    return all(session, session.status());
+  }
+
+  static List<ClusterVm> all(Session session, ClusterStatus status) {
     ManagedVolumeList state = session.ask(Endpoints.MANAGED_VOLUMES);
     Definitions definitions =
         new TypedVms(state.vms(), state.volumes()).resolve(session.definitions());
@@ -46,7 +52,11 @@ record ClusterVm(
       Optional<VmRecord> record =
           spec.flatMap(
               _ -> state.vms().stream().filter(one -> one.name().equals(vm.name())).findFirst());
-      all.add(new ClusterVm(vm, status.resource(vm.name()), ownership, spec, record));
+      Optional<BackupHealth> backup =
+          record
+              .map(BackupSubject::of)
+              .flatMap(subject -> status.backups().stream().filter(one -> one.subject().equals(subject)).findFirst());
+      all.add(new ClusterVm(vm, status.resource(vm.name()), ownership, spec, record, backup));
     }
     return all;
   }
@@ -78,7 +88,11 @@ record ClusterVm(
   }
 
   static ClusterVm named(Session session, ResourceId name) {
-    return all(session).stream()
+    return named(session, session.status(), name);
+  }
+
+  static ClusterVm named(Session session, ClusterStatus status, ResourceId name) {
+    return all(session, status).stream()
         .filter(vm -> vm.name().equals(name))
         .findFirst()
         .orElseThrow(() -> new CommandFailure(VmErrors.notFound(name)));

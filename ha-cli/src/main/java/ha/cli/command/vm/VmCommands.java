@@ -1,5 +1,7 @@
 package ha.cli.command.vm;
 
+import ha.api.ClusterStatus;
+import ha.cli.status.BackupAges;
 import ha.api.ApiError;
 import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest;
@@ -50,15 +52,17 @@ public record VmCommands(Context context) {
         new SetUpSshCommand());
   }
 
-  @Command(name = "list", description = "List the VMs, with their nodes and sizes.")
+  @Command(name = "list", description = "List the VMs, with their nodes, sizes and last backups.")
   final class ListVmsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
+      Session session = new Session(context);
+      ClusterStatus status = session.status();
       List<VmSummary> vms =
-          ClusterVm.all(new Session(context)).stream()
-              .map(vm -> VmSummary.of(vm, new Session(context)))
+          ClusterVm.all(session, status).stream()
+              .map(vm -> VmSummary.of(vm, session))
               .toList();
-      context.show(vms, page -> VmView.list(page, vms));
+      context.show(vms, page -> VmView.list(page, vms, new BackupAges(status.at())));
       return ExitCode.OK;
     }
   }
@@ -97,9 +101,10 @@ public record VmCommands(Context context) {
 
     @Override
     public Integer call() {
-      VmSummary vm =
-          VmSummary.of(ClusterVm.named(new Session(context), name), new Session(context));
-      context.show(vm, page -> VmView.show(page, vm));
+      Session session = new Session(context);
+      ClusterStatus status = session.status();
+      VmSummary vm = VmSummary.of(ClusterVm.named(session, status, name), session);
+      context.show(vm, page -> VmView.show(page, vm, new BackupAges(status.at())));
       return ExitCode.OK;
     }
   }

@@ -1,5 +1,9 @@
 package ha.cli.command.vm;
 
+import java.util.ArrayList;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import ha.api.BackupHealth;
+import ha.cli.status.BackupAges;
 import ha.agents.vm.VmDefinition;
 import ha.api.ResourceStatus;
 import ha.cli.Session;
@@ -43,7 +47,8 @@ final class VmView {
       Optional<ResourceStatus.Caveat> caveat,
       List<VmDevice> devices,
       List<PendingChange> pending,
-      boolean applied) {
+      boolean applied,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<BackupHealth> backup) {
 
     static VmSummary of(ClusterVm vm, Session session) {
       Optional<VmDefinition> definition = vm.config().definition();
@@ -65,7 +70,8 @@ final class VmView {
               .findFirst(),
           vm.record().map(VmRecord::devices).orElse(List.of()),
           vm.pending(session),
-          vm.spec().equals(vm.record().map(VmRecord::spec)));
+          vm.spec().equals(vm.record().map(VmRecord::spec)),
+          vm.backup());
     }
 
     /** The disks of a typed VM share one volume, so only their own names distinguish them. */
@@ -132,30 +138,40 @@ final class VmView {
     }
   }
 
-  static void list(Page page, List<VmSummary> vms) {
+  static void list(Page page, List<VmSummary> vms, BackupAges ages) {
     if (vms.isEmpty()) {
       page.remark("There are no VMs. To create one, run: hactl vm create NAME --image FILE");
       return;
     }
+    boolean backups = vms.stream().anyMatch(vm -> vm.backup().isPresent());
     Table table =
-        new Table(Table.KEEP, Table.KEEP, Table.KEEP, 1, 1, 0)
-            .row(
-                Stream.of("vm", "state", "node", "memory", "CPUs", "disks")
-                    .map(title -> Line.of(Tone.FAINT, title))
-                    .toArray(Line[]::new));
+        backups
+            ? new Table(Table.KEEP, Table.KEEP, Table.KEEP, 1, 1, 3, 2, 0)
+                .row(titles("vm", "state", "node", "memory", "CPUs", "last backup", "restore test", "disks"))
+            : new Table(Table.KEEP, Table.KEEP, Table.KEEP, 1, 1, 0)
+                .row(titles("vm", "state", "node", "memory", "CPUs", "disks"));
     for (VmSummary vm : vms) {
-      table.row(
+      List<Line> cells = new ArrayList<>(List.of(
           Line.of(Tone.STRONG, vm.name().value()),
           vm.stateLine().plus(vm.changes()),
           Line.of(vm.node().map(NodeName::value).orElse("-")),
           Line.of(vm.memoryBytes().map(Sizes::rounded).orElse("-")),
-          Line.of(vm.cpus().map(String::valueOf).orElse("-")),
-          Line.of(Phrases.list(vm.disks().stream().map(vm::label).toList())));
+          Line.of(vm.cpus().map(String::valueOf).orElse("-"))));
+      if (backups) {
+        cells.add(vm.backup().map(ages::backup).orElse(Line.of("not backed up")));
+        cells.add(vm.backup().map(ages::test).orElse(Line.of("-")));
+      }
+      cells.add(Line.of(Phrases.list(vm.disks().stream().map(vm::label).toList())));
+      table.row(cells.toArray(Line[]::new));
     }
     table.onto(page, 0);
   }
 
-  static void show(Page page, VmSummary vm) {
+  private static Line[] titles(String... titles) {
+    return Stream.of(titles).map(title -> Line.of(Tone.FAINT, title)).toArray(Line[]::new);
+  }
+
+  static void show(Page page, VmSummary vm, BackupAges ages) {
     page.add(
         Line.of(Tone.STRONG, vm.name().value())
             .plus(": ")
@@ -195,6 +211,11 @@ final class VmView {
                   .orElse(""));
     }
     row.accept("definition", vm.file().orElse("in the cluster configuration"));
+    vm.backup()
+        .ifPresent(backup ->
+            table
+                .row(Line.of(Tone.FAINT, "last backup"), ages.backup(backup))
+                .row(Line.of(Tone.FAINT, "restore test"), ages.test(backup)));
     table.onto(page, 2);
     if (!vm.pending().isEmpty()) {
       page.heading("Pending until the next start");

@@ -1,5 +1,8 @@
 package ha.daemon.api.status;
 
+import ha.model.ledger.BackupCoverage;
+import ha.policy.options.QuartzCron;
+import ha.storage.job.BackupAssessment;
 import ha.api.ClusterStatus;
 import ha.api.ClusterStatus.DownService;
 import ha.api.ClusterStatus.LastChange;
@@ -89,7 +92,15 @@ public record StatusBuilder(ApiView situation) {
         problems,
         definitions.map(this::detection),
         down(problems),
-        failover.filter(_ -> !situation.isShuttingDown()));
+        failover.filter(_ -> !situation.isShuttingDown()),
+        backups().map(BackupAssessment::health).orElse(List.of()));
+  }
+
+  private Optional<BackupAssessment> backups() {
+    return situation
+        .definitions()
+        .map(definitions -> new BackupCoverage(definitions, situation.record()))
+        .map(coverage -> new BackupAssessment(coverage, new QuartzCron(), situation.at()));
   }
 
   private DetectionStatus detection(Definitions definitions) {
@@ -239,6 +250,8 @@ public record StatusBuilder(ApiView situation) {
     situation
         .leading()
         .ifPresent(l -> all.addAll(JobProblems.of(situation.record(), l.members().keySet())));
+    // Another partition may have made newer backups than a node without a leader knows.
+    situation.leading().flatMap(_ -> backups()).ifPresent(b -> all.addAll(b.problems()));
     all.addAll(SnapshotProblems.of(situation.record(), situation.at()));
     situation.definitions().ifPresent(d -> all.addAll(JobProblems.ofVms(situation.record(), d)));
     situation
