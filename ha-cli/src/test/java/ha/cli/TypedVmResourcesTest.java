@@ -2,6 +2,13 @@ package ha.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.BackupHealth;
+import ha.api.BackupHealth.BackupState;
+import ha.api.BackupHealth.LastRestoreTest;
+import ha.api.BackupHealth.RestoreTestOutcome;
+import ha.api.ClusterStatus;
+import ha.model.backup.BackupSubject;
+import java.time.Duration;
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
 import ha.api.Endpoints;
@@ -84,6 +91,28 @@ class TypedVmResourcesTest extends CommandTest {
                     PlanSummary.EMPTY,
                     Optional.of(13L).filter(_ -> !request.dryRun()),
                     Optional.of("7.41")));
+  }
+
+  @Test
+  void theListHasBackupsOnlyIfTheyAreSetUp() {
+    assertThat(run().hactl("vm", "list").out()).doesNotContain("backup");
+    assertThat(run().hactl("vm", "list", "-o", "json").out()).doesNotContain("backup");
+
+    ClusterStatus s = Samples.healthy();
+    BackupHealth health =
+        new BackupHealth(
+            BackupSubject.of(VM),
+            BackupState.MISSED,
+            Optional.of(s.at().minus(Duration.ofHours(30))),
+            Optional.of(new LastRestoreTest(s.at().minus(Duration.ofDays(4)), RestoreTestOutcome.BOOTED)));
+    clusterIs(new ClusterStatus(s.at(), s.cluster(), s.answeredBy(), s.leader(), s.term(), s.quorum(), s.revision(), s.lastChange(), false, true, s.nodes(), List.of(), List.of(), List.of(), List.of(), s.detection(), List.of(), s.failover(), List.of(health)));
+    assertThat(run().hactl("vm", "list").out())
+        .containsPattern("last backup +restore test +disks")
+        .contains("30 h ago (overdue)  4 d ago (booted)");
+    assertThat(run().hactl("vm", "show", "web").out())
+        .containsPattern("last backup +30 h ago .*\n +restore test +4 d ago");
+    assertThat(run().hactl("vm", "list", "-o", "json").out())
+        .contains("\"lastBackup\"", health.lastBackup().orElseThrow().toString(), "MISSED", "BOOTED");
   }
 
   @Test

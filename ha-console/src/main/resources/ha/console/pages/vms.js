@@ -27,7 +27,9 @@ export function Vms({ status }) {
   const [started, setStarted] = useState(0);
   const asked = useAnswer(
     () =>
-      get("jobs").then(({ jobs }) => ({ jobs: jobs.filter(({ plan }) => plan.target ?? plan.vm ?? plan.detail) })),
+      get("jobs").then(({ jobs }) => ({
+        jobs: jobs.filter(({ plan }) => plan.target ?? plan.vm ?? plan.detail),
+      })),
     String(started),
   );
   const onClose = () => setCreating(false);

@@ -1,0 +1,123 @@
+package ha.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import ha.api.Alert;
+import ha.api.AlertMessage;
+import ha.cli.ExitCode;
+import ha.model.json.Json;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Real daemons with real restic report their backups to a browser, a webhook and {@code hactl}. */
+@TakesLong
+class BackupVisibilityTest {
+  private static final String PASSWORD = "a password for tests";
+  private static final String RUN = "vm backup run --cluster-files";
+
+  @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(2);
+
+  private final List<Alert> alerts = new CopyOnWriteArrayList<>();
+
+  @Test
+  void aFailedBackupIsReportedUntilOneIsComplete(TestCluster cluster) throws IOException {
+    Needs.program(Path.of("/usr/bin/restic"), "restic");
+    Path repository = cluster.site().root().resolve("repository");
+    HttpServer webhook = webhook();
+    try (Browser browser = new Browser()) {
+      cluster.apply(
+          "alice",
+          "alerts: {team: {webhook: 'http://127.0.0.1:%d', after: 1s}}\n"
+              .formatted(webhook.getAddress().getPort()));
+      assertThat(hactl(cluster, "status -o json")).doesNotContain("\"backups\"");
+      browser.open(ConsolePagesTest.link(cluster, "alice"));
+      browser.awaitText(".truth", "Live");
+      browser.go("vms");
+      browser.awaitText("main", "No backups are set up");
+      String setup = "vm backup setup %s --local-disk --password-file - --password-saved --schedule never";
+      Tool.Result result = cluster.hactlTyping(PASSWORD, "alice", setup.formatted(repository).split(" "));
+      assertThat(result.exitCode()).as(result.said()).isEqualTo(ExitCode.OK);
+
+      Path unmounted = Files.move(repository, repository.resolveSibling("unmounted"));
+      assertThat(hactl(cluster, RUN)).contains("job 1");
+      TestCluster.await("the alert arrives", () -> hasAlert(false));
+      assertThat(hactl(cluster, "doctor")).contains("[backup-failed]", "never (last try failed)");
+      assertThat(hactl(cluster, "metrics")).contains("had_problem{code=\"backup-failed\",resource=\"\",node=\"bob\"} 1");
+      browser.awaitText("main", "never (last try failed)");
+      browser.photograph("console-backups-failed");
+
+      Files.move(unmounted, repository);
+      cancelAWaitingJob(cluster, browser, repository);
+      assertThat(hactl(cluster, RUN)).contains("is complete");
+      TestCluster.await("the alert is resolved", () -> hasAlert(true));
+      assertThat(hactl(cluster, "status")).doesNotContain("backup");
+      assertThat(hactl(cluster, "metrics")).containsPattern("had_backup_timestamp_seconds\\{kind=\"cluster\",name=\"bob\"} [1-9]");
+      browser.awaitText("main", "ago (no schedule)");
+      assertThat(browser.barriers()).isEmpty();
+      assertThat(browser.complaints()).isEmpty();
+    } finally {
+      webhook.stop(0);
+    }
+  }
+
+  /** restic locks the repository before it reads the new password, which never arrives. */
+  private static void cancelAWaitingJob(TestCluster cluster, Browser browser, Path repository)
+      throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder("restic", "--no-cache", "-r", repository.toString(), "key", "passwd");
+    builder.environment().put("RESTIC_PASSWORD", PASSWORD);
+    Process lock = builder.start();
+    try {
+      TestCluster.await("the repository is locked", () -> isLocked(repository));
+      assertThat(hactl(cluster, "vm backup prune --no-wait")).contains("Job 3");
+      browser.awaitText("main", "Job 3: prune backups · running, step 2 of 3");
+      assertThat(hactl(cluster, "jobs")).contains("vm backup prune", "step 2 of 3");
+      browser.photograph("console-backups-job");
+      browser.click("Cancel job 3");
+      browser.click("Cancel the job");
+      browser.awaitText("main", "Job 3: prune backups · canceled");
+    } finally {
+      lock.destroy();
+      lock.onExit().join();
+    }
+  }
+
+  private static boolean isLocked(Path repository) {
+    try (Stream<Path> locks = Files.list(repository.resolve("locks"))) {
+      return locks.findAny().isPresent();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private boolean hasAlert(boolean resolved) {
+    return alerts.stream()
+        .anyMatch(alert -> alert.about().startsWith("backup-failed/") && alert.over() == resolved);
+  }
+
+  private HttpServer webhook() throws IOException {
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          alerts.addAll(Json.read(exchange.getRequestBody().readAllBytes(), AlertMessage.class).alerts());
+          exchange.sendResponseHeaders(204, -1);
+        });
+    server.start();
+    return server;
+  }
+
+  private static String hactl(TestCluster cluster, String words) {
+    return cluster.hactl("alice", words.split(" ")).said();
+  }
+}
