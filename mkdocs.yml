@@ -48,6 +48,7 @@ nav:
           - docs/guides/vms/create-and-change.md
           - docs/guides/vms/migrate-and-stop.md
           - docs/guides/vms/backups.md
+          - docs/guides/vms/restore.md
           - docs/guides/vms/checks.md
           - docs/guides/vms/network-failures.md
           - docs/guides/vms/xen-and-libvirt.md

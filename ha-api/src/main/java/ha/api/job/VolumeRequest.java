@@ -5,8 +5,11 @@ import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.backup.BackupSubject.SubjectKind;
+import ha.model.backup.BackupManifest;
+import ha.model.backup.BackupSubject;
 import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
+import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
 import ha.model.volume.VolumeFileSystem;
 import java.time.Duration;
@@ -15,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A request to create, change or measure a volume, or to create or change a VM. Sizes are in bytes.
@@ -206,6 +210,80 @@ public sealed interface VolumeRequest {
           new VmHost.VmQuery(Optional.of(hypervisor), Optional.empty(), Optional.empty(), false));
     }
   }
+
+  /** A request that reads a backup. {@code backup} is its full ID. It needs format 8. */
+  sealed interface RestoreRequest extends VolumeRequest {
+    String backup();
+  }
+
+  /**
+   * Creates a VM, or a volume with a file system, from a backup.
+   *
+   * @param settings replace the VM's saved settings, by paths such as {@code memory}
+   * @param mount absent: the volume's saved directory
+   * @param start absent: the VM starts unless the cluster still has the original
+   */
+  record RestoreAsNew(
+      ResourceId name,
+      String backup,
+      BackupManifest manifest,
+      StorageTarget target,
+      SortedMap<String, String> settings,
+      Optional<String> bridge,
+      Optional<String> mount,
+      Optional<Boolean> start)
+      implements RestoreRequest {
+    public RestoreAsNew {
+      settings = FixedMap.copyOf(settings);
+    }
+
+    public Optional<String> mountPoint() {
+      return mount.or(() ->
+          manifest.volume().flatMap(ManagedVolume::fileSystem).map(VolumeFileSystem::directory));
+    }
+
+    @Override
+    public Optional<VmHost.VmQuery> vmQuery() {
+      return manifest
+          .vm()
+          .map(vm ->
+              new VmHost.VmQuery(
+                  Stream.of(HypervisorType.values())
+                      .filter(type -> type.text().equals(settings.get("hypervisor")))
+                      .findFirst()
+                      .or(() -> Optional.of(vm.hypervisor())),
+                  Optional.empty(),
+                  setting("iso").or(vm.spec()::iso),
+                  manifest.volume().flatMap(ManagedVolume::seed).isPresent(),
+                  setting("cpu-model").or(vm.spec()::cpuModel),
+                  new TreeMap<>(),
+                  setting("xen-type").or(() -> Optional.of(vm.platform().machineType())),
+                  Optional.empty()));
+    }
+
+    private Optional<String> setting(String key) {
+      return Optional.ofNullable(settings.get(key));
+    }
+  }
+
+  /**
+   * Destroys the current data of a VM, or of a volume with a file system.
+   *
+   * @param volumeId of the volume to overwrite; a name can be reused after the confirmation
+   */
+  record RestoreInPlace(
+      ResourceId name, String backup, BackupManifest manifest, String volumeId, boolean keepSettings)
+      implements RestoreRequest {}
+
+  /**
+   * Verifies the checksums of a backup, and boots it if it contains a VM.
+   *
+   * @param node absent: a server that does not run the VM
+   * @param boot absent: as {@code test-skip-boot} sets it
+   */
+  record TestRestore(
+      BackupSubject subject, String backup, Optional<NodeName> node, Optional<Boolean> boot)
+      implements RestoreRequest {}
 
   /** Sets up SSH for live migration between the two nodes of a volume. */
   record SetUpSsh(ResourceId name) implements VolumeRequest {}

@@ -97,6 +97,13 @@ public enum JobAction {
   DISCARD_LOGICAL_VOLUME("delete the unused logical volume of %s", Trait.PLAIN),
   FORGET("release the DRBD minor and the port of %s", Trait.PLAIN),
 
+  FILL_FROM_BACKUP("copy the backup to %s, and verify its checksum", Trait.INTERRUPTIBLE),
+  CHECK_BACKUP("verify the checksums of the backup, before %s is changed", Trait.FAILS_IF_OFF),
+  WRITE_BACKUP("write the backup to %s", Trait.FAILS_IF_OFF),
+  VERIFY_BACKUP("verify the checksums of the backup of %s", Trait.FAILS_IF_OFF),
+  BOOT_BACKUP(
+      "boot the backup of %s without a network, and wait for its guest agent", Trait.FAILS_IF_OFF),
+
   INITIALIZE_SINGLE("mark the only replica of %s as up to date", Trait.PLAIN),
   CHECK_ALONE("check that %s can continue with one replica", Trait.PLAIN),
   DROP_REPLICA("record that the replica of %s on the offline node is no longer used", Trait.PLAIN),

@@ -101,6 +101,8 @@ public record JobPlan(
     CHANGE_VM,
     CONVERT_VM,
     ADOPT_VM,
+    RESTORE,
+    TEST_RESTORE,
     REMOVE_VM,
     CREATE_SNAPSHOT,
     ROLL_BACK_SNAPSHOT,

@@ -1,5 +1,5 @@
 package ha.model.job;
 
 /** A result of a step that later steps of its job need. It needs format 8. */
-public sealed interface StepFinding permits BackupDetail.FileStored, BackupDetail.ManifestStored, PruneDetail.BackupsDeleted,
+public sealed interface StepFinding permits BackupDetail.FileStored, BackupDetail.ManifestStored, PruneDetail.BackupsDeleted, RestoreTestDetail.BootSkipped,
  SnapshotFindings.ReplicaPrepared, SnapshotFindings.SnapshotCreated, SnapshotFindings.GuestThawed {}

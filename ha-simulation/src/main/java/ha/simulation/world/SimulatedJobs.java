@@ -11,8 +11,10 @@ import ha.model.job.Job;
 import ha.model.json.Json;
 import ha.storage.job.JobWorker;
 import ha.storage.job.JobWorker.WorkerEffect;
+import ha.storage.job.RestoreTests;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -34,8 +36,11 @@ final class SimulatedJobs {
     Controller controller = daemon.core().controller();
     if (!controller.record().jobs().isEmpty()) {
       world.storage().snapshots().keep(daemon);
+      List<Job> jobs =
+          new RestoreTests(controller.record())
+              .runnable(daemon.machine().name(), () -> controller.report().operations());
       worker
-          .poll(controller.record().jobs(), controller.isLeading(), daemon.machine().mono())
+          .poll(jobs, controller.isLeading(), daemon.machine().mono())
           .forEach(this::carryOut);
     }
   }

@@ -29,6 +29,8 @@ public final class SimulatedStorage {
   private final Map<Long, Integer> furthest = new HashMap<>();
   private final Map<SimulatedDaemon, Job> running = new LinkedHashMap<>();
   private final List<String> violations = new ArrayList<>();
+  private final Map<JobAction, Duration> durations = new HashMap<>();
+  private final Set<JobAction> finished = new TreeSet<>();
   private final Set<NodeName> diskless = new TreeSet<>();
   private final SimulatedSnapshots snapshots = new SimulatedSnapshots();
   private BiConsumer<Job, Duration> onBegin = (_, _) -> {};
@@ -45,6 +47,24 @@ public final class SimulatedStorage {
 
   public SimulatedSnapshots snapshots() {
     return snapshots;
+  }
+
+  /** Gives each step with this action a fixed duration. */
+  public void prolong(JobAction action, Duration time) {
+    durations.put(action, time);
+  }
+
+  public boolean runs(Machine machine, JobAction action) {
+    return machine
+        .daemon()
+        .map(running::get)
+        .filter(job -> job.step().orElseThrow().action() == action)
+        .isPresent();
+  }
+
+  /** True if the latest step with this action has ended successfully. */
+  public boolean hasFinished(JobAction action) {
+    return finished.contains(action);
   }
 
   public void loseDisk(NodeName node) {
@@ -98,7 +118,8 @@ public final class SimulatedStorage {
     }
     running.put(daemon, job);
     snapshots.begin(daemon, job);
-    Duration time = dice.millis(200, 4000);
+    finished.remove(job.step().orElseThrow().action());
+    Duration time = durations.getOrDefault(job.step().orElseThrow().action(), dice.millis(200, 4000));
     onBegin.accept(job, time);
     return time;
   }
@@ -115,6 +136,7 @@ public final class SimulatedStorage {
     if (outcome instanceof StepOutcome.StepFailed) {
       return outcome;
     }
+    finished.add(job.step().orElseThrow().action());
     done.computeIfAbsent(job.stepId(), _ -> new TreeSet<>()).add(daemon.machine().name());
     if (job.step().orElseThrow().action() == JobAction.ATTACH) {
       diskless.remove(daemon.machine().name());

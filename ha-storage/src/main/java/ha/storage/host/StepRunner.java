@@ -67,6 +67,18 @@ public final class StepRunner {
     return result.isPresent() ? result.get() : new StepRunner(host, self, job, listener).result();
   }
 
+  /** Writes to the device of a new disk. {@code check} fails if a replica has missed a write. */
+  @FunctionalInterface
+  public interface DiskFiller {
+    void fill(StorageTask check) throws IOException, InterruptedException;
+  }
+
+  /** Promotes the unused volume of the job's step while {@code filler} writes a backup to it. */
+  public static void fillNewDisk(StorageHost host, NodeName self, Job job, DiskFiller filler)
+      throws IOException, InterruptedException {
+    new StepRunner(host, self, job, _ -> {}).fill("the backup was copied", filler);
+  }
+
   private JobResult result() throws IOException, InterruptedException {
     return switch (step.action()) {
       case CREATE_VOLUME_GROUP -> perform(() -> lvm.createVolumeGroup(volume, replica));
@@ -180,16 +192,17 @@ public final class StepRunner {
           "the image cannot be used any longer, because "
               + found.obstacle().orElse("it has become larger than the volume"));
     }
+    fill(
+        "the image was copied",
+        check -> image.copyAll(volume.device(), found.bytes(), version, this::progress, check));
+  }
+
+  private void fill(String during, DiskFiller filler) throws IOException, InterruptedException {
     initialize();
     drbd.changeRole("primary");
-    image.copyAll(
-        volume.device(),
-        found.bytes(),
-        version,
-        this::progress,
-        () -> requireInSync("the image was copied"));
+    filler.fill(() -> requireInSync(during));
     drbd.changeRole("secondary");
-    requireInSync("the image was copied");
+    requireInSync(during);
   }
 
   private void requireInSync(String during) throws IOException, InterruptedException {

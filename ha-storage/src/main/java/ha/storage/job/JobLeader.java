@@ -176,6 +176,7 @@ public record JobLeader(JobContext context) {
     }
     if (!job.state().isActive() && job.plan().detail().isPresent()) {
       entries.addAll(new BackupRecords(context, job).results());
+      entries.addAll(RestoreTests.result(context, job));
     }
     entries.add(new LedgerEntry.JobChanged(context.at(), job, ""));
     return new JobDecision<>(entries, job);

@@ -124,6 +124,8 @@ public final class JobPlanner {
           new BackupPlanner(context, preflight, draft).plan(backup);
       case VolumeRequest.SetUpSsh ssh ->
           Optional.of(JobPlans.setUpSsh(known.replicated(ssh.name())));
+      case VolumeRequest.RestoreRequest restore ->
+          Optional.of(new RestoreRequests(context, preflight, draft).plan(restore));
       case GrowVolume grow -> Optional.of(grow(grow));
       case VerifyVolume verify -> Optional.of(verify(verify));
       case ReplaceDisk replace ->
@@ -179,14 +181,17 @@ public final class JobPlanner {
       return;
     }
     if (plan.kind() != JobKind.REMOVE) {
-      draft.warnings.add(
-          "%s will have only one replica, on %s. When a second server is online, run: hactl volume replicate"
-              .formatted(volume.name(), volume.nodes().getFirst()));
+      draft.warnings.add(singleReplicaWarning(volume));
     } else if (plan.steps().stream().anyMatch(step -> step.action() == JobAction.DROP_REPLICA)) {
       draft.warnings.add(
           "The data on the offline node remains until that node is online and you run: hactl volume"
               + " replicate");
     }
+  }
+
+  static String singleReplicaWarning(ManagedVolume volume) {
+    return "%s will have only one replica, on %s. When a second server is online, run: hactl volume replicate"
+        .formatted(volume.name(), volume.nodes().getFirst());
   }
 
   private long nextId() {

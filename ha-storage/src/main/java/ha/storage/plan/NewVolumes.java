@@ -146,7 +146,7 @@ final class NewVolumes {
     return disk.withSize(bytes, backingBytes);
   }
 
-  private long backingBytes(long usable) {
+  long backingBytes(long usable) {
     return SpaceAllocator.backingBytes(
         usable,
         spaces.values().stream().mapToLong(SpaceAllocator::extentBytes).max().orElseThrow());

@@ -141,7 +141,7 @@ final class VmHosts {
         .orElseThrow();
   }
 
-  private static int[] numbers(String text) {
+  static int[] numbers(String text) {
     return NUMBER.matcher(text).results().mapToInt(n -> Integer.parseInt(n.group())).toArray();
   }
 
@@ -152,7 +152,7 @@ final class VmHosts {
       }
       return "";
     }
-    List<String> common = common(facts.values().stream().map(HypervisorFacts::cpuModels).toList());
+    List<String> common = cpuModels();
     return wanted.map(List::of).orElse(CpuModels.PREFERRED).stream()
         .filter(common::contains)
         .findFirst()
@@ -161,6 +161,14 @@ final class VmHosts {
                 "the nodes do not both support "
                     + wanted.map("the CPU model "::concat).orElse("a known CPU model"),
                 Fix.advice("set cpu-model to one of these: " + Phrases.list(common))));
+  }
+
+  List<String> cpuModels() {
+    return common(facts.values().stream().map(HypervisorFacts::cpuModels).toList());
+  }
+
+  boolean hasBridge(String name) {
+    return hosts.values().stream().allMatch(host -> host.bridges().contains(name));
   }
 
   String bridge(Optional<String> wanted) throws Refusal {
@@ -261,9 +269,13 @@ final class VmHosts {
     return wanted.orElse(found.bytes());
   }
 
-  void requireIso(String path) throws Refusal {
+  boolean hasIso() {
     List<Optional<Long>> sizes = hosts.values().stream().map(VmHost::isoBytes).distinct().toList();
-    if (sizes.size() > 1 || sizes.getFirst().isEmpty()) {
+    return sizes.size() == 1 && sizes.getFirst().isPresent();
+  }
+
+  void requireIso(String path) throws Refusal {
+    if (!hasIso()) {
       throw unusable(
           path
               + " must be the same file on both nodes: "

@@ -4,6 +4,7 @@ import ha.api.Refusal;
 import ha.api.job.CloudInitSettings;
 import ha.api.job.VolumeRequest.CreateVm;
 import ha.api.job.VolumeRequest.StorageTarget;
+import ha.model.ResourceId;
 import ha.model.ledger.EntryLimits;
 import ha.model.vm.VmSizes;
 import java.net.InetAddress;
@@ -17,16 +18,20 @@ final class VmOptions {
   private VmOptions() {}
 
   static void check(CreateVm vm) throws Refusal {
-    require(
-        vm.name().value().matches("[a-z]([a-z0-9-]{0,33}[a-z0-9])?"),
-        "'" + vm.name() + "' is not a valid name for a VM",
-        "use at most 35 lowercase letters, digits and hyphens, starting with a letter");
+    requireName(vm.name());
     Optional<String> sizes = VmSizes.problem(vm.memoryBytes(), vm.cpus());
     require(sizes.isEmpty(), sizes.orElse(""), VmSizes.EXAMPLE);
     checkSource(vm);
     if (vm.cloudInit().isPresent()) {
       check(vm.cloudInit().get());
     }
+  }
+
+  static void requireName(ResourceId name) throws Refusal {
+    require(
+        name.value().matches("[a-z]([a-z0-9-]{0,33}[a-z0-9])?"),
+        "'" + name + "' is not a valid name for a VM",
+        "use at most 35 lowercase letters, digits and hyphens, starting with a letter");
   }
 
   /** The replicated log would truncate a longer text. */

@@ -9,6 +9,8 @@ import ha.storage.backup.BackupHost;
 import ha.storage.backup.BackupRunner;
 import ha.storage.host.StepRunner;
 import ha.storage.host.StorageHost;
+import ha.storage.restore.RestoreRunner;
+import ha.storage.restore.RestoreTestRunner;
 import ha.storage.snapshot.SnapshotRunner;
 import java.io.IOException;
 import java.util.Optional;
@@ -56,6 +58,10 @@ public final class NodeSteps {
           DELETE_BACKUPS,
           PRUNE_REPOSITORY ->
           new BackupRunner(backups.orElseThrow(), self, job, listener).run();
+      case FILL_FROM_BACKUP, CHECK_BACKUP, WRITE_BACKUP ->
+          new RestoreRunner(host, backups.orElseThrow().repositories(), self, job).run(listener);
+      case VERIFY_BACKUP, BOOT_BACKUP ->
+          new RestoreTestRunner(host, backups.orElseThrow().repositories(), job).run(listener);
       case JobAction _ -> StepRunner.run(host, self, job, listener);
     };
   }

@@ -48,6 +48,7 @@ record VmBackupCommands(Context context) {
         new RunBackupCommand(),
         new ListBackupsCommand(),
         new ShowBackupCommand(),
+        new TestRestoreCommand(context),
         new PruneBackupsCommand(),
         new RemoveBackupCommand());
   }

@@ -44,6 +44,7 @@ public record VmCommands(Context context) {
         new VmDeviceCommands(context).networks(),
         new SnapshotCommands(context).group(),
         new VmBackupCommands(context).group(),
+        new RestoreVmCommand(context),
         new ApplyVmCommand(),
         new ConvertVmCommand(),
         new ResizeVmCommand(context),

@@ -152,7 +152,7 @@ final class JobView {
 
   /** A repeated {@code grow --size +SIZE} would add the space twice. */
   private static Line nextStep(JobPlan plan) {
-    if (plan.kind() == JobPlan.JobKind.REPLICATE || plan.volumes().isEmpty()) {
+    if (plan.kind() == JobPlan.JobKind.REPLICATE || plan.kind() == JobPlan.JobKind.RESTORE || plan.volumes().isEmpty()) {
       return Line.of("fix the cause, and repeat the command");
     }
     if (plan.target().isPresent()) {
@@ -201,6 +201,8 @@ final class JobView {
       case CREATE -> ready(volumes.getFirst());
       case CREATE_SNAPSHOT, ROLL_BACK_SNAPSHOT, REMOVE_SNAPSHOT -> SnapshotView.done(job);
       case BACK_UP, PRUNE_BACKUPS -> BackupView.done(job);
+      case RESTORE -> RestoreView.restored(name, job.plan());
+      case TEST_RESTORE -> RestoreView.tested(job);
       case CHANGE_VM ->
           name
               + " was changed"

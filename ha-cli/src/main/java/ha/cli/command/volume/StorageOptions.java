@@ -49,7 +49,7 @@ public final class StorageOptions {
     private @Nullable Integer link;
   }
 
-  StorageTarget target(NodePairOptions pair) {
+  public StorageTarget target(NodePairOptions pair) {
     return target(disks, volumeGroup, pair);
   }
 

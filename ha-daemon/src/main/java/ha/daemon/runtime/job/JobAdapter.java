@@ -36,6 +36,7 @@ import ha.storage.host.LocalStorageHost;
 import ha.storage.host.StorageHost;
 import ha.storage.job.JobWorker;
 import ha.storage.job.JobWorker.WorkerEffect;
+import ha.storage.job.RestoreTests;
 import ha.storage.run.NodeSteps;
 import ha.storage.snapshot.SnapshotKeeper;
 import java.time.Duration;
@@ -73,6 +74,7 @@ public final class JobAdapter implements AutoCloseable {
   private final VmReconciler vms;
   private final BackupHost backups;
   private final BackupScheduler backupScheduler;
+  private final RestoreTestScheduler testScheduler;
   private final SnapshotWatch snapshots;
   private final ExecutorService owner =
       new ThreadPoolExecutor(
@@ -88,7 +90,7 @@ public final class JobAdapter implements AutoCloseable {
   private final JobWorker worker;
   private final Map<Job.StepId, Thread> steps = new ConcurrentHashMap<>();
   private final Map<ResourceId, MonoTime> scheduleAttempts = new HashMap<>();
-  private ClusterRecord record = ClusterRecord.EMPTY;
+  private List<Job> jobs = List.of();
   private boolean leader;
 
   // Used by the core thread.
@@ -110,6 +112,7 @@ public final class JobAdapter implements AutoCloseable {
     this.backups = backupCalls.host();
     this.requests = new JobRequests(self, host, backupCalls, api);
     this.backupScheduler = new BackupScheduler(request -> requests.start(request, "had@" + self));
+    this.testScheduler = new RestoreTestScheduler(request -> requests.start(request, "had@" + self));
     this.vms =
         new VmReconciler(
             request -> requests.start(request, "had@" + self), Thread::startVirtualThread);
@@ -159,14 +162,17 @@ public final class JobAdapter implements AutoCloseable {
       active = handedOver.stream().anyMatch(job -> job.state().isActive());
       nextPoll = now.plus(POLL);
       yieldToDemotion(core, current);
+      List<Job> runnable =
+          new RestoreTests(current).runnable(self, () -> core.controller().report().operations());
       post(() -> {
-        record = current;
+        jobs = runnable;
         leader = leads;
       });
     }
     if (leads) {
       core.controller().definitions().ifPresent(all -> vms.tick(all, current, now));
       core.controller().definitions().ifPresent(all -> backupScheduler.tick(all, current, now));
+      core.controller().definitions().ifPresent(all -> testScheduler.tick(all, current, now));
     }
     if (leads && !current.volumes().isEmpty() && !now.before(nextScheduleCheck)) {
       nextScheduleCheck = now.plus(Duration.ofMinutes(1));
@@ -201,7 +207,7 @@ public final class JobAdapter implements AutoCloseable {
   private void post(Runnable change) {
     owner.execute(() -> {
       change.run();
-      worker.poll(record.jobs(), leader, MonoClock.SYSTEM.now()).forEach(this::carryOut);
+      worker.poll(jobs, leader, MonoClock.SYSTEM.now()).forEach(this::carryOut);
     });
   }
 

@@ -29,6 +29,7 @@ import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.job.Job;
+import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.VmTarget;
 import ha.model.json.Json;
@@ -139,14 +140,19 @@ public final class JobRequests {
     }
   }
 
-  /** In a dry run, this takes the place of the job's first step. */
+  /** In a dry run, this takes the place of the job's validation step. */
   private void validate(JobPlan plan, String author) throws Refusal {
     VmRecord vm = plan.target().flatMap(VmTarget::record).orElse(null);
     if (vm == null) {
       return;
     }
     Map<NodeName, InventoryQuery> queries = new TreeMap<>();
-    for (NodeName node : plan.steps().getFirst().nodes()) {
+    List<NodeName> nodes =
+        plan.steps().stream()
+            .filter(step -> step.action() == JobAction.VALIDATE_VM)
+            .flatMap(step -> step.nodes().stream())
+            .toList();
+    for (NodeName node : nodes) {
       queries.put(
           node,
           new InventoryQuery(
@@ -202,6 +208,7 @@ public final class JobRequests {
     if (request instanceof VolumeRequest.ScheduleVerify
         || request instanceof VolumeRequest.TrackBackups
         || request instanceof VolumeRequest.PruneBackups
+        || request instanceof VolumeRequest.TestRestore
         || request instanceof AdoptVm
         || (request instanceof RemoveVm remove && remove.deleteVolumes().isEmpty())) {
       return Map.of();
@@ -209,7 +216,9 @@ public final class JobRequests {
     Optional<String> mountPoint =
         request instanceof VolumeRequest.CreateVolume create
             ? create.fileSystem().map(VolumeFileSystem::directory)
-            : Optional.empty();
+            : request instanceof VolumeRequest.RestoreAsNew restore
+                ? restore.mountPoint()
+                : Optional.empty();
     Map<NodeName, InventoryQuery> queries = new TreeMap<>();
     for (NodeStatus node : status.nodes()) {
       NodeName name = node.name();

@@ -1,0 +1,62 @@
+package ha.cli.command.vm;
+
+import ha.api.ApiError.Kind;
+import ha.api.Endpoints;
+import ha.api.backup.BackupError;
+import ha.api.backup.BackupMessages.BackupList;
+import ha.cli.CommandFailure;
+import ha.cli.Session;
+import ha.cli.command.volume.StorageOptions;
+import ha.model.Phrases;
+import ha.model.backup.BackupSubject.SubjectKind;
+import ha.model.backup.StoredBackup;
+import ha.model.message.Fix;
+import ha.model.volume.ManagedVolume;
+import java.util.List;
+import java.util.Optional;
+
+/** Selects the backup that a command restores or tests. */
+record BackupChoice(BackupList repository, List<ManagedVolume> volumes) {
+  static BackupChoice of(Session session) {
+    return new BackupChoice(
+        session.ask(Endpoints.BACKUPS), session.ask(Endpoints.MANAGED_VOLUMES).volumes());
+  }
+
+  /** Without an ID, the newest backup. The cluster's own VM wins over others with its name. */
+  StoredBackup select(String name, Optional<String> id) {
+    List<StoredBackup> named =
+        repository.backups().stream()
+            .filter(backup -> backup.subject().name().equals(name))
+            .filter(backup -> backup.id().startsWith(id.orElse("")))
+            .toList();
+    if (named.isEmpty() || id.filter(text -> text.length() < 8).isPresent()) {
+      throw new CommandFailure(
+          Kind.NOT_FOUND,
+          BackupError.NO_SUCH_BACKUP,
+          "%s has no complete backup of '%s'%s"
+              .formatted(
+                  repository.repository(), name, id.map(text -> " with the ID " + text).orElse("")),
+          Fix.hactl("vm", "backup", "list"));
+    }
+    List<StoredBackup> own = named.stream().filter(this::isOwn).toList();
+    if (!own.isEmpty()) {
+      return own.getLast();
+    }
+    List<String> origins =
+        named.stream()
+            .map(backup -> backup.subject().text() + " in the cluster " + backup.cluster())
+            .distinct()
+            .toList();
+    if (origins.size() > 1) {
+      throw StorageOptions.usage(
+          "the repository has backups of " + Phrases.all(origins),
+          "choose one from 'hactl vm backup list " + name + "', and add --backup ID");
+    }
+    return named.getLast();
+  }
+
+  private boolean isOwn(StoredBackup backup) {
+    return backup.subject().kind() != SubjectKind.CLUSTER
+        && volumes.stream().anyMatch(volume -> volume.id().equals(backup.subject().source()));
+  }
+}
