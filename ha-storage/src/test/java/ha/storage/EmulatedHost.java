@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.model.NodeName;
+import ha.storage.host.DiskFile;
 import ha.storage.host.StorageHost;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -175,6 +176,11 @@ final class EmulatedHost implements StorageHost, AutoCloseable {
   @Override
   public String fenceHandler() {
     return "/sbin/had-fence-peer";
+  }
+
+  @Override
+  public DiskFile open(String device, boolean writable) {
+    return new EmulatedDisk(this, device);
   }
 
   @Override

@@ -154,12 +154,14 @@ abstract class EmulatedPair {
     Job job = leader.job();
     JobStep step = job.step().orElseThrow();
     if (step.nodes().isEmpty()) {
-      playCluster(step.action(), job.plan().volume(step));
+      if (job.plan().uses(step.volume())) {
+        playCluster(step.action(), job.plan().volume(step));
+      }
       leader.report(job.stepId(), ALICE, new StepOutcome.StepReady());
       return;
     }
     List<NodeName> nodes =
-        step.nodes().stream()
+        job.waitingFor().stream()
             .filter(node ->
                 !step.action().needsOneNode()
                     || leader.states.get(List.of(step.volume(), node)) == State.PROMOTED)

@@ -26,7 +26,7 @@ record GuestControl(StorageTools tools, boolean xen) {
     return tools
         .output(Command.of(list, Tools.environment()), TIMEOUT)
         .lines()
-        .map(line -> line.strip().split(" +", -1))
+        .map(line -> line.strip().split("\\s+", -1))
         .filter(words ->
             words.length >= (xen ? 5 : 3)
                 && words[xen ? 0 : 1].equals(name)
