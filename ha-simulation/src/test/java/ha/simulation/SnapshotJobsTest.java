@@ -22,6 +22,7 @@ import ha.model.job.JobAction;
 import ha.model.job.JobState;
 import ha.model.volume.ManagedVolume;
 import ha.simulation.VolumeJobsTest.Trouble;
+import ha.simulation.cluster.Blueprint;
 import ha.simulation.world.Machine;
 import ha.simulation.world.SimulatedSnapshots;
 import java.time.Duration;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class SnapshotJobsTest {
   private static final ResourceId VM = new ResourceId("web");
   private static final ResourceId VOLUME = new ResourceId("web-disk");
+  private static final String VMS = "vms:\n  web: {disks: {root: {size: 1G}}, ssh-setup: false}\n";
   private static final VolumeRequest TAKE = new CreateSnapshot(VM, "before");
   private static final VolumeRequest ROLLBACK = new RollBackSnapshot(VM, "before", Optional.empty(), false);
   private static final VolumeRequest REMOVE = new RemoveSnapshot(VM, "before");
@@ -167,10 +169,8 @@ final class SnapshotJobsTest {
 
   /** The VM has 2 CPUs in the snapshot, and 4 afterward. */
   private ScriptedCluster prepared(long seed, boolean withSnapshot) {
-    ScriptedCluster cluster = new ScriptedCluster(seed, 2, VolumeJobsTest::small);
-    String yaml =
-        cluster.record().revision().orElseThrow().yaml()
-            + "vms:\n  web: {disks: {root: {size: 1G}}, ssh-setup: false}\n";
+    ScriptedCluster cluster = new ScriptedCluster(seed, 2, SnapshotJobsTest::knowingTheVm);
+    String yaml = cluster.record().revision().orElseThrow().yaml() + VMS;
     cluster.ask(Endpoints.APPLY, new ApplyRequest("ha.yaml", yaml, false, Optional.empty(), ""));
     run(cluster, new ApplyVm(VM, Optional.empty(), true));
     cluster.awaitHealth();
@@ -180,6 +180,12 @@ final class SnapshotJobsTest {
       watch(cluster);
     }
     return cluster;
+  }
+
+  /** The oracle must know beforehand which volume belongs to a VM that can migrate. */
+  private static Blueprint knowingTheVm(Blueprint random) {
+    Blueprint base = VolumeJobsTest.small(random);
+    return new Blueprint(base.nodes(), base.yaml(), Blueprint.read(base.yaml() + VMS).definitions().orElseThrow(), base.duties(), base.rules(), base.hardware());
   }
 
   private void watch(ScriptedCluster cluster) {

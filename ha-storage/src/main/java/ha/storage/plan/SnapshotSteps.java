@@ -12,6 +12,7 @@ import ha.model.Sha256;
 import ha.model.Sizes;
 import ha.model.job.JobAction;
 import ha.model.job.JobStep;
+import ha.model.ledger.DiskOverlay;
 import ha.model.message.Fix;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
@@ -75,6 +76,13 @@ record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas) {
                 one.volumeId().equals(volume.id())
                     && context.definitions().vms().containsKey(one.name()))
             .findFirst();
+    for (DiskOverlay overlay : vm.map(one -> DiskOverlay.of(context.record(), one.name())).orElse(List.of())) {
+      if (overlay.uuid().equals(vm.orElseThrow().uuid())) {
+        throw JobPlanner.notReady(
+            "a snapshot would be outdated, because " + overlay.text(),
+            Fix.advice("see \"Merge an external snapshot\" in docs/guides/vms/migrate-and-stop.md"));
+      }
+    }
     String id = Sha256.hex(volume.id() + " " + context.at()).substring(0, 12);
     return new SnapshotSteps(
         new SnapshotSpec(id, name, volume.name(), nodes.stream().sorted().toList(), vm),
