@@ -47,6 +47,7 @@ nav:
       - Virtual machines:
           - docs/guides/vms/create-and-change.md
           - docs/guides/vms/migrate-and-stop.md
+          - docs/guides/vms/snapshots.md
           - docs/guides/vms/backups.md
           - docs/guides/vms/restore.md
           - docs/guides/vms/checks.md
@@ -135,3 +136,4 @@ nav:
           - docs/development/adr/0009-a-key-for-each-node.md
           - docs/development/adr/0010-typed-vms-and-recorded-operations.md
           - docs/development/adr/0011-takeover-window.md
+          - docs/development/adr/0012-snapshots-below-drbd.md

@@ -3,8 +3,10 @@ package ha.agents.libvirt;
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.AgentResult.Ok;
+import ha.agents.ClusterView;
 import ha.agents.ToolRun;
 import ha.agents.command.ProcessView;
+import ha.agents.vm.TypedGuest;
 import ha.model.Durations;
 import ha.model.MonoTime;
 import ha.model.ResourceId;
@@ -40,8 +42,10 @@ final class HungGuests {
 
   private final Map<ResourceId, WatchedGuest> guests = new ConcurrentHashMap<>();
   private final StorageStall storage;
+  private final ClusterView cluster;
 
-  HungGuests(StorageStall storage) {
+  HungGuests(StorageStall storage, ClusterView cluster) {
+    this.cluster = cluster;
     this.storage = storage;
   }
 
@@ -65,7 +69,7 @@ final class HungGuests {
     WatchedGuest guest = guest(call);
     Optional<Unresponsive> earlier = guest.silence;
     clear(call);
-    if (timeout.isEmpty() || call.interval().isZero() || !isUnresponsive(virsh, uuid)) {
+    if (timeout.isEmpty() || call.interval().isZero() || new TypedGuest(call, cluster).mayBeFrozen() || !isUnresponsive(virsh, uuid)) {
       return AgentResult.OK;
     }
     String symptom = "the guest agent does not respond";

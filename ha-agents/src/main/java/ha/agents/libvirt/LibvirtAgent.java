@@ -73,7 +73,7 @@ public final class LibvirtAgent implements ResourceAgent {
     this.processes = new QemuProcesses(system.resolve("proc"));
     this.permit = new ResumePermit(settings);
     this.changes = new ExternalChanges(settings, system);
-    this.hangs = new HungGuests(new StorageStall(system));
+    this.hangs = new HungGuests(new StorageStall(system), cluster);
   }
 
   @Override
@@ -103,9 +103,6 @@ public final class LibvirtAgent implements ResourceAgent {
     ManagedDomain domain = domain(call);
     domain.reportUtilization(call);
     boolean expected = rememberedDomain(call).isPresent();
-    if (new TypedGuest(call, cluster).mayBeFrozen()) {
-      hangs.clear(call);
-    }
     AgentResult result =
         new DomainMonitor(
                 call, domain, processes, hangs, permit, expected, startPending.isSet(call))

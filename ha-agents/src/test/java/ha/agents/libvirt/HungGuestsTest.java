@@ -10,12 +10,23 @@ import ha.agents.command.CommandOutcome;
 import ha.agents.command.MonoClock;
 import ha.agents.command.ProcessView;
 import ha.model.MonoTime;
+import ha.model.ResourceId;
+import ha.model.job.Job;
+import ha.model.job.JobPlan;
+import ha.model.job.JobResult;
+import ha.model.job.JobState;
+import ha.model.job.SnapshotDetail;
+import ha.model.ledger.LedgerEntry;
+import ha.model.vm.VmOperation;
+import ha.model.volume.SnapshotSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +44,8 @@ final class HungGuestsTest {
           .running((command, _) -> answer(command.arguments()));
   private MonoTime now = MonoClock.SYSTEM.now();
   private Path system = Path.of("");
-  private HungGuests guests = new HungGuests(new StorageStall(system));
+  private final CancelingCluster cluster = new CancelingCluster(() -> calls);
+  private HungGuests guests = new HungGuests(new StorageStall(system), cluster);
   private boolean responds;
   private String channel = "connected";
   private String suspended = "no";
@@ -42,7 +54,7 @@ final class HungGuestsTest {
   @BeforeEach
   void prepare(@TempDir Path root) throws IOException {
     system = root;
-    guests = new HungGuests(new StorageStall(root));
+    guests = new HungGuests(new StorageStall(root), cluster);
     Files.createDirectories(root.resolve("sys/module/drbd"));
     threadState('S');
   }
@@ -110,6 +122,25 @@ final class HungGuestsTest {
     assertDegraded(monitorAfter(10), "does not respond");
     assertDegraded(monitorAfter(59), "does not respond");
     assertThat(monitorAfter(1)).isInstanceOf(AgentResult.Failed.class);
+  }
+
+  @Test
+  void aGuestThatIsFrozenForASnapshotIsNotHung() throws InterruptedException {
+    ResourceId vm = new ResourceId("web");
+    SnapshotSpec snapshot = new SnapshotSpec("id", Optional.empty(), vm, List.of(), Optional.empty());
+    JobPlan plan =
+        new JobPlan(JobPlan.JobKind.CREATE_SNAPSHOT, List.of(), List.of(), List.of(), 0, Optional.empty(), Optional.empty(), Optional.empty())
+            .with(new SnapshotDetail("", Optional.of(snapshot)));
+    Instant at = Instant.EPOCH;
+    Job job = new Job(1, plan, "root", at, at, JobState.RUNNING, 0, List.of(), Optional.empty(), Optional.empty(), List.of(), JobResult.NONE);
+    VmOperation lock = new VmOperation.JobLock(vm, 1);
+    cluster.commit(new LedgerEntry.JobChanged(at, job, ""));
+    cluster.commit(new LedgerEntry.VmOperationChanged(at, lock));
+    assertThat(monitorAfter(10)).isEqualTo(AgentResult.OK);
+    assertThat(monitorAfter(120)).isEqualTo(AgentResult.OK);
+
+    cluster.commit(new LedgerEntry.VmOperationEnded(at, lock));
+    assertFailsAfterTheWholeTimeout();
   }
 
   @Test
