@@ -9,6 +9,7 @@ import ha.api.Refusal;
 import ha.api.Replica;
 import ha.api.ResourceStatus.State;
 import ha.api.StatusProblem;
+import ha.api.job.HostInventory;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.VmHost;
@@ -37,6 +38,7 @@ import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeSnapshot.SnapshotDisk;
 import ha.storage.job.SnapshotProblems;
+import ha.storage.job.VmJobs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +55,7 @@ final class SnapshotPlansTest {
   private static final RollBackSnapshot ROLLBACK = new RollBackSnapshot(WEB, "old", Optional.empty(), false);
 
   private final TestLeader leader = new TestLeader();
+  private boolean blankDisk;
 
   @BeforeEach
   void createVmAndSnapshot() throws Refusal {
@@ -170,6 +173,20 @@ final class SnapshotPlansTest {
   }
 
   @Test
+  void aReplicaWithASnapshotDoesNotMove() {
+    blankDisk = true;
+    assertRefused(new ReplaceDisk(DISK, BOB, EmulatedPair.disk("/dev/sdc")), "cannot move to another disk");
+  }
+
+  @Test
+  void aSnapshotDoesNotMakeTheLeaderRepeatAFailedJob() throws Refusal {
+    leader.configure(leader.yaml().replace("br0", "br9"));
+    submit(new ApplyVm(WEB, Optional.empty(), true), false);
+    run(new CreateSnapshot(WEB, "new"));
+    assertThat(new VmJobs(leader.record).due(leader.context().definitions())).isEmpty();
+  }
+
+  @Test
   void warnsIfANewVmLeavesNoSpaceForSnapshots() throws Refusal {
     String yaml = leader.yaml();
     ApplyVm create = new ApplyVm(new ResourceId("db"), Optional.empty(), false);
@@ -248,7 +265,12 @@ final class SnapshotPlansTest {
     return leader.submit(
         request,
         dryRun,
-        List.of(CreateVmTest.host(ALICE, "192.168.9.1", host), CreateVmTest.host(BOB, "192.168.9.2", host)));
+        List.of(CreateVmTest.host(ALICE, "192.168.9.1", host), withDisk(CreateVmTest.host(BOB, "192.168.9.2", host))));
+  }
+
+  private HostInventory withDisk(HostInventory host) {
+    var disk = new HostInventory.InspectedDisk(100 * GIB, Optional.empty(), Optional.empty());
+    return new HostInventory(host.node(), host.hostName(), host.addresses(), List.of(), host.volumeGroups(), List.of(), List.of(), List.of(), List.of(), Optional.of(disk).filter(_ -> blankDisk), false, Optional.empty(), new TreeMap<>(), host.vm());
   }
 
   private VmRecord vm() {

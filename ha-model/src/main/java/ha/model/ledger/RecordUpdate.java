@@ -159,6 +159,7 @@ final class RecordUpdate {
                   || all.stream()
                       .anyMatch(later ->
                           later.id() > old.id()
+                              && later.plan().detail().isEmpty()
                               && later.plan().vmName().equals(old.plan().vmName())))
           .findFirst()
           .ifPresent(all::remove);

@@ -50,6 +50,6 @@ public record SnapshotSpec(
 
   /** A snapshot of this size cannot overflow. LVM needs 16 bytes for each chunk of 64 KiB. */
   public static long maxBytes(long originBytes) {
-    return originBytes + originBytes / 4000 + (1 << 20);
+    return originBytes + originBytes / 4096 + (128 << 10);
   }
 }

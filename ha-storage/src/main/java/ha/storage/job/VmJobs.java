@@ -14,16 +14,21 @@ import ha.vm.VmPlanner;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The recorded jobs for VMs. */
 public record VmJobs(ClusterRecord record) {
   public Optional<Job> active(ResourceId vm) {
-    return latest(vm).filter(job -> job.state().isActive());
+    return jobs(vm).filter(job -> job.state().isActive()).findFirst();
   }
 
   /** The VM's latest job, if that failed to apply these settings or was canceled. */
   public Optional<Job> failed(ResourceId vm, VmSpec spec) {
-    return latest(vm).filter(job -> job.leftVmUnchanged() && applies(job, spec));
+    // A snapshot or a backup is no reason to repeat the failed job.
+    return jobs(vm)
+        .filter(job -> job.plan().detail().isEmpty() || job.plan().target().flatMap(VmTarget::spec).isPresent())
+        .findFirst()
+        .filter(job -> job.leftVmUnchanged() && applies(job, spec));
   }
 
   public static boolean applies(Job job, VmSpec spec) {
@@ -51,9 +56,9 @@ public record VmJobs(ClusterRecord record) {
     }
   }
 
-  private Optional<Job> latest(ResourceId vm) {
+  /** The newest first. */
+  private Stream<Job> jobs(ResourceId vm) {
     return record.jobs().reversed().stream()
-        .filter(job -> job.plan().vmName().equals(Optional.of(vm)))
-        .findFirst();
+        .filter(job -> job.plan().vmName().equals(Optional.of(vm)));
   }
 }

@@ -124,8 +124,7 @@ record LvmSnapshots(StorageTools tools) {
     long size = row.number("lv_size");
     long reserve = SnapshotSpec.reserveBytes(row.number("origin_size"));
     long missing = SnapshotSpec.maxBytes(row.number("origin_size")) - size;
-    // LVM itself limits a snapshot to the size at which it cannot overflow.
-    if (size - snapshot.usedBytes() >= reserve / 2 || size > row.number("origin_size") && missing <= (1 << 20)) {
+    if (missing <= 0 || size - snapshot.usedBytes() >= reserve / 2) {
       return;
     }
     long extent = Math.max(1, row.number("vg_extent_size"));

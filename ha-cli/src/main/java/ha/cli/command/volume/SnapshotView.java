@@ -3,6 +3,7 @@ package ha.cli.command.volume;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Table;
+import ha.cli.text.Times;
 import ha.cli.text.Tone;
 import ha.model.Durations;
 import ha.model.NodeName;
@@ -45,7 +46,7 @@ public final class SnapshotView {
     }
 
     public String age(Instant now) {
-      return Durations.rounded(Durations.max(Duration.ZERO, Duration.between(created, now)));
+      return Times.rough(Durations.max(Duration.ZERO, Duration.between(created, now)));
     }
   }
 
@@ -100,6 +101,6 @@ public final class SnapshotView {
             vm,
             Phrases.all(taken.spec().nodes()),
             text(taken.consistency()),
-            taken.held().isZero() ? "" : "; the guest waited " + Durations.rounded(taken.held()));
+            taken.held().isZero() ? "" : "; the guest waited " + Times.precise(taken.held()));
   }
 }

@@ -43,10 +43,10 @@ import org.junit.jupiter.api.Timeout;
 /** Snapshots of a VM with two disks on real LVM and DRBD. A shell script plays the guest. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-final class RealSnapshotsTest extends EmulatedPair {
+final class SnapshotsLab extends EmulatedPair {
   private static final long MIB = 1 << 20;
   private static final ResourceId VM = new ResourceId("web");
-  private static final ResourceId DISK = new ResourceId("disk");
+  private static final ResourceId DISK = new ResourceId("store");
 
   /** Writes each number to the first disk and then to the second, unless it is paused. */
   private static final String GUEST =
@@ -66,7 +66,7 @@ final class RealSnapshotsTest extends EmulatedPair {
       """
       #!/sbin/sh
       case "$*" in
-        *list) [ -e /tmp/running ] || exit 0
+        *list*) [ -e /tmp/running ] || exit 0
           if [ -e /tmp/pause ]; then echo ' 7   web   paused'; else echo ' 7   web   running'; fi ;;
         *suspend*) : >/tmp/pause; until [ -e /tmp/paused ]; do sleep 1; done ;;
         *resume*) rm /tmp/pause; rm -f /tmp/paused ;;
@@ -114,9 +114,9 @@ final class RealSnapshotsTest extends EmulatedPair {
   void aDisconnectionWhileTheGuestIsPausedLeavesNoSnapshot() throws Exception {
     submit(new CreateSnapshot(VM, "second"));
     runUntil(JobAction.THAW_GUEST);
-    host(BOB).must("drbdadm disconnect disk");
+    host(BOB).must("drbdadm disconnect store");
     host(ALICE).must("echo missed | dd of=/dev/drbd100 bs=4k seek=1 conv=sync oflag=direct");
-    host(BOB).must("drbdadm connect disk");
+    host(BOB).must("drbdadm connect store");
     awaitSync();
     Job job = finish();
 
@@ -149,16 +149,42 @@ final class RealSnapshotsTest extends EmulatedPair {
     assertThat(volume().halfWritten()).isEmpty();
   }
 
-  /** {@code resume-io} would also end the suspension with which DRBD waits for fencing. */
+  /** Only alice has space to extend the snapshot. */
   @Test
   @Order(4)
+  void aFullSnapshotIsReportedAndDoesNotStopTheGuest() throws Exception {
+    host(BOB).must("lvm lvcreate --yes --extents 100%FREE --name filler ha");
+    assertThatThrownBy(() -> submit(new CreateSnapshot(VM, "second")))
+        .hasMessageContainingAll("'ha' on bob has 0", "a snapshot of 'store' needs 32 MiB");
+    List<ReportLostSnapshot> lost = new ArrayList<>();
+    for (int mib = 0; mib < 9; mib += 3) {
+      host(ALICE).must("yes | dd of=/dev/drbd100 bs=1M count=3 iflag=fullblock oflag=direct seek=" + mib);
+      assertThat(check(ALICE, Optional.of(leader.record))).isEmpty();
+      lost = check(BOB, Optional.of(leader.record));
+    }
+    assertThat(host(ALICE).must("cat /proc/drbd")).doesNotContain("Diskless");
+    assertThat(firstLine(BOB, "/dev/ha/store")).isEqualTo("y");
+    assertThat(lost).hasSize(1);
+    assertThat(host(ALICE).must("lvm lvs --noheadings -o lv_size -S origin=store")).isEqualTo("16.00m");
+
+    submit(lost.getFirst());
+    assertThat(volume().snapshot("first").orElseThrow().spec().nodes()).containsExactly(ALICE);
+    check(BOB, Optional.of(leader.record));
+    assertThat(snapshotsOn(BOB)).isZero();
+    host(BOB).must("lvm lvremove --yes ha/filler");
+    assertThat(numbersIn(volume().snapshot("first").orElseThrow(), ALICE)).hasSize(2);
+  }
+
+  /** {@code resume-io} would also end the suspension with which DRBD waits for fencing. */
+  @Test
+  @Order(5)
   void aSnapshotDoesNotResumeSuspendedDrbd() throws Exception {
     submit(new CreateSnapshot(VM, "second"));
     runUntil(JobAction.THAW_GUEST);
     host(ALICE).must("drbdsetup suspend-io 100");
     assertDone();
 
-    assertThat(host(ALICE).must("drbdsetup events2 --now disk")).contains("suspended:user");
+    assertThat(host(ALICE).must("drbdsetup events2 --now store")).contains("suspended:user");
     host(ALICE).must("drbdsetup resume-io 100");
     assertThat(volume().snapshot("second").map(VolumeSnapshot::consistency))
         .contains(SnapshotConsistency.STOPPED);
@@ -167,59 +193,34 @@ final class RealSnapshotsTest extends EmulatedPair {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void deletesOnlyItsOwnForgottenSnapshotsAndOnlyWithARecentState() throws Exception {
-    host(BOB).must("lvm lvcreate --snapshot --size 4m --name foreign ha/disk");
+    host(BOB).must("lvm lvcreate --snapshot --size 4m --name foreign ha/store");
     submit(new RemoveSnapshot(VM, "second"));
     runStep();
     leader.members.remove(BOB);
     leader.report(leader.job().stepId(), ALICE, new StepOutcome.StepWatched());
     assertDone();
     leader.members.add(BOB);
-    assertThat(List.of(snapshotsOn(ALICE), snapshotsOn(BOB))).containsExactly(2L, 4L);
+    assertThat(List.of(snapshotsOn(ALICE), snapshotsOn(BOB))).containsExactly(2L, 2L);
 
     check(BOB, Optional.empty());
     check(BOB, Optional.of(ClusterRecord.EMPTY));
-    assertThat(snapshotsOn(BOB)).isEqualTo(4);
-    assertThat(check(BOB, Optional.of(leader.record))).isEmpty();
     assertThat(snapshotsOn(BOB)).isEqualTo(2);
+    assertThat(check(BOB, Optional.of(leader.record))).isEmpty();
+    assertThat(snapshotsOn(BOB)).isZero();
     host(BOB).must("lvm lvremove --yes ha/foreign");
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void theNextDaemonResumesALogicalVolumeThatLvmHasLeftSuspended() throws Exception {
-    host(BOB).write("/run/ha-snapshots/ha=disk.lvm", "ha/disk");
-    host(BOB).must("dmsetup suspend ha-disk");
+    host(BOB).write("/run/ha-snapshots/ha=store.lvm", "ha/store");
+    host(BOB).must("dmsetup suspend ha-store");
     new SnapshotKeeper(host(BOB), BOB, MonoClock.SYSTEM).recover();
 
     assertThat(host(BOB).must("dmsetup info -c --noheadings -o suspended")).doesNotContain("Suspended");
     assertThat(host(BOB).list("/run/ha-snapshots")).isEmpty();
-  }
-
-  /** Only alice has space to extend the snapshot. */
-  @Test
-  @Order(7)
-  void aFullSnapshotIsReportedAndDoesNotStopTheGuest() throws Exception {
-    host(BOB).must("lvm lvcreate --yes --extents 100%FREE --name filler ha");
-    assertThatThrownBy(() -> submit(new CreateSnapshot(VM, "second")))
-        .hasMessageContainingAll("'ha' on bob has 0", "a snapshot of 'disk' needs 32 MiB");
-    List<ReportLostSnapshot> lost = new ArrayList<>();
-    for (int mib = 0; mib < 9; mib += 3) {
-      host(ALICE).must("yes | dd of=/dev/drbd100 bs=1M count=3 iflag=fullblock oflag=direct seek=" + mib);
-      assertThat(check(ALICE, Optional.of(leader.record))).isEmpty();
-      lost = check(BOB, Optional.of(leader.record));
-    }
-    assertThat(host(ALICE).must("cat /proc/drbd")).doesNotContain("Diskless");
-    assertThat(firstLine(BOB, "/dev/ha/disk")).isEqualTo("y");
-    assertThat(lost).hasSize(1);
-
-    submit(lost.getFirst());
-    assertThat(volume().snapshot("first").orElseThrow().spec().nodes()).containsExactly(ALICE);
-    check(BOB, Optional.of(leader.record));
-    assertThat(snapshotsOn(BOB)).isZero();
-    host(BOB).must("lvm lvremove --yes ha/filler");
-    assertThat(numbersIn(volume().snapshot("first").orElseThrow(), ALICE)).hasSize(2);
   }
 
   @Test
@@ -242,7 +243,7 @@ final class RealSnapshotsTest extends EmulatedPair {
     assertDone();
     diskJobs().add(DISK, 1, 8 * MIB);
     assertDone();
-    leader.configure(leader.yaml() + "vms:\n  web: {volume: disk, disks: {root: {}, data: {}}}\n");
+    leader.configure(leader.yaml() + "vms:\n  web: {volume: store, disks: {root: {}, data: {}}}\n");
     VmRecord vm =
         VmPlanner.of(
                 VM,
