@@ -2,6 +2,29 @@ package ha.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.Endpoints;
+import ha.api.Queries;
+import ha.api.backup.BackupMessages.BackupList;
+import ha.cli.ExitCode;
+import ha.model.backup.StoredBackup;
+import ha.model.job.BackupDetail;
+import ha.model.job.Job;
+import ha.model.job.JobPlan.JobKind;
+import ha.model.job.JobState;
+import ha.model.json.Json;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
 /** Real daemons back up their own files with real restic, on request and on a schedule. */
 class ScheduledBackupTest {
   private static final String PASSWORD = "canary-backup-9fQ2";
@@ -37,7 +60,7 @@ class ScheduledBackupTest {
     TestCluster.await(
         "new backups have replaced the first ones",
         () -> {
-          List<Job> jobs = TestCluster.done(cluster.node("alice").api().call(Endpoints.JOBS, new Queries.All())).jobs();
+          List<Job> jobs = TestCluster.done(cluster.call("alice", Endpoints.JOBS, new Queries.All())).jobs();
           return jobs.stream().filter(job -> BackupDetail.stored(job).isPresent()).count() == 4
               && jobs.getLast().plan().kind() == JobKind.PRUNE_BACKUPS
               && jobs.getLast().state() == JobState.DONE;

@@ -2,8 +2,31 @@ package ha.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.ApplyRequest;
+import ha.api.Endpoints;
+import ha.api.job.VolumeRequest;
+import ha.api.job.VolumeRequest.ApplyVm;
+import ha.api.job.VolumeRequest.PruneBackups;
+import ha.api.job.VolumeRequest.RunBackup;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.backup.BackupStatus;
+import ha.model.backup.BackupSubject.SubjectKind;
+import ha.model.job.Job;
+import ha.model.job.JobAction;
+import ha.model.job.JobState;
+import org.junit.jupiter.params.provider.Arguments;
 import ha.simulation.VolumeJobsTest.Trouble;
 import ha.simulation.world.Machine;
+import ha.simulation.world.SimulatedStorage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Backup and prune jobs on a simulated cluster, with a fault at each step. */
 final class BackupJobsTest {

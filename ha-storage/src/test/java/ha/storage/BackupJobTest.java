@@ -6,9 +6,67 @@ import static ha.storage.restic.TestRepository.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ha.api.Refusal;
+import ha.api.Replica;
 import ha.api.ResourceStatus.State;
+import ha.api.backup.Backup;
+import ha.api.job.HostInventory;
+import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.JobMessages.StepVerdict;
+import ha.api.job.VolumeRequest;
+import ha.api.job.VolumeRequest.PruneBackups;
+import ha.api.job.VolumeRequest.RunBackup;
+import ha.api.job.VolumeRequest.TrackBackups;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Sha256;
+import ha.model.backup.BackupFile;
+import ha.model.backup.BackupManifest;
+import ha.model.backup.BackupStatus;
+import ha.model.backup.BackupStatus.RestoreTestResult;
+import ha.model.backup.BackupSubject;
+import ha.model.backup.BackupSubject.SubjectKind;
+import ha.model.backup.CronTimes;
+import ha.model.backup.StoredBackup;
+import ha.model.job.BackupDetail;
+import ha.model.job.Job;
+import ha.model.job.JobAction;
+import ha.model.job.JobPlan.JobKind;
+import ha.model.job.JobResult;
+import ha.model.job.JobState;
+import ha.model.job.SnapshotFindings.SnapshotCreated;
+import ha.model.json.Json;
+import ha.model.ledger.BackupCoverage;
+import ha.model.ledger.LedgerEntry;
+import ha.model.system.FileTree;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.VerifyState;
+import ha.model.volume.VolumeFileSystem;
+import ha.model.volume.VolumeSnapshot.SnapshotDisk;
+import ha.storage.backup.BackupHost;
+import ha.storage.host.LocalStorageHost;
+import ha.storage.job.BackupSchedule;
+import ha.storage.restic.RepositoryContents;
+import ha.storage.restic.Restic;
+import ha.storage.restic.TestRepository;
+import ha.storage.run.NodeSteps;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Backup and prune jobs with real restic. A file takes the place of the LVM snapshot. */
 final class BackupJobTest implements BackupHost.OwnFiles {
@@ -51,7 +109,7 @@ final class BackupJobTest implements BackupHost.OwnFiles {
       leader.states.put(List.of(NAME, on), on.equals(ALICE) ? State.PROMOTED : State.UNPROMOTED);
       leader.setAttribute(
           on,
-          "ATTR",
+          Replica.PREFIX + NAME,
           Optional.of("resource=files role=Unknown disk=UpToDate peer=peer,Connected,Unknown,UpToDate"));
     }
   }
@@ -131,13 +189,12 @@ final class BackupJobTest implements BackupHost.OwnFiles {
     Path manifest = node.root.resolve("repository/snapshots/" + backup.id());
     byte[] content = Files.readAllBytes(manifest);
     Files.delete(manifest);
-    Files.write(manifest, new byte[content.length]);
-    FileTree.delete(node.root.resolve("work/cache"));
+    String garbage = "x".repeat(content.length);
+    Files.writeString(manifest.resolveSibling(Sha256.hex(garbage)), garbage);
 
     assertThat(run(PRUNE).state()).isEqualTo(JobState.FAILED);
 
     Files.write(manifest, content);
-    FileTree.delete(node.root.resolve("work/cache"));
     assertThat(restic.contents(TIMEOUT).backups()).containsExactly(backup);
   }
 

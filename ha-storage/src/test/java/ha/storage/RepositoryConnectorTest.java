@@ -5,7 +5,26 @@ import static ha.storage.restic.TestRepository.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ha.agents.command.CommandOutcome;
+import ha.agents.command.Commands;
+import ha.api.Refusal;
+import ha.api.RequestError;
+import ha.api.backup.BackupError;
+import ha.api.backup.BackupMessages.RepositorySetup;
+import ha.model.backup.RepositoryAddress;
+import ha.model.message.Coded;
+import ha.storage.backup.RepositoryConnector;
+import ha.storage.restic.ResticRepositories;
+import ha.storage.restic.TestRepository;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** One node's part of {@code hactl vm backup setup}, with real restic. */
 final class RepositoryConnectorTest {

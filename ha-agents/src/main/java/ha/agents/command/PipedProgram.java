@@ -44,13 +44,20 @@ public final class PipedProgram implements AutoCloseable {
         : OptionalInt.empty();
   }
 
-  /** Sends SIGINT to a program that is still running, so that it can clean up, and then kills it. */
+  /** Sends SIGINT, unless the program has ended. */
+  public void interrupt() {
+    if (process.isAlive()) {
+      Signals.toProcess(process.pid(), SIGINT);
+    }
+  }
+
+  /** Interrupts a program that is still running, so that it can clean up, and then kills it. */
   @Override
   public void close() {
     boolean interrupted = Thread.interrupted();
     try {
       if (process.isAlive()) {
-        Signals.toProcess(process.pid(), SIGINT);
+        interrupt();
         interrupted |= !waitsForExit();
         session.kill(EXIT_TIMEOUT);
       }

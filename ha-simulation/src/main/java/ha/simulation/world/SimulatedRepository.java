@@ -1,5 +1,24 @@
 package ha.simulation.world;
 
+import ha.api.job.JobMessages.StepOutcome;
+import ha.model.NodeName;
+import ha.model.backup.BackupFile;
+import ha.model.backup.StoredBackup;
+import ha.model.job.BackupDetail;
+import ha.model.job.BackupDetail.FileStored;
+import ha.model.job.BackupDetail.ManifestStored;
+import ha.model.job.Job;
+import ha.model.job.JobAction;
+import ha.model.job.JobResult;
+import ha.model.job.JobStep;
+import ha.model.job.StepFinding;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
 /** Tracks the backups that the steps of jobs leave in the repository. */
 public final class SimulatedRepository {
   /** The disks that were read to their end, as the IDs of their restic snapshots. */

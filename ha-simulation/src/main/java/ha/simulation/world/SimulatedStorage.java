@@ -33,6 +33,7 @@ public final class SimulatedStorage {
   private final Set<JobAction> finished = new TreeSet<>();
   private final Set<NodeName> diskless = new TreeSet<>();
   private final SimulatedSnapshots snapshots = new SimulatedSnapshots();
+  private final SimulatedRepository repository = new SimulatedRepository();
   private BiConsumer<Job, Duration> onBegin = (_, _) -> {};
   private Predicate<Job> fails = _ -> false;
 
@@ -65,6 +66,10 @@ public final class SimulatedStorage {
   /** True if the latest step with this action has ended successfully. */
   public boolean hasFinished(JobAction action) {
     return finished.contains(action);
+  }
+
+  public SimulatedRepository repository() {
+    return repository;
   }
 
   public void loseDisk(NodeName node) {
@@ -132,7 +137,10 @@ public final class SimulatedStorage {
     if (fails.test(job)) {
       return new StepOutcome.StepFailed("simulated failure");
     }
-    StepOutcome outcome = snapshots.finish(daemon, job);
+    StepOutcome outcome =
+        repository
+            .finish(daemon.machine().name(), job, snapshots)
+            .orElseGet(() -> snapshots.finish(daemon, job));
     if (outcome instanceof StepOutcome.StepFailed) {
       return outcome;
     }

@@ -4,7 +4,6 @@ import ha.model.backup.RepositoryAddress;
 import ha.model.backup.RepositoryAddress.RepositoryType;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -42,7 +41,7 @@ public final class ResticException extends IOException {
       this.signs = signs;
     }
 
-    private Stream<String> matching(List<String> lines) {
+    Stream<String> matching(List<String> lines) {
       return signs.isEmpty()
           ? Stream.empty()
           : lines.stream().filter(Pattern.compile(signs, Pattern.CASE_INSENSITIVE).asPredicate());
@@ -79,11 +78,11 @@ public final class ResticException extends IOException {
   static ResticException of(
       RepositoryAddress repository, String errors, ResticFailure otherwise, String ending) {
     List<String> lines = errors.lines().map(String::strip).filter(l -> !l.isEmpty()).toList();
-    boolean locking = errors.toLowerCase(Locale.ROOT).contains("unable to create lock");
+    boolean locking = errors.contains("unable to create lock") || errors.contains("Save(<lock/");
     for (ResticFailure failure : ResticFailure.values()) {
       List<String> found = failure.matching(lines).toList();
       if (!found.isEmpty()) {
-        return new ResticException(failure, text(failure, repository, found.getLast()), locking);
+        return new ResticException(failure, text(failure, repository, found.getFirst()), locking);
       }
     }
     String detail =

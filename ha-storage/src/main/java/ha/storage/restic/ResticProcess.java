@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -30,6 +31,7 @@ final class ResticProcess implements AutoCloseable {
   private final PipedProgram program;
   private final StringBuilder errors = new StringBuilder();
   private final Thread errorReader;
+  private volatile boolean full;
 
   ResticProcess(RepositoryAddress repository, PipedProgram program) {
     this.repository = repository;
@@ -97,7 +99,7 @@ final class ResticProcess implements AutoCloseable {
     OptionalInt code = program.await(timeout);
     if (code.isPresent()) {
       errorReader.join(DRAIN);
-      if (code.getAsInt() != 0) {
+      if (code.getAsInt() != 0 || full) {
         throw ResticException.of(
             repository, errors(), ResticFailure.OTHER, "exit code " + code.getAsInt());
       }
@@ -120,6 +122,10 @@ final class ResticProcess implements AutoCloseable {
     }
   }
 
+  private List<String> failedWrites() {
+    return errors().lines().filter(line -> line.contains("Save(<")).toList();
+  }
+
   private void readErrors() {
     byte[] buffer = new byte[4096];
     try (InputStream in = program.errors()) {
@@ -127,6 +133,11 @@ final class ResticProcess implements AutoCloseable {
         synchronized (errors) {
           errors.append(new String(buffer, 0, count, StandardCharsets.UTF_8));
           errors.delete(0, Math.max(0, errors.length() - MAX_ERROR_CHARACTERS));
+        }
+        // Version 0.14 would retry each write for a minute.
+        if (!full && ResticFailure.FULL.matching(failedWrites()).findAny().isPresent()) {
+          full = true;
+          program.interrupt();
         }
       }
     } catch (IOException e) {

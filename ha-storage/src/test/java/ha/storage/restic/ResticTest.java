@@ -9,8 +9,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ha.agents.Tools;
 import ha.agents.command.Command;
+import ha.agents.command.MonoClock;
+import ha.agents.command.PipedProgram;
+import ha.model.MonoTime;
+import ha.model.Sha256;
+import ha.model.backup.BackupFile;
+import ha.model.backup.BackupManifest;
+import ha.model.backup.StoredBackup;
+import ha.model.system.PrivateFiles;
+import ha.storage.restic.ResticException.ResticFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The client with real restic and a repository in a directory. */
 final class ResticTest {

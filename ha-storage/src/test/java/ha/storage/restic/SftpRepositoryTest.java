@@ -6,6 +6,27 @@ import static ha.storage.restic.TestRepository.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ha.agents.Tools;
+import ha.api.Refusal;
+import ha.api.backup.BackupMessages.RepositorySetup;
+import ha.model.backup.RepositoryAddress;
+import ha.model.backup.StoredBackup;
+import ha.storage.backup.RepositoryConnector;
+import ha.storage.backup.RepositoryConnector.ConnectedRepository;
+import ha.storage.restic.ResticException.ResticFailure;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Real restic and ssh, with an SSH server on loopback. */
 final class SftpRepositoryTest {
   private static final String SSHD = "/usr/sbin/sshd";

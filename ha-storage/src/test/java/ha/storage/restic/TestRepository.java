@@ -3,6 +3,39 @@ package ha.storage.restic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import ha.agents.Tools;
+import ha.agents.command.Command;
+import ha.agents.command.CommandJournal;
+import ha.agents.command.CommandOutcome;
+import ha.agents.command.CommandRunner;
+import ha.agents.command.Commands;
+import ha.agents.command.MonoClock;
+import ha.agents.command.PipedProgram;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.Sha256;
+import ha.model.backup.BackupFile;
+import ha.model.backup.BackupManifest;
+import ha.model.backup.BackupSubject;
+import ha.model.backup.BackupSubject.SubjectKind;
+import ha.model.backup.RepositoryAddress;
+import ha.model.backup.StoredBackup;
+import ha.model.key.Keys;
+import ha.model.system.PrivateFiles;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+
 /**
  * A node with real restic. {@code -Dha.restic.directory=DIR} selects another version of the program.
  */
