@@ -355,12 +355,27 @@ public final class Restic {
     }
   }
 
-  private static String finish(ResticProcess process, Duration timeout)
+  private String finish(ResticProcess process, Duration timeout)
       throws IOException, InterruptedException {
     process.program().input().close();
     String output = process.await(process.output(), timeout, () -> 0);
-    process.requireSuccess(timeout);
+    try {
+      process.requireSuccess(timeout);
+    } catch (ResticException e) {
+      throw withSshError(e, process.errors());
+    }
     return output;
+  }
+
+  /** restic sometimes exits before it has passed on the error message of ssh. */
+  private ResticException withSshError(ResticException failure, String errors)
+      throws InterruptedException {
+    Optional<Command> test = lines.sshTest();
+    if (test.isEmpty() || !errors.contains("sftp session") || errors.contains("subprocess ssh")) {
+      return failure;
+    }
+    String ssh = commands.run(test.get(), MonoClock.SYSTEM.now().plus(EXIT_TIMEOUT)).output();
+    return ResticException.of(address(), ssh + "\n" + errors, ResticFailure.UNREACHABLE, "ssh");
   }
 
   private ResticProcess start(Path directory, List<String> arguments) throws IOException {

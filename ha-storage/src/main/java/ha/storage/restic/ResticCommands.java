@@ -24,7 +24,7 @@ record ResticCommands(RepositoryAddress address, Path credentials, Path work) {
   Command command(List<String> arguments, Path directory) throws IOException {
     var _ = secret(CredentialFile.PASSWORD);
     PrivateFiles.makeDirectory(work.resolve("tmp"));
-    List<String> words = new ArrayList<>(List.of("nice", "-n", "10", "restic"));
+    List<String> words = new ArrayList<>(List.of("restic"));
     words.add("--repo=" + address);
     words.add("--password-file=" + file(CredentialFile.PASSWORD));
     words.add("--cache-dir=" + work.resolve("cache"));
@@ -41,6 +41,11 @@ record ResticCommands(RepositoryAddress address, Path credentials, Path work) {
       environment.put("AWS_SECRET_ACCESS_KEY", secret(CredentialFile.S3_SECRET_KEY));
     }
     return new Command(words, environment, Optional.of(directory), true);
+  }
+
+  /** Logs in to the SFTP server as restic does, and exits. */
+  Optional<Command> sshTest() {
+    return address.sshLogin().map(login -> Tools.command("sh", "-c", "exec " + ssh(login)));
   }
 
   /** The host key is recorded at the first connection, which the setup makes. */

@@ -14,7 +14,7 @@ public final class ResticException extends IOException {
 
   /** The causes, with the messages by which restic, ssh and the S3 client report them. */
   public enum ResticFailure {
-    NOT_INSTALLED("^(nice|setsid): .*restic"),
+    NOT_INSTALLED("^setsid: .*restic"),
     WRONG_PASSWORD("wrong password or no key found"),
     LOCKED("repository is already locked"),
     FULL("no space left|quota exceeded|storage ?full|minimum free (disk|drive)"),

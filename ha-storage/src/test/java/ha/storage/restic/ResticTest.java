@@ -222,11 +222,10 @@ final class ResticTest {
 
   @Test
   void theLockOfAKilledProcessDoesNotBlockAPrune() throws Exception {
-    Set<ProcessHandle> others = ProcessHandle.current().children().collect(Collectors.toSet());
     Path locks = node.root.resolve("repository/locks");
     try (PipedProgram writer = node.open(restic.command("backup", "--stdin"))) {
       writer.input().write(DATA);
-      ProcessHandle.current().children().filter(child -> !others.contains(child)).filter(child -> child.info().commandLine().orElse("").contains(node.root.toString())).forEach(ProcessHandle::destroyForcibly);
+      ProcessHandle.current().children().filter(child -> child.info().commandLine().orElse("").contains(node.root.toString())).forEach(ProcessHandle::destroyForcibly);
       assertThat(writer.await(TIMEOUT)).isPresent();
     }
     assertThat(locks).isNotEmptyDirectory();
