@@ -61,7 +61,11 @@ class BackupVisibilityTest {
       TestCluster.await("the alert is resolved", () -> hasAlert(true));
       assertThat(hactl(cluster, "status")).doesNotContain("backup");
       assertThat(hactl(cluster, "metrics")).containsPattern("had_backup_timestamp_seconds\\{kind=\"cluster\",name=\"bob\"} [1-9]");
+      assertThat(hactl(cluster, "vm backup test bob")).contains("passed");
       browser.awaitText("main", "ago (no schedule)");
+      browser.awaitText("main", "ago (checksums only)");
+      browser.photograph("console-backups");
+      warnsBeforeAnOverwriteIsCanceled(browser);
       assertThat(browser.barriers()).isEmpty();
       assertThat(browser.complaints()).isEmpty();
     } finally {
@@ -89,6 +93,24 @@ class BackupVisibilityTest {
       lock.destroy();
       lock.onExit().join();
     }
+  }
+
+  /** The cluster has no DRBD, so the browser gets a prepared job. */
+  private static void warnsBeforeAnOverwriteIsCanceled(Browser browser) {
+    browser.run(
+        """
+        const real = fetch;
+        const steps = ["BEGIN_OVERWRITE", "WRITE_BACKUP", "END_OVERWRITE"]
+          .map((action) => ({ action, nodes: [] }));
+        const plan = { kind: "RESTORE", volumes: [{ name: "files" }], steps, detail: {} };
+        const jobs = [{ id: 9, author: "root", started: new Date(), state: "RUNNING", position: 1,
+          percent: 40, failures: [], plan }];
+        window.fetch = async (path, how) =>
+          path === "/v1/jobs" ? Response.json({ jobs }) : real(path, how);
+        """);
+    browser.awaitText("main", "Job 9: restore files · running, step 2 of 3, 40%");
+    browser.click("Cancel job 9");
+    browser.awaitText("dialog", "The disks stay half written");
   }
 
   private static boolean isLocked(Path repository) {

@@ -75,12 +75,19 @@ function JobItem({ job }) {
       state === "RUNNING" &&
       !job.canceledBy &&
       dialogButton(`Cancel job ${id}`, () => setCanceling(true)),
-    canceling && h(CancelDialog, { id, onClose: () => setCanceling(false) }),
+    canceling && h(CancelDialog, { job, onClose: () => setCanceling(false) }),
   );
 }
 
-/** @param {{ id: number, onClose: () => void }} props */
-function CancelDialog({ id, onClose }) {
+/** True while a rollback or a restore writes to the disks. @param {Job} job */
+function isOverwriting({ plan, position }) {
+  const done = plan.steps.slice(0, position).map((step) => step.action);
+  return done.includes("BEGIN_OVERWRITE") && !done.includes("END_OVERWRITE");
+}
+
+/** @param {{ job: Job, onClose: () => void }} props */
+function CancelDialog({ job, onClose }) {
+  const { id } = job;
   const [refusal, setRefusal] = useState(/** @type {Error | undefined} */ (undefined));
   const onClick = (/** @type {MouseEvent} */ event) =>
     event.detail < 2 &&
@@ -88,7 +95,12 @@ function CancelDialog({ id, onClose }) {
   return h(
     Modal,
     { title: `Cancel job ${id}?`, onClose },
-    el("p", "The job stops, and the cluster undoes its changes if that is still possible."),
+    isOverwriting(job)
+      ? el(
+          "p.grave",
+          "The disks stay half written. Nothing can use them until a rollback or a restore is complete.",
+        )
+      : el("p", "The job stops, and the cluster undoes its changes if that is still possible."),
     el("div", { role: "alert" }, refusal && refused(refusal)),
     el(
       "div.buttons",
