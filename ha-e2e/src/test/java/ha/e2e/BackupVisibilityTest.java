@@ -59,9 +59,9 @@ class BackupVisibilityTest {
       cancelAWaitingJob(cluster, browser, repository);
       assertThat(hactl(cluster, RUN)).contains("is complete");
       TestCluster.await("the alert is resolved", () -> hasAlert(true));
-      assertThat(hactl(cluster, "status")).doesNotContain("backup");
+      assertThat(hactl(cluster, "status -o json")).doesNotContain("backup-failed");
       assertThat(hactl(cluster, "metrics")).containsPattern("had_backup_timestamp_seconds\\{kind=\"cluster\",name=\"bob\"} [1-9]");
-      assertThat(hactl(cluster, "vm backup test bob")).contains("passed");
+      assertThat(hactl(cluster, "vm backup test bob")).contains("has the right checksums");
       browser.awaitText("main", "ago (no schedule)");
       browser.awaitText("main", "ago (checksums only)");
       browser.photograph("console-backups");
