@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param detection absent without a configuration, and from older daemons
  * @param down the services that should run and do not; empty from older daemons
  * @param failover absent without a leader, in a one-node cluster, and just after a leader election
- * @param backups empty if the configuration has no section {@code backup}
+ * @param backups empty if no repository is configured
  */
 public record ClusterStatus(
     Instant at,
@@ -64,8 +64,45 @@ public record ClusterStatus(
   }
 
   /** The status of a cluster without backups. */
-  public ClusterStatus(Instant at, String cluster, NodeName answeredBy, Optional<NodeName> leader, Term term, QuorumStatus quorum, long revision, Optional<LastChange> lastChange, boolean maintenance, boolean settled, List<NodeStatus> nodes, List<NodeName> witnesses, List<ResourceStatus> resources, List<OverrideFact> overrides, List<StatusProblem> problems, Optional<DetectionStatus> detection, List<DownService> down, Optional<FailoverReadiness> failover) {
-    this(at, cluster, answeredBy, leader, term, quorum, revision, lastChange, maintenance, settled, nodes, witnesses, resources, overrides, problems, detection, down, failover, List.of());
+  public ClusterStatus(
+      Instant at,
+      String cluster,
+      NodeName answeredBy,
+      Optional<NodeName> leader,
+      Term term,
+      QuorumStatus quorum,
+      long revision,
+      Optional<LastChange> lastChange,
+      boolean maintenance,
+      boolean settled,
+      List<NodeStatus> nodes,
+      List<NodeName> witnesses,
+      List<ResourceStatus> resources,
+      List<OverrideFact> overrides,
+      List<StatusProblem> problems,
+      Optional<DetectionStatus> detection,
+      List<DownService> down,
+      Optional<FailoverReadiness> failover) {
+    this(
+        at,
+        cluster,
+        answeredBy,
+        leader,
+        term,
+        quorum,
+        revision,
+        lastChange,
+        maintenance,
+        settled,
+        nodes,
+        witnesses,
+        resources,
+        overrides,
+        problems,
+        detection,
+        down,
+        failover,
+        List.of());
   }
 
   /** A status without the fields that older daemons do not report. */

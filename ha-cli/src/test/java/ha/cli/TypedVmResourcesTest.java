@@ -2,20 +2,19 @@ package ha.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.ApplyAnswer;
+import ha.api.ApplyRequest;
 import ha.api.BackupHealth;
 import ha.api.BackupHealth.BackupState;
 import ha.api.BackupHealth.LastRestoreTest;
 import ha.api.BackupHealth.RestoreTestOutcome;
 import ha.api.ClusterStatus;
-import ha.model.backup.BackupSubject;
-import java.time.Duration;
-import ha.api.ApplyAnswer;
-import ha.api.ApplyRequest;
 import ha.api.Endpoints;
 import ha.api.PlanSummary;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.model.ResourceId;
+import ha.model.backup.BackupSubject;
 import ha.model.definition.Definitions;
 import ha.model.ledger.Revision;
 import ha.model.vm.VmPlatform;
@@ -25,6 +24,7 @@ import ha.model.volume.VerifyState;
 import ha.model.yaml.YamlReader;
 import ha.vm.InlineVms;
 import ha.vm.VmRenderer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -104,15 +104,37 @@ class TypedVmResourcesTest extends CommandTest {
             BackupSubject.of(VM),
             BackupState.MISSED,
             Optional.of(s.at().minus(Duration.ofHours(30))),
-            Optional.of(new LastRestoreTest(s.at().minus(Duration.ofDays(4)), RestoreTestOutcome.BOOTED)));
-    clusterIs(new ClusterStatus(s.at(), s.cluster(), s.answeredBy(), s.leader(), s.term(), s.quorum(), s.revision(), s.lastChange(), false, true, s.nodes(), List.of(), List.of(), List.of(), List.of(), s.detection(), List.of(), s.failover(), List.of(health)));
+            Optional.of(
+                new LastRestoreTest(s.at().minus(Duration.ofDays(4)), RestoreTestOutcome.BOOTED)));
+    clusterIs(
+        new ClusterStatus(
+            s.at(),
+            s.cluster(),
+            s.answeredBy(),
+            s.leader(),
+            s.term(),
+            s.quorum(),
+            s.revision(),
+            s.lastChange(),
+            false,
+            true,
+            s.nodes(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            s.detection(),
+            List.of(),
+            s.failover(),
+            List.of(health)));
     assertThat(run().hactl("vm", "list").out())
         .containsPattern("last backup +restore test +disks")
         .contains("30 h ago (overdue)  4 d ago (booted)");
     assertThat(run().hactl("vm", "show", "web").out())
         .containsPattern("last backup +30 h ago .*\n +restore test +4 d ago");
     assertThat(run().hactl("vm", "list", "-o", "json").out())
-        .contains("\"lastBackup\"", health.lastBackup().orElseThrow().toString(), "MISSED", "BOOTED");
+        .contains(
+            "\"lastBackup\"", health.lastBackup().orElseThrow().toString(), "MISSED", "BOOTED");
   }
 
   @Test

@@ -43,15 +43,18 @@ class BackupVisibilityTest {
       browser.awaitText(".truth", "Live");
       browser.go("vms");
       browser.awaitText("main", "No backups are set up");
-      String setup = "vm backup setup %s --local-disk --password-file - --password-saved --schedule never";
-      Tool.Result result = cluster.hactlTyping(PASSWORD, "alice", setup.formatted(repository).split(" "));
+      String setup =
+          "vm backup setup %s --local-disk --password-file - --password-saved --schedule never";
+      Tool.Result result =
+          cluster.hactlTyping(PASSWORD, "alice", setup.formatted(repository).split(" "));
       assertThat(result.exitCode()).as(result.said()).isEqualTo(ExitCode.OK);
 
       Path unmounted = Files.move(repository, repository.resolveSibling("unmounted"));
       assertThat(hactl(cluster, RUN)).contains("job 1");
       TestCluster.await("the alert arrives", () -> hasAlert(false));
       assertThat(hactl(cluster, "doctor")).contains("[backup-failed]", "never (last try failed)");
-      assertThat(hactl(cluster, "metrics")).contains("had_problem{code=\"backup-failed\",resource=\"\",node=\"bob\"} 1");
+      assertThat(hactl(cluster, "metrics"))
+          .contains("had_problem{code=\"backup-failed\",resource=\"\",node=\"bob\"} 1");
       browser.awaitText("main", "never (last try failed)");
       browser.photograph("console-backups-failed");
 
@@ -60,7 +63,8 @@ class BackupVisibilityTest {
       assertThat(hactl(cluster, RUN)).contains("is complete");
       TestCluster.await("the alert is resolved", () -> hasAlert(true));
       assertThat(hactl(cluster, "status -o json")).doesNotContain("backup-failed");
-      assertThat(hactl(cluster, "metrics")).containsPattern("had_backup_timestamp_seconds\\{kind=\"cluster\",name=\"bob\"} [1-9]");
+      assertThat(hactl(cluster, "metrics"))
+          .containsPattern("had_backup_timestamp_seconds\\{kind=\"cluster\",name=\"bob\"} [1-9]");
       assertThat(hactl(cluster, "vm backup test bob")).contains("has the right checksums");
       browser.awaitText("main", "ago (no schedule)");
       browser.awaitText("main", "ago (checksums only)");
@@ -132,7 +136,8 @@ class BackupVisibilityTest {
     server.createContext(
         "/",
         exchange -> {
-          alerts.addAll(Json.read(exchange.getRequestBody().readAllBytes(), AlertMessage.class).alerts());
+          alerts.addAll(
+              Json.read(exchange.getRequestBody().readAllBytes(), AlertMessage.class).alerts());
           exchange.sendResponseHeaders(204, -1);
         });
     server.start();

@@ -3,13 +3,13 @@ package ha.storage;
 import static ha.storage.TestLeader.ALICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.api.job.JobMessages.StepOutcome;
 import ha.api.BackupHealth;
 import ha.api.BackupHealth.BackupState;
 import ha.api.BackupHealth.LastRestoreTest;
 import ha.api.BackupHealth.RestoreTestOutcome;
 import ha.api.Refusal;
 import ha.api.StatusProblem;
+import ha.api.job.JobMessages.StepOutcome;
 import ha.api.job.VolumeRequest.PruneBackups;
 import ha.model.ResourceId;
 import ha.model.backup.BackupStatus;
@@ -56,7 +56,8 @@ final class BackupAssessmentTest {
   BackupAssessmentTest() {
     leader.singleReplicas = true;
     configure("repository: /mnt/nas");
-    leader.commit(List.of(new LedgerEntry.VolumeChanged(leader.now, VOLUME.name(), Optional.of(VOLUME))));
+    leader.commit(
+        List.of(new LedgerEntry.VolumeChanged(leader.now, VOLUME.name(), Optional.of(VOLUME))));
     leader.commit(coverage().updates(leader.now));
   }
 
@@ -95,7 +96,8 @@ final class BackupAssessmentTest {
   @Test
   void onlyAFailedBackupThatWasDueIsRetried() {
     store(status().failed(leader.now, 7, "no space", false));
-    assertThat(problems().getFirst().text()).isEqualTo("the backup of the volume files failed in job 7: no space");
+    assertThat(problems().getFirst().text())
+        .isEqualTo("the backup of the volume files failed in job 7: no space");
     assertThat(problems().getFirst().requiresAction()).isTrue();
 
     leader.now = DUE.plus(Duration.ofHours(2));
@@ -119,13 +121,16 @@ final class BackupAssessmentTest {
   void aFailedTestIsAProblemUntilATestPasses() {
     store(status().tested(test(false, false)).completed(backup()));
     assertThat(codes()).containsExactly("restore-test-failed");
-    assertThat(health().lastTest().map(LastRestoreTest::outcome)).contains(RestoreTestOutcome.FAILED);
+    assertThat(health().lastTest().map(LastRestoreTest::outcome))
+        .contains(RestoreTestOutcome.FAILED);
 
     store(status().tested(test(true, false)));
     assertThat(codes()).isEmpty();
-    assertThat(health().lastTest().map(LastRestoreTest::outcome)).contains(RestoreTestOutcome.VERIFIED);
+    assertThat(health().lastTest().map(LastRestoreTest::outcome))
+        .contains(RestoreTestOutcome.VERIFIED);
     store(status().tested(test(true, true)));
-    assertThat(health().lastTest().map(LastRestoreTest::outcome)).contains(RestoreTestOutcome.BOOTED);
+    assertThat(health().lastTest().map(LastRestoreTest::outcome))
+        .contains(RestoreTestOutcome.BOOTED);
   }
 
   @Test
@@ -133,7 +138,9 @@ final class BackupAssessmentTest {
     leader.now = DUE.plus(Duration.ofDays(9));
     configure("repository: /mnt/nas, exclude: [files]");
     assertThat(health().state()).isEqualTo(BackupState.UNSCHEDULED);
-    assertThat(assessment().problems()).map(one -> one.node().orElseThrow().value()).containsExactly("alice", "bob");
+    assertThat(assessment().problems())
+        .map(one -> one.node().orElseThrow().value())
+        .containsExactly("alice", "bob");
     configure("repository: /mnt/nas, schedule: never");
     assertThat(assessment().problems()).isEmpty();
   }

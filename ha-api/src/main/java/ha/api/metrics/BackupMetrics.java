@@ -24,7 +24,8 @@ final class BackupMetrics {
     MetricFamily passed =
         families.gauge("had_restore_test_success", "1 if the last restore test passed.");
     MetricFamily booted =
-        families.gauge("had_restore_test_booted", "1 if the guest booted in the last restore test.");
+        families.gauge(
+            "had_restore_test_booted", "1 if the guest booted in the last restore test.");
     for (BackupHealth backup : status.backups()) {
       String[] labels = {
         "kind", Spelling.of(backup.subject().kind()), "name", backup.subject().name()

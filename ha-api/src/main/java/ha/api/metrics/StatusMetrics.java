@@ -1,11 +1,11 @@
 package ha.api.metrics;
 
-import ha.model.NodeName;
-import ha.model.ResourceId;
 import ha.api.ClusterStatus;
 import ha.api.FailoverReadiness;
 import ha.api.ResourceStatus;
 import ha.api.StatusProblem;
+import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.plan.Problem.Severity;
@@ -46,7 +46,8 @@ final class StatusMetrics {
           severity.name().toLowerCase(Locale.ROOT));
     }
     MetricFamily byCode =
-        families.gauge("had_problem", "A problem that 'hactl status' shows; the value is always 1.");
+        families.gauge(
+            "had_problem", "A problem that 'hactl status' shows; the value is always 1.");
     status.problems().forEach(problem -> problem(problem, byCode));
     MetricFamily down =
         families.gauge(

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Uses recorded responses of a cluster that has lost a node and cannot fence it. A split brain, a
- * shared disk, an override, backups and a failed stop were added. {@code -Drewrite=true} regenerates the
- * golden file.
+ * shared disk, an override, backups and a failed stop were added. {@code -Drewrite=true}
+ * regenerates the golden file.
  */
 class MetricsTest {
   private static final Path ANSWERS = Path.of("src/test/resources/ha/api/metrics");

@@ -7,7 +7,10 @@ import ha.cli.text.Times;
 import ha.cli.text.Tone;
 import java.time.Instant;
 
-/** Formats the age of the last backup and of the last restore test. {@code now} is the leader's time. */
+/**
+ * Formats the age of the last backup and of the last restore test. {@code now} is the leader's
+ * time.
+ */
 public record BackupAges(Instant now) {
   public Line backup(BackupHealth health) {
     String age = health.lastBackup().map(at -> Times.ago(at, now)).orElse("never");

@@ -1,8 +1,8 @@
 package ha.setup.doctor;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import ha.api.BackupHealth;
 import ha.api.ApiError;
+import ha.api.BackupHealth;
 import ha.api.ClusterStatus;
 import ha.api.DoctorFinding;
 import ha.api.DoctorFinding.Grade;
@@ -72,7 +72,8 @@ public record DoctorReport(
                 ignored.isEmpty() ? "" : "; " + ignored.size() + " ignored",
                 checked.size(),
                 Phrases.counted(facts.status().nodes().size(), "node"));
-    return new DoctorReport(state, summary, checked, List.copyOf(all), ignored, whatIf, facts.status().backups());
+    return new DoctorReport(
+        state, summary, checked, List.copyOf(all), ignored, whatIf, facts.status().backups());
   }
 
   /** The report if the local daemon did not provide the status. */

@@ -28,7 +28,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Compares the recorded backups with their schedule. Has no results without a {@code backup} section. */
+/**
+ * Compares the recorded backups with their schedule. Has no results without a {@code backup}
+ * section.
+ */
 public record BackupAssessment(BackupCoverage coverage, CronTimes times, Instant now) {
   /** How late a backup may be, for example because of a reboot or another job on its volume. */
   private static final Duration GRACE = Duration.ofHours(1);
@@ -97,8 +100,10 @@ public record BackupAssessment(BackupCoverage coverage, CronTimes times, Instant
   private Duration grace() {
     boolean busy =
         coverage.record().jobs().stream()
-            .filter(job -> job.plan().kind() == JobKind.BACK_UP || job.plan().kind() == JobKind.PRUNE_BACKUPS)
-            .anyMatch(job -> job.state().isActive() || job.changed().plus(BETWEEN_JOBS).isAfter(now));
+            .filter(job ->
+                job.plan().kind() == JobKind.BACK_UP || job.plan().kind() == JobKind.PRUNE_BACKUPS)
+            .anyMatch(
+                job -> job.state().isActive() || job.changed().plus(BETWEEN_JOBS).isAfter(now));
     return busy ? GRACE_WHILE_BUSY : GRACE;
   }
 
@@ -139,7 +144,10 @@ public record BackupAssessment(BackupCoverage coverage, CronTimes times, Instant
         subject.kind() == SubjectKind.CLUSTER
             ? StatusProblem.of(Severity.WARNING, new NodeName(subject.name()), kind)
             : StatusProblem.of(
-                Severity.WARNING, Optional.of(new ResourceId(subject.name())), Optional.empty(), kind);
+                Severity.WARNING,
+                Optional.of(new ResourceId(subject.name())),
+                Optional.empty(),
+                kind);
     return problem.withTimes(Optional.of(since), Optional.empty());
   }
 }

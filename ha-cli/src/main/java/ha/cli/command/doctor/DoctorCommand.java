@@ -1,6 +1,5 @@
 package ha.cli.command.doctor;
 
-import java.time.Instant;
 import ha.api.ApiError;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
@@ -18,6 +17,7 @@ import ha.setup.doctor.DoctorCode;
 import ha.setup.doctor.DoctorFacts;
 import ha.setup.doctor.DoctorReport;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

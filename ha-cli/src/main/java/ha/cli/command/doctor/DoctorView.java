@@ -1,18 +1,18 @@
 package ha.cli.command.doctor;
 
 import ha.api.BackupHealth;
-import ha.cli.status.BackupAges;
-import ha.cli.text.Table;
-import java.time.Instant;
 import ha.api.DoctorFinding;
 import ha.api.DoctorFinding.Grade;
+import ha.cli.status.BackupAges;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
+import ha.cli.text.Table;
 import ha.cli.text.Tone;
 import ha.model.message.Fix;
 import ha.setup.doctor.DoctorReport;
 import ha.setup.doctor.FailurePrediction;
 import ha.setup.doctor.FailurePrediction.FailedPart;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,7 +56,8 @@ final class DoctorView {
                 Line.of(Tone.FAINT, "backup of"),
                 Line.of(Tone.FAINT, "last backup"),
                 Line.of(Tone.FAINT, "restore test"));
-    backups.forEach(one -> table.row(Line.of(one.subject().text()), ages.backup(one), ages.test(one)));
+    backups.forEach(
+        one -> table.row(Line.of(one.subject().text()), ages.backup(one), ages.test(one)));
     table.onto(page.heading("Backups"), 2);
   }
 

@@ -1,9 +1,8 @@
 package ha.cli.command.vm;
 
-import ha.api.BackupHealth;
-import ha.model.backup.BackupSubject;
 import ha.agents.guest.ConfiguredVm;
 import ha.api.ApiError;
+import ha.api.BackupHealth;
 import ha.api.ClusterStatus;
 import ha.api.Endpoints;
 import ha.api.RequestError;
@@ -15,6 +14,7 @@ import ha.cli.Session;
 import ha.cli.status.StatusLookup;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.backup.BackupSubject;
 import ha.model.definition.Definitions;
 import ha.model.message.Fix;
 import ha.model.ownership.VolumeOwnership;
@@ -55,7 +55,10 @@ record ClusterVm(
       Optional<BackupHealth> backup =
           record
               .map(BackupSubject::of)
-              .flatMap(subject -> status.backups().stream().filter(one -> one.subject().equals(subject)).findFirst());
+              .flatMap(subject ->
+                  status.backups().stream()
+                      .filter(one -> one.subject().equals(subject))
+                      .findFirst());
       all.add(new ClusterVm(vm, status.resource(vm.name()), ownership, spec, record, backup));
     }
     return all;

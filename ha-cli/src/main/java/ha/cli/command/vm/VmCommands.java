@@ -1,8 +1,7 @@
 package ha.cli.command.vm;
 
-import ha.api.ClusterStatus;
-import ha.cli.status.BackupAges;
 import ha.api.ApiError;
+import ha.api.ClusterStatus;
 import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.ApplyVm;
@@ -15,6 +14,7 @@ import ha.cli.command.support.CommandGroup;
 import ha.cli.command.vm.VmView.VmSummary;
 import ha.cli.command.volume.JobOptions;
 import ha.cli.command.volume.JobStarter;
+import ha.cli.status.BackupAges;
 import ha.model.ResourceId;
 import ha.model.message.Fix;
 import ha.model.volume.ManagedVolume;
@@ -60,9 +60,7 @@ public record VmCommands(Context context) {
       Session session = new Session(context);
       ClusterStatus status = session.status();
       List<VmSummary> vms =
-          ClusterVm.all(session, status).stream()
-              .map(vm -> VmSummary.of(vm, session))
-              .toList();
+          ClusterVm.all(session, status).stream().map(vm -> VmSummary.of(vm, session)).toList();
       context.show(vms, page -> VmView.list(page, vms, new BackupAges(status.at())));
       return ExitCode.OK;
     }

@@ -1,12 +1,11 @@
 package ha.cli.command.vm;
 
-import java.util.ArrayList;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import ha.api.BackupHealth;
-import ha.cli.status.BackupAges;
 import ha.agents.vm.VmDefinition;
+import ha.api.BackupHealth;
 import ha.api.ResourceStatus;
 import ha.cli.Session;
+import ha.cli.status.BackupAges;
 import ha.cli.status.MigrationText;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
@@ -22,6 +21,7 @@ import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.vm.PendingChange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -147,16 +147,27 @@ final class VmView {
     Table table =
         backups
             ? new Table(Table.KEEP, Table.KEEP, Table.KEEP, 1, 1, 3, 2, 0)
-                .row(titles("vm", "state", "node", "memory", "CPUs", "last backup", "restore test", "disks"))
+                .row(
+                    titles(
+                        "vm",
+                        "state",
+                        "node",
+                        "memory",
+                        "CPUs",
+                        "last backup",
+                        "restore test",
+                        "disks"))
             : new Table(Table.KEEP, Table.KEEP, Table.KEEP, 1, 1, 0)
                 .row(titles("vm", "state", "node", "memory", "CPUs", "disks"));
     for (VmSummary vm : vms) {
-      List<Line> cells = new ArrayList<>(List.of(
-          Line.of(Tone.STRONG, vm.name().value()),
-          vm.stateLine().plus(vm.changes()),
-          Line.of(vm.node().map(NodeName::value).orElse("-")),
-          Line.of(vm.memoryBytes().map(Sizes::rounded).orElse("-")),
-          Line.of(vm.cpus().map(String::valueOf).orElse("-"))));
+      List<Line> cells =
+          new ArrayList<>(
+              List.of(
+                  Line.of(Tone.STRONG, vm.name().value()),
+                  vm.stateLine().plus(vm.changes()),
+                  Line.of(vm.node().map(NodeName::value).orElse("-")),
+                  Line.of(vm.memoryBytes().map(Sizes::rounded).orElse("-")),
+                  Line.of(vm.cpus().map(String::valueOf).orElse("-"))));
       if (backups) {
         cells.add(vm.backup().map(ages::backup).orElse(Line.of("not backed up")));
         cells.add(vm.backup().map(ages::test).orElse(Line.of("-")));

@@ -1,8 +1,5 @@
 package ha.daemon.api.status;
 
-import ha.model.ledger.BackupCoverage;
-import ha.policy.options.QuartzCron;
-import ha.storage.job.BackupAssessment;
 import ha.api.ClusterStatus;
 import ha.api.ClusterStatus.DownService;
 import ha.api.ClusterStatus.LastChange;
@@ -38,6 +35,7 @@ import ha.model.definition.NodeDefinition;
 import ha.model.detection.Detection;
 import ha.model.detection.Experience;
 import ha.model.detection.TimesInForce;
+import ha.model.ledger.BackupCoverage;
 import ha.model.ledger.ClusterRecord.FenceFact;
 import ha.model.ledger.LastingAttributes;
 import ha.model.ledger.LedgerEntry.NodeLost;
@@ -49,6 +47,8 @@ import ha.model.plan.PlacementProblems;
 import ha.model.plan.PlannedAction;
 import ha.model.plan.Problem.Severity;
 import ha.model.snapshot.Standing;
+import ha.policy.options.QuartzCron;
+import ha.storage.job.BackupAssessment;
 import ha.storage.job.JobProblems;
 import ha.storage.job.SnapshotProblems;
 import java.time.Instant;
