@@ -54,14 +54,29 @@ class SnapshotCommandsTest extends CommandTest {
           new VmSpec(List.of(), List.of(), false, new TreeMap<>()),
           Optional.empty(),
           true);
-  private static final VolumeSnapshot GOOD = snapshot("before-upgrade", List.of(Samples.ALICE, Samples.BOB));
+  private static final VolumeSnapshot GOOD =
+      snapshot("before-upgrade", List.of(Samples.ALICE, Samples.BOB));
   private static final ManagedVolume VOLUME =
-      new ManagedVolume(DISK, "id", 1 << 30, 1 << 30, 100, 7900, List.of(), Optional.empty(), true, VerifyState.NONE, Optional.empty());
+      new ManagedVolume(
+          DISK,
+          "id",
+          1 << 30,
+          1 << 30,
+          100,
+          7900,
+          List.of(),
+          Optional.empty(),
+          true,
+          VerifyState.NONE,
+          Optional.empty());
 
   @BeforeEach
   void daemonAcceptsEverything() {
     has(GOOD, snapshot("full", List.of()));
-    daemon().on(Endpoints.START_JOB, request -> new JobAnswer(Optional.of(done(request.request())), "", List.of()));
+    daemon()
+        .on(
+            Endpoints.START_JOB,
+            request -> new JobAnswer(Optional.of(done(request.request())), "", List.of()));
   }
 
   @Test
@@ -82,15 +97,22 @@ class SnapshotCommandsTest extends CommandTest {
     assertThat(snapshot("rollback web before-upgrade --yes").code()).isNotZero();
     assertThat(snapshot("rollback web before-upgrade --confirm before-upgrade").code()).isNotZero();
     assertThat(snapshot("remove web before-upgrade").code()).isNotZero();
-    assertThat(snapshot("rollback web before-upgrade --confirm web --keep-settings").code()).isZero();
+    assertThat(snapshot("rollback web before-upgrade --confirm web --keep-settings").code())
+        .isZero();
     assertThat(daemon().received(JobRequest.class))
         .filteredOn(request -> !request.dryRun())
         .map(JobRequest::request)
-        .containsExactly(new RollBackSnapshot(WEB, "before-upgrade", Optional.of(GOOD.spec().id()), true));
+        .containsExactly(
+            new RollBackSnapshot(WEB, "before-upgrade", Optional.of(GOOD.spec().id()), true));
   }
 
   private void has(VolumeSnapshot... snapshots) {
-    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(VOLUME.withSnapshots(List.of(snapshots))), List.of(VM)));
+    daemon()
+        .on(
+            Endpoints.MANAGED_VOLUMES,
+            _ ->
+                new ManagedVolumeList(
+                    List.of(VOLUME.withSnapshots(List.of(snapshots))), List.of(VM)));
   }
 
   private Run snapshot(String arguments) {
@@ -128,6 +150,18 @@ class SnapshotCommandsTest extends CommandTest {
     JobResult result =
         JobResult.of(new SnapshotCreated(Samples.NOW, List.of()))
             .plus(JobResult.of(new GuestThawed(SnapshotConsistency.FROZEN, Duration.ofSeconds(2))));
-    return new Job(4, plan, "root", Samples.NOW, Samples.NOW, JobState.DONE, 0, List.of(), Optional.empty(), Optional.empty(), List.of(), result);
+    return new Job(
+        4,
+        plan,
+        "root",
+        Samples.NOW,
+        Samples.NOW,
+        JobState.DONE,
+        0,
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        result);
   }
 }

@@ -43,7 +43,8 @@ final class SnapshotJobsTest {
   private static final ResourceId VOLUME = new ResourceId("web-disk");
   private static final String VMS = "vms:\n  web: {disks: {root: {size: 1G}}, ssh-setup: false}\n";
   private static final VolumeRequest TAKE = new CreateSnapshot(VM, "before");
-  private static final VolumeRequest ROLLBACK = new RollBackSnapshot(VM, "before", Optional.empty(), false);
+  private static final VolumeRequest ROLLBACK =
+      new RollBackSnapshot(VM, "before", Optional.empty(), false);
   private static final VolumeRequest REMOVE = new RemoveSnapshot(VM, "before");
 
   /** The times at which the VM ran on half-written disks. */
@@ -52,10 +53,14 @@ final class SnapshotJobsTest {
   /** {@code -Dha.allFaults=true} runs every combination. */
   static Stream<Arguments> faults() {
     List<Trouble> troubles =
-        Boolean.getBoolean("ha.allFaults") ? List.of(Trouble.values()) : List.of(Trouble.POWER_LOSS_IN_STEP);
+        Boolean.getBoolean("ha.allFaults")
+            ? List.of(Trouble.values())
+            : List.of(Trouble.POWER_LOSS_IN_STEP);
     return Stream.of(TAKE, ROLLBACK, REMOVE)
         .flatMap(request ->
-            troubles.stream().flatMap(trouble -> Stream.of(0, 1).map(victim -> Arguments.of(request, trouble, victim))));
+            troubles.stream()
+                .flatMap(trouble ->
+                    Stream.of(0, 1).map(victim -> Arguments.of(request, trouble, victim))));
   }
 
   @ParameterizedTest
@@ -64,7 +69,8 @@ final class SnapshotJobsTest {
     for (int position = 0, steps = 1; position < steps; position++) {
       ScriptedCluster cluster = prepared(position, !request.equals(TAKE));
       Job started =
-          VolumeJobsTest.startAndStrike(cluster, request, position, trouble, cluster.world.machine(victim));
+          VolumeJobsTest.startAndStrike(
+              cluster, request, position, trouble, cluster.world.machine(victim));
       steps = started.plan().steps().size();
       Job job = ended(cluster);
       String where = started.plan().steps().get(position).action() + ": " + job.cause();
@@ -81,8 +87,12 @@ final class SnapshotJobsTest {
       }
       cluster.awaitHealth();
       if (request.equals(TAKE)) {
-        assertThat(job.state()).as(where).isIn(JobState.DONE, JobState.ROLLED_BACK, JobState.FAILED);
-        assertThat(volume(cluster).snapshots()).as(where).hasSize(job.state() == JobState.DONE ? 1 : 0);
+        assertThat(job.state())
+            .as(where)
+            .isIn(JobState.DONE, JobState.ROLLED_BACK, JobState.FAILED);
+        assertThat(volume(cluster).snapshots())
+            .as(where)
+            .hasSize(job.state() == JobState.DONE ? 1 : 0);
       } else if (request.equals(ROLLBACK)) {
         assertThat(cpus(cluster)).as(where).isEqualTo(2);
         assertThat(volume(cluster).snapshots()).as(where).hasSize(1);
@@ -103,7 +113,9 @@ final class SnapshotJobsTest {
     cluster.pacer.advance(Duration.ofMinutes(2));
     assertThat(ended(cluster).cause()).contains("the node was fenced");
 
-    cluster.ask(Endpoints.ORDER, new OrderRequest(new Order.TargetRoleOrder(VM, Role.STARTED, Optional.empty(), "")));
+    cluster.ask(
+        Endpoints.ORDER,
+        new OrderRequest(new Order.TargetRoleOrder(VM, Role.STARTED, Optional.empty(), "")));
     cluster.pacer.advance(Duration.ofMinutes(1));
     assertThat(runningOn(cluster)).isEmpty();
 
@@ -125,7 +137,9 @@ final class SnapshotJobsTest {
     cluster.ask(
         Endpoints.SUBMIT_JOB,
         new JobSubmission(
-            new JobRequest(new ReportLostSnapshot(VOLUME, id, source.name()), false, ""), List.of(), new TreeMap<>()));
+            new JobRequest(new ReportLostSnapshot(VOLUME, id, source.name()), false, ""),
+            List.of(),
+            new TreeMap<>()));
 
     Job job = run(cluster, ROLLBACK);
     assertThat(job.plan().steps())
@@ -142,7 +156,9 @@ final class SnapshotJobsTest {
     Machine source = runningOn(cluster).getFirst();
     VolumeJobsTest.start(cluster, TAKE);
     cluster.await("the freeze", () -> snapshots(cluster).hasFrozenGuest());
-    cluster.ask(Endpoints.ORDER, new OrderRequest(new Order.StandbyOrder(source.name(), true, Optional.empty(), "")));
+    cluster.ask(
+        Endpoints.ORDER,
+        new OrderRequest(new Order.StandbyOrder(source.name(), true, Optional.empty(), "")));
     cluster.await("the move", () -> !runningOn(cluster).equals(List.of(source)));
 
     assertThat(snapshots(cluster).hasFrozenGuest()).isFalse();
@@ -185,7 +201,13 @@ final class SnapshotJobsTest {
   /** The oracle must know beforehand which volume belongs to a VM that can migrate. */
   private static Blueprint knowingTheVm(Blueprint random) {
     Blueprint base = VolumeJobsTest.small(random);
-    return new Blueprint(base.nodes(), base.yaml(), Blueprint.read(base.yaml() + VMS).definitions().orElseThrow(), base.duties(), base.rules(), base.hardware());
+    return new Blueprint(
+        base.nodes(),
+        base.yaml(),
+        Blueprint.read(base.yaml() + VMS).definitions().orElseThrow(),
+        base.duties(),
+        base.rules(),
+        base.hardware());
   }
 
   private void watch(ScriptedCluster cluster) {
@@ -205,12 +227,16 @@ final class SnapshotJobsTest {
   private static Job ended(ScriptedCluster cluster) {
     cluster.await(
         "the end of the job",
-        () -> cluster.health.leader().isPresent() && !cluster.record().jobs().getLast().state().isActive());
+        () ->
+            cluster.health.leader().isPresent()
+                && !cluster.record().jobs().getLast().state().isActive());
     return cluster.record().jobs().getLast();
   }
 
   private static List<Machine> runningOn(ScriptedCluster cluster) {
-    return cluster.world.machines().stream().filter(machine -> machine.instance(VM.value()).isUp()).toList();
+    return cluster.world.machines().stream()
+        .filter(machine -> machine.instance(VM.value()).isUp())
+        .toList();
   }
 
   private static int cpus(ScriptedCluster cluster) {

@@ -17,7 +17,8 @@ record EmulatedDisk(EmulatedHost host, String device) implements DiskFile {
         host.must(
             "dd if=%s bs=1M iflag=direct,skip_bytes,count_bytes skip=%d count=%d 2>/dev/null | gzip -1 | base64"
                 .formatted(device, position, target.remaining()));
-    try (var data = new GZIPInputStream(new ByteArrayInputStream(Base64.getMimeDecoder().decode(text)))) {
+    try (var data =
+        new GZIPInputStream(new ByteArrayInputStream(Base64.getMimeDecoder().decode(text)))) {
       target.put(data.readAllBytes());
     }
     if (target.hasRemaining()) {
@@ -35,7 +36,8 @@ record EmulatedDisk(EmulatedHost host, String device) implements DiskFile {
     }
     host.must(
         "echo %s | base64 -d | gunzip | dd of=%s bs=64k iflag=fullblock oflag=direct,seek_bytes seek=%d status=none"
-            .formatted(Base64.getEncoder().encodeToString(compressed.toByteArray()), device, position));
+            .formatted(
+                Base64.getEncoder().encodeToString(compressed.toByteArray()), device, position));
   }
 
   @Override

@@ -52,7 +52,8 @@ final class SnapshotPlansTest {
   private static final long GIB = 1L << 30;
   private static final ResourceId WEB = new ResourceId("web");
   private static final ResourceId DISK = new ResourceId("web-disk");
-  private static final RollBackSnapshot ROLLBACK = new RollBackSnapshot(WEB, "old", Optional.empty(), false);
+  private static final RollBackSnapshot ROLLBACK =
+      new RollBackSnapshot(WEB, "old", Optional.empty(), false);
 
   private final TestLeader leader = new TestLeader();
   private boolean blankDisk;
@@ -91,19 +92,25 @@ final class SnapshotPlansTest {
   void refusesAVmThatWritesToAnOverlay() {
     DiskOverlay overlay = new DiskOverlay(ALICE, vm().uuid(), "/dev/drbd100", "/tmp/top.qcow2");
     leader.setAttribute(
-        ALICE, LastingAttributes.named(DiskOverlay.attribute(WEB)), Optional.of(DiskOverlay.encode(List.of(overlay))));
+        ALICE,
+        LastingAttributes.named(DiskOverlay.attribute(WEB)),
+        Optional.of(DiskOverlay.encode(List.of(overlay))));
     assertRefused(new CreateSnapshot(WEB, "new"), "lacks the writes that went to /tmp/top.qcow2");
   }
 
   @Test
   void onlyAReplicaThatIsUpToDateGetsTheSnapshot() throws Refusal {
     replicas("UpToDate", "Inconsistent");
-    assertThat(nodesOf(new CreateSnapshot(WEB, "new"), JobAction.FREEZE_GUEST)).containsExactly(ALICE);
-    assertThat(nodesOf(new CreateSnapshot(WEB, "new"), JobAction.CREATE_SNAPSHOT)).containsExactly(ALICE);
+    assertThat(nodesOf(new CreateSnapshot(WEB, "new"), JobAction.FREEZE_GUEST))
+        .containsExactly(ALICE);
+    assertThat(nodesOf(new CreateSnapshot(WEB, "new"), JobAction.CREATE_SNAPSHOT))
+        .containsExactly(ALICE);
 
     replicas("Diskless", "UpToDate");
-    assertThat(nodesOf(new CreateSnapshot(WEB, "new"), JobAction.FREEZE_GUEST)).containsExactly(ALICE, BOB);
-    assertThat(nodesOf(new CreateSnapshot(WEB, "new"), JobAction.CREATE_SNAPSHOT)).containsExactly(BOB);
+    assertThat(nodesOf(new CreateSnapshot(WEB, "new"), JobAction.FREEZE_GUEST))
+        .containsExactly(ALICE, BOB);
+    assertThat(nodesOf(new CreateSnapshot(WEB, "new"), JobAction.CREATE_SNAPSHOT))
+        .containsExactly(BOB);
 
     leader.members.remove(ALICE);
     leader.states.clear();
@@ -113,7 +120,11 @@ final class SnapshotPlansTest {
   @Test
   void aRollbackRestoresTheHardwareAndKeepsANewerDisk() throws Refusal {
     VmRecord before = vm();
-    run(ChangeVm.of(WEB, Map.of("memory", "8G", "disks.log.size", "1G", "freeze", "false"), List.of("networks.lan")));
+    run(
+        ChangeVm.of(
+            WEB,
+            Map.of("memory", "8G", "disks.log.size", "1G", "freeze", "false"),
+            List.of("networks.lan")));
     run(new RollBackSnapshot(WEB, "old", Optional.empty(), true));
     assertThat(vm().spec().memoryBytes()).isEqualTo(8 * GIB);
 
@@ -134,7 +145,10 @@ final class SnapshotPlansTest {
     leader.report(leader.job().stepId(), ALICE, new StepOutcome.StepInterrupted());
 
     assertThat(leader.job().state()).isEqualTo(JobState.CANCELED);
-    assertThat(problems()).singleElement().asString().contains("half written", "vm snapshot rollback web old");
+    assertThat(problems())
+        .singleElement()
+        .asString()
+        .contains("half written", "vm snapshot rollback web old");
     assertRefused(new CreateSnapshot(WEB, "new"), "half written");
     assertRefused(new RemoveSnapshot(WEB, "old"), "last valid snapshot");
     run(ROLLBACK);
@@ -159,7 +173,8 @@ final class SnapshotPlansTest {
     assertRefused(grow, "cannot be grown while it has a snapshot");
     assertRefused(new VolumeRequest.GrowVolume(DISK, 50 * GIB), "cannot be grown");
     assertRefused(
-        new ChangeVm(WEB, new TreeMap<>(), List.of("disks.data"), Optional.of("data"), false), "cannot be deleted");
+        new ChangeVm(WEB, new TreeMap<>(), List.of("disks.data"), Optional.of("data"), false),
+        "cannot be deleted");
     run(new RemoveSnapshot(WEB, "old"));
     run(grow);
   }
@@ -175,7 +190,8 @@ final class SnapshotPlansTest {
   @Test
   void aReplicaWithASnapshotDoesNotMove() {
     blankDisk = true;
-    assertRefused(new ReplaceDisk(DISK, BOB, EmulatedPair.disk("/dev/sdc")), "cannot move to another disk");
+    assertRefused(
+        new ReplaceDisk(DISK, BOB, EmulatedPair.disk("/dev/sdc")), "cannot move to another disk");
   }
 
   @Test
@@ -213,14 +229,22 @@ final class SnapshotPlansTest {
   }
 
   private void assertRefused(VolumeRequest request, String message) {
-    assertThatThrownBy(() -> submit(request, false)).isInstanceOf(Refusal.class).hasMessageContaining(message);
+    assertThatThrownBy(() -> submit(request, false))
+        .isInstanceOf(Refusal.class)
+        .hasMessageContaining(message);
   }
 
   /** alice is the Primary. */
   private void replicas(String alice, String bob) {
     String state = "resource=web-disk role=%s disk=%s peer=peer,Connected,%s,%s";
-    leader.setAttribute(ALICE, Replica.PREFIX + DISK, Optional.of(state.formatted("Primary", alice, "Secondary", bob)));
-    leader.setAttribute(BOB, Replica.PREFIX + DISK, Optional.of(state.formatted("Secondary", bob, "Primary", alice)));
+    leader.setAttribute(
+        ALICE,
+        Replica.PREFIX + DISK,
+        Optional.of(state.formatted("Primary", alice, "Secondary", bob)));
+    leader.setAttribute(
+        BOB,
+        Replica.PREFIX + DISK,
+        Optional.of(state.formatted("Secondary", bob, "Primary", alice)));
     leader.states.put(List.of(DISK, ALICE), State.PROMOTED);
   }
 
@@ -233,7 +257,9 @@ final class SnapshotPlansTest {
 
   /** Plays the nodes and the scheduler. */
   private void runUntil(JobAction end) {
-    for (int i = 0; i < 200 && leader.job().step().filter(step -> step.action() != end).isPresent(); i++) {
+    for (int i = 0;
+        i < 200 && leader.job().step().filter(step -> step.action() != end).isPresent();
+        i++) {
       Job job = leader.job();
       JobStep step = job.step().orElseThrow();
       JobResult result = JobResult.NONE;
@@ -244,10 +270,16 @@ final class SnapshotPlansTest {
             result =
                 JobResult.of(
                     new SnapshotCreated(
-                        leader.now, volume().numbers().stream().map(number -> new SnapshotDisk(number, GIB)).toList()));
+                        leader.now,
+                        volume().numbers().stream()
+                            .map(number -> new SnapshotDisk(number, GIB))
+                            .toList()));
         case JobAction _ -> {}
       }
-      leader.report(job.stepId(), job.waitingFor().stream().findFirst().orElse(ALICE), new StepOutcome.StepDone(result));
+      leader.report(
+          job.stepId(),
+          job.waitingFor().stream().findFirst().orElse(ALICE),
+          new StepOutcome.StepDone(result));
     }
   }
 
@@ -258,19 +290,36 @@ final class SnapshotPlansTest {
             List.of(),
             Optional.empty(),
             Optional.of(
-                new VmHost.HypervisorFacts(List.of(), "pc-q35-7.2", List.of("qemu64"), 16 * GIB, 12 * GIB, 0)),
+                new VmHost.HypervisorFacts(
+                    List.of(), "pc-q35-7.2", List.of("qemu64"), 16 * GIB, 12 * GIB, 0)),
             List.of("br0"),
             Optional.empty(),
             Optional.empty());
     return leader.submit(
         request,
         dryRun,
-        List.of(CreateVmTest.host(ALICE, "192.168.9.1", host), withDisk(CreateVmTest.host(BOB, "192.168.9.2", host))));
+        List.of(
+            CreateVmTest.host(ALICE, "192.168.9.1", host),
+            withDisk(CreateVmTest.host(BOB, "192.168.9.2", host))));
   }
 
   private HostInventory withDisk(HostInventory host) {
     var disk = new HostInventory.InspectedDisk(100 * GIB, Optional.empty(), Optional.empty());
-    return new HostInventory(host.node(), host.hostName(), host.addresses(), List.of(), host.volumeGroups(), List.of(), List.of(), List.of(), List.of(), Optional.of(disk).filter(_ -> blankDisk), false, Optional.empty(), new TreeMap<>(), host.vm());
+    return new HostInventory(
+        host.node(),
+        host.hostName(),
+        host.addresses(),
+        List.of(),
+        host.volumeGroups(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        Optional.of(disk).filter(_ -> blankDisk),
+        false,
+        Optional.empty(),
+        new TreeMap<>(),
+        host.vm());
   }
 
   private VmRecord vm() {

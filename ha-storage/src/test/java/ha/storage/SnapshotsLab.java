@@ -158,14 +158,16 @@ final class SnapshotsLab extends EmulatedPair {
         .hasMessageContainingAll("'ha' on bob has 0", "a snapshot of 'store' needs 32 MiB");
     List<ReportLostSnapshot> lost = new ArrayList<>();
     for (int mib = 0; mib < 9; mib += 3) {
-      host(ALICE).must("yes | dd of=/dev/drbd100 bs=1M count=3 iflag=fullblock oflag=direct seek=" + mib);
+      host(ALICE)
+          .must("yes | dd of=/dev/drbd100 bs=1M count=3 iflag=fullblock oflag=direct seek=" + mib);
       assertThat(check(ALICE, Optional.of(leader.record))).isEmpty();
       lost = check(BOB, Optional.of(leader.record));
     }
     assertThat(host(ALICE).must("cat /proc/drbd")).doesNotContain("Diskless");
     assertThat(firstLine(BOB, "/dev/ha/store")).isEqualTo("y");
     assertThat(lost).hasSize(1);
-    assertThat(host(ALICE).must("lvm lvs --noheadings -o lv_size -S origin=store")).isEqualTo("16.00m");
+    assertThat(host(ALICE).must("lvm lvs --noheadings -o lv_size -S origin=store"))
+        .isEqualTo("16.00m");
 
     submit(lost.getFirst());
     assertThat(volume().snapshot("first").orElseThrow().spec().nodes()).containsExactly(ALICE);
@@ -188,8 +190,11 @@ final class SnapshotsLab extends EmulatedPair {
     host(ALICE).must("drbdsetup resume-io 100");
     assertThat(volume().snapshot("second").map(VolumeSnapshot::consistency))
         .contains(SnapshotConsistency.STOPPED);
-    hosts.values().forEach(host ->
-        assertThat(host.commands).noneMatch(command -> command.matches("(?s).*(suspend-io|resume-io|lvconvert).*")));
+    hosts
+        .values()
+        .forEach(host ->
+            assertThat(host.commands)
+                .noneMatch(command -> command.matches("(?s).*(suspend-io|resume-io|lvconvert).*")));
   }
 
   @Test
@@ -219,7 +224,8 @@ final class SnapshotsLab extends EmulatedPair {
     host(BOB).must("dmsetup suspend ha-store");
     new SnapshotKeeper(host(BOB), BOB, MonoClock.SYSTEM).recover();
 
-    assertThat(host(BOB).must("dmsetup info -c --noheadings -o suspended")).doesNotContain("Suspended");
+    assertThat(host(BOB).must("dmsetup info -c --noheadings -o suspended"))
+        .doesNotContain("Suspended");
     assertThat(host(BOB).list("/run/ha-snapshots")).isEmpty();
   }
 
@@ -270,11 +276,18 @@ final class SnapshotsLab extends EmulatedPair {
   private void awaitSync() {
     await()
         .atMost(Duration.ofMinutes(1))
-        .until(() -> host(ALICE).must("grep -c 'cs:Connected.*UpToDate/UpToDate' /proc/drbd || :").equals("2"));
+        .until(() ->
+            host(ALICE)
+                .must("grep -c 'cs:Connected.*UpToDate/UpToDate' /proc/drbd || :")
+                .equals("2"));
   }
 
   private long snapshotsOn(NodeName node) {
-    return host(node).must("lvm lvs --noheadings -o lv_name").lines().filter(name -> name.contains("_hasnap_")).count();
+    return host(node)
+        .must("lvm lvs --noheadings -o lv_name")
+        .lines()
+        .filter(name -> name.contains("_hasnap_"))
+        .count();
   }
 
   private List<Integer> numbersIn(VolumeSnapshot snapshot, NodeName node) {
@@ -285,12 +298,15 @@ final class SnapshotsLab extends EmulatedPair {
 
   private String firstLine(NodeName node, String device) {
     return host(node)
-        .must("dd if=" + device + " bs=4k count=1 iflag=direct status=none | tr -d '\\0' | head -1");
+        .must(
+            "dd if=" + device + " bs=4k count=1 iflag=direct status=none | tr -d '\\0' | head -1");
   }
 
   private String checksum(NodeName node, String device, long bytes) {
     return host(node)
-        .must("dd if=%s bs=1M iflag=direct,count_bytes count=%d status=none | md5sum".formatted(device, bytes));
+        .must(
+            "dd if=%s bs=1M iflag=direct,count_bytes count=%d status=none | md5sum"
+                .formatted(device, bytes));
   }
 
   private ManagedVolume volume() {

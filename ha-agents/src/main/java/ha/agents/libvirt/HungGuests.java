@@ -69,7 +69,10 @@ final class HungGuests {
     WatchedGuest guest = guest(call);
     Optional<Unresponsive> earlier = guest.silence;
     clear(call);
-    if (timeout.isEmpty() || call.interval().isZero() || new TypedGuest(call, cluster).mayBeFrozen() || !isUnresponsive(virsh, uuid)) {
+    if (timeout.isEmpty()
+        || call.interval().isZero()
+        || new TypedGuest(call, cluster).mayBeFrozen()
+        || !isUnresponsive(virsh, uuid)) {
       return AgentResult.OK;
     }
     String symptom = "the guest agent does not respond";

@@ -127,12 +127,34 @@ final class HungGuestsTest {
   @Test
   void aGuestThatIsFrozenForASnapshotIsNotHung() throws InterruptedException {
     ResourceId vm = new ResourceId("web");
-    SnapshotSpec snapshot = new SnapshotSpec("id", Optional.empty(), vm, List.of(), Optional.empty());
+    SnapshotSpec snapshot =
+        new SnapshotSpec("id", Optional.empty(), vm, List.of(), Optional.empty());
     JobPlan plan =
-        new JobPlan(JobPlan.JobKind.CREATE_SNAPSHOT, List.of(), List.of(), List.of(), 0, Optional.empty(), Optional.empty(), Optional.empty())
+        new JobPlan(
+                JobPlan.JobKind.CREATE_SNAPSHOT,
+                List.of(),
+                List.of(),
+                List.of(),
+                0,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty())
             .with(new SnapshotDetail("", Optional.of(snapshot)));
     Instant at = Instant.EPOCH;
-    Job job = new Job(1, plan, "root", at, at, JobState.RUNNING, 0, List.of(), Optional.empty(), Optional.empty(), List.of(), JobResult.NONE);
+    Job job =
+        new Job(
+            1,
+            plan,
+            "root",
+            at,
+            at,
+            JobState.RUNNING,
+            0,
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            JobResult.NONE);
     VmOperation lock = new VmOperation.JobLock(vm, 1);
     cluster.commit(new LedgerEntry.JobChanged(at, job, ""));
     cluster.commit(new LedgerEntry.VmOperationChanged(at, lock));

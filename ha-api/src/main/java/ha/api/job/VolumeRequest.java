@@ -4,9 +4,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.FixedMap;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.backup.BackupSubject.SubjectKind;
 import ha.model.backup.BackupManifest;
 import ha.model.backup.BackupSubject;
+import ha.model.backup.BackupSubject.SubjectKind;
 import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
@@ -177,7 +177,8 @@ public sealed interface VolumeRequest {
    *
    * @param id if present, the snapshot must have it; a name can be reused after the confirmation
    */
-  record RollBackSnapshot(ResourceId name, String snapshot, Optional<String> id, boolean keepSettings)
+  record RollBackSnapshot(
+      ResourceId name, String snapshot, Optional<String> id, boolean keepSettings)
       implements SnapshotRequest {}
 
   record RemoveSnapshot(ResourceId name, String snapshot) implements SnapshotRequest {}
@@ -272,7 +273,11 @@ public sealed interface VolumeRequest {
    * @param volumeId of the volume to overwrite; a name can be reused after the confirmation
    */
   record RestoreInPlace(
-      ResourceId name, String backup, BackupManifest manifest, String volumeId, boolean keepSettings)
+      ResourceId name,
+      String backup,
+      BackupManifest manifest,
+      String volumeId,
+      boolean keepSettings)
       implements RestoreRequest {}
 
   /**

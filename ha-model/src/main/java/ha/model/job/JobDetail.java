@@ -4,7 +4,8 @@ import ha.model.volume.SnapshotSpec;
 import java.util.Optional;
 
 /** The part of a {@link JobPlan} that only one family of jobs has. It needs format 8. */
-public sealed interface JobDetail permits BackupDetail, PruneDetail, RestoreDetail, RestoreTestDetail, SnapshotDetail {
+public sealed interface JobDetail
+    permits BackupDetail, PruneDetail, RestoreDetail, RestoreTestDetail, SnapshotDetail {
   /** Such as {@code vm snapshot create web}. */
   String title();
 

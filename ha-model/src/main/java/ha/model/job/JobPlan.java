@@ -50,7 +50,17 @@ public record JobPlan(
       Optional<Duration> testDuration,
       Optional<PlannedVm> vm,
       Optional<VmTarget> target) {
-    this(kind, volumes, steps, rollback, pointOfNoReturn, replaced, testDuration, vm, target, Optional.empty());
+    this(
+        kind,
+        volumes,
+        steps,
+        rollback,
+        pointOfNoReturn,
+        replaced,
+        testDuration,
+        vm,
+        target,
+        Optional.empty());
   }
 
   /** A plan without a {@link VmTarget}. */
@@ -76,7 +86,17 @@ public record JobPlan(
   }
 
   public JobPlan with(JobDetail value) {
-    return new JobPlan(kind, volumes, steps, rollback, pointOfNoReturn, replaced, testDuration, vm, target, Optional.of(value));
+    return new JobPlan(
+        kind,
+        volumes,
+        steps,
+        rollback,
+        pointOfNoReturn,
+        replaced,
+        testDuration,
+        vm,
+        target,
+        Optional.of(value));
   }
 
   public Optional<SnapshotSpec> snapshot() {

@@ -19,7 +19,8 @@ public final class SnapshotFindings {
    * @param generations DRBD's generation identifiers, which change when the replicas disconnect
    * @param guest present on the node on which the guest runs
    */
-  public record ReplicaPrepared(NodeName node, String generations, Optional<SnapshotConsistency> guest)
+  public record ReplicaPrepared(
+      NodeName node, String generations, Optional<SnapshotConsistency> guest)
       implements StepFinding {}
 
   /** Reported by each node that stores the snapshot. */

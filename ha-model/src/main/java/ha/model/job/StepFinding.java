@@ -1,5 +1,11 @@
 package ha.model.job;
 
 /** A result of a step that later steps of its job need. It needs format 8. */
-public sealed interface StepFinding permits BackupDetail.FileStored, BackupDetail.ManifestStored, PruneDetail.BackupsDeleted, RestoreTestDetail.BootSkipped,
- SnapshotFindings.ReplicaPrepared, SnapshotFindings.SnapshotCreated, SnapshotFindings.GuestThawed {}
+public sealed interface StepFinding
+    permits BackupDetail.FileStored,
+        BackupDetail.ManifestStored,
+        PruneDetail.BackupsDeleted,
+        RestoreTestDetail.BootSkipped,
+        SnapshotFindings.ReplicaPrepared,
+        SnapshotFindings.SnapshotCreated,
+        SnapshotFindings.GuestThawed {}

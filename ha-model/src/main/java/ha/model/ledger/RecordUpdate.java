@@ -142,7 +142,9 @@ final class RecordUpdate {
         volumes,
         EntryOperations.after(former, entry),
         vms,
-        entry instanceof LedgerEntry.BackupChanged e ? e.applyTo(former.backups()) : former.backups());
+        entry instanceof LedgerEntry.BackupChanged e
+            ? e.applyTo(former.backups())
+            : former.backups());
   }
 
   private void jobChanged(Job job) {

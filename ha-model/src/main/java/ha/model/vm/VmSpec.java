@@ -156,7 +156,8 @@ public record VmSpec(
   /** The VM's entry as nested maps, for writing YAML. */
   public Map<String, Object> toYaml() {
     Map<String, Object> vm =
-        mapping("", VmKeyGroup.CREATION, VmKeyGroup.SETTINGS, VmKeyGroup.RESTART, VmKeyGroup.SNAPSHOTS);
+        mapping(
+            "", VmKeyGroup.CREATION, VmKeyGroup.SETTINGS, VmKeyGroup.RESTART, VmKeyGroup.SNAPSHOTS);
     vm.put("disks", devices("disks.", disks, VmKeyGroup.DISK, VmKeyGroup.DISK_IMAGE));
     vm.put("networks", devices("networks.", networks, VmKeyGroup.NETWORK));
     vm.put("storage", mapping("storage.", VmKeyGroup.STORAGE));

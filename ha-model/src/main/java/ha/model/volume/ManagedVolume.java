@@ -304,7 +304,8 @@ public record ManagedVolume(
 
   /** The volume with only this node's replica of each disk. */
   public ManagedVolume onlyOn(NodeName node) {
-    ManagedVolume next = withSnapshots(snapshots.stream().map(one -> one.keeping(node::equals)).toList());
+    ManagedVolume next =
+        withSnapshots(snapshots.stream().map(one -> one.keeping(node::equals)).toList());
     for (int number : numbers()) {
       ManagedVolume disk = disk(number);
       next = next.withDisk(number, disk.withReplicas(List.of(disk.on(node).orElseThrow())));

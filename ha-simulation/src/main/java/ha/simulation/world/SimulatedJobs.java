@@ -39,9 +39,7 @@ final class SimulatedJobs {
       List<Job> jobs =
           new RestoreTests(controller.record())
               .runnable(daemon.machine().name(), () -> controller.report().operations());
-      worker
-          .poll(jobs, controller.isLeading(), daemon.machine().mono())
-          .forEach(this::carryOut);
+      worker.poll(jobs, controller.isLeading(), daemon.machine().mono()).forEach(this::carryOut);
     }
   }
 

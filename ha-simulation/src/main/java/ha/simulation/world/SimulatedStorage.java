@@ -124,7 +124,8 @@ public final class SimulatedStorage {
     running.put(daemon, job);
     snapshots.begin(daemon, job);
     finished.remove(job.step().orElseThrow().action());
-    Duration time = durations.getOrDefault(job.step().orElseThrow().action(), dice.millis(200, 4000));
+    Duration time =
+        durations.getOrDefault(job.step().orElseThrow().action(), dice.millis(200, 4000));
     onBegin.accept(job, time);
     return time;
   }

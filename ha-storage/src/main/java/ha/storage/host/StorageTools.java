@@ -38,7 +38,8 @@ public record StorageTools(StorageHost host) {
     run(TIMEOUT, List.of(arguments));
   }
 
-  public void run(Duration timeout, List<String> arguments) throws IOException, InterruptedException {
+  public void run(Duration timeout, List<String> arguments)
+      throws IOException, InterruptedException {
     output(Command.of(arguments, Tools.environment()), timeout);
   }
 
@@ -64,7 +65,8 @@ public record StorageTools(StorageHost host) {
     }
   }
 
-  public void zero(String device, long offset, long bytes) throws IOException, InterruptedException {
+  public void zero(String device, long offset, long bytes)
+      throws IOException, InterruptedException {
     run("blkdiscard", "--force", "--zeroout", "--offset=" + offset, "--length=" + bytes, device);
   }
 

@@ -86,8 +86,12 @@ public final class JobWorker {
     }
     if (leader && lastWatch.filter(last -> now.before(last.plus(PROGRESS_INTERVAL))).isEmpty()) {
       lastWatch = Optional.of(now);
-      jobs.stream().filter(this::mayLoseNode).forEach(job ->
-          effects.add(new WorkerEffect.SendReport(new StepReport(job.stepId(), new StepOutcome.StepWatched()))));
+      jobs.stream()
+          .filter(this::mayLoseNode)
+          .forEach(job ->
+              effects.add(
+                  new WorkerEffect.SendReport(
+                      new StepReport(job.stepId(), new StepOutcome.StepWatched()))));
     }
     return effects;
   }

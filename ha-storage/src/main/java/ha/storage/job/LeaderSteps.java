@@ -173,7 +173,8 @@ record LeaderSteps(JobContext context, Job job) {
                 .allMatch(node -> context.members().contains(node) || context.off().contains(node));
     boolean stopped = known && context.states(name).stream().allMatch(State.STOPPED::equals);
     if (!stopped && hasGivenUp()) {
-      throw LeaderSteps.failure("the cluster has not stopped " + name + "; run: hactl explain " + name);
+      throw LeaderSteps.failure(
+          "the cluster has not stopped " + name + "; run: hactl explain " + name);
     }
     return stopped;
   }

@@ -34,7 +34,8 @@ public interface SnapshotProblems {
       for (VolumeSnapshot snapshot : volume.snapshots()) {
         List<NodeName> holders = snapshot.spec().nodes();
         if (holders.size() < volume.nodes().size()) {
-          problems.add(problem(Severity.WARNING, user, new SnapshotLost(user, snapshot.name(), holders)));
+          problems.add(
+              problem(Severity.WARNING, user, new SnapshotLost(user, snapshot.name(), holders)));
         }
         if (!holders.isEmpty() && snapshot.created().plus(VolumeSnapshot.MAX_AGE).isBefore(now)) {
           problems.add(problem(Severity.WARNING, user, new SnapshotOld(user, snapshot.name())));
@@ -61,7 +62,8 @@ public interface SnapshotProblems {
 
     @Override
     public List<Fix> fixes() {
-      return List.of(Fix.advice("repeat that command, or roll back to another snapshot, or restore a backup"));
+      return List.of(
+          Fix.advice("repeat that command, or roll back to another snapshot, or restore a backup"));
     }
   }
 
@@ -74,7 +76,9 @@ public interface SnapshotProblems {
           .formatted(
               snapshot,
               vm,
-              holders.isEmpty() ? "is no longer valid" : "is valid only on " + Phrases.all(holders));
+              holders.isEmpty()
+                  ? "is no longer valid"
+                  : "is valid only on " + Phrases.all(holders));
     }
 
     @Override

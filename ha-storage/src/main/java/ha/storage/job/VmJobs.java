@@ -26,7 +26,9 @@ public record VmJobs(ClusterRecord record) {
   public Optional<Job> failed(ResourceId vm, VmSpec spec) {
     // A snapshot or a backup is no reason to repeat the failed job.
     return jobs(vm)
-        .filter(job -> job.plan().detail().isEmpty() || job.plan().target().flatMap(VmTarget::spec).isPresent())
+        .filter(job ->
+            job.plan().detail().isEmpty()
+                || job.plan().target().flatMap(VmTarget::spec).isPresent())
         .findFirst()
         .filter(job -> job.leftVmUnchanged() && applies(job, spec));
   }

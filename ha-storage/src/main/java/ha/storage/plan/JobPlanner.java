@@ -54,7 +54,12 @@ public final class JobPlanner {
   /** These jobs must not overlap with a live migration of their VM. */
   private static final Set<JobKind> LOCKING =
       Set.of(
-          JobKind.GROW, JobKind.REMOVE, JobKind.CHANGE_VM, JobKind.CONVERT_VM, JobKind.REMOVE_VM, JobKind.ROLL_BACK_SNAPSHOT);
+          JobKind.GROW,
+          JobKind.REMOVE,
+          JobKind.CHANGE_VM,
+          JobKind.CONVERT_VM,
+          JobKind.REMOVE_VM,
+          JobKind.ROLL_BACK_SNAPSHOT);
 
   /** After these refusals, the leader repeats an automatic request. */
   private static final List<Coded> TEMPORARY =

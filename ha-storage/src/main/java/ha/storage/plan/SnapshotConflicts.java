@@ -49,7 +49,8 @@ record SnapshotConflicts(JobContext context, ManagedVolume volume) {
   }
 
   private void requireNone(Predicate<VolumeSnapshot> conflicts, String rule) throws Refusal {
-    VolumeSnapshot snapshot = volume.snapshots().stream().filter(conflicts).findFirst().orElse(null);
+    VolumeSnapshot snapshot =
+        volume.snapshots().stream().filter(conflicts).findFirst().orElse(null);
     if (snapshot != null) {
       VmRecord vm =
           context.record().vms().stream()
@@ -59,7 +60,8 @@ record SnapshotConflicts(JobContext context, ManagedVolume volume) {
       throw new Refusal(
           Kind.REFUSED,
           VolumeError.VOLUME_HAS_SNAPSHOT,
-          "the volume '%s' has the snapshot '%s', and %s".formatted(volume.name(), snapshot.name(), rule),
+          "the volume '%s' has the snapshot '%s', and %s"
+              .formatted(volume.name(), snapshot.name(), rule),
           Fix.hactl("vm", "snapshot", "remove", vm.name(), snapshot.name()));
     }
   }
@@ -74,7 +76,9 @@ record SnapshotConflicts(JobContext context, ManagedVolume volume) {
             group == null ? host.disk().map(disk -> disk.bytes()).orElse(0L) : group.freeBytes();
         for (ManagedVolume disk : volume.disks()) {
           String name = disk.on(host.node()).orElseThrow().logicalVolume();
-          free -= disk.backingBytes() - (group == null ? 0 : group.logicalVolumes().getOrDefault(name, 0L));
+          free -=
+              disk.backingBytes()
+                  - (group == null ? 0 : group.logicalVolumes().getOrDefault(name, 0L));
         }
         long needed = reserve(volume, replica);
         for (ManagedVolume other : context.record().volumes()) {
@@ -83,7 +87,11 @@ record SnapshotConflicts(JobContext context, ManagedVolume volume) {
         if (free < needed) {
           warnings.add(
               "The volume group '%s' on %s will have %s free, but snapshots and backups need %s."
-                  .formatted(replica.volumeGroup(), host.node(), Sizes.rounded(Math.max(0, free)), Sizes.rounded(needed)));
+                  .formatted(
+                      replica.volumeGroup(),
+                      host.node(),
+                      Sizes.rounded(Math.max(0, free)),
+                      Sizes.rounded(needed)));
         }
       }
     }
@@ -93,7 +101,9 @@ record SnapshotConflicts(JobContext context, ManagedVolume volume) {
   private static long reserve(ManagedVolume volume, ManagedVolume.Backing place) {
     return volume.disks().stream()
         .filter(disk ->
-            disk.on(place.node()).filter(own -> own.volumeGroup().equals(place.volumeGroup())).isPresent())
+            disk.on(place.node())
+                .filter(own -> own.volumeGroup().equals(place.volumeGroup()))
+                .isPresent())
         .mapToLong(disk -> SnapshotSpec.reserveBytes(disk.backingBytes()))
         .sum();
   }

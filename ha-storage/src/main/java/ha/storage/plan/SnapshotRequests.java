@@ -92,7 +92,13 @@ record SnapshotRequests(JobContext context, Preflight preflight, JobDraft draft)
     VmSteps job = new VmSteps(VmTarget.of(vm));
     job.steps.addAll(snapshot.take());
     job.steps.add(new JobStep(JobAction.RECORD_SNAPSHOT, volume.name(), List.of()));
-    return plan(job.undoneBy(snapshot.rollback()), JobKind.CREATE_SNAPSHOT, "create", vm, volume, snapshot.spec());
+    return plan(
+        job.undoneBy(snapshot.rollback()),
+        JobKind.CREATE_SNAPSHOT,
+        "create",
+        vm,
+        volume,
+        snapshot.spec());
   }
 
   private JobPlan rollBack(RollBackSnapshot request) throws Refusal {
@@ -111,7 +117,8 @@ record SnapshotRequests(JobContext context, Preflight preflight, JobDraft draft)
       throw new Refusal(
           Kind.REFUSED,
           VolumeError.SNAPSHOT_UNUSABLE,
-          "the snapshot '%s' of %s is no longer valid on any node".formatted(request.snapshot(), name),
+          "the snapshot '%s' of %s is no longer valid on any node"
+              .formatted(request.snapshot(), name),
           Fix.hactl("vm", "snapshot", "remove", name, request.snapshot()));
     }
     new VolumeResources(context, volume).requireNoUsersExcept(List.of(name));
@@ -126,7 +133,9 @@ record SnapshotRequests(JobContext context, Preflight preflight, JobDraft draft)
         new VmSteps(
             restored.map(vm -> VmTarget.of(vm, Optional.empty())).orElse(VmTarget.of(name)));
     if (restored.isPresent()) {
-      job.on(volume.nodes().stream().filter(context.members()::contains).toList(), JobAction.VALIDATE_VM);
+      job.on(
+          volume.nodes().stream().filter(context.members()::contains).toList(),
+          JobAction.VALIDATE_VM);
     }
     job.steps.add(new JobStep(JobAction.CHECK_SNAPSHOT, volume.name(), writer));
     job.steps.addAll(overwrite.begin());
@@ -152,8 +161,11 @@ record SnapshotRequests(JobContext context, Preflight preflight, JobDraft draft)
         if (change instanceof VmChange.DiskDetachment(String disk)) {
           draft.warnings.add(
               "The disk '" + disk + "' was not attached at the snapshot. It is detached again.");
-        } else if (change instanceof VmChange.DiskCreation || change instanceof VmChange.DiskGrowth) {
-          throw new Refusal(VmErrors.invalidChange(name, "its disks differ from those in the snapshot; add --keep-settings"));
+        } else if (change instanceof VmChange.DiskCreation
+            || change instanceof VmChange.DiskGrowth) {
+          throw new Refusal(
+              VmErrors.invalidChange(
+                  name, "its disks differ from those in the snapshot; add --keep-settings"));
         }
       }
       List<VmRecord> others =
@@ -168,11 +180,12 @@ record SnapshotRequests(JobContext context, Preflight preflight, JobDraft draft)
   private static VmSpec withHardware(VmSpec current, VmSpec old) {
     SortedMap<String, String> values = new TreeMap<>(current.values());
     values.keySet().removeIf(SnapshotRequests::isHardware);
-    old.values().forEach((key, value) -> {
-      if (isHardware(key)) {
-        values.put(key, value);
-      }
-    });
+    old.values()
+        .forEach((key, value) -> {
+          if (isHardware(key)) {
+            values.put(key, value);
+          }
+        });
     return new VmSpec(old.disks(), old.networks(), current.cloudInit(), values);
   }
 
@@ -187,7 +200,8 @@ record SnapshotRequests(JobContext context, Preflight preflight, JobDraft draft)
   private JobPlan remove(RemoveSnapshot request) throws Refusal {
     ResourceId name = request.name();
     ManagedVolume volume =
-        idleVolume(context.record().vm(name).orElseThrow(() -> new Refusal(VmErrors.notFound(name))));
+        idleVolume(
+            context.record().vm(name).orElseThrow(() -> new Refusal(VmErrors.notFound(name))));
     SnapshotSpec snapshot = existing(name, volume, request.snapshot()).spec();
     if (volume.halfWritten().isPresent()
         && volume.snapshots().stream()
@@ -220,7 +234,12 @@ record SnapshotRequests(JobContext context, Preflight preflight, JobDraft draft)
   }
 
   private static JobPlan plan(
-      VmSteps job, JobKind kind, String command, ResourceId vm, ManagedVolume volume, SnapshotSpec snapshot) {
+      VmSteps job,
+      JobKind kind,
+      String command,
+      ResourceId vm,
+      ManagedVolume volume,
+      SnapshotSpec snapshot) {
     String title = "vm snapshot %s %s %s".formatted(command, vm, snapshot.name().orElseThrow());
     return job.plan(kind, List.of(volume), Optional.empty())
         .with(new SnapshotDetail(title, Optional.of(snapshot)));
@@ -235,7 +254,8 @@ record SnapshotRequests(JobContext context, Preflight preflight, JobDraft draft)
         .record()
         .vm(name)
         .orElseThrow(() ->
-            JobPlanner.notReady(name + " has not been created yet", Fix.hactl("vm", "apply", name)));
+            JobPlanner.notReady(
+                name + " has not been created yet", Fix.hactl("vm", "apply", name)));
   }
 
   private ManagedVolume idleVolume(VmRecord vm) throws Refusal {

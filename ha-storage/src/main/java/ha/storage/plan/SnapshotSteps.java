@@ -60,7 +60,9 @@ record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas) {
     JobContext context = preflight.context();
     // A Secondary has every write only for as long as the Primary is connected to it (S15).
     List<NodeName> replicas =
-        current.stream().allMatch(node -> isPrimary(context, volume, node)) ? current : volume.nodes();
+        current.stream().allMatch(node -> isPrimary(context, volume, node))
+            ? current
+            : volume.nodes();
     for (NodeName node : replicas) {
       preflight.host(node);
     }
@@ -76,11 +78,13 @@ record SnapshotSteps(SnapshotSpec spec, List<NodeName> replicas) {
                 one.volumeId().equals(volume.id())
                     && context.definitions().vms().containsKey(one.name()))
             .findFirst();
-    for (DiskOverlay overlay : vm.map(one -> DiskOverlay.of(context.record(), one.name())).orElse(List.of())) {
+    for (DiskOverlay overlay :
+        vm.map(one -> DiskOverlay.of(context.record(), one.name())).orElse(List.of())) {
       if (overlay.uuid().equals(vm.orElseThrow().uuid())) {
         throw JobPlanner.notReady(
             "a snapshot would be outdated, because " + overlay.text(),
-            Fix.advice("see \"Merge an external snapshot\" in docs/guides/vms/migrate-and-stop.md"));
+            Fix.advice(
+                "see \"Merge an external snapshot\" in docs/guides/vms/migrate-and-stop.md"));
       }
     }
     String id = Sha256.hex(volume.id() + " " + context.at()).substring(0, 12);

@@ -185,10 +185,10 @@ record VmRequests(JobContext context, Preflight preflight, JobDraft draft) {
 
   static boolean isStoppedByOption(JobContext context, ResourceId name) {
     return ConfiguredVm.named(context.definitions(), name)
-            .flatMap(
-                vm -> AttributeSet.first(vm.resource().options(), OptionNames.Resource.TARGET_ROLE))
-            .filter("stopped"::equalsIgnoreCase)
-            .isPresent();
+        .flatMap(
+            vm -> AttributeSet.first(vm.resource().options(), OptionNames.Resource.TARGET_ROLE))
+        .filter("stopped"::equalsIgnoreCase)
+        .isPresent();
   }
 
   private Optional<JobPlan> convert(ResourceId name) throws Refusal {

@@ -27,7 +27,11 @@ public final class NodeSteps {
 
   /** {@code backups} must be present for a step that accesses the backup repository. */
   public static StepOutcome run(
-      StorageHost host, Optional<BackupHost> backups, NodeName self, Job job, IntConsumer listener) {
+      StorageHost host,
+      Optional<BackupHost> backups,
+      NodeName self,
+      Job job,
+      IntConsumer listener) {
     try {
       return new StepOutcome.StepDone(result(host, backups, self, job, listener));
     } catch (InterruptedException e) {
@@ -40,7 +44,8 @@ public final class NodeSteps {
     }
   }
 
-  private static JobResult result(StorageHost host, Optional<BackupHost> backups, NodeName self, Job job, IntConsumer listener)
+  private static JobResult result(
+      StorageHost host, Optional<BackupHost> backups, NodeName self, Job job, IntConsumer listener)
       throws IOException, InterruptedException {
     return switch (job.step().orElseThrow().action()) {
       case FREEZE_GUEST,

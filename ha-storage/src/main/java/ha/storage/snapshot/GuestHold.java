@@ -104,7 +104,8 @@ record GuestHold(StorageHost host, ResourceId volume, MonoClock clock) {
       if (note.paused()) {
         control.pause(guest.id());
       }
-      return Optional.of(frozen ? SnapshotConsistency.FROZEN : SnapshotConsistency.CRASH_CONSISTENT);
+      return Optional.of(
+          frozen ? SnapshotConsistency.FROZEN : SnapshotConsistency.CRASH_CONSISTENT);
     } finally {
       lock.unlock();
     }
@@ -116,7 +117,8 @@ record GuestHold(StorageHost host, ResourceId volume, MonoClock clock) {
       control(note.xen()).freeze(note.domain());
       return true;
     } catch (IOException e) {
-      LOG.warn("cannot freeze {}, so its snapshot is crash-consistent: {}", note.vm(), e.getMessage());
+      LOG.warn(
+          "cannot freeze {}, so its snapshot is crash-consistent: {}", note.vm(), e.getMessage());
       return false;
     }
   }
@@ -179,7 +181,9 @@ record GuestHold(StorageHost host, ResourceId volume, MonoClock clock) {
                 + " restart the VM only if it stays frozen");
       }
       return new GuestThawed(
-          frozen && result == ThawResult.THAWED ? consistency : SnapshotConsistency.CRASH_CONSISTENT,
+          frozen && result == ThawResult.THAWED
+              ? consistency
+              : SnapshotConsistency.CRASH_CONSISTENT,
           note.get().frozen() || note.get().paused() ? age(note.get()) : Duration.ZERO);
     } finally {
       lock.unlock();
@@ -209,7 +213,8 @@ record GuestHold(StorageHost host, ResourceId volume, MonoClock clock) {
       }
       write(note.released(note.paused()));
       GuestControl control = control(note.xen());
-      Optional<ListedGuest> guest = control.find(note.vm()).filter(one -> one.id() == note.domain());
+      Optional<ListedGuest> guest =
+          control.find(note.vm()).filter(one -> one.id() == note.domain());
       if (note.paused() && guest.filter(one -> !one.running()).isPresent()) {
         control.resume(note.domain());
       }

@@ -75,8 +75,7 @@ record LvmSnapshots(StorageTools tools) {
   }
 
   /** Does everything that need not happen while the guest is frozen. */
-  void prepare(ManagedVolume volume, NodeName self)
-      throws IOException, InterruptedException {
+  void prepare(ManagedVolume volume, NodeName self) throws IOException, InterruptedException {
     for (ManagedVolume disk : volume.disks()) {
       lvm().requireOwn(disk, disk.on(self).orElseThrow());
     }

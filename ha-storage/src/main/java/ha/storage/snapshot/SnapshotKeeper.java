@@ -68,7 +68,9 @@ public final class SnapshotKeeper {
     return ids;
   }
 
-  /** Undoes what an earlier daemon has left. The disks come first, because a thaw writes to them. */
+  /**
+   * Undoes what an earlier daemon has left. The disks come first, because a thaw writes to them.
+   */
   public void recover() throws InterruptedException {
     attempt("resume the logical volumes", lvm::resumeInterrupted);
     releaseGuests();

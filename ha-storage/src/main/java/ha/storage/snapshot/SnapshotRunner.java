@@ -149,7 +149,10 @@ public final class SnapshotRunner {
       throw new IOException(
           "the replicas were disconnected, or changed their roles, while the snapshot was taken");
     }
-    if (thawed.isEmpty() && replica.isPrimary() && spec.vm().isPresent() && isHere(spec.vm().get())) {
+    if (thawed.isEmpty()
+        && replica.isPrimary()
+        && spec.vm().isPresent()
+        && isHere(spec.vm().get())) {
       throw new IOException("the VM has started while the snapshot was taken");
     }
     return thawed;

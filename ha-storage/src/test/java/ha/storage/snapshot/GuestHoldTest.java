@@ -62,14 +62,17 @@ final class GuestHoldTest {
         timer = words;
         return exited(0, "");
       }
-      String verb = words.stream().skip(1).filter(word -> !word.startsWith("-")).findFirst().orElseThrow();
+      String verb =
+          words.stream().skip(1).filter(word -> !word.startsWith("-")).findFirst().orElseThrow();
       if (verb.equals("list")) {
         return exited(
             0,
             words.getFirst().equals("xl")
-                ? "Name   ID   Mem VCPUs\tState\tTime(s)\nDomain-0   0   750   4   r-----   11794.3\n"
+                ? "Name   ID   Mem VCPUs\tState\tTime(s)\n"
+                      + "Domain-0   0   750   4   r-----   11794.3\n"
                     + "web   %d   96   1   %s   32.9\n".formatted(id, paused ? "--p---" : "-b----")
-                : " 3   web2   running\n %d   web    %s\n".formatted(id, paused ? "paused" : "running"));
+                : " 3   web2   running\n %d   web    %s\n"
+                    .formatted(id, paused ? "paused" : "running"));
       }
       assertThat(words).contains(Integer.toString(id));
       actions.add(verb);
@@ -80,8 +83,12 @@ final class GuestHoldTest {
         return exited(1, "error: Guest agent is not responding: Guest agent not available for now");
       }
       frozen &= !verb.equals("domfsthaw");
-      paused = List.of("suspend", "pause").contains(verb) || (paused && !List.of("resume", "unpause").contains(verb));
-      return exited(0, verb.equals("domfsthaw") ? "Thawed %d filesystem(s)\n".formatted(wasFrozen ? 2 : 0) : "");
+      paused =
+          List.of("suspend", "pause").contains(verb)
+              || (paused && !List.of("resume", "unpause").contains(verb));
+      return exited(
+          0,
+          verb.equals("domfsthaw") ? "Thawed %d filesystem(s)\n".formatted(wasFrozen ? 2 : 0) : "");
     }
 
     private static CommandOutcome exited(int code, String output) {
@@ -128,7 +135,8 @@ final class GuestHoldTest {
 
     assertThat(thawed.consistency()).isEqualTo(SnapshotConsistency.FROZEN);
     assertThat(thawed.held()).hasSeconds(2);
-    assertThat(host.actions).containsExactly("qemu-agent-command", "domfsfreeze", "suspend", "resume", "domfsthaw");
+    assertThat(host.actions)
+        .containsExactly("qemu-agent-command", "domfsfreeze", "suspend", "resume", "domfsthaw");
     assertReleased();
   }
 
@@ -144,7 +152,8 @@ final class GuestHoldTest {
         crashes++;
         keeper.recover();
         assertReleased();
-        assertThatThrownBy(() -> hold.finish("a", SnapshotConsistency.FROZEN)).hasMessageContaining("too early");
+        assertThatThrownBy(() -> hold.finish("a", SnapshotConsistency.FROZEN))
+            .hasMessageContaining("too early");
       }
     }
     assertThat(crashes).isEqualTo(8);
@@ -157,7 +166,8 @@ final class GuestHoldTest {
 
     assertThat(keeper.releaseOverdueGuests()).isFalse();
     assertReleased();
-    assertThatThrownBy(() -> hold.finish("a", SnapshotConsistency.FROZEN)).hasMessageContaining("too early");
+    assertThatThrownBy(() -> hold.finish("a", SnapshotConsistency.FROZEN))
+        .hasMessageContaining("too early");
   }
 
   @Test
@@ -176,7 +186,8 @@ final class GuestHoldTest {
   void aHangingFreezeGivesACrashConsistentSnapshotAndIsThawedLater() throws Exception {
     host.failing.addAll(List.of("domfsfreeze", "domfsthaw"));
     SnapshotConsistency held = hold.hold("a", vm(Map.of()), true).orElseThrow();
-    assertThat(hold.finish("a", held).consistency()).isEqualTo(SnapshotConsistency.CRASH_CONSISTENT);
+    assertThat(hold.finish("a", held).consistency())
+        .isEqualTo(SnapshotConsistency.CRASH_CONSISTENT);
     assertThat(keeper.releaseOverdueGuests()).isTrue();
     assertThat(host.paused).isFalse();
 
@@ -200,7 +211,8 @@ final class GuestHoldTest {
     hold.hold("a", vm(Map.of()), false);
     host.frozen = false;
 
-    assertThat(hold.finish("a", SnapshotConsistency.FROZEN).consistency()).isEqualTo(SnapshotConsistency.CRASH_CONSISTENT);
+    assertThat(hold.finish("a", SnapshotConsistency.FROZEN).consistency())
+        .isEqualTo(SnapshotConsistency.CRASH_CONSISTENT);
   }
 
   @Test
@@ -217,7 +229,8 @@ final class GuestHoldTest {
   @Test
   void pausesAXenGuest() throws Exception {
     SnapshotConsistency held = hold.hold("a", vm(Map.of("hypervisor", "xen")), true).orElseThrow();
-    assertThat(hold.finish("a", held).consistency()).isEqualTo(SnapshotConsistency.CRASH_CONSISTENT);
+    assertThat(hold.finish("a", held).consistency())
+        .isEqualTo(SnapshotConsistency.CRASH_CONSISTENT);
     assertThat(host.actions).containsExactly("pause", "unpause");
     assertReleased();
   }

@@ -46,13 +46,19 @@ final class SnapshotRunnerTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final NodeName BOB = new NodeName("bob");
   private static final ResourceId WEB = new ResourceId("web");
-  private static final SnapshotSpec SPEC = new SnapshotSpec("1", Optional.of("old"), WEB, List.of(ALICE, BOB), Optional.empty());
+  private static final SnapshotSpec SPEC =
+      new SnapshotSpec("1", Optional.of("old"), WEB, List.of(ALICE, BOB), Optional.empty());
   private static final ManagedVolume VOLUME =
       disk("web", 100)
           .withDisk(1, disk("web_disk1", 101))
           .withSnapshots(
               List.of(
-                  new VolumeSnapshot(SPEC, Instant.EPOCH, SnapshotConsistency.FROZEN, List.of(new SnapshotDisk(0, BYTES)), Duration.ZERO)));
+                  new VolumeSnapshot(
+                      SPEC,
+                      Instant.EPOCH,
+                      SnapshotConsistency.FROZEN,
+                      List.of(new SnapshotDisk(0, BYTES)),
+                      Duration.ZERO)));
 
   private final List<String> commands = new ArrayList<>();
   private final FileHost host = new FileHost();
@@ -84,9 +90,12 @@ final class SnapshotRunnerTest {
     run(JobAction.WRITE_SNAPSHOT);
 
     assertThat(device).hasBinaryContent(Arrays.copyOf(old, BYTES));
-    assertThat(commands).filteredOn(command -> command.startsWith("lvm")).allMatch(command -> command.startsWith("lvm lvs"));
+    assertThat(commands)
+        .filteredOn(command -> command.startsWith("lvm"))
+        .allMatch(command -> command.startsWith("lvm lvs"));
     Files.write(device, changed);
-    assertThat(new DiskOverwrite(host, VOLUME).write(0, new ByteArrayInputStream(old), BYTES, _ -> {}))
+    assertThat(
+            new DiskOverwrite(host, VOLUME).write(0, new ByteArrayInputStream(old), BYTES, _ -> {}))
         .isEqualTo(DiskOverwrite.CHUNK_BYTES + 4096);
   }
 
@@ -94,16 +103,23 @@ final class SnapshotRunnerTest {
   void anInvalidSnapshotAndAShortSourceAreErrors() throws Exception {
     Path device = Files.write(directory.resolve("drbd100"), new byte[BYTES]);
     attributes = "sri-I-s---";
-    assertThatThrownBy(() -> run(JobAction.WRITE_SNAPSHOT)).hasMessageContaining("run out of space");
+    assertThatThrownBy(() -> run(JobAction.WRITE_SNAPSHOT))
+        .hasMessageContaining("run out of space");
     assertThat(device).hasBinaryContent(new byte[BYTES]);
-    assertThatThrownBy(() -> new DiskOverwrite(host, VOLUME).write(0, new ByteArrayInputStream(old, 0, BYTES - 1), BYTES, _ -> {}))
+    assertThatThrownBy(() ->
+            new DiskOverwrite(host, VOLUME)
+                .write(0, new ByteArrayInputStream(old, 0, BYTES - 1), BYTES, _ -> {}))
         .hasMessageContaining("fewer than");
   }
 
   /** {@code resume-io} would also end the suspension with which DRBD waits for fencing. */
   @Test
   void aSnapshotOnlyQueriesDrbd() throws Exception {
-    run(JobAction.FREEZE_GUEST, JobAction.CREATE_SNAPSHOT, JobAction.THAW_GUEST, JobAction.CANCEL_FREEZE);
+    run(
+        JobAction.FREEZE_GUEST,
+        JobAction.CREATE_SNAPSHOT,
+        JobAction.THAW_GUEST,
+        JobAction.CANCEL_FREEZE);
 
     assertThat(commands).filteredOn(command -> command.startsWith("lvm lvcreate")).hasSize(2);
     assertThat(commands)
@@ -115,7 +131,8 @@ final class SnapshotRunnerTest {
   void aWriteBetweenTwoDisksAndADisconnectionAreDetected() throws Exception {
     run(JobAction.FREEZE_GUEST);
     guestWrites = true;
-    assertThatThrownBy(() -> run(JobAction.CREATE_SNAPSHOT)).hasMessageContaining("were written to");
+    assertThatThrownBy(() -> run(JobAction.CREATE_SNAPSHOT))
+        .hasMessageContaining("were written to");
     generation = "2222222222222222";
     assertThatThrownBy(() -> run(JobAction.THAW_GUEST)).hasMessageContaining("were disconnected");
   }
@@ -123,7 +140,8 @@ final class SnapshotRunnerTest {
   @Test
   void aFailedLvcreateDoesNotLeaveTheOriginSuspended() {
     lvcreateFails = true;
-    assertThatThrownBy(() -> run(JobAction.CREATE_SNAPSHOT)).hasMessageContaining("insufficient free space");
+    assertThatThrownBy(() -> run(JobAction.CREATE_SNAPSHOT))
+        .hasMessageContaining("insufficient free space");
     assertThat(commands.getLast()).startsWith("lvm lvchange").endsWith("--refresh ha/web");
   }
 
@@ -141,23 +159,58 @@ final class SnapshotRunnerTest {
     lvm.extendIfNeeded(lvm.list().getLast());
     assertThat(commands.getLast()).endsWith("--extents=+256 ha/web_hasnap_1");
     freeBytes = 0;
-    assertThatThrownBy(() -> lvm.extendIfNeeded(lvm.list().getLast())).hasMessageContaining("is full");
+    assertThatThrownBy(() -> lvm.extendIfNeeded(lvm.list().getLast()))
+        .hasMessageContaining("is full");
   }
 
   private void run(JobAction... actions) throws IOException, InterruptedException {
     for (JobAction action : actions) {
       JobPlan plan =
-          new JobPlan(JobPlan.JobKind.CREATE_SNAPSHOT, List.of(VOLUME), List.of(new JobStep(action, WEB, SPEC.nodes())), List.of(), 0, Optional.empty(), Optional.empty(), Optional.empty())
+          new JobPlan(
+                  JobPlan.JobKind.CREATE_SNAPSHOT,
+                  List.of(VOLUME),
+                  List.of(new JobStep(action, WEB, SPEC.nodes())),
+                  List.of(),
+                  0,
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.empty())
               .with(new SnapshotDetail("", Optional.of(SPEC)));
-      Job job = new Job(1, plan, "root", Instant.EPOCH, Instant.EPOCH, JobState.RUNNING, 0, SPEC.nodes(), Optional.empty(), Optional.empty(), List.of(), result);
+      Job job =
+          new Job(
+              1,
+              plan,
+              "root",
+              Instant.EPOCH,
+              Instant.EPOCH,
+              JobState.RUNNING,
+              0,
+              SPEC.nodes(),
+              Optional.empty(),
+              Optional.empty(),
+              List.of(),
+              result);
       result = result.plus(new SnapshotRunner(host, ALICE, job).run(_ -> {}));
     }
   }
 
   private static ManagedVolume disk(String name, int minor) {
     List<ManagedVolume.Backing> replicas =
-        SPEC.nodes().stream().map(node -> new ManagedVolume.Backing(node, "10.0.0.1", "ha", name, Optional.empty())).toList();
-    return new ManagedVolume(WEB, "id", BYTES, 4 << 20, minor, 7900, replicas, Optional.empty(), true, VerifyState.NONE, Optional.empty());
+        SPEC.nodes().stream()
+            .map(node -> new ManagedVolume.Backing(node, "10.0.0.1", "ha", name, Optional.empty()))
+            .toList();
+    return new ManagedVolume(
+        WEB,
+        "id",
+        BYTES,
+        4 << 20,
+        minor,
+        7900,
+        replicas,
+        Optional.empty(),
+        true,
+        VerifyState.NONE,
+        Optional.empty());
   }
 
   private final class FileHost implements StorageHost {
@@ -166,13 +219,15 @@ final class SnapshotRunnerTest {
       commands.add(String.join(" ", command.arguments()));
       String verb = command.arguments().get(1);
       if (verb.equals("lvcreate") && lvcreateFails) {
-        return new CommandOutcome.Exited(5, "Volume group \"ha\" has insufficient free space", Duration.ZERO);
+        return new CommandOutcome.Exited(
+            5, "Volume group \"ha\" has insufficient free space", Duration.ZERO);
       }
       writtenKib += verb.equals("lvcreate") && guestWrites ? 4 : 0;
       String output =
           switch (verb) {
             case "events2" -> events();
-            case "get-gi" -> generation + ":0000000000000000:0000000000000004:0000000000000000:1:1:1:1:0:0:0";
+            case "get-gi" ->
+                generation + ":0000000000000000:0000000000000004:0000000000000000:1:1:1:1:0:0:0";
             case "lvs" -> logicalVolumes();
             case "pvs" -> "{\"report\": []}";
             default -> "";
@@ -208,7 +263,8 @@ final class SnapshotRunnerTest {
     @Override
     public DiskFile open(String device, boolean writable) throws IOException {
       assertThat(writable).isEqualTo(device.startsWith("/dev/drbd"));
-      return StorageHost.super.open(directory.resolve(Path.of(device).getFileName()).toString(), writable);
+      return StorageHost.super.open(
+          directory.resolve(Path.of(device).getFileName()).toString(), writable);
     }
 
     @Override

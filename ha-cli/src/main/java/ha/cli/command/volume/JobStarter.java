@@ -137,7 +137,8 @@ public record JobStarter(Context context, JobOptions options) {
           .ask(Endpoints.START_JOB, new JobRequest(request, dryRun, options.reason));
     } catch (CommandFailure e) {
       // An older daemon cannot decode these requests.
-      throw (request instanceof VolumeRequest.VmRequest || request instanceof VolumeRequest.SnapshotRequest)
+      throw (request instanceof VolumeRequest.VmRequest
+                  || request instanceof VolumeRequest.SnapshotRequest)
               && e.error().is(RequestError.MALFORMED_REQUEST)
           ? new CommandFailure(VmErrors.upgradeRequired())
           : e;

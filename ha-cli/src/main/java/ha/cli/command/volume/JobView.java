@@ -152,7 +152,9 @@ final class JobView {
 
   /** A repeated {@code grow --size +SIZE} would add the space twice. */
   private static Line nextStep(JobPlan plan) {
-    if (plan.kind() == JobPlan.JobKind.REPLICATE || plan.detail().isPresent() || plan.volumes().isEmpty()) {
+    if (plan.kind() == JobPlan.JobKind.REPLICATE
+        || plan.detail().isPresent()
+        || plan.volumes().isEmpty()) {
       return Line.of("fix the cause, and repeat the command");
     }
     if (plan.target().isPresent()) {

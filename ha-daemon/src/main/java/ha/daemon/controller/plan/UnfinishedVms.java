@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 
 /**
  * Keeps the scheduler away from the resources of a typed VM until its job has handed them over. A
- * probe would fail, or would find and stop the volume that the job is filling. Also keeps the
- * user of a half-written volume stopped.
+ * probe would fail, or would find and stop the volume that the job is filling. Also keeps the user
+ * of a half-written volume stopped.
  */
 public final class UnfinishedVms {
   private UnfinishedVms() {}
@@ -52,7 +52,8 @@ public final class UnfinishedVms {
     for (ManagedVolume volume : record.volumes()) {
       if (volume.halfWritten().isPresent()) {
         record.vms().stream()
-            .filter(vm -> vm.volumeId().equals(volume.id()) && definitions.vms().containsKey(vm.name()))
+            .filter(
+                vm -> vm.volumeId().equals(volume.id()) && definitions.vms().containsKey(vm.name()))
             .forEach(vm -> held.add(vm.name()));
         volume.fileSystem().ifPresent(_ -> held.add(volume.mountResource()));
       }

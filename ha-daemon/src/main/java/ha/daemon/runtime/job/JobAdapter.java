@@ -112,7 +112,8 @@ public final class JobAdapter implements AutoCloseable {
     this.backups = backupCalls.host();
     this.requests = new JobRequests(self, host, backupCalls, api);
     this.backupScheduler = new BackupScheduler(request -> requests.start(request, "had@" + self));
-    this.testScheduler = new RestoreTestScheduler(request -> requests.start(request, "had@" + self));
+    this.testScheduler =
+        new RestoreTestScheduler(request -> requests.start(request, "had@" + self));
     this.vms =
         new VmReconciler(
             request -> requests.start(request, "had@" + self), Thread::startVirtualThread);
@@ -133,7 +134,12 @@ public final class JobAdapter implements AutoCloseable {
 
   private void reportLost(VolumeRequest.ReportLostSnapshot lost) {
     JobRequest request = new JobRequest(lost, false, "");
-    var _ = api.apply(ApiCall.to(Endpoints.SUBMIT_JOB, Json.text(new JobSubmission(request, List.of(), new TreeMap<>())), "had@" + self));
+    var _ =
+        api.apply(
+            ApiCall.to(
+                Endpoints.SUBMIT_JOB,
+                Json.text(new JobSubmission(request, List.of(), new TreeMap<>())),
+                "had@" + self));
   }
 
   /** The replica may have failed to start while its DRBD file was missing. */
@@ -188,7 +194,10 @@ public final class JobAdapter implements AutoCloseable {
               .anyMatch(operation ->
                   operation.resource().base().equals(volume.name().value())
                       && List.of("demote", "stop").contains(operation.operation()))) {
-        current.activeJob(volume.name()).map(job -> steps.get(job.stepId())).ifPresent(Thread::interrupt);
+        current
+            .activeJob(volume.name())
+            .map(job -> steps.get(job.stepId()))
+            .ifPresent(Thread::interrupt);
       }
     }
   }
@@ -244,7 +253,11 @@ public final class JobAdapter implements AutoCloseable {
     try {
       outcome =
           NodeSteps.run(
-              host, Optional.of(backups), self, job, percent -> report.accept(new StepOutcome.StepProgress(percent)));
+              host,
+              Optional.of(backups),
+              self,
+              job,
+              percent -> report.accept(new StepOutcome.StepProgress(percent)));
     } catch (RuntimeException e) {
       LOG.error("Bug: a step of job {} failed with an exception", job.id(), e);
       outcome = new StepOutcome.StepFailed("internal error: " + e);

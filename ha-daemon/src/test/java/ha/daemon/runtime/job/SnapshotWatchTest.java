@@ -54,7 +54,8 @@ class SnapshotWatchTest {
   private String rows = "";
   private MonoTime now = new MonoTime(0);
   private final SnapshotWatch watch =
-      new SnapshotWatch(ALICE, new SnapshotKeeper(new LvmHost(), ALICE, () -> now), Runnable::run, _ -> {});
+      new SnapshotWatch(
+          ALICE, new SnapshotKeeper(new LvmHost(), ALICE, () -> now), Runnable::run, _ -> {});
 
   @Test
   void deletesAForgottenSnapshotOnlyWithARecentStateAndThenStartsNoMorePrograms() {
@@ -92,10 +93,16 @@ class SnapshotWatchTest {
   private final class LvmHost implements StorageHost {
     @Override
     public CommandOutcome run(Command command, Duration timeout) {
-      String verb = command.arguments().stream().skip(1).filter(word -> !word.startsWith("-")).findFirst().orElseThrow();
+      String verb =
+          command.arguments().stream()
+              .skip(1)
+              .filter(word -> !word.startsWith("-"))
+              .findFirst()
+              .orElseThrow();
       commands.add(verb);
       rows = verb.equals("lvremove") ? "" : rows;
-      String output = verb.equals("list") ? " 7   web   paused\n" : "{\"report\": [{\"lv\": [" + rows + "]}]}";
+      String output =
+          verb.equals("list") ? " 7   web   paused\n" : "{\"report\": [{\"lv\": [" + rows + "]}]}";
       return new CommandOutcome.Exited(0, output, Duration.ZERO);
     }
 

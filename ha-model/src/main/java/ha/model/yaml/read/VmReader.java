@@ -33,7 +33,11 @@ import java.util.stream.Stream;
 /** Reads the section {@code vms}. {@link VmExpansion} handles the resource options in it. */
 final class VmReader {
   private static final Keys VALUES =
-      VmKeyGroup.SETTINGS.keys().and(VmKeyGroup.RESTART.keys()).and(VmKeyGroup.SNAPSHOTS.keys()).and(VmKeyGroup.CREATION.keys());
+      VmKeyGroup.SETTINGS
+          .keys()
+          .and(VmKeyGroup.RESTART.keys())
+          .and(VmKeyGroup.SNAPSHOTS.keys())
+          .and(VmKeyGroup.CREATION.keys());
   static final Keys KEYS = DefinitionKeys.of("vm").and(VALUES).and(DefinitionKeys.RESOURCE_OPTIONS);
   private static final Keys DISK = VmKeyGroup.DISK.keys().and(VmKeyGroup.DISK_IMAGE.keys());
   private static final String CLOUD_INIT = "cloud-init";
