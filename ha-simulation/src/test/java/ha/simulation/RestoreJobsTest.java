@@ -54,14 +54,12 @@ final class RestoreJobsTest {
         web: {disks: {root: {size: 1G}}, ssh-setup: false}
       """;
 
-  /** {@code -Dha.allFaults=true} runs every combination. */
+  /** {@code -Dha.allFaults=true} runs each fault on either node, which takes several minutes. */
   static Stream<Arguments> faults() {
-    List<Trouble> troubles =
-        Boolean.getBoolean("ha.allFaults")
-            ? List.of(Trouble.values())
-            : List.of(Trouble.POWER_LOSS_IN_STEP);
-    return troubles.stream()
-        .flatMap(trouble -> Stream.of(0, 1).map(victim -> Arguments.of(trouble, victim)));
+    return Boolean.getBoolean("ha.allFaults")
+        ? Stream.of(Trouble.values())
+            .flatMap(trouble -> Stream.of(0, 1).map(victim -> Arguments.of(trouble, victim)))
+        : Stream.of(Arguments.of(Trouble.POWER_LOSS_IN_STEP, 0));
   }
 
   @ParameterizedTest
@@ -199,7 +197,7 @@ final class RestoreJobsTest {
 
   private static Job strike(
       ScriptedCluster cluster, VolumeRequest request, int position, Trouble trouble, int victim) {
-    VolumeJobsTest.startAndStrike(cluster, request, position, trouble, cluster.world.machine(victim));
+    VolumeJobsTest.startAndStrike(cluster, request, position, trouble, cluster.world.machine((position + victim) % 2));
     Job job = ended(cluster);
     cluster.world.storage().failWhen(_ -> false);
     cluster.pacer.advance(Duration.ofMinutes(1));

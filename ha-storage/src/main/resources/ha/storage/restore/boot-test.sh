@@ -33,7 +33,7 @@ detach
 limit=$(($(df --output=avail -k /var/tmp | tail -1) / 2 / disks))
 coproc GUEST {
   ulimit -f "$limit"
-  exec env -i PATH="$PATH" TMPDIR=/var/tmp nice "${qemu[@]}"
+  exec env -i PATH="$PATH" TMPDIR=/var/tmp "${qemu[@]}"
 }
 guest=$!
 exec {answers}<&"${GUEST[0]}" {questions}>&"${GUEST[1]}"

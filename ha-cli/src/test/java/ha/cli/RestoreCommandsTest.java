@@ -1,0 +1,156 @@
+package ha.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.api.Endpoints;
+import ha.api.backup.BackupMessages.BackupDescription;
+import ha.api.backup.BackupMessages.BackupList;
+import ha.api.job.JobMessages.JobAnswer;
+import ha.api.job.JobMessages.JobRequest;
+import ha.api.job.JobMessages.ManagedVolumeList;
+import ha.api.job.VolumeRequest;
+import ha.api.job.VolumeRequest.RestoreAsNew;
+import ha.api.job.VolumeRequest.RestoreInPlace;
+import ha.api.job.VolumeRequest.RestoreRequest;
+import ha.api.job.VolumeRequest.TestRestore;
+import ha.model.ResourceId;
+import ha.model.backup.BackupManifest;
+import ha.model.backup.BackupSubject;
+import ha.model.backup.RepositoryAddress;
+import ha.model.backup.StoredBackup;
+import ha.model.job.Job;
+import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
+import ha.model.job.JobPlan.JobKind;
+import ha.model.job.JobResult;
+import ha.model.job.JobState;
+import ha.model.job.JobStep;
+import ha.model.job.RestoreDetail;
+import ha.model.job.RestoreTestDetail;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.VerifyState;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** {@code hactl vm restore} and {@code hactl vm backup test}. */
+class RestoreCommandsTest extends CommandTest {
+  private static final ResourceId FILES = new ResourceId("files");
+  private static final RepositoryAddress NAS = new RepositoryAddress("/mnt/nas");
+  private static final ManagedVolume VOLUME =
+      new ManagedVolume(
+          FILES, "own", 1, 1, 100, 7900, List.of(), Optional.empty(), true, VerifyState.NONE, Optional.empty());
+  private static final List<StoredBackup> BACKUPS =
+      List.of(backup("a", "ha", "own"), backup("b", "ha", "own"), backup("c", "other", "foreign"));
+
+  @BeforeEach
+  void daemonAcceptsEverything() {
+    daemon().on(Endpoints.BACKUPS, _ -> new BackupList(NAS.text(), BACKUPS, false));
+    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(VOLUME)));
+    daemon()
+        .on(
+            Endpoints.BACKUP_MANIFEST,
+            _ -> new BackupDescription(BACKUPS.getFirst(), manifest("ha", "own")));
+    daemon()
+        .on(
+            Endpoints.START_JOB,
+            job -> new JobAnswer(Optional.of(done((RestoreRequest) job.request())), "", List.of()));
+  }
+
+  @Test
+  void showsResultsAndErrors() throws IOException {
+    String text =
+        vm("restore files --in-place --confirm files").out()
+            + vm("backup test files").out()
+            + vm("restore files --in-place --backup cccccccc").err()
+            + vm("restore files --in-place --as gone").err()
+            + vm("restore files --in-place --vg other").err()
+            + vm("restore files --confirm files").err()
+            + vm("restore files --backup dddddddd").err();
+    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of()));
+    Golden.check("vm-restore", text + vm("restore files").err());
+  }
+
+  @Test
+  void onlyTheNameConfirmsARestoreInPlace() {
+    assertThat(vm("restore files --in-place --yes").code()).isNotZero();
+    assertThat(vm("restore files --in-place --confirm web").code()).isNotZero();
+    assertThat(started()).isEmpty();
+    assertThat(vm("restore files --in-place --confirm files").code()).isZero();
+    assertThat(started())
+        .containsExactly(
+            new RestoreInPlace(FILES, "b".repeat(64), manifest("ha", "own"), "own", false));
+  }
+
+  @Test
+  void passesTheOptionsForNewDisks() {
+    vm("restore files --backup aaaaaaaa --as old --mount /srv/old --disk /dev/sdb");
+    RestoreAsNew request = (RestoreAsNew) started().getFirst();
+    assertThat(request.name().value() + request.backup()).isEqualTo("old" + "a".repeat(64));
+    assertThat(request.mount()).contains("/srv/old");
+    assertThat(request.target().disk(Samples.BOB)).contains("/dev/sdb");
+    assertThat(request.start()).isEmpty();
+  }
+
+  private List<VolumeRequest> started() {
+    return daemon().received(JobRequest.class).stream()
+        .filter(request -> !request.dryRun())
+        .map(JobRequest::request)
+        .toList();
+  }
+
+  private Run vm(String arguments) {
+    return run().hactl(("vm " + arguments).split(" ", -1));
+  }
+
+  private static StoredBackup backup(String digit, String cluster, String source) {
+    return StoredBackup.of(digit.repeat(64), manifest(cluster, source));
+  }
+
+  private static BackupManifest manifest(String cluster, String source) {
+    return new BackupManifest(
+        BackupManifest.FORMAT,
+        cluster,
+        new BackupSubject(BackupSubject.SubjectKind.VOLUME, "files", source),
+        Samples.NOW,
+        Samples.BOB,
+        true,
+        Optional.empty(),
+        Optional.of(VOLUME),
+        List.of(),
+        List.of());
+  }
+
+  private static Job done(RestoreRequest request) {
+    JobPlan plan =
+        new JobPlan(
+                request instanceof TestRestore ? JobKind.TEST_RESTORE : JobKind.RESTORE,
+                request instanceof TestRestore ? List.of() : List.of(VOLUME),
+                List.of(new JobStep(JobAction.WAIT_FOR_REPOSITORY, FILES, List.of())),
+                List.of(),
+                0,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty())
+            .with(
+                request instanceof TestRestore test
+                    ? new RestoreTestDetail(NAS, test.subject(), test.backup(), Duration.ZERO)
+                    : new RestoreDetail("vm restore files", NAS, request.backup(), Samples.NOW, List.of()));
+    return new Job(
+        7,
+        plan,
+        "root@alice",
+        Samples.NOW,
+        Samples.NOW,
+        JobState.DONE,
+        0,
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        JobResult.NONE);
+  }
+}
