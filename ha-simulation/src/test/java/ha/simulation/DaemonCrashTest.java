@@ -125,6 +125,21 @@ final class DaemonCrashTest {
       scene.settle();
     }
     assertThat(scene.cluster.record().fences()).isEmpty();
+    assertThat(scene.cluster.record().outages().ended()).isEmpty();
+    assertThat(scene.cluster.record().outages().ongoing()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aVmThatEndsDuringTheWaitHasAnOutage(CrashShape shape) {
+    CrashScene scene = new CrashScene(shape);
+    scene.bob.killDaemon(RESTART);
+    scene.pass(3);
+    scene.bob.kill("db");
+    scene.settle();
+    assertThat(scene.cluster.record().outages().ended())
+        .map(outage -> outage.service().value())
+        .containsExactly("db");
   }
 
   @ParameterizedTest

@@ -77,6 +77,14 @@ public interface ResourceEvents {
     }
   }
 
+  /** Corrects an {@link OutageBegan}. */
+  record OutageWithdrawn(ResourceId service, NodeName node) implements Described {
+    @Override
+    public String text() {
+      return service + " was not down: it kept running while the daemon on " + node + " restarted";
+    }
+  }
+
   /** The node is absent if the service was stopped or removed instead of starting again. */
   record OutageEnded(
       ResourceId service,

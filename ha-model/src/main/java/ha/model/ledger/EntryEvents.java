@@ -262,6 +262,12 @@ final class EntryEvents implements OutageUpdate.Listener {
   }
 
   @Override
+  public void withdrawn(Outage o, Instant at) {
+    Described event = new ResourceEvents.OutageWithdrawn(o.service(), o.node());
+    ofService(at, Gravity.CHANGE, o.service(), Optional.of(o.node()), event);
+  }
+
+  @Override
   public void runs(ResourceId service, NodeName node, Instant at) {
     ofService(
         at,

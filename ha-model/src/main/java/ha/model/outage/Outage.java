@@ -88,6 +88,10 @@ public record Outage(
     return cause == Cause.UPLINK_LOST;
   }
 
+  public boolean isLossOf(NodeName lost) {
+    return cause == Cause.NODE_LOST && node.equals(lost);
+  }
+
   public boolean ongoing() {
     return ended.isEmpty();
   }

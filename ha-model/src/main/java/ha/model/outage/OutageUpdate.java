@@ -26,6 +26,9 @@ public final class OutageUpdate {
 
     void ended(Outage outage);
 
+    /** The outage is deleted, because the service had kept running. */
+    void withdrawn(Outage outage, Instant at);
+
     /** The service has started, or moved without an outage. */
     void runs(ResourceId service, NodeName node, Instant at);
 
@@ -54,6 +57,7 @@ public final class OutageUpdate {
     ResourceId service = change.service();
     switch (change) {
       case ServiceChange.Running c -> running(c);
+      case ServiceChange.KeptRunning c -> withdraw(c);
       case ServiceChange.Frozen c -> freeze(c);
       case ServiceChange.Thawed c ->
           resume(service, Outage.Cause.WRITES_FROZEN, c.at(), c.resumed());
@@ -113,6 +117,15 @@ public final class OutageUpdate {
       added.ifPresent(node -> listener.runs(service, node, change.at()));
     }
     place(service, change.nodes(), change.at());
+  }
+
+  private void withdraw(ServiceChange.KeptRunning change) {
+    Outage open = ongoing.get(change.service());
+    if (open != null && open.isLossOf(change.node())) {
+      ongoing.remove(change.service());
+      place(change.service(), List.of(change.node()), change.at());
+      listener.withdrawn(open, change.at());
+    }
   }
 
   /** The service keeps its placement. A repeated change has no effect. */

@@ -17,6 +17,9 @@ public sealed interface ServiceChange {
     }
   }
 
+  /** Only the node's daemon had crashed, so the service's open outage was none. Format 8. */
+  record KeptRunning(ResourceId service, Instant at, NodeName node) implements ServiceChange {}
+
   /** The service should run, but runs nowhere. */
   record Down(ResourceId service, Instant at, Outage.Cause cause, NodeName node, String detail)
       implements ServiceChange {}

@@ -14,6 +14,7 @@ import ha.model.history.InstanceState;
 import ha.model.history.OperationOutcome;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.NodeLoss;
 import ha.model.ledger.OperatorOverride;
 import ha.model.outage.Outage;
 import ha.model.outage.OutageLog;
@@ -213,6 +214,9 @@ final class ServiceTracker {
     List<NodeName> nodes = runningOn(service, goal, before, view, step.wall());
     if (!nodes.isEmpty()) {
       if (!nodes.equals(before)) {
+        if (before.isEmpty() && survivedDaemonCrash(service, nodes.getFirst(), view.record())) {
+          unwritten.add(new ServiceChange.KeptRunning(service, step.wall(), nodes.getFirst()));
+        }
         report(new ServiceChange.Running(service, step.wall(), nodes));
       }
     } else if (goal.stopped()) {
@@ -227,6 +231,26 @@ final class ServiceTracker {
                   .map(node -> stopped(service, goal, node, trigger, view, step.wall())))
           .ifPresent(this::report);
     }
+  }
+
+  /**
+   * Whether a restarted daemon has found the service running. After any other kind of loss, the
+   * service may have been unreachable.
+   */
+  private boolean survivedDaemonCrash(ResourceId service, NodeName node, ClusterRecord record) {
+    Outage open = record.outages().ongoing().get(service);
+    MemberState member = members.get(node);
+    return format >= Build.SINGLE_FAILURES
+        && open != null
+        && open.isLossOf(node)
+        && member != null
+        && member.history().onlyMonitored(service)
+        && record.losses().reversed().stream()
+            .filter(lost -> lost.node().equals(node))
+            .findFirst()
+            .flatMap(LedgerEntry.NodeLost::loss)
+            .filter(loss -> loss.cause() == NodeLoss.Cause.PORT_CLOSED)
+            .isPresent();
   }
 
   private void report(ServiceChange change) {

@@ -203,6 +203,13 @@ public final class NodeHistory {
     return of(resource).latest();
   }
 
+  /** Whether this history has no operation that changed the state of the resource. */
+  public boolean onlyMonitored(ResourceId resource) {
+    return instances(resource).stream()
+        .flatMap(instance -> latest(instance).stream())
+        .allMatch(result -> List.of("monitor", "notify").contains(result.operation()));
+  }
+
   /** Whether the resource is or may be promoted. */
   public boolean isPromoted(ResourceId resource) {
     return of(resource).state().mayBePromoted();
