@@ -8,6 +8,7 @@ import static ha.setup.doctor.OutcomeCause.CANNOT_RUN_ELSEWHERE;
 import static ha.setup.doctor.OutcomeCause.CONTINUES_ALONE;
 import static ha.setup.doctor.OutcomeCause.DAEMON_NOT_RESTARTED;
 import static ha.setup.doctor.OutcomeCause.DAEMON_RESTARTS;
+import static ha.setup.doctor.OutcomeCause.DISK_HANGS;
 import static ha.setup.doctor.OutcomeCause.FAILOVER;
 import static ha.setup.doctor.OutcomeCause.FENCE_FAILED;
 import static ha.setup.doctor.OutcomeCause.FENCE_SHARES_POWER;
@@ -205,6 +206,7 @@ class FailurePredictionTest extends CommandTest {
     expect("mains", BOB, FENCE_SHARES_POWER, CONTINUES_ALONE);
     expect("BMC", ALICE, UNAFFECTED, UNAFFECTED);
     expect("disk", ALICE, PEER_DISK_UNMONITORED, UNAFFECTED);
+    expect("hanging disk", BOB, DISK_HANGS, UNAFFECTED);
     expect("link 0", ALICE, LIVE_MIGRATION, UNAFFECTED);
     expect("link 1", ALICE, REPLICATION_STOPS, REPLICATION_STOPS);
     expect("daemon", ALICE, DAEMON_RESTARTS, UNAFFECTED);

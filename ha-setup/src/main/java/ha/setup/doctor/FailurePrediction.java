@@ -37,6 +37,8 @@ public record FailurePrediction(
     BMC,
     /** A disk with VM data returns errors. */
     DISK,
+    /** A disk with VM data neither completes nor fails its requests. */
+    HANGING_DISK,
     /** The node's cable for a cluster link. */
     LINK,
     /** The node's cable for a VM network that is not a cluster link. */

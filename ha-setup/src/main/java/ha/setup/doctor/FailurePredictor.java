@@ -3,6 +3,7 @@ package ha.setup.doctor;
 import static ha.setup.doctor.OutcomeCause.CONTINUES_ALONE;
 import static ha.setup.doctor.OutcomeCause.DAEMON_NOT_RESTARTED;
 import static ha.setup.doctor.OutcomeCause.DAEMON_RESTARTS;
+import static ha.setup.doctor.OutcomeCause.DISK_HANGS;
 import static ha.setup.doctor.OutcomeCause.FAILOVER;
 import static ha.setup.doctor.OutcomeCause.FENCE_UNCHECKED;
 import static ha.setup.doctor.OutcomeCause.FENCING_DISABLED;
@@ -77,7 +78,12 @@ public final class FailurePredictor {
     }
     List<FailurePrediction> all =
         new ArrayList<>(
-            List.of(loss(FailedPart.SERVER), loss(FailedPart.MAINS_POWER), disk(), daemon()));
+            List.of(
+                loss(FailedPart.SERVER),
+                loss(FailedPart.MAINS_POWER),
+                disk(),
+                hangingDisk(),
+                daemon()));
     if (obstacles.node().fenceDevices().stream()
         .anyMatch(device -> DeviceTrait.SHARES_POWER.appliesTo(device.agent()))) {
       all.add(result(FailedPart.BMC, UNAFFECTED, UNAFFECTED));
@@ -145,6 +151,14 @@ public final class FailurePredictor {
     return result(
         FailedPart.DISK,
         obstacles.hasReplicas() ? best.orWorse(obstacles.ownData()) : STORAGE_UNKNOWN,
+        obstacles.otherData());
+  }
+
+  /** DRBD disconnects a Secondary whose disk hangs, but a Primary waits for its own disk. */
+  private FailurePrediction hangingDisk() {
+    return result(
+        FailedPart.HANGING_DISK,
+        obstacles.hasReplicas() ? DISK_HANGS : STORAGE_UNKNOWN,
         obstacles.otherData());
   }
 

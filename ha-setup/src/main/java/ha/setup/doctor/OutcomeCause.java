@@ -24,6 +24,7 @@ public enum OutcomeCause {
   NO_FENCING(VmOutcome.WAIT_FOR_PERSON, "because the server has no usable fence device"),
   NO_TAKEOVER_WINDOW(VmOutcome.WAIT_FOR_PERSON, "with frozen disks"),
   FROZEN(VmOutcome.WAIT_FOR_PERSON, "with frozen disks"),
+  DISK_HANGS(VmOutcome.WAIT_FOR_PERSON, "with frozen disks, which the cluster reports"),
   QUORUM_LOST(VmOutcome.WAIT_FOR_PERSON, "because the cluster loses quorum"),
   NO_SPARE_SERVER(VmOutcome.WAIT_FOR_PERSON, "because no other server is available"),
   NO_REPLICA(VmOutcome.WAIT_FOR_PERSON, "because a volume has no second replica"),
@@ -81,6 +82,7 @@ public enum OutcomeCause {
           HOST_UNCHECKED ->
           Optional.empty();
       case PEER_DISK_UNMONITORED -> edit("for early warnings, set 'hardware-monitoring: true'");
+      case DISK_HANGS -> advice("set up alerts, so that someone can fence the server");
       case NO_RESTART_GRACE -> edit("remove 'restart-grace: 0s'");
       case DAEMON_NOT_RESTARTED -> advice("run the daemon as had.service");
       case LAST_LINK -> advice("add or repair a second cluster link");
