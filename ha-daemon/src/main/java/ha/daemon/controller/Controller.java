@@ -45,7 +45,6 @@ import ha.model.vm.VmOperation.VmMigration;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -74,13 +73,11 @@ public final class Controller {
   private final RecheckTimer recheck = new RecheckTimer();
   private final ClockSteps clockSteps = new ClockSteps();
   private final EarlyMessages early = new EarlyMessages();
+  private final UnrecordedPowerOns powerOns = new UnrecordedPowerOns();
   private ControllerView view;
 
   /** Present until this daemon joins its first term. */
   private Optional<ControllerView> viewOnDisk = Optional.empty();
-
-  /** Power-on results (empty, or the failure) that this node could not record yet. */
-  private final SortedMap<NodeName, Optional<String>> power = new TreeMap<>();
 
   private Term term = Term.NONE;
   private Optional<NodeName> leader = Optional.empty();
@@ -141,6 +138,11 @@ public final class Controller {
   /** This node's current state, as reported to a leader. */
   public NodeReport report() {
     return local.nodeReport();
+  }
+
+  /** This node's attributes, which may be newer than those in the cluster state. */
+  public SortedMap<String, String> attributes() {
+    return local.attributes();
   }
 
   /** The leader's state and plan. Empty on other nodes. */
@@ -258,7 +260,7 @@ public final class Controller {
       }
       case ControllerEvent.PowerEnded e -> {
         if (leadership == null) {
-          power.put(e.node(), e.staysOff());
+          powerOns.add(e);
         } else {
           leadership.fences().powerEnded(e.node(), e.staysOff(), step);
         }
@@ -329,15 +331,11 @@ public final class Controller {
     hold.saw(event.members().keySet());
     pendingPlans.drop();
     leadership = new Leadership(self, event, pendingPlans, hold);
-    local.follow(term, self, step);
+    local.follow(term, self, view.record(), step);
     leadership.begin(view.record(), event.members(), step);
-    power.keySet().removeAll(event.members().keySet());
-    // The result may be that of an earlier fence. A second power-on does no harm.
-    power.keySet().removeIf(node -> OwedPower.isOwed(view.record(), node));
-    for (Map.Entry<NodeName, Optional<String>> ended : power.entrySet()) {
-      leadership.fences().powerEnded(ended.getKey(), ended.getValue(), step);
+    for (var ended : powerOns.take(event.members().keySet(), view.record())) {
+      leadership.fences().powerEnded(ended.node(), ended.staysOff(), step);
     }
-    power.clear();
     step.say("this node leads term " + term + " with " + event.members().keySet());
     receiveEarly(step);
   }
@@ -349,7 +347,7 @@ public final class Controller {
     pendingPlans.drop();
     viewOnDisk = Optional.empty();
     withoutLeader.end();
-    local.follow(term, event.leader(), step);
+    local.follow(term, event.leader(), view.record(), step);
     step.say("this node follows " + event.leader() + " in term " + term);
     receiveEarly(step);
   }
