@@ -12,6 +12,7 @@ import ha.api.OrderRequest;
 import ha.api.Replica;
 import ha.api.ReplicaProblems;
 import ha.api.RequestError;
+import ha.daemon.api.view.QuorumProblems;
 import ha.daemon.api.view.TakeoverProblems;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
@@ -150,6 +151,30 @@ final class TakeoverWindowTest {
       scene.faults.loseMains(scene.idle.machine());
       scene.pass(60);
       assertThat(writes(scene.active)).isFalse();
+    }
+  }
+
+  @Test
+  void theStatusWarnsOfFrozenWritesInMaintenanceMode() {
+    try (var scene = new TakeoverScene("45s", Variant.SOUND)) {
+      Order order =
+          new Order.MaintenanceOrder(
+              Optional.empty(), Optional.empty(), true, Optional.empty(), "");
+      scene.call(scene.active, Endpoints.ORDER, Json.text(new OrderRequest(order)));
+      scene.pass(3);
+      scene.faults.loseMains(scene.idle.machine());
+      scene.pass(60);
+      assertThat(writes(scene.active)).isFalse();
+      assertThat(scene.ask(scene.active, Endpoints.STATUS).problems())
+          .filteredOn(problem -> problem.is(QuorumProblems.FencingNotPossible.class))
+          .singleElement()
+          .matches(problem -> problem.next().contains("DRBD suspends the writes to"));
+
+      Order off = new Order.FenceConfirmOrder(scene.idle.machine().name(), "", Optional.empty());
+      scene.world.observer().vouched(scene.idle.machine());
+      scene.call(scene.active, Endpoints.ORDER, Json.text(new OrderRequest(off)));
+      scene.pass(10);
+      assertThat(writes(scene.active)).isTrue();
     }
   }
 

@@ -34,7 +34,6 @@ import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.EntryLimits;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.RestoredStorage;
-import ha.model.vm.VmOperation.VmMigration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -301,7 +300,6 @@ public final class NodeCore {
     losses.clear();
     handler.feed().termBegan(e.term());
     out.add(new CoreEffect.TermBegan(e.term(), true));
-    expectArrivals();
     noted(Note.Kind.MEMBER, "leads term " + e.term() + " of " + e.members().keySet());
   }
 
@@ -312,19 +310,7 @@ public final class NodeCore {
         .handOver(agreement.format())
         .forEach(n -> controller(new CoreEvent.OperationRemarked(n)));
     out.add(new CoreEffect.TermBegan(e.term(), false));
-    expectArrivals();
     noted(Note.Kind.MEMBER, "in term " + e.term() + ", led by " + e.leader());
-  }
-
-  /** After a restart of both daemons, only the log knows that a VM may have arrived here. */
-  private void expectArrivals() {
-    for (var operation : controller.record().operations()) {
-      if (operation instanceof VmMigration m
-          && m.holdsLock()
-          && m.target().equals(agreement.view().self())) {
-        out.add(new CoreEffect.MayArrive(m.resource()));
-      }
-    }
   }
 
   private void suspended(AgreementEffect.Suspended e) {
@@ -489,7 +475,7 @@ public final class NodeCore {
         controller.leader(),
         controller.leaderView(moment()),
         controller.report(),
-        new TakeoverText(self, controller).addTo(quorum, agreement.takeover()),
+        new TakeoverText(self, controller, wall).addTo(quorum, agreement.takeover()),
         links,
         QuorumText.programs(agreement.view()),
         agreement.format(),

@@ -5,32 +5,41 @@ import ha.api.ClusterStatus.Waiting;
 import ha.api.Replica;
 import ha.api.StatusProblem;
 import ha.api.TakeoverStatus;
+import ha.daemon.api.replica.PeerFencing;
+import ha.daemon.api.view.QuorumProblems.FencingNotPossible;
 import ha.daemon.api.view.TakeoverProblems;
 import ha.daemon.api.view.TakeoverProblems.ContinuingAlone;
 import ha.daemon.api.view.TakeoverProblems.TakeoverExpired;
 import ha.daemon.controller.Controller;
 import ha.membership.agreement.TakeoverView;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.plan.Problem.Severity;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Adds the state of the takeover window to the quorum status. */
-record TakeoverText(NodeName self, Controller controller) {
+/** Adds the state of the takeover window and of the suspended writes to the quorum status. */
+record TakeoverText(NodeName self, Controller controller, Instant wall) {
 
   QuorumStatus addTo(QuorumStatus quorum, Optional<TakeoverView> view) {
-    if (view.isEmpty() || quorum.waiting().isEmpty()) {
+    if (quorum.waiting().isEmpty()) {
       return quorum;
     }
-    TakeoverStatus status = status(view.get());
     Waiting former = quorum.waiting().get();
+    Optional<TakeoverStatus> status = view.map(this::status);
     Waiting waiting =
         former
             .problem()
-            .filter(_ -> former.nodes().contains(status.peer()))
-            .map(p -> problem(p, status).withTimes(Optional.of(former.since()), status.resumes()))
+            .flatMap(p ->
+                unmonitoredFreeze(p, status)
+                    .or(() ->
+                        status
+                            .filter(s -> former.nodes().contains(s.peer()))
+                            .map(s ->
+                                problem(p, s).withTimes(Optional.of(former.since()), s.resumes()))))
             .map(p ->
                 new Waiting(former.nodes(), former.since(), p.text(), p.remedy(), Optional.of(p)))
             .orElse(former);
@@ -41,7 +50,29 @@ record TakeoverText(NodeName self, Controller controller) {
         quorum.total(),
         waiting.text(),
         Optional.of(waiting),
-        Optional.of(status));
+        status);
+  }
+
+  /** In maintenance mode, no monitor reports that DRBD waits for the fence. */
+  private Optional<StatusProblem> unmonitoredFreeze(
+      StatusProblem general, Optional<TakeoverStatus> status) {
+    if (!general.is(FencingNotPossible.class)
+        || !new PeerFencing(controller.definitions(), controller.record(), wall).isInMaintenance()
+        || status.filter(s -> !s.alone().isEmpty() || s.expired()).isPresent()) {
+      return Optional.empty();
+    }
+    var reported = Map.of(self, controller.attributes());
+    List<ResourceId> volumes =
+        controller.activeResources().stream()
+            .map(instance -> new ResourceId(instance.base()))
+            .filter(id -> Replica.of(reported, id, self).filter(Replica::isPrimary).isPresent())
+            .toList();
+    return volumes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            general.withNext(
+                "if the replication is interrupted too, DRBD suspends the writes to %s until that node rejoins or is confirmed off"
+                    .formatted(Phrases.list(volumes))));
   }
 
   /**
@@ -49,7 +80,7 @@ record TakeoverText(NodeName self, Controller controller) {
    * takeover record is not enough, because it remains after a reboot or a disk failure.
    */
   private TakeoverStatus status(TakeoverView view) {
-    var reported = Map.of(self, controller.report().attributes());
+    var reported = Map.of(self, controller.attributes());
     List<ResourceId> alone =
         view.alone().stream()
             .filter(volume ->

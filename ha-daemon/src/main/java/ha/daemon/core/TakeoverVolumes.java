@@ -21,8 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -61,15 +59,15 @@ public record TakeoverVolumes(
   }
 
   @Override
-  public Set<ResourceId> suspended() {
-    var reported = Map.of(self, controller.report().attributes());
-    Set<ResourceId> volumes = new TreeSet<>();
-    for (var resource : controller.definitions().map(Definitions::primitives).orElse(List.of())) {
-      Replica.of(reported, resource.id(), self)
-          .filter(own -> own.isPrimary() && own.isUpToDate() && own.suspended().contains("fencing"))
-          .ifPresent(_ -> volumes.add(resource.id()));
-    }
-    return volumes;
+  public List<ResourceId> suspended(List<ResourceId> volumes) {
+    var reported = Map.of(self, controller.attributes());
+    return volumes.stream()
+        .filter(volume ->
+            Replica.of(reported, volume, self)
+                .filter(own ->
+                    own.isPrimary() && own.isUpToDate() && own.suspended().contains("fencing"))
+                .isPresent())
+        .toList();
   }
 
   private List<Optional<SoleWrites>> inEachState(NodeName node, List<LogEntry> pending) {

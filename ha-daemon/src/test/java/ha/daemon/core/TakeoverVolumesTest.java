@@ -121,6 +121,13 @@ final class TakeoverVolumesTest {
   }
 
   @Test
+  void aQueuedMigrationDoesNotKeepTheVolumeFrozen() {
+    var queued = new VmMigration(new ResourceId("web"), ALICE, BOB, MigrationPhase.QUEUED, true);
+    assertThat(committed(new LedgerEntry.VmOperationChanged(AT, queued)).own(List.of()))
+        .contains(after(45_000));
+  }
+
+  @Test
   void theRightOverAnIdlePeerDoesNotExpire() {
     assertThat(committed().ofPeer(BOB, List.of())).isEmpty();
   }

@@ -6,7 +6,6 @@ import ha.model.ResourceId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Supplies the facts about volumes that {@link TakeoverRight} needs. Called during a step. */
 public interface TakeoverPolicy {
@@ -27,6 +26,6 @@ public interface TakeoverPolicy {
   /** The peer's volumes and the shortest window, if any of the pending entries are committed. */
   Optional<SoleWrites> ofPeer(NodeName peer, List<LogEntry> pending);
 
-  /** The local Primaries that are up to date and wait only for the fencing of their peer. */
-  Set<ResourceId> suspended();
+  /** Selects the up-to-date local Primaries that wait only for the fencing of their peer. */
+  List<ResourceId> suspended(List<ResourceId> volumes);
 }

@@ -141,8 +141,7 @@ final class TakeoverRight {
     if (policy == null || state.meta.writtenAlone().containsAll(allowed)) {
       return;
     }
-    TreeSet<ResourceId> volumes = new TreeSet<>(policy.suspended());
-    volumes.retainAll(allowed);
+    TreeSet<ResourceId> volumes = new TreeSet<>(policy.suspended(allowed));
     if (!state.meta.writtenAlone().containsAll(volumes)) {
       String text =
           "The takeover window of %s has ended. This node resumes the writes to %s alone."

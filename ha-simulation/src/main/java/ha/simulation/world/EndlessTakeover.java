@@ -6,7 +6,6 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Implements {@link Weakness#TAKEOVER_NEVER_EXPIRES}. */
 record EndlessTakeover(TakeoverPolicy sound) implements TakeoverPolicy {
@@ -21,7 +20,7 @@ record EndlessTakeover(TakeoverPolicy sound) implements TakeoverPolicy {
   }
 
   @Override
-  public Set<ResourceId> suspended() {
-    return sound.suspended();
+  public List<ResourceId> suspended(List<ResourceId> volumes) {
+    return sound.suspended(volumes);
   }
 }

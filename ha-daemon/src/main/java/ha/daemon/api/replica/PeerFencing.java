@@ -38,11 +38,12 @@ public record PeerFencing(Optional<Definitions> definitions, ClusterRecord recor
     if (option(OptionNames.Cluster.FENCING).equals("false")) {
       return Optional.of("fencing is disabled");
     }
-    boolean ordered =
-        record.override("maintenance").filter(f -> f.override().isInForce(at)).isPresent();
-    return ordered || option(OptionNames.Cluster.MAINTENANCE).equals("true")
-        ? Optional.of("the cluster is in maintenance mode")
-        : Optional.empty();
+    return isInMaintenance() ? Optional.of("the cluster is in maintenance mode") : Optional.empty();
+  }
+
+  public boolean isInMaintenance() {
+    return record.override("maintenance").filter(f -> f.override().isInForce(at)).isPresent()
+        || option(OptionNames.Cluster.MAINTENANCE).equals("true");
   }
 
   /** Whether an administrator or the configuration wants the node left off after a fence. */
