@@ -51,7 +51,7 @@ def switch_to_pacemaker(lab: StockLab, default_timeouts: bool) -> None:
         lab.wait(f"{node.name} is off", lambda: not node.pid(), PATIENCE)
         node.add_packages(stock.IMAGES / "pacemaker")
         lab.boot([node])
-        node.must(f"{pacemaker.ADAPT_HANDLER}systemctl unmask corosync pacemaker")
+        node.must(f"{pacemaker.ADAPT_HANDLER}{pacemaker.SKIP_RELOADS}systemctl unmask corosync pacemaker")
         node.must("virsh domcapabilities", PATIENCE)  # Fills the cache of libvirt before anything is measured.
 
     lab.together(install)

@@ -21,6 +21,8 @@ END
 sed -i -e 's/role:="Master"/role:="Promoted"/' \
   -e 's,cibadmin "$@" ),set -o pipefail; cibadmin "$@" | sed -f /etc/node-states.sed ),' /usr/lib/drbd/crm-fence-peer.sh
 """
+# VirtualDomain reloads systemd twice at each start of a VM. On a stock host, that would add 20 s to the interruption.
+SKIP_RELOADS = "sed -i '/^systemd_drop_in()/,/^}/{/daemon-reload/d}' /usr/lib/ocf/lib/heartbeat/ocf-shellfuncs\n"
 
 
 def corosync_conf(token_ms: int) -> str:
@@ -100,9 +102,12 @@ CONFIGURATION = f"""\
 """
 
 # The usual way to follow the network. The interval and the dampening are the agent's defaults.
+# Without a timeout, the agent derives one from the operation's timeout, and waits 36 s for a reply.
 PING = f"""\
 <clone id="connectivity"><primitive id="ping" class="ocf" provider="pacemaker" type="ping">
-  <instance_attributes id="ping-parameters"><nvpair id="hosts" name="host_list" value="{CLIENT}"/></instance_attributes>
+  <instance_attributes id="ping-parameters">
+    <nvpair id="hosts" name="host_list" value="{CLIENT}"/><nvpair id="ping-timeout" name="timeout" value="2"/>
+  </instance_attributes>
   <operations><op id="ping-monitor" name="monitor" interval="10s"/></operations>
 </primitive></clone>
 </resources>
@@ -131,9 +136,10 @@ systemctl enable --now pacemaker
 
 
 def is_idle(lab: Lab) -> bool:
-    """True if both nodes have joined, nothing is in progress, and DRBD's handler has removed its constraint."""
+    """True if both nodes have joined, nothing is in progress, and no earlier fault still prevents a promotion."""
     # While no controller is elected, crmadmin can loop forever at full CPU load.
     state = lab.alice.run("cibadmin --query")[1]
     if controller := re.search(r'dc-uuid="([12])"', state):
         state += lab.alice.run(f"timeout -s KILL 10 crmadmin --status {layout.NODES[int(controller[1]) - 1]}")[1]
-    return bool("S_IDLE" in state and state.count('join="member"') == 2 and "drbd-fence-by-handler" not in state)
+    is_restricted = "drbd-fence-by-handler" in state or 'name="pingd" value="0"' in state
+    return bool("S_IDLE" in state and state.count('join="member"') == 2 and not is_restricted)
