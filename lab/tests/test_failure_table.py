@@ -32,6 +32,9 @@ class FailureTableTest(unittest.TestCase):
         for name in ("pair/mains/idle", "witness/mains/active", "witness/disk-hang/active"):
             self.assertTrue(check(name, Outcome.WAIT), name)
 
+    def test_doctor_must_predict_a_hanging_disk(self) -> None:
+        self.assertEqual(["doctor predicted None"], check("pair/disk-hang/idle", Outcome.CONTINUE, predicted=None))
+
     def test_each_check_can_fail(self) -> None:
         self.assertFalse(check("pair/mains/idle", Outcome.CONTINUE, rebooted=["bob"]))
         for name, value in (

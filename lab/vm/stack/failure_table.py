@@ -104,7 +104,7 @@ def violations(row: Row, result: Result) -> list[str]:
     found = []
     if fault.outcome != row.required():
         found.append(f"the outcome is {fault.outcome} instead of {row.required()}")
-    if row.part != "disk-hang" and result.predicted != fault.outcome:
+    if result.predicted != fault.outcome:
         found.append(f"doctor predicted {result.predicted}")
     if row.part == "disk-hang" and fault.outcome == Outcome.WAIT and FROZEN not in result.problems:
         found.append(f"the cluster did not report {FROZEN}")

@@ -36,12 +36,13 @@ MIN_OBSERVATION = {"bmc": 10, "disk-errors": 15, "mains": 50}
 DEFAULT_MIN_OBSERVATION = 25
 MAX_OBSERVATION = 120
 
-# The fields that identify a part in doctor's "whatIf". It has no entry for a hanging disk.
+# The fields that identify a part in doctor's "whatIf".
 DOCTOR_PARTS = {
     "server": {"part": "SERVER"},
     "mains": {"part": "MAINS_POWER"},
     "bmc": {"part": "BMC"},
     "disk-errors": {"part": "DISK"},
+    "disk-hang": {"part": "HANGING_DISK"},
     "lan": {"part": "LINK", "interfaceName": "br0"},
     "direct": {"part": "LINK", "interfaceName": "vec1"},
     "daemon": {"part": "DAEMON"},
@@ -88,8 +89,6 @@ class Trial:
     def predict(self, victim: StockMachine, active: StockMachine) -> None:
         status = self.lab.status()
         self.result.leader, self.result.detection = status["leader"], status["detection"]["inForce"]
-        if self.row.part not in DOCTOR_PARTS:
-            return
         output = self.lab.nodes[layout.other(active.name)].run("hactl doctor -o json 2>/dev/null")[1]
         (layout.RUN / "doctor.json").write_text(output)
         try:
@@ -137,13 +136,24 @@ class Trial:
         status = self.lab.status(node) if self.uses_had else {}
         return sorted({problem["code"] for problem in status.get("problems", []) if problem.get("code")})
 
-    def observe(self, survivor: StockMachine) -> bool:
+    def await_pacemaker(self, victim: StockMachine) -> None:
+        """A fenced node stays off until the repair. Queries end with the guest, because they would slow its restart."""
+
+        def has_reacted() -> bool:
+            return not victim.pid() or not self.is_steady() or self.is_ready()
+
+        self.lab.wait("Pacemaker has reacted", has_reacted, MAX_OBSERVATION, pause=2)
+        time.sleep(MAX_STEADY_GAP)
+
+    def observe(self, victim: StockMachine, survivor: StockMachine) -> bool:
         """Returns whether the guest works while the fault lasts."""
         deadline = time.monotonic() + MAX_OBSERVATION
         time.sleep(MIN_OBSERVATION.get(self.row.part, DEFAULT_MIN_OBSERVATION))
-        if self.row.part == "disk-errors" or (self.row.part == "daemon" and not self.uses_had):
-            # The guest still works, but the cluster may be about to move it.
+        # The guest still works, but the cluster may be about to move it.
+        if self.row.part == "disk-errors":
             self.lab.wait("the cluster is idle", self.is_ready, MAX_OBSERVATION, pause=2)
+        elif self.row.part in ("daemon", "corosync") and not self.uses_had:
+            self.await_pacemaker(victim)
         awaits_alert = (self.row.part, self.row.role) == ("disk-hang", "active")
         while not self.is_steady():
             if time.monotonic() > deadline or (awaits_alert and FROZEN in self.problems(survivor)):
@@ -182,7 +192,7 @@ class Trial:
         self.run.act(f"{self.row}: the fault starts on {victim.name} at {result.started}")
         before, start = records.latest(VM), time.monotonic()
         self.inject(victim)
-        result.fault = self.phase(start, before, self.observe(survivor))
+        result.fault = self.phase(start, before, self.observe(victim, survivor))
         before, start = records.latest(VM), time.monotonic()
         result.load_average = round(os.getloadavg()[0], 1)
         result.problems = self.problems(survivor)
