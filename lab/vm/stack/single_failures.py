@@ -35,6 +35,7 @@ MAX_STEADY_GAP = 2.5
 MIN_OBSERVATION = {"bmc": 10, "disk-errors": 15, "mains": 50}
 DEFAULT_MIN_OBSERVATION = 25
 MAX_OBSERVATION = 120
+MAX_PACEMAKER_MOVE = 300  # Its shell agents need minutes on a busy machine, which must not count as waiting.
 
 # The fields that identify a part in doctor's "whatIf".
 DOCTOR_PARTS = {
@@ -147,7 +148,8 @@ class Trial:
 
     def observe(self, victim: StockMachine, survivor: StockMachine) -> bool:
         """Returns whether the guest works while the fault lasts."""
-        deadline = time.monotonic() + MAX_OBSERVATION
+        is_slow = not self.uses_had and self.row.part != "mains"
+        deadline = time.monotonic() + (MAX_PACEMAKER_MOVE if is_slow else MAX_OBSERVATION)
         time.sleep(MIN_OBSERVATION.get(self.row.part, DEFAULT_MIN_OBSERVATION))
         # The guest still works, but the cluster may be about to move it.
         if self.row.part == "disk-errors":
