@@ -129,7 +129,7 @@ class Cluster:
         with self.config_lock:
             return json.dumps(self.config, indent=1) + "\n"  # JSON is valid YAML.
 
-    def boot(self, disk_images: bool = False) -> None:
+    def boot(self, disk_images: bool = False, drbd: bool = False) -> None:
         had.install(self.lab, self.build, self.config_text())
         for node in self.nodes:
             node.environment["EXTRA_OCF_AGENTS"] = str(HERE / "ocf")
@@ -143,6 +143,8 @@ class Cluster:
             if node in self.hosts and self.shape.fallback:
                 had.add_setting(node, "watchdog", self.lab.add_watchdog(node, FALLBACK_TIMEOUT))
                 had.add_setting(node, "watchdog-timeout", f"{FALLBACK_TIMEOUT}s")
+            if drbd:
+                node.boot_command = [HERE / "boot-drbd", *node.boot_command]
             if disk_images:
                 node.disk.convert_to_image()
         for node in self.nodes:

@@ -96,8 +96,11 @@ def boot_with_volume(cluster: Cluster) -> tuple[Node, Node]:
     volume = cluster.writer("data")
     volume |= {"agent": "ocf:linbit:drbd", "promotable": True}
     volume["with"] |= {"promotable": "yes", "drbd_resource": "r0"}
+    # Only a monitor of the Primary reports the suspended writes.
+    monitor = volume["operations"]["monitor"]
+    volume["operations"]["monitor"] = [monitor, monitor | {"interval": "2s", "role": "promoted"}]
     cluster.config["resources"] = {"data": volume}
-    cluster.boot()
+    cluster.boot(drbd=True)
     time.sleep(4)  # Both replicas report their roles.
     primary = cluster.node(cluster.locations()["data"][0])
     return primary, next(node for node in cluster.hosts if node is not primary)
@@ -112,7 +115,6 @@ def writes_resume(cluster: Cluster, primary: Node, peer: Node, start: float) -> 
         except had.ApiError:
             return False
 
-    cluster.control("disconnected")
     time.sleep(cluster.detection + 1)
     if not wait_until(may_write, WINDOW + 20, 0.5):
         return [f"interrupted: the writes on {primary.name} did not resume"]
@@ -126,8 +128,10 @@ def idle_mains_loss(cluster: Cluster) -> list[str]:
     primary, secondary = boot_with_volume(cluster)
     start = time.monotonic()
     plug_in = pull_plug(cluster, secondary)
+    reconnect = cluster.control("disconnected")
     violations = writes_resume(cluster, primary, secondary, start)
     secondary.power_on()
+    reconnect()
     violations += cluster.await_recovery(90)
     plug_in()
     return violations + interrupted(cluster, start)
@@ -141,6 +145,7 @@ def late_bmc(cluster: Cluster) -> list[str]:
     cluster.lab.bmcs[secondary].unplug()
     start = time.monotonic()
     secondary.cut(cluster.lab.links)
+    cluster.control("disconnected")
     time.sleep(cluster.detection + 3)  # The Secondary has started to fence.
     had.signal_daemon(secondary, signal.SIGSTOP)
     violations = writes_resume(cluster, primary, secondary, start)
