@@ -203,6 +203,8 @@ class StockLab(Lab):  # type: ignore[misc]
         for node in self.each():
             node.start_bmc()
         self.boot()
+        # libvirt probes QEMU once. On a busy machine, that takes longer than "hactl vm create" waits.
+        self.together(lambda node: node.must("virsh capabilities", 600))
 
     def end(self) -> None:
         self.witness.stop()
