@@ -2,8 +2,10 @@ package ha.simulation;
 
 import ha.daemon.controller.state.LeaderView;
 import ha.membership.agreement.Build;
+import ha.membership.ledger.Electorate;
 import ha.model.ledger.Position;
 import ha.model.plan.Plan;
+import ha.model.snapshot.Standing;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.BlueprintWriter;
 import ha.simulation.cluster.ConfigEditor.Change;
@@ -40,6 +42,7 @@ final class Simulation {
   private final long seed;
   private final RunKind kind;
   private final World world;
+  private final Oracle oracle;
   private final RunVerdict verdict;
   private final Pacer pacer;
   private final ServiceCheck health;
@@ -112,7 +115,8 @@ final class Simulation {
       world.speedUpJobs();
       world.installFormat(seed % 4 == 2 ? Build.TYPED_VMS - 1 : Build.NEWEST);
     }
-    this.verdict = made[0].verdict();
+    this.oracle = made[0];
+    this.verdict = oracle.verdict();
     this.pacer = new Pacer(world.timeline(), verdict);
     this.health = new ServiceCheck(world);
     this.operators = new Operators(world, all.split());
@@ -286,8 +290,23 @@ final class Simulation {
       pacer.require(
           LIVENESS,
           "all but a dead node was repaired",
-          tidying(() -> hasMajority() ? health.whyNotRunning(Set.of()) : Optional.empty()));
+          tidying(() ->
+              hasMajority() && !isSurvivorDead()
+                  ? health.whyNotRunning(Set.of())
+                  : Optional.empty()));
     }
+  }
+
+  /**
+   * A fenced server and the witness must wait for the other server, which may have committed
+   * entries alone (S4). The manual states this limit.
+   */
+  private boolean isSurvivorDead() {
+    Electorate electorate = Electorate.of(world.blueprint().definitions());
+    return world.machines().stream()
+        .filter(Machine::isBroken)
+        .flatMap(dead -> electorate.otherBesideWitness(dead.name()).stream())
+        .anyMatch(peer -> oracle.committed().node(peer).standing() == Standing.FENCED);
   }
 
   private boolean hasMajority() {

@@ -354,6 +354,11 @@ public final class Oracle implements WorldObserver {
     verdict.excuse(Limit.RESTORED_STATE);
   }
 
+  /** The latest cluster state that any node has committed. */
+  public ClusterRecord committed() {
+    return records.newest();
+  }
+
   @Override
   public void acknowledged(Revision revision) {
     records.acknowledged(revision);

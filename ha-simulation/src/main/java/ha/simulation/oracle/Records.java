@@ -40,6 +40,10 @@ final class Records {
             + other.position());
   }
 
+  ClusterRecord newest() {
+    return committed.isEmpty() ? ClusterRecord.EMPTY : committed.lastEntry().getValue();
+  }
+
   void acknowledged(Revision revision) {
     acknowledged.put(revision.number(), revision);
   }
