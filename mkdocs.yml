@@ -37,6 +37,7 @@ nav:
   - Tutorials:
       - docs/tutorials/demo.md
       - docs/tutorials/first-vm.md
+      - docs/tutorials/backup-and-restore.md
       - docs/tutorials/web-service.md
       - docs/tutorials/xen-on-drbd.md
   - Guides:

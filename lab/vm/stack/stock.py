@@ -19,6 +19,7 @@ from stack.wire import RECORDS
 
 SCRIPTS = layout.HERE / "stock"
 IMAGES = Path(os.environ.get("LAB_IMAGES", "/var/tmp/ha-stock-image")).resolve()
+BACKUP_TOOLS = IMAGES / "backup-tools"
 INSTALLED = layout.LAB / "installed"
 SHARE = layout.LAB / "share"  # /mnt on both hosts
 DISKS = ("vda", "vdb")
@@ -57,11 +58,12 @@ def find_package(build: Path, name: str) -> Path:
 
 def build_images(image: str) -> None:
     subprocess.run([SCRIPTS / "build-images", IMAGES, "host", image], check=True)
+    subprocess.run([SCRIPTS / "download-packages", IMAGES, BACKUP_TOOLS.name, "restic", "fuse3"], check=True)
 
 
 def install(build: Path) -> bool:
     """Builds the root disk for new hosts. Returns whether it has changed."""
-    packages = [find_package(build, name) for name in ("ha", "ha-runtime")]
+    packages = [find_package(build, name) for name in ("ha", "ha-runtime")] + sorted(BACKUP_TOOLS.glob("*.deb"))
     script, stamp = SCRIPTS / "install-packages", INSTALLED / "complete"
     inputs = [*packages, script, SCRIPTS / "fastclock.c"]
     digest = hashlib.sha256(b"".join(file.read_bytes() for file in inputs)).hexdigest()

@@ -1,0 +1,160 @@
+"""Measures backups and restores against plain restic, and what a backup costs the daemon and the guest."""
+
+import itertools
+import json
+import os
+import re
+import statistics
+import time
+from collections.abc import Iterator
+from datetime import datetime
+
+from stack import layout, records, two_disks
+from stack.backup_faults import Job, await_idle, current_step, list_jobs, set_up_repository, start_job
+from stack.backup_tutorial import PASSWORD_FILE
+from stack.machine import LabError, Machine
+from stack.scenarios import STOCK, scenario
+from stack.stock import SHARE
+from stack.two_disks import MIB, PLATFORM, hactl
+from stack.volume_faults import PATIENCE
+from stack.xen_tutorial import VM, Run
+
+SMALL_MIB = int(os.environ.get("LAB_BENCH_MIB", "32"))
+SIZES = (SMALL_MIB, 10 * SMALL_MIB)
+RESTIC = f"restic --repo /mnt/nas/plain --password-file {PASSWORD_FILE} --quiet"
+DAEMON = "/proc/$(systemctl show --property MainPID --value had)"
+CHUNK = 64 << 10
+
+Figures = dict[str, float]
+
+
+def drop_caches(run: Run) -> None:
+    """Also resets the daemon's peak memory."""
+    await_idle(run, run.lab.alice)
+    run.lab.together(lambda node: node.must(f"sync; echo 1 >/proc/sys/vm/drop_caches; echo 5 >{DAEMON}/clear_refs"))
+
+
+def peak_mib(node: Machine) -> float:
+    return int(node.must(f"awk '/^VmHWM/ {{ print $2 }}' {DAEMON}/status")) / 1024
+
+
+def time_job(run: Run, words: str) -> tuple[float, Job]:
+    """The time between the job's first and last log entry. It excludes the start of hactl."""
+    alice = run.lab.alice
+    drop_caches(run)
+    known = {job["id"] for job in list_jobs(run, alice)}
+    hactl(run, alice, words)
+    job = next(job for job in list_jobs(run, alice) if job["id"] not in known)
+    return (datetime.fromisoformat(job["changed"]) - datetime.fromisoformat(job["started"])).total_seconds(), job
+
+
+def time_script(run: Run, nodes: list[Machine], script: str) -> float:
+    drop_caches(run)
+    start = time.monotonic()
+    run.lab.together(lambda node: node.must(f"set -eo pipefail; {script}", PATIENCE), nodes)
+    return time.monotonic() - start
+
+
+def create_vm(run: Run, name: str, mib: int) -> None:
+    """Half of the data is random, and the other half is compressible text. No part repeats."""
+    image = SHARE / "bench.raw"
+    with image.open("wb") as file:
+        for _ in range(mib):
+            file.write(os.urandom(MIB // 2) + os.urandom(MIB // 4).hex().encode())
+    options = f"--format raw --disk {mib}M --memory 64M --cpus 1 {PLATFORM} --no-cloud-init --no-start"
+    hactl(run, run.lab.alice, f"vm create {name} --image /mnt/{image.name} {options}")
+    image.unlink()
+
+
+def compare(run: Run, mib: int) -> Figures:
+    """Plain restic reads the same replica, and writes to the same logical volumes, as the jobs."""
+    lab, name = run.lab, f"bench{mib}"
+    create_vm(run, name, mib)
+    figures: Figures = {}
+    figures["backup"], job = time_job(run, f"vm backup run {name}")
+    reader = lab.nodes[next(step["nodes"][0] for step in job["plan"]["steps"] if step["action"] == "STORE_DISK")]
+    figures["backup peak MiB"] = peak_mib(reader)
+    read = f"head -c {mib}M $(drbdadm sh-ll-dev {name}-disk/0)"
+    figures["plain backup"] = time_script(run, [reader], f"{read} | {RESTIC} backup --stdin --stdin-filename {name}")
+    figures["restore"], _ = time_job(run, f"vm restore {name} --as {name}-copy --no-start")
+    figures["restore peak MiB"] = max(peak_mib(node) for node in lab.each())
+    # Both nodes write the bytes that their replica already has, so the replicas stay equal.
+    write = f"dd of=$(drbdadm sh-ll-dev {name}-copy-disk/0) bs=1M iflag=fullblock conv=fsync"
+    figures["plain restore"] = time_script(run, lab.each(), f"{RESTIC} dump latest /{name} | {write}")
+    return figures
+
+
+def write_latencies(node: Machine, chunks: Iterator[int]) -> list[float]:
+    """Milliseconds for synchronous 4 KiB writes to the guest's second disk. Each is the first write to its chunk."""
+    write = f"dd if=/dev/zero of=$device bs=4k count=1 oflag=direct,dsync seek=$((chunk * {CHUNK // 4096}))"
+    numbers = " ".join(str(next(chunks)) for _ in range(5))
+    output = node.must(f"device={two_disks.device(1)}; for chunk in {numbers}; do LC_ALL=C {write} 2>&1; sleep 0.1; done")
+    return [1000 * float(seconds) for seconds in re.findall(r"copied, (\S+) s", output)]
+
+
+def measure_guest(run: Run, primary: Machine) -> Figures:
+    chunks = itertools.cycle(range(32 * MIB // CHUNK, 128 * MIB // CHUNK))
+    two_disks.fill(primary, two_disks.device(0), 32, 96)
+    drop_caches(run)
+    start = time.monotonic()
+    idle = [latency for _ in range(10) for latency in write_latencies(primary, chunks)]
+    began = time.monotonic()
+    number = start_job(run, primary, f"vm backup run {VM}")
+    busy: list[float] = []
+    while (step := current_step(run, primary, number)) != "DONE":
+        if step == "STORE_DISK":
+            busy += write_latencies(primary, chunks)
+        elif step in ("ROLLED_BACK", "FAILED", "CANCELED"):
+            raise LabError(f"the backup is {step}")
+        else:
+            time.sleep(0.5)
+    if not busy:
+        raise LabError("the backup ended before the first write")
+    times = [record.at for record in records.told(VM) if record.at > start]
+    intervals = [(later, later - earlier) for earlier, later in itertools.pairwise(times)]
+    return {
+        "longest interval between records without a backup, s": max(gap for at, gap in intervals if at < began),
+        "longest interval between records with a backup, s": max(gap for at, gap in intervals if at >= began),
+        "median write latency without a backup, ms": statistics.median(idle),
+        "maximum write latency without a backup, ms": max(idle),
+        "median write latency during the backup, ms": statistics.median(busy),
+        "maximum write latency during the backup, ms": max(busy),
+        "writes during the backup": len(busy),
+    }
+
+
+def report(guest: Figures, small: Figures, large: Figures) -> None:
+    print(f"\n{'':18} {SIZES[0]:>7} MiB {SIZES[1]:>7} MiB")
+    for name in small:
+        print(f"{name if 'MiB' in name else name + ', s':18} {small[name]:11.1f} {large[name]:11.1f}")
+    for name in ("backup", "restore"):
+        ours, plain = (large[key] - small[key] for key in (name, f"plain {name}"))
+        # A job has steps whose time does not depend on the size. The difference of the two sizes excludes them.
+        print(
+            f"{name}: {large[f'plain {name}'] / large[name]:.0%} of plain restic's throughput for the whole job,"
+            f" and {plain / ours:.0%} for the additional {SIZES[1] - SIZES[0]} MiB ({ours:.1f} s and {plain:.1f} s)"
+        )
+    for name, value in guest.items():
+        print(f"{name}: {value:.4g}")
+
+
+def backup_bench(run: Run) -> None:
+    """Backup and restore against plain restic, the daemon's memory, and the guest's pause and write latency."""
+    lab = run.lab
+    primary, _ = two_disks.prepare(run)
+    lab.alice.must("rm -rf /mnt/nas/bench /mnt/nas/plain")
+    set_up_repository(run, "/mnt/nas/bench")
+    lab.alice.must(f"{RESTIC} init", PATIENCE)
+    guest = measure_guest(run, primary)
+    # An emulated guest would take CPU time from the comparison.
+    hactl(run, primary, f"stop {VM} --yes --timeout 10min")
+    small, large = (compare(run, mib) for mib in SIZES)
+    report(guest, small, large)
+    result = {"guest": guest, f"{SIZES[0]} MiB": small, f"{SIZES[1]} MiB": large}
+    (layout.LAB / "backup-bench.json").write_text(json.dumps(result, indent=2) + "\n")
+    for name in (f"bench{mib}{suffix}" for mib in SIZES for suffix in ("", "-copy")):
+        hactl(run, primary, f"vm remove {name} --delete-disks --confirm {name}")
+    hactl(run, primary, f"start {VM} --yes --timeout 10min")
+
+
+scenario("backup-bench", hosts=STOCK)(backup_bench)
