@@ -66,7 +66,7 @@ def await_failure(run: Run, node: Machine, number: int) -> None:
 
 
 def expect_refusal(run: Run, node: Machine, words: str, code: str) -> None:
-    status, output = run.lab.ask(node, words, PATIENCE)
+    status, output = two_disks.ask(run, node, words)
     run.say(f"{node.name}# hactl {words}\n{output.strip()}")
     if not status or code not in output:
         raise LabError(f"expected the error {code}, but the exit status is {status}")

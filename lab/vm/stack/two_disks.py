@@ -26,9 +26,21 @@ Records = dict[int, str]
 
 def hactl(run: Run, node: Machine, words: str) -> str:
     run.say(f"{node.name}# hactl {words}")
-    output: str = run.lab.hactl(node, words, TIMEOUT)
+    status, output = ask(run, node, words)
+    if status != 0:
+        raise LabError(f"hactl {words} has exited with {status}: {output.strip()[-900:]}")
     run.say(output.strip().rpartition("\n")[2])
     return output
+
+
+def ask(run: Run, node: Machine, words: str) -> tuple[int | None, str]:
+    """Repeats a command whose preflight checks have timed out on a busy machine."""
+    for _ in range(5):
+        status, output = run.lab.ask(node, words, TIMEOUT)
+        if status == 0 or "did not answer in time [volume-node-unavailable]" not in output:
+            break
+        run.say("the preflight checks have timed out")
+    return status, output
 
 
 def create(run: Run) -> None:
