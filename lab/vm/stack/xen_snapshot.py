@@ -33,4 +33,4 @@ def xen_snapshot(run: Run) -> None:
     finish(run, None)
 
 
-scenario("xen-snapshot")(xen_snapshot)
+scenario("xen-snapshot", "apart")(xen_snapshot)
