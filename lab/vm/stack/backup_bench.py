@@ -88,7 +88,8 @@ def write_latencies(node: Machine, chunks: Iterator[int]) -> list[float]:
     """Milliseconds for synchronous 4 KiB writes to the guest's second disk. Each is the first write to its chunk."""
     write = f"dd if=/dev/zero of=$device bs=4k count=1 oflag=direct,dsync seek=$((chunk * {CHUNK // 4096}))"
     numbers = " ".join(str(next(chunks)) for _ in range(5))
-    output = node.must(f"device={two_disks.device(1)}; for chunk in {numbers}; do LC_ALL=C {write} 2>&1; sleep 0.1; done")
+    loop = f"for chunk in {numbers}; do LC_ALL=C {write} 2>&1; sleep 0.1; done"
+    output = node.must(f"device={two_disks.device(1)}; {loop}")
     return [1000 * float(seconds) for seconds in re.findall(r"copied, (\S+) s", output)]
 
 

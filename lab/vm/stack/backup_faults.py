@@ -5,7 +5,6 @@ import time
 from typing import Any
 
 from nslab.system import run as run_program
-
 from stack import layout, records, two_disks
 from stack.backup_tutorial import PASSWORD_FILE, read_backup
 from stack.machine import LabError, Machine
@@ -24,7 +23,7 @@ Job = dict[str, Any]
 
 
 def set_up_repository(run: Run, repository: str = REPOSITORY, rate: str = "unlimited") -> None:
-    run.lab.together(lambda node: node.must(f"umask 077; test -f {PASSWORD_FILE} || echo lab-password >{PASSWORD_FILE}"))
+    run.lab.together(lambda node: node.must(f"umask 077; echo lab-password >{PASSWORD_FILE}"))
     options = f"--password-file {PASSWORD_FILE} --password-saved --schedule never --max-rate {rate}"
     run.lab.alice.must(f"hactl vm backup setup {repository} {options} 2>&1", PATIENCE)
 
@@ -66,10 +65,14 @@ def await_failure(run: Run, node: Machine, number: int) -> None:
 
 
 def expect_refusal(run: Run, node: Machine, words: str, code: str) -> None:
-    status, output = two_disks.ask(run, node, words)
-    run.say(f"{node.name}# hactl {words}\n{output.strip()}")
-    if not status or code not in output:
-        raise LabError(f"expected the error {code}, but the exit status is {status}")
+    try:
+        hactl(run, node, words)
+    except LabError as error:
+        if code not in str(error):
+            raise
+        run.say(str(error))
+    else:
+        raise LabError(f"expected the error {code}")
 
 
 def list_backups(run: Run, node: Machine) -> list[str]:
@@ -143,7 +146,7 @@ def snapshot_rollback(run: Run) -> None:
 
 
 def rollback_power_loss(run: Run) -> None:
-    """The Primary loses power during a rollback. The VM stays stopped until the other node has repeated the rollback."""
+    """The Primary loses power during a rollback. The VM stays stopped until the rollback is repeated."""
     lab = run.lab
     primary, secondary = two_disks.prepare(run)
     saved, data = take_snapshot(run, primary)
@@ -262,5 +265,6 @@ def restore_test(run: Run) -> None:
     finish(run, boot)
 
 
-for action in (snapshot_rollback, snapshot_crash, snapshot_no_space, rollback_power_loss, backup_power_loss, restore_in_place, restore_test):
+SNAPSHOT_SCENARIOS = (snapshot_rollback, snapshot_crash, snapshot_no_space, rollback_power_loss)
+for action in (*SNAPSHOT_SCENARIOS, backup_power_loss, restore_in_place, restore_test):
     scenario(action.__name__.replace("_", "-"), hosts=STOCK)(action)

@@ -1,5 +1,6 @@
 """Runs the commands of docs/tutorials/backup-and-restore.md on stock hosts."""
 
+import functools
 import json
 
 import tutorial
@@ -62,9 +63,10 @@ def check_restored(run: Run, before: Records) -> None:
         raise LabError(f"{VM} was not restarted")
     for disk in DISKS:
         expected = two_disks.acknowledged()
-        two_disks.require_records(two_disks.read_records(alice, two_disks.backing_device(disk)), expected, f"disk {disk}")
+        found = two_disks.read_records(alice, two_disks.backing_device(disk))
+        two_disks.require_records(found, expected, f"disk {disk}")
     ends = " and ".join(str(max(disk)) for disk in saved)
-    run.say(f"{VM} had acknowledged record {max(before)} at its pause; the restored disks end at {ends}, and it continues")
+    run.say(f"{VM} had acknowledged record {max(before)} at its pause, and the restored disks end at {ends}")
 
 
 def backup_tutorial(run: Run) -> None:
@@ -77,7 +79,7 @@ def backup_tutorial(run: Run) -> None:
     for step in steps:
         if isinstance(step, tutorial.Command):
             run.say(f"{step.host}# {step.text}")
-            execute(lab, step, PAGE)
+            two_disks.repeat_if_busy(run, functools.partial(execute, lab, step, PAGE))
             continue
         match step.words:
             case ["save-password"]:

@@ -4,6 +4,8 @@ import re
 import shutil
 import threading
 import time
+from collections.abc import Callable
+from typing import TypeVar
 
 from stack import layout, records
 from stack.machine import LabError, Machine
@@ -22,25 +24,26 @@ PLATFORM = "--hypervisor qemu --cpu-model qemu64"
 
 # The boot ID of each record, by its number.
 Records = dict[int, str]
+Result = TypeVar("Result")
+
+
+def repeat_if_busy(run: Run, command: Callable[[], Result]) -> Result:
+    """Repeats a command whose preflight checks have timed out on a busy machine."""
+    for _ in range(4):
+        try:
+            return command()
+        except LabError as error:
+            if "did not answer in time [volume-node-unavailable]" not in str(error):
+                raise
+            run.say("the preflight checks have timed out")
+    return command()
 
 
 def hactl(run: Run, node: Machine, words: str) -> str:
     run.say(f"{node.name}# hactl {words}")
-    status, output = ask(run, node, words)
-    if status != 0:
-        raise LabError(f"hactl {words} has exited with {status}: {output.strip()[-900:]}")
+    output: str = repeat_if_busy(run, lambda: run.lab.hactl(node, words, TIMEOUT))
     run.say(output.strip().rpartition("\n")[2])
     return output
-
-
-def ask(run: Run, node: Machine, words: str) -> tuple[int | None, str]:
-    """Repeats a command whose preflight checks have timed out on a busy machine."""
-    for _ in range(5):
-        status, output = run.lab.ask(node, words, TIMEOUT)
-        if status == 0 or "did not answer in time [volume-node-unavailable]" not in output:
-            break
-        run.say("the preflight checks have timed out")
-    return status, output
 
 
 def create(run: Run) -> None:
@@ -53,7 +56,8 @@ def create(run: Run) -> None:
     NAS.mkdir()
     lab.together(lambda node: node.must("virsh domcapabilities", TIMEOUT))
     init_and_join(lab)
-    hactl(run, lab.alice, f"vm create {VM} --image /mnt/tiny.qcow2 {GUESTS['tiny']} {PLATFORM} --disk /dev/vda --no-start")
+    hardware = f"{GUESTS['tiny']} {PLATFORM} --disk /dev/vda"
+    hactl(run, lab.alice, f"vm create {VM} --image /mnt/tiny.qcow2 {hardware} --no-start")
     hactl(run, lab.alice, f"vm disk add {VM} data --size 128M")
     hactl(run, lab.alice, f"start {VM} --yes --timeout 10min")
 
@@ -83,7 +87,8 @@ def backing_device(disk: int) -> str:
 def fill(node: Machine, target: str, start_mib: int, mib: int) -> None:
     """Writes random data, as a busy guest would."""
     random = "openssl enc -aes-128-ctr -pbkdf2 -pass pass:$RANDOM$$ </dev/zero 2>/dev/null"
-    node.must(f"{random} | dd of={target} bs=1M seek={start_mib} count={mib} iflag=fullblock oflag=direct conv=fsync", PATIENCE)
+    write = f"dd of={target} bs=1M seek={start_mib} count={mib} iflag=fullblock oflag=direct conv=fsync"
+    node.must(f"{random} | {write}", PATIENCE)
 
 
 def parse_records(text: str) -> Records:
@@ -127,7 +132,7 @@ def require_restored(node: Machine, saved: list[Records]) -> None:
     for disk in DISKS:
         found = {number: boot for number, boot in read_records(node, backing_device(disk)).items() if boot in boots}
         if found != saved[disk]:
-            raise LabError(f"disk {disk} on {node.name} has {len(found)} old records; expected the {len(saved[disk])} saved ones")
+            raise LabError(f"disk {disk} on {node.name} has {len(found)} old records; expected {len(saved[disk])}")
 
 
 def require_equal_replicas(run: Run) -> None:
@@ -141,7 +146,8 @@ def require_equal_replicas(run: Run) -> None:
             require_records(read_records(node, backing_device(disk)), expected, f"disk {disk} on {node.name}")
             read = f"dd if={backing_device(disk)} bs=1M iflag=direct,count_bytes status=none"
             rest = f"$(($(cat /sys/block/$(basename {device(disk)})/size) * 512 - {(start + RECORDS_MIB) * MIB}))"
-            script = f"set -eo pipefail; {{ {read} count={RECORDS_OFFSET}; {read} skip={start + RECORDS_MIB} count={rest}; }} | cksum"
+            parts = f"{read} count={RECORDS_OFFSET}; {read} skip={start + RECORDS_MIB} count={rest}"
+            script = f"set -eo pipefail; {{ {parts}; }} | cksum"
             sums.setdefault(node.name, []).append(node.must(script, PATIENCE).strip())
 
     run.lab.together(check)
