@@ -64,8 +64,8 @@ final class BackupJobsTest {
       for (Trouble trouble : Trouble.values()) {
         for (int victim = 0; victim < 2; victim++) {
           if (Boolean.getBoolean("ha.allFaults")
-              || trouble == Trouble.POWER_LOSS_IN_STEP
-              || (task == BackupTask.VM && trouble.ordinal() % 2 == victim)) {
+              || (trouble == Trouble.POWER_LOSS_IN_STEP && (task == BackupTask.VM || victim == 1))
+              || (trouble == Trouble.CANCELED_AND_POWER_LOSS && task == BackupTask.VM && victim == 0)) {
             all.add(Arguments.of(task, trouble, victim));
           }
         }

@@ -82,7 +82,7 @@ final class BackupCredentialOptions {
 
   static String hidden(Context context, String prompt) {
     Console console = System.console();
-    if (console == null) {
+    if (console == null || !console.isTerminal()) {
       return context.ask(prompt);
     }
     char[] typed = console.readPassword("%s", prompt);
