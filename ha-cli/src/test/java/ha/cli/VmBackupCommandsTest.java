@@ -37,16 +37,37 @@ class VmBackupCommandsTest extends CommandTest {
       "cluster: {name: test}\nnodes: {alice: {links: [10.0.0.1]}, bob: {links: [10.0.0.2]}}\n";
   private static final BackupSubject WEB = new BackupSubject(SubjectKind.VM, "web", "id");
   private static final BackupManifest MANIFEST =
-      new BackupManifest(1, "old", WEB, Samples.NOW, Samples.BOB, true, Optional.empty(), Optional.empty(), List.of(), List.of())
+      new BackupManifest(
+              1,
+              "old",
+              WEB,
+              Samples.NOW,
+              Samples.BOB,
+              true,
+              Optional.empty(),
+              Optional.empty(),
+              List.of(),
+              List.of())
           .withFiles(
-              List.of(new BackupFile("root.raw", Optional.of(0), "ab".repeat(32), 1L << 35, "cd".repeat(32), 1 << 28)));
+              List.of(
+                  new BackupFile(
+                      "root.raw",
+                      Optional.of(0),
+                      "ab".repeat(32),
+                      1L << 35,
+                      "cd".repeat(32),
+                      1 << 28)));
   private static final StoredBackup BACKUP = StoredBackup.of("12".repeat(32), MANIFEST);
 
   @BeforeEach
   void daemonHasNoRepositoryYet() {
     configurationIs(YAML);
     daemon()
-        .on(Endpoints.APPLY, _ -> new ApplyAnswer(1, List.of(), "", PlanSummary.EMPTY, Optional.empty(), Optional.empty()))
+        .on(
+            Endpoints.APPLY,
+            _ ->
+                new ApplyAnswer(
+                    1, List.of(), "", PlanSummary.EMPTY, Optional.empty(), Optional.empty()))
         .on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of()))
         .on(Endpoints.START_JOB, _ -> new JobAnswer(Optional.empty(), "", List.of()))
         .on(Endpoints.BACKUPS, _ -> new BackupList("/mnt/nas", List.of(BACKUP), false))
@@ -75,9 +96,12 @@ class VmBackupCommandsTest extends CommandTest {
     daemon()
         .on(
             Endpoints.SET_UP_BACKUP,
-            setup -> new RepositoryReady(setup.repository(), true, List.of(Samples.ALICE), List.of(Samples.BOB)));
+            setup ->
+                new RepositoryReady(
+                    setup.repository(), true, List.of(Samples.ALICE), List.of(Samples.BOB)));
 
-    Run setup = run().typing("canary-1\n").hactl(words("setup /mnt/nas --password-file - --keep daily=14"));
+    Run setup =
+        run().typing("canary-1\n").hactl(words("setup /mnt/nas --password-file - --keep daily=14"));
 
     assertThat(daemon().received(RepositorySetup.class).getLast().credentials())
         .containsOnly(Map.entry("password", "canary-1"));

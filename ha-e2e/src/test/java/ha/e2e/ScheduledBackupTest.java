@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -55,12 +54,21 @@ class ScheduledBackupTest {
         DateTimeFormatter.ofPattern("s m H d M ? yyyy", Locale.ROOT)
             .format(first.getLast().at().plusSeconds(1).atZone(ZoneId.systemDefault()));
     Tool.Result scheduled =
-        cluster.hactl("bob", "vm", "backup", "setup", "--schedule", once, "--keep", "last=1,daily=0,weekly=0,monthly=0");
+        cluster.hactl(
+            "bob",
+            "vm",
+            "backup",
+            "setup",
+            "--schedule",
+            once,
+            "--keep",
+            "last=1,daily=0,weekly=0,monthly=0");
     assertThat(scheduled.exitCode()).as(scheduled.said()).isEqualTo(ExitCode.OK);
     TestCluster.await(
         "new backups have replaced the first ones",
         () -> {
-          List<Job> jobs = TestCluster.done(cluster.call("alice", Endpoints.JOBS, new Queries.All())).jobs();
+          List<Job> jobs =
+              TestCluster.done(cluster.call("alice", Endpoints.JOBS, new Queries.All())).jobs();
           return jobs.stream().filter(job -> BackupDetail.stored(job).isPresent()).count() == 4
               && jobs.getLast().plan().kind() == JobKind.PRUNE_BACKUPS
               && jobs.getLast().state() == JobState.DONE;
@@ -79,13 +87,16 @@ class ScheduledBackupTest {
   }
 
   private static List<StoredBackup> list(TestCluster cluster) {
-    return Json.read(hactl(cluster, "bob", ExitCode.OK, "list -o json"), BackupList.class).backups();
+    return Json.read(hactl(cluster, "bob", ExitCode.OK, "list -o json"), BackupList.class)
+        .backups();
   }
 
   private static String hactl(TestCluster cluster, String node, int exitCode, String words) {
     Tool.Result result =
         cluster.hactlTyping(
-            words.contains("--password-file") ? PASSWORD : "", node, ("vm backup " + words).split(" "));
+            words.contains("--password-file") ? PASSWORD : "",
+            node,
+            ("vm backup " + words).split(" "));
     assertThat(result.exitCode()).as(result.said()).isEqualTo(exitCode);
     assertThat(result.said()).doesNotContain(PASSWORD);
     return result.said();

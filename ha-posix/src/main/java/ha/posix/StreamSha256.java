@@ -54,7 +54,11 @@ public final class StreamSha256 {
   /** Adds the remaining bytes of a direct buffer, and leaves its position unchanged. */
   public void update(ByteBuffer direct) {
     if (library.isPresent()) {
-      call(library.get().update(), context, MemorySegment.ofBuffer(direct), (long) direct.remaining());
+      call(
+          library.get().update(),
+          context,
+          MemorySegment.ofBuffer(direct),
+          (long) direct.remaining());
     } else {
       fallback.update(direct.duplicate());
     }

@@ -15,7 +15,6 @@ import ha.model.backup.BackupSubject.SubjectKind;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobState;
-import org.junit.jupiter.params.provider.Arguments;
 import ha.simulation.VolumeJobsTest.Trouble;
 import ha.simulation.world.Machine;
 import ha.simulation.world.SimulatedStorage;
@@ -26,6 +25,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Backup and prune jobs on a simulated cluster, with a fault at each step. */
@@ -65,7 +65,9 @@ final class BackupJobsTest {
         for (int victim = 0; victim < 2; victim++) {
           if (Boolean.getBoolean("ha.allFaults")
               || (trouble == Trouble.POWER_LOSS_IN_STEP && (task == BackupTask.VM || victim == 1))
-              || (trouble == Trouble.CANCELED_AND_POWER_LOSS && task == BackupTask.VM && victim == 0)) {
+              || (trouble == Trouble.CANCELED_AND_POWER_LOSS
+                  && task == BackupTask.VM
+                  && victim == 0)) {
             all.add(Arguments.of(task, trouble, victim));
           }
         }
@@ -106,13 +108,17 @@ final class BackupJobsTest {
   void theVmCanMigrateDuringABackupAndALostReaderDoesNotBlockTheNextOne() {
     ScriptedCluster cluster = prepared(1);
     VolumeJobsTest.start(cluster, BackupTask.VM.request);
-    while (cluster.record().jobs().getLast().step().orElseThrow().action() != JobAction.STORE_DISK) {
+    while (cluster.record().jobs().getLast().step().orElseThrow().action()
+        != JobAction.STORE_DISK) {
       cluster.pacer.advance(Duration.ofMillis(10));
     }
     assertThat(cluster.record().operation(VM)).isEmpty();
     NodeName reader = cluster.record().jobs().getLast().waitingFor().getFirst();
     Machine machine =
-        cluster.world.machines().stream().filter(m -> m.name().equals(reader)).findFirst().orElseThrow();
+        cluster.world.machines().stream()
+            .filter(m -> m.name().equals(reader))
+            .findFirst()
+            .orElseThrow();
     assertThat(machine.instance("web").isUp()).isFalse();
 
     machine.breakDown();

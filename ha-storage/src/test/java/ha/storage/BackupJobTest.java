@@ -96,7 +96,8 @@ final class BackupJobTest implements BackupHost.OwnFiles {
             100,
             7800,
             Stream.of(ALICE, BOB)
-                .map(on -> new ManagedVolume.Backing(on, "10.0.0.1", group, "files", Optional.empty()))
+                .map(on ->
+                    new ManagedVolume.Backing(on, "10.0.0.1", group, "files", Optional.empty()))
                 .toList(),
             Optional.of(new VolumeFileSystem(VolumeFileSystem.Type.EXT4, "/srv/files")),
             true,
@@ -110,7 +111,8 @@ final class BackupJobTest implements BackupHost.OwnFiles {
       leader.setAttribute(
           on,
           Replica.PREFIX + NAME,
-          Optional.of("resource=files role=Unknown disk=UpToDate peer=peer,Connected,Unknown,UpToDate"));
+          Optional.of(
+              "resource=files role=Unknown disk=UpToDate peer=peer,Connected,Unknown,UpToDate"));
     }
   }
 
@@ -135,7 +137,9 @@ final class BackupJobTest implements BackupHost.OwnFiles {
     assertThat(Json.text(leader.record)).doesNotContain(TestRepository.PASSWORD);
   }
 
-  /** {@code restic forget --keep-daily} would keep the truncated snapshot and delete the good one. */
+  /**
+   * {@code restic forget --keep-daily} would keep the truncated snapshot and delete the good one.
+   */
   @Test
   void aTruncatedBackupNeverReplacesTheGoodOne() throws Exception {
     StoredBackup good = BackupDetail.stored(run(RUN)).orElseThrow();
@@ -232,7 +236,8 @@ final class BackupJobTest implements BackupHost.OwnFiles {
     finish(prune);
     StoredBackup archive = BackupDetail.stored(finish(files)).orElseThrow();
 
-    Path zip = Files.write(node.root.resolve("alice.zip"), TestRepository.restore(restic, archive, 0));
+    Path zip =
+        Files.write(node.root.resolve("alice.zip"), TestRepository.restore(restic, archive, 0));
     assertThat(Backup.read(zip).files()).containsOnlyKeys(Backup.DEFINITIONS);
     assertThat(node.root.resolve("work")).isDirectoryNotContaining("glob:**.zip");
   }
@@ -265,7 +270,8 @@ final class BackupJobTest implements BackupHost.OwnFiles {
   private List<VolumeRequest> due() {
     CronTimes midnight =
         (_, _, after) -> Optional.of(after.truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(1)));
-    return new BackupSchedule(leader.context().definitions(), leader.record, midnight).due(leader.now);
+    return new BackupSchedule(leader.context().definitions(), leader.record, midnight)
+        .due(leader.now);
   }
 
   private boolean isQueued(Job job) {
@@ -280,13 +286,28 @@ final class BackupJobTest implements BackupHost.OwnFiles {
 
   private JobAnswer submit(VolumeRequest request) throws Refusal {
     var groups =
-        List.of(new HostInventory.VolumeGroup(group, freeBytes, 4 << 20, true, false, new TreeMap<>()));
+        List.of(
+            new HostInventory.VolumeGroup(group, freeBytes, 4 << 20, true, false, new TreeMap<>()));
     return leader.submit(
         request,
         false,
         Stream.of(ALICE, BOB)
             .map(on ->
-                new HostInventory(on, on.value(), List.of(), List.of(), groups, List.of(), List.of(), List.of(), List.of(), Optional.empty(), false, Optional.empty(), new TreeMap<>(), Optional.empty()))
+                new HostInventory(
+                    on,
+                    on.value(),
+                    List.of(),
+                    List.of(),
+                    groups,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    Optional.empty(),
+                    false,
+                    Optional.empty(),
+                    new TreeMap<>(),
+                    Optional.empty()))
             .toList());
   }
 

@@ -62,7 +62,9 @@ final class RepositoryConnectorTest {
     assertThat(connector.connect(setup(PASSWORD, true), Optional.empty()).created()).isTrue();
 
     Path stored =
-        node.repositories.credentials(new RepositoryAddress(directory.toString())).resolve("password");
+        node.repositories
+            .credentials(new RepositoryAddress(directory.toString()))
+            .resolve("password");
     assertThat(stored).hasContent(PASSWORD);
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(stored)))
         .isEqualTo("rw-------");
@@ -125,10 +127,15 @@ final class RepositoryConnectorTest {
   @Test
   void s3WithoutKeysIsRefused() {
     Commands none = (command, _) -> new CommandOutcome.NotStarted("unexpected: " + command);
-    var offline = new RepositoryConnector(new ResticRepositories(none, node.root, node.root), TIMEOUT);
+    var offline =
+        new RepositoryConnector(new ResticRepositories(none, node.root, node.root), TIMEOUT);
     var s3 =
         new RepositorySetup(
-            "s3:http://127.0.0.1:1/bucket", setup(PASSWORD, true).credentials(), true, false, false);
+            "s3:http://127.0.0.1:1/bucket",
+            setup(PASSWORD, true).credentials(),
+            true,
+            false,
+            false);
 
     assertRefused(
         BackupError.BACKUP_CREDENTIALS_MISSING,

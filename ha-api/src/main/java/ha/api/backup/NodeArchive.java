@@ -49,7 +49,8 @@ public final class NodeArchive {
     ClusterStatus status = daemon.ask(Endpoints.STATUS, new Queries.All());
     archive.put(STATUS, status);
     archive.volumes();
-    archive.put("record/fence-history.json", daemon.ask(Endpoints.FENCE_HISTORY, new Queries.All()));
+    archive.put(
+        "record/fence-history.json", daemon.ask(Endpoints.FENCE_HISTORY, new Queries.All()));
     archive.put("record/history.json", daemon.ask(Endpoints.HISTORY, Queries.OfHistory.WHOLE));
     return new Backup(
         new Backup.About(

@@ -71,8 +71,10 @@ public sealed interface Considered {
     /** Such entries replace a whole job or volume, so they are recorded one at a time too. */
     public boolean changesJobs() {
       return entries.stream()
-          .anyMatch(
-              e -> e instanceof LedgerEntry.JobChanged || e instanceof LedgerEntry.VolumeChanged || e instanceof LedgerEntry.BackupChanged);
+          .anyMatch(e ->
+              e instanceof LedgerEntry.JobChanged
+                  || e instanceof LedgerEntry.VolumeChanged
+                  || e instanceof LedgerEntry.BackupChanged);
     }
 
     /** For entries that do not depend on the location of the VMs. */

@@ -143,7 +143,10 @@ final class WitnessRights {
     boolean looks = endpoint.map(e -> e.role() == AccessRole.VIEWER).orElse(true);
     boolean forAll =
         endpoint
-            .filter(e -> e.equals(Endpoints.RENEW_KEY) || e.equals(Endpoints.FENCE_PASSWORD) || e.equals(Endpoints.SET_UP_BACKUP))
+            .filter(e ->
+                e.equals(Endpoints.RENEW_KEY)
+                    || e.equals(Endpoints.FENCE_PASSWORD)
+                    || e.equals(Endpoints.SET_UP_BACKUP))
             .isPresent();
     boolean ownAffair =
         answersItself(call) || ApiHandler.nodeThatKnows(call).equals(Optional.of(witness));

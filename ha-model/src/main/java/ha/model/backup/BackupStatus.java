@@ -41,7 +41,13 @@ public record BackupStatus(
    * @param detail the cause of a failure, or the reason why the guest was not booted
    */
   public record RestoreTestResult(
-      Instant at, long job, NodeName node, String backup, boolean passed, boolean booted, String detail) {}
+      Instant at,
+      long job,
+      NodeName node,
+      String backup,
+      boolean passed,
+      boolean booted,
+      String detail) {}
 
   public static BackupStatus initial(
       BackupSubject subject, RepositoryAddress repository, Instant at) {

@@ -14,7 +14,10 @@ import java.util.Optional;
  * @param automatic if true, space is freed only after something was deleted
  */
 public record PruneDetail(
-    BackupSettings settings, List<BackupStatus> statuses, Optional<String> remove, boolean automatic)
+    BackupSettings settings,
+    List<BackupStatus> statuses,
+    Optional<String> remove,
+    boolean automatic)
     implements JobDetail {
   public PruneDetail {
     statuses = List.copyOf(statuses);
@@ -35,7 +38,9 @@ public record PruneDetail(
 
   @Override
   public String title() {
-    return remove.map(id -> "vm backup remove " + StoredBackup.shorten(id)).orElse("vm backup prune");
+    return remove
+        .map(id -> "vm backup remove " + StoredBackup.shorten(id))
+        .orElse("vm backup prune");
   }
 
   @Override

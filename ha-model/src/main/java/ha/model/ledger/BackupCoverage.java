@@ -57,7 +57,8 @@ public record BackupCoverage(Definitions definitions, ClusterRecord record) {
 
   /** The recorded results in this repository, or the initial ones. */
   public BackupStatus statusOrNew(BackupSubject subject, RepositoryAddress repository, Instant at) {
-    return status(subject, repository).orElseGet(() -> BackupStatus.initial(subject, repository, at));
+    return status(subject, repository)
+        .orElseGet(() -> BackupStatus.initial(subject, repository, at));
   }
 
   /** The results of all {@link #subjects} in the configured repository. */

@@ -86,7 +86,9 @@ class BackupRulesTest {
   @Test
   void retentionKeepsTheLastBackupOfEachPeriod() {
     List<StoredBackup> all =
-        IntStream.range(0, 200).mapToObj(i -> backup(SUNDAY.minus(Duration.ofHours(12L * i)))).toList();
+        IntStream.range(0, 200)
+            .mapToObj(i -> backup(SUNDAY.minus(Duration.ofHours(12L * i))))
+            .toList();
     List<StoredBackup> kept = new ArrayList<>(all);
 
     kept.removeAll(new Retention(1, 3, 2, 3).expired(all, ZoneOffset.UTC));
@@ -99,7 +101,8 @@ class BackupRulesTest {
             "2026-02-27T12:00:00Z",
             "2026-02-22T12:00:00Z",
             "2026-01-31T12:00:00Z");
-    assertThat(new Retention(0, 0, 0, 0).expired(all, ZoneOffset.UTC)).isEqualTo(all.subList(1, 200));
+    assertThat(new Retention(0, 0, 0, 0).expired(all, ZoneOffset.UTC))
+        .isEqualTo(all.subList(1, 200));
   }
 
   @Test

@@ -70,7 +70,14 @@ public final class SimulatedRepository {
                 "job-" + job.id(),
                 id ->
                     new StoredBackup(
-                        id, backup.cluster(), backup.subject(), job.started(), true, 1, 1, files))));
+                        id,
+                        backup.cluster(),
+                        backup.subject(),
+                        job.started(),
+                        true,
+                        1,
+                        1,
+                        files))));
   }
 
   private static Optional<StepOutcome> done(StepFinding finding) {

@@ -26,7 +26,9 @@ record BackupExpiry(List<String> snapshots, BackupsDeleted result) {
     List<StoredBackup> deleted =
         prune.remove().isPresent()
             ? remaining.stream().filter(one -> one.id().equals(prune.remove().get())).toList()
-            : prune.statuses().stream().flatMap(status -> expired(prune, status, contents)).toList();
+            : prune.statuses().stream()
+                .flatMap(status -> expired(prune, status, contents))
+                .toList();
     remaining.removeAll(deleted);
     Set<String> snapshots = new LinkedHashSet<>();
     deleted.forEach(backup -> snapshots.add(backup.id()));

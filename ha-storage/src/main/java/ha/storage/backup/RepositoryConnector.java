@@ -48,8 +48,8 @@ public record RepositoryConnector(ResticRepositories repositories, Duration time
       throws Refusal, InterruptedException {
     RepositoryAddress address =
         RepositoryAddress.parse(setup.repository())
-            .orElseThrow(() ->
-                invalid("the repository is not valid", "use " + RepositoryAddress.EXPECTED));
+            .orElseThrow(
+                () -> invalid("the repository is not valid", "use " + RepositoryAddress.EXPECTED));
     try {
       Path trial = repositories.work().resolve("trial");
       FileTree.delete(trial);

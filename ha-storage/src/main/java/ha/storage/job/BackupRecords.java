@@ -48,7 +48,11 @@ record BackupRecords(JobContext context, Job job) {
   }
 
   private boolean isConfigured(RepositoryAddress repository) {
-    return context.definitions().backup().filter(s -> s.repository().equals(repository)).isPresent();
+    return context
+        .definitions()
+        .backup()
+        .filter(s -> s.repository().equals(repository))
+        .isPresent();
   }
 
   private BackupStatus afterBackup(BackupDetail backup) {

@@ -41,7 +41,8 @@ record BackupPlanner(JobContext context, Preflight preflight, JobDraft draft) {
 
   Optional<JobPlan> plan(BackupRequest request) throws Refusal {
     SnapshotSteps.requireFormat(context);
-    BackupSettings settings = context.definitions().backup().orElseThrow(BackupError::notConfigured);
+    BackupSettings settings =
+        context.definitions().backup().orElseThrow(BackupError::notConfigured);
     return switch (request) {
       case TrackBackups _ -> {
         draft.entries.addAll(coverage().updates(context.at()));
@@ -60,7 +61,9 @@ record BackupPlanner(JobContext context, Preflight preflight, JobDraft draft) {
         .orElseThrow(() ->
             new Refusal(
                 Kind.NOT_FOUND,
-                run.kind() == SubjectKind.CLUSTER ? RequestError.NO_SUCH_NODE : VolumeError.NO_SUCH_VM,
+                run.kind() == SubjectKind.CLUSTER
+                    ? RequestError.NO_SUCH_NODE
+                    : VolumeError.NO_SUCH_VM,
                 run.kind() == SubjectKind.CLUSTER
                     ? "there is no server '" + run.name() + "'"
                     : "'%s' is neither a VM in the section 'vms' nor a volume with a file system"
@@ -132,7 +135,8 @@ record BackupPlanner(JobContext context, Preflight preflight, JobDraft draft) {
                     .filter(job -> BackupDetail.stored(job).isPresent())
                     .flatMap(job -> job.plan().steps().getLast().nodes().stream()),
                 preflight.servers().stream())
-            .filter(one -> context.members().contains(one) && !context.inMaintenance().contains(one))
+            .filter(
+                one -> context.members().contains(one) && !context.inMaintenance().contains(one))
             .findFirst()
             .orElseThrow(() ->
                 new Refusal(

@@ -49,7 +49,8 @@ final class HashedStream extends InputStream {
   }
 
   private static ByteBuffer allocate() {
-    return ByteBuffer.allocateDirect(CHUNK_BYTES + BackupSource.BLOCK).alignedSlice(BackupSource.BLOCK);
+    return ByteBuffer.allocateDirect(CHUNK_BYTES + BackupSource.BLOCK)
+        .alignedSlice(BackupSource.BLOCK);
   }
 
   private void fill(ReadableByteChannel source, long limit) {

@@ -185,7 +185,8 @@ public final class Restic {
     }
     if (data.position() != source.bytes()) {
       throw new IOException(
-          "%s ended after %d of %d bytes".formatted(source.path(), data.position(), source.bytes()));
+          "%s ended after %d of %d bytes"
+              .formatted(source.path(), data.position(), source.bytes()));
     }
     source.requireReadable();
     pipe.close();
@@ -226,7 +227,8 @@ public final class Restic {
       arguments.add(BackupManifest.FILE);
       String output = withLock(() -> run(STALL_TIMEOUT, directory, arguments));
       String id = summary(output, BackupManifest.FILE, Files.size(file)).snapshot();
-      return StoredBackup.of(id.length() == 64 ? id : fullId(contents(STALL_TIMEOUT), id), manifest);
+      return StoredBackup.of(
+          id.length() == 64 ? id : fullId(contents(STALL_TIMEOUT), id), manifest);
     } finally {
       Files.deleteIfExists(file);
       Files.deleteIfExists(directory);
@@ -261,9 +263,9 @@ public final class Restic {
   }
 
   /**
-   * Streams a file to {@code reader}, and then verifies its size and SHA-256. The data is valid only
-   * if this method returns normally. The reader may get a truncated stream, and need not read all of
-   * it. This also works if the repository is full or read-only.
+   * Streams a file to {@code reader}, and then verifies its size and SHA-256. The data is valid
+   * only if this method returns normally. The reader may get a truncated stream, and need not read
+   * all of it. This also works if the repository is full or read-only.
    */
   public void read(BackupFile file, ContentReader reader) throws IOException, InterruptedException {
     List<String> dump = List.of("dump", file.snapshot(), "/" + file.name());

@@ -111,7 +111,9 @@ public final class ResticException extends IOException {
               + why
               + "; add space, or keep fewer backups and run 'hactl vm backup prune'";
       case HOST_KEY_CHANGED ->
-          "the SSH host key of " + name + " has changed; if that is expected, run 'hactl vm backup setup --new-host-key'";
+          "the SSH host key of "
+              + name
+              + " has changed; if that is expected, run 'hactl vm backup setup --new-host-key'";
       case ACCESS_DENIED ->
           "access to " + name + " was denied" + why + "; check the keys and the permissions";
       case UNREACHABLE -> name + " is unreachable" + why + "; check the server and the network";

@@ -28,11 +28,9 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,15 +71,18 @@ final class ResticTest {
   @Test
   void theInstructionsInTheManifestWork() throws Exception {
     StoredBackup backup = backUp(restic, WEB, node.source(DATA), AT);
-    List<String> lines = restic.manifest(restic.contents(TIMEOUT), backup.id(), TIMEOUT).instructions();
+    List<String> lines =
+        restic.manifest(restic.contents(TIMEOUT), backup.id(), TIMEOUT).instructions();
     SortedMap<String, String> environment = Tools.environment();
     environment.put("RESTIC_REPOSITORY", restic.address().text());
-    environment.put("RESTIC_PASSWORD_FILE", node.repositories.credentials(restic.address()) + "/password");
+    environment.put(
+        "RESTIC_PASSWORD_FILE", node.repositories.credentials(restic.address()) + "/password");
     environment.put("RESTIC_CACHE_DIR", node.root + "/cache");
     String script = String.join("\n", lines.subList(1, lines.size() - 1));
 
     String output =
-        node.run(new Command(List.of("sh", "-ec", script), environment, Optional.of(node.root), true));
+        node.run(
+            new Command(List.of("sh", "-ec", script), environment, Optional.of(node.root), true));
 
     assertThat(output).endsWith("root.raw: OK");
     assertThat(node.root.resolve("root.raw")).hasBinaryContent(DATA);
@@ -172,7 +173,9 @@ final class ResticTest {
     Restic unmounted = node.open(mountPoint + "/backup");
 
     assertFails(
-        ResticFailure.NO_REPOSITORY, "mounted", () -> backUp(unmounted, WEB, node.source(DATA), AT));
+        ResticFailure.NO_REPOSITORY,
+        "mounted",
+        () -> backUp(unmounted, WEB, node.source(DATA), AT));
     assertThat(mountPoint).isEmptyDirectory();
   }
 
@@ -225,7 +228,10 @@ final class ResticTest {
     Path locks = node.root.resolve("repository/locks");
     try (PipedProgram writer = node.open(restic.command("backup", "--stdin"))) {
       writer.input().write(DATA);
-      ProcessHandle.current().children().filter(child -> child.info().commandLine().orElse("").contains(node.root.toString())).forEach(ProcessHandle::destroyForcibly);
+      ProcessHandle.current()
+          .children()
+          .filter(child -> child.info().commandLine().orElse("").contains(node.root.toString()))
+          .forEach(ProcessHandle::destroyForcibly);
       assertThat(writer.await(TIMEOUT)).isPresent();
     }
     assertThat(locks).isNotEmptyDirectory();

@@ -79,14 +79,16 @@ final class SftpRepositoryTest {
       connect(address, key, true);
       assertThat(restic.contents(TIMEOUT).backups()).hasSize(1);
     }
-    assertThat(node.arguments).noneMatch(word -> word.contains("canary") || word.contains("PRIVATE"));
+    assertThat(node.arguments)
+        .noneMatch(word -> word.contains("canary") || word.contains("PRIVATE"));
   }
 
   private ConnectedRepository connect(String address, String key, boolean newHostKey)
       throws Refusal, InterruptedException {
     var credentials = new TreeMap<>(Map.of("password", TestRepository.PASSWORD, "ssh-key", key));
     return new RepositoryConnector(node.repositories, TIMEOUT)
-        .connect(new RepositorySetup(address, credentials, true, false, newHostKey), Optional.empty());
+        .connect(
+            new RepositorySetup(address, credentials, true, false, newHostKey), Optional.empty());
   }
 
   private Path key(String name) throws InterruptedException {
@@ -117,7 +119,9 @@ final class SftpRepositoryTest {
         new ProcessBuilder(SSHD, "-D", "-e", "-f", config.toString())
             .redirectError(log.toFile())
             .start();
-    await().atMost(TIMEOUT).until(() -> !sshd.isAlive() || Files.readString(log).contains("listening"));
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> !sshd.isAlive() || Files.readString(log).contains("listening"));
     assertThat(sshd.isAlive()).as(Files.readString(log)).isTrue();
     return () -> sshd.destroyForcibly().waitFor();
   }

@@ -37,7 +37,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A node with real restic. {@code -Dha.restic.directory=DIR} selects another version of the program.
+ * A node with real restic. {@code -Dha.restic.directory=DIR} selects another version of the
+ * program.
  */
 public final class TestRepository implements Commands {
   /** The password of the key in the test resources. */
@@ -70,8 +71,8 @@ public final class TestRepository implements Commands {
   }
 
   /**
-   * Writes an empty repository. Its key is cheap to derive, whereas that of {@code restic init} costs
-   * half a second in each call.
+   * Writes an empty repository. Its key is cheap to derive, whereas that of {@code restic init}
+   * costs half a second in each call.
    */
   public static Path create(Path directory) throws IOException {
     for (String name : List.of("data", "index", "keys", "locks", "snapshots")) {
@@ -111,7 +112,8 @@ public final class TestRepository implements Commands {
   public static StoredBackup backUp(
       Restic restic, BackupSubject subject, BackupSource source, Instant at)
       throws IOException, InterruptedException {
-    return restic.commit(manifest(subject, restic.store(subject, source, Optional.empty(), _ -> {}), at));
+    return restic.commit(
+        manifest(subject, restic.store(subject, source, Optional.empty(), _ -> {}), at));
   }
 
   public static BackupManifest manifest(BackupSubject subject, BackupFile file, Instant at) {

@@ -9,7 +9,6 @@ import ha.api.backup.BackupError;
 import ha.api.backup.BackupMessages.RepositoryReady;
 import ha.api.backup.BackupMessages.RepositorySetup;
 import ha.api.job.JobMessages.ManagedVolumeList;
-import ha.model.yaml.syntax.Finding;
 import ha.cli.CommandError;
 import ha.cli.CommandFailure;
 import ha.cli.Consent;
@@ -30,6 +29,7 @@ import ha.model.ledger.BackupCoverage;
 import ha.model.ledger.Revision;
 import ha.model.message.Fix;
 import ha.model.yaml.YamlReader;
+import ha.model.yaml.syntax.Finding;
 import ha.model.yaml.syntax.YamlEdit;
 import ha.policy.options.QuartzCron;
 import java.time.ZoneOffset;
@@ -82,7 +82,8 @@ final class SetUpBackupCommand implements Callable<Integer> {
   @Option(
       names = "--schedule",
       paramLabel = "CRON",
-      description = "Quartz cron expression, or 'never' (default: \"0 0 2 * * ?\", daily at 02:00).")
+      description =
+          "Quartz cron expression, or 'never' (default: \"0 0 2 * * ?\", daily at 02:00).")
   private @Nullable String schedule;
 
   @Option(
@@ -196,7 +197,9 @@ final class SetUpBackupCommand implements Callable<Integer> {
         if (canAsk && !asked && e.error().is(BackupError.BACKUP_CREDENTIALS_MISSING)) {
           BackupCredentialOptions.complete(context, address, files);
           asked = true;
-        } else if (canAsk && !passwordSaved && e.error().is(BackupError.BACKUP_PASSWORD_NOT_SAVED)) {
+        } else if (canAsk
+            && !passwordSaved
+            && e.error().is(BackupError.BACKUP_PASSWORD_NOT_SAVED)) {
           confirmPassword(e.error().message(), files);
         } else {
           throw e;
@@ -231,10 +234,11 @@ final class SetUpBackupCommand implements Callable<Integer> {
                 Phrases.all(ready.nodes())));
     page.add(
         backup
-            .schedule()
-            .flatMap(cron -> new QuartzCron().next(cron, backup.zone(), context.now()))
-            .map(at -> "The next backups start " + Times.ahead(at, context.now(), context.zone()))
-            .orElse("No backups are scheduled")
+                .schedule()
+                .flatMap(cron -> new QuartzCron().next(cron, backup.zone(), context.now()))
+                .map(at ->
+                    "The next backups start " + Times.ahead(at, context.now(), context.zone()))
+                .orElse("No backups are scheduled")
             + ". To back up now, run: hactl vm backup run");
     for (NodeName node : ready.offline()) {
       page.add(

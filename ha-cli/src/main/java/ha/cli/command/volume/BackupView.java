@@ -78,7 +78,9 @@ public final class BackupView {
 
   static String done(Job job) {
     int deleted =
-        job.result().findings(BackupsDeleted.class).stream().mapToInt(BackupsDeleted::backups).sum();
+        job.result().findings(BackupsDeleted.class).stream()
+            .mapToInt(BackupsDeleted::backups)
+            .sum();
     return BackupDetail.stored(job)
         .map(backup ->
             "backup %s of %s is complete: %s, of which %s is new%s"
@@ -88,6 +90,7 @@ public final class BackupView {
                     Sizes.rounded(backup.bytes()),
                     Sizes.rounded(backup.addedBytes()),
                     job.plan().snapshot().isPresent() ? " (" + consistency(backup) + ")" : ""))
-        .orElse(Phrases.counted(deleted, "backup") + (deleted == 1 ? " was" : " were") + " deleted");
+        .orElse(
+            Phrases.counted(deleted, "backup") + (deleted == 1 ? " was" : " were") + " deleted");
   }
 }

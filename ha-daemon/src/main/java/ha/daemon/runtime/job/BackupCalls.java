@@ -55,7 +55,9 @@ final class BackupCalls implements BackupHost.OwnFiles {
     this.api = api;
     repositories =
         new ResticRepositories(
-            commands, config.directory(), config.stateDirectory().toAbsolutePath().resolve("backup"));
+            commands,
+            config.directory(),
+            config.stateDirectory().toAbsolutePath().resolve("backup"));
     setup = new BackupSetup(config.node(), repositories, api);
   }
 

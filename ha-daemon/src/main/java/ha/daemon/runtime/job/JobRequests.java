@@ -69,7 +69,11 @@ public final class JobRequests {
   private final Function<ApiCall, CompletableFuture<ApiReply>> api;
   private volatile Optional<Definitions> definitions = Optional.empty();
 
-  JobRequests(NodeName self, StorageHost host, BackupCalls backups, Function<ApiCall, CompletableFuture<ApiReply>> api) {
+  JobRequests(
+      NodeName self,
+      StorageHost host,
+      BackupCalls backups,
+      Function<ApiCall, CompletableFuture<ApiReply>> api) {
     this.self = self;
     this.host = host;
     this.backups = backups;

@@ -2,8 +2,8 @@ package ha.model.yaml.read;
 
 import ha.model.Durations;
 import ha.model.ResourceId;
-import ha.model.backup.BackupSettings.RestoreTestSettings;
 import ha.model.backup.BackupSettings;
+import ha.model.backup.BackupSettings.RestoreTestSettings;
 import ha.model.backup.RepositoryAddress;
 import ha.model.backup.Retention;
 import ha.model.definition.DefinitionKeys;
@@ -39,8 +39,8 @@ final class BackupReader {
     Optional<Long> rate = rate(fields);
     List<ResourceId> exclude = names(fields, "exclude");
     return repository(fields)
-        .map(
-            address -> new BackupSettings(address, schedule, restoreTest, zone, keep, rate, exclude));
+        .map(address ->
+            new BackupSettings(address, schedule, restoreTest, zone, keep, rate, exclude));
   }
 
   /** An unknown name is allowed, so that removing a VM does not make the configuration invalid. */
@@ -83,8 +83,7 @@ final class BackupReader {
     String text = fields.text("max-rate");
     Optional<Long> rate = TextForms.bytes(text);
     if (rate.isEmpty() && !text.equals(BackupSettings.UNLIMITED)) {
-      fields.wrong(
-          "max-rate", "a size of at least 1M, or 'unlimited'", "use a value such as 100M");
+      fields.wrong("max-rate", "a size of at least 1M, or 'unlimited'", "use a value such as 100M");
     }
     return rate;
   }
