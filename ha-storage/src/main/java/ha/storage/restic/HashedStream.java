@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Reads up to a limit from a channel, and counts and hashes the bytes. Reading, hashing and the
@@ -28,7 +29,7 @@ final class HashedStream extends InputStream {
   private final Duration timeout;
   private final List<Thread> threads;
   private volatile Optional<IOException> failure = Optional.empty();
-  private volatile long position;
+  private final AtomicLong position = new AtomicLong();
 
   // Used by the consumer. An empty buffer marks the end.
   private ByteBuffer current = allocate().limit(0);
@@ -107,7 +108,7 @@ final class HashedStream extends InputStream {
       free.add(current);
       current = chunk;
       ended = !chunk.hasRemaining();
-      position += chunk.remaining();
+      position.addAndGet(chunk.remaining());
     }
     if (ended && failure.isPresent()) {
       throw failure.get();
@@ -132,7 +133,7 @@ final class HashedStream extends InputStream {
 
   /** The bytes that were handed to the consumer. Any thread may call this. */
   long position() {
-    return position;
+    return position.get();
   }
 
   boolean hasEnded() {

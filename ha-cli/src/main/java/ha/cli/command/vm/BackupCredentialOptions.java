@@ -16,6 +16,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -81,12 +83,11 @@ final class BackupCredentialOptions {
   }
 
   static String hidden(Context context, String prompt) {
-    Console console = System.console();
-    if (console == null || !console.isTerminal()) {
-      return context.ask(prompt);
-    }
-    char[] typed = console.readPassword("%s", prompt);
-    return typed == null ? "" : new String(typed).strip();
+    return Optional.ofNullable(System.console())
+        .filter(Console::isTerminal)
+        .map(console -> Objects.requireNonNullElse(console.readPassword("%s", prompt), new char[0]))
+        .map(typed -> new String(typed).strip())
+        .orElseGet(() -> context.ask(prompt));
   }
 
   /** restic also ignores the white space around a password. */
