@@ -42,7 +42,17 @@ class RestoreCommandsTest extends CommandTest {
   private static final RepositoryAddress NAS = new RepositoryAddress("/mnt/nas");
   private static final ManagedVolume VOLUME =
       new ManagedVolume(
-          FILES, "own", 1, 1, 100, 7900, List.of(), Optional.empty(), true, VerifyState.NONE, Optional.empty());
+          FILES,
+          "own",
+          1,
+          1,
+          100,
+          7900,
+          List.of(),
+          Optional.empty(),
+          true,
+          VerifyState.NONE,
+          Optional.empty());
   private static final List<StoredBackup> BACKUPS =
       List.of(backup("a", "ha", "own"), backup("b", "ha", "own"), backup("c", "other", "foreign"));
 
@@ -138,7 +148,8 @@ class RestoreCommandsTest extends CommandTest {
             .with(
                 request instanceof TestRestore test
                     ? new RestoreTestDetail(NAS, test.subject(), test.backup(), Duration.ZERO)
-                    : new RestoreDetail("vm restore files", NAS, request.backup(), Samples.NOW, List.of()));
+                    : new RestoreDetail(
+                        "vm restore files", NAS, request.backup(), Samples.NOW, List.of()));
     return new Job(
         7,
         plan,

@@ -187,7 +187,8 @@ final class RestoreJobsTest {
   private static void watch(ScriptedCluster cluster, boolean wasTorn, List<Duration> violations) {
     var storage = cluster.world.storage();
     boolean writing =
-        cluster.world.machines().stream().anyMatch(one -> storage.runs(one, JobAction.WRITE_BACKUP));
+        cluster.world.machines().stream()
+            .anyMatch(one -> storage.runs(one, JobAction.WRITE_BACKUP));
     boolean torn = writing || (wasTorn && !storage.hasFinished(JobAction.WRITE_BACKUP));
     if (torn && !runningOn(cluster).isEmpty()) {
       violations.add(cluster.world.timeline().now());
@@ -197,7 +198,8 @@ final class RestoreJobsTest {
 
   private static Job strike(
       ScriptedCluster cluster, VolumeRequest request, int position, Trouble trouble, int victim) {
-    VolumeJobsTest.startAndStrike(cluster, request, position, trouble, cluster.world.machine((position + victim) % 2));
+    VolumeJobsTest.startAndStrike(
+        cluster, request, position, trouble, cluster.world.machine((position + victim) % 2));
     Job job = ended(cluster);
     cluster.world.storage().failWhen(_ -> false);
     cluster.pacer.advance(Duration.ofMinutes(1));

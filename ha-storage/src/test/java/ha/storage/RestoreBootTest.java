@@ -113,7 +113,9 @@ final class RestoreBootTest {
         "1min",
         manifest ->
             cluster.manifest(
-                manifest.vm().map(vm -> vm.with(vm.spec().with("cpu-model", "nosuch"), vm.devices())),
+                manifest
+                    .vm()
+                    .map(vm -> vm.with(vm.spec().with("cpu-model", "nosuch"), vm.devices())),
                 manifest.volume().orElseThrow(),
                 manifest.files()));
     assertThat(finish().cause()).contains("QEMU exited", "nosuch");
@@ -160,15 +162,18 @@ final class RestoreBootTest {
     node.arguments.stream().filter(word -> word.contains(",file=./")).forEach(marks::add);
     return ProcessHandle.allProcesses()
         .filter(process -> process.info().command().orElse("").contains(program))
-        .filter(process -> marks.stream().anyMatch(process.info().commandLine().orElse("")::contains))
+        .filter(
+            process -> marks.stream().anyMatch(process.info().commandLine().orElse("")::contains))
         .toList();
   }
 
   private byte[] guest() throws Exception {
     Files.writeString(directory.resolve("guest.s"), Keys.text(getClass(), "restore/agent-guest.s"));
     String build =
-        "as --32 -o guest.o guest.s && ld -m elf_i386 -Ttext=0x7c00 -e 0x7c00 --oformat=binary guest.o";
-    node.run(new Command(List.of("sh", "-c", build), Tools.environment(), Optional.of(directory), true));
+        "as --32 -o guest.o guest.s && ld -m elf_i386 -Ttext=0x7c00 -e 0x7c00 --oformat=binary"
+            + " guest.o";
+    node.run(
+        new Command(List.of("sh", "-c", build), Tools.environment(), Optional.of(directory), true));
     return Arrays.copyOf(Files.readAllBytes(directory.resolve("a.out")), DISK_BYTES);
   }
 
@@ -193,7 +198,8 @@ final class RestoreBootTest {
     for (byte[] disk : List.of(boot, new byte[DISK_BYTES])) {
       int number = files.size();
       var source =
-          new BackupSource(number + ".raw", Optional.of(number), node.source(disk).path(), DISK_BYTES);
+          new BackupSource(
+              number + ".raw", Optional.of(number), node.source(disk).path(), DISK_BYTES);
       files.add(restic.store(subject, source, Optional.empty(), _ -> {}));
     }
     StoredBackup backup = restic.commit(change.apply(cluster.backUp(WEB).withFiles(files)));

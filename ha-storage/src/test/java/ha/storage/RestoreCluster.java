@@ -66,7 +66,8 @@ final class RestoreCluster {
 
   static List<BackupFile> files(ManagedVolume volume) {
     return volume.numbers().stream()
-        .map(n -> new BackupFile(n + ".raw", Optional.of(n), ID, volume.disk(n).bytes() + 4096, ID, 0))
+        .map(n ->
+            new BackupFile(n + ".raw", Optional.of(n), ID, volume.disk(n).bytes() + 4096, ID, 0))
         .toList();
   }
 
@@ -106,7 +107,8 @@ final class RestoreCluster {
             request.vmQuery().flatMap(VmHost.VmQuery::hypervisor).orElse(HypervisorType.KVM),
             List.of(),
             Optional.empty(),
-            Optional.of(new HypervisorFacts(List.of(), machineType, cpuModels, 16 * GIB, 12 * GIB, 0)),
+            Optional.of(
+                new HypervisorFacts(List.of(), machineType, cpuModels, 16 * GIB, 12 * GIB, 0)),
             List.of(bridge),
             Optional.empty(),
             Optional.empty());
@@ -124,7 +126,9 @@ final class RestoreCluster {
   }
 
   void runUntil(JobAction end) {
-    for (int i = 0; i < 200 && leader.job().step().filter(s -> s.action() != end).isPresent(); i++) {
+    for (int i = 0;
+        i < 200 && leader.job().step().filter(s -> s.action() != end).isPresent();
+        i++) {
       JobStep step = leader.job().step().orElseThrow();
       switch (step.action()) {
         case WAIT_UNTIL_VM_STARTED -> started(step.volume(), volume(step.volume()));

@@ -51,7 +51,8 @@ import org.junit.jupiter.api.Test;
 
 /** The jobs that restore and test backups, and their effects on the cluster state. */
 final class RestorePlansTest {
-  private static final String BACKUP = "backup: {repository: /mnt/nas, test-schedule: 0 0 5 * * ?}\n";
+  private static final String BACKUP =
+      "backup: {repository: /mnt/nas, test-schedule: 0 0 5 * * ?}\n";
   private static final String VMS =
       """
       vms:
@@ -70,7 +71,8 @@ final class RestorePlansTest {
         alice-bmc: {agent: ipmi, address: 10.0.9.1, user: ha, password-file: secrets/bmc}
       """;
   private static final ResourceId COPY = new ResourceId("copy");
-  private static final CronTimes DAILY = (_, _, after) -> Optional.of(after.plus(Duration.ofDays(1)));
+  private static final CronTimes DAILY =
+      (_, _, after) -> Optional.of(after.plus(Duration.ofDays(1)));
 
   private final RestoreCluster cluster = new RestoreCluster(TestLeader.YAML + BACKUP + VMS);
   private final TestLeader leader = cluster.leader;
@@ -93,7 +95,8 @@ final class RestorePlansTest {
     VmRecord vm = blank.vm(WEB);
     assertThat(addresses(vm)).isEqualTo(addresses(cluster.vm(WEB)));
     assertThat(vm.attached(DeviceType.NETWORK)).map(VmDevice::source).containsExactly("lan0");
-    assertThat(vm.platform().machineType() + vm.platform().cpuModel()).isEqualTo("pc-q35-6.0qemu64");
+    assertThat(vm.platform().machineType() + vm.platform().cpuModel())
+        .isEqualTo("pc-q35-6.0qemu64");
     assertThat(String.join("\n", answer.warnings())).contains("lan0", "EPYC", "6.0", "one replica");
     ManagedVolume volume = blank.volume(WEB);
     assertThat(volume.seed().orElseThrow().files())
@@ -120,7 +123,8 @@ final class RestorePlansTest {
     assertThat(cluster.vm(WEB)).isEqualTo(original);
     assertThat(original.devices()).noneMatch(device -> device.address().equals(mac));
     assertThat(copy.disks()).noneMatch(disk -> cluster.volume(WEB).isAt(disk.source()));
-    assertThat(cluster.volume(COPY).seed().orElseThrow().files().get("network-config")).contains(mac);
+    assertThat(cluster.volume(COPY).seed().orElseThrow().files().get("network-config"))
+        .contains(mac);
     assertThat(copy.spec().memoryBytes()).isEqualTo(1L << 30);
     assertThat(leader.context().isStopRequested(COPY)).isTrue();
     assertOwnsItsVolume(cluster, COPY);
@@ -148,7 +152,8 @@ final class RestorePlansTest {
   @Test
   void refusesWhatWouldOverwriteOrLoseSomething() throws Refusal {
     BackupManifest backup = cluster.backUp(WEB);
-    assertThatThrownBy(() -> cluster.submit(asNew("web", backup))).hasMessage("'web' already exists");
+    assertThatThrownBy(() -> cluster.submit(asNew("web", backup)))
+        .hasMessage("'web' already exists");
     assertThatThrownBy(() -> cluster.submit(asNew("copy", backup, "disks.root.size", "1G")))
         .hasMessageContaining("cannot be set");
     assertThatThrownBy(() -> cluster.submit(asNew("copy", backup, "hypervisor", "xen")))
@@ -204,10 +209,12 @@ final class RestorePlansTest {
     ResourceId files = new ResourceId("files");
     var ext4 = Optional.of(new VolumeFileSystem(VolumeFileSystem.Type.EXT4, "/srv/files"));
     cluster.submit(
-        new VolumeRequest.CreateVolume(files, 1 << 30, StorageTarget.DEFAULT, ext4, Optional.empty()));
+        new VolumeRequest.CreateVolume(
+            files, 1 << 30, StorageTarget.DEFAULT, ext4, Optional.empty()));
     cluster.finish();
     ManagedVolume volume = leader.record.volume(files).orElseThrow();
-    BackupManifest backup = cluster.manifest(Optional.empty(), volume, RestoreCluster.files(volume));
+    BackupManifest backup =
+        cluster.manifest(Optional.empty(), volume, RestoreCluster.files(volume));
     assertThatThrownBy(() -> cluster.submit(asNew("copy", backup)))
         .hasMessage("the volume 'files' is mounted on /srv/files");
 
@@ -236,7 +243,8 @@ final class RestorePlansTest {
 
   @Test
   void aTestRunsBesideTheVmAndRecordsWhatItProved() throws Refusal {
-    assertThat(startTest().job().orElseThrow().plan().steps().getLast().nodes()).containsExactly(BOB);
+    assertThat(startTest().job().orElseThrow().plan().steps().getLast().nodes())
+        .containsExactly(BOB);
     assertThatThrownBy(this::startTest).hasMessageContaining("is still running");
     assertThat(leader.record.activeJob(cluster.volume(WEB).name())).isEmpty();
     cluster.finish();
@@ -301,11 +309,15 @@ final class RestorePlansTest {
   private static BackupManifest withRootOf(BackupManifest backup, long bytes) {
     return backup.withFiles(
         List.of(
-            new BackupFile("root.raw", Optional.of(0), ID, bytes, ID, 0), backup.files().getLast()));
+            new BackupFile("root.raw", Optional.of(0), ID, bytes, ID, 0),
+            backup.files().getLast()));
   }
 
   private static List<String> addresses(VmRecord vm) {
-    return vm.devices().stream().map(one -> one.name() + one.address() + one.port()).sorted().toList();
+    return vm.devices().stream()
+        .map(one -> one.name() + one.address() + one.port())
+        .sorted()
+        .toList();
   }
 
   /** The other commands must accept the VM, and the leader must find nothing to change. */
@@ -316,7 +328,9 @@ final class RestorePlansTest {
     assertThat(VolumeOwnership.conflicts(definitions, record)).isEmpty();
     assertThat(
             new VolumeOwnership(
-                    TypedVms.of(record).resolve(definitions), record.volumes(), _ -> Optional.empty())
+                    TypedVms.of(record).resolve(definitions),
+                    record.volumes(),
+                    _ -> Optional.empty())
                 .volumesOf(vm))
         .containsExactly(in.volume(vm));
   }

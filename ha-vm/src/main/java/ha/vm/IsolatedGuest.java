@@ -5,7 +5,6 @@ import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,7 +24,8 @@ public record IsolatedGuest(VmRecord vm) {
     }
     return vm.spec()
         .value(VmSpec.RAW)
-        .filter(raw -> DomainElement.parse("<raw>" + raw + "</raw>").all("os").findAny().isPresent())
+        .filter(
+            raw -> DomainElement.parse("<raw>" + raw + "</raw>").all("os").findAny().isPresent())
         .map(_ -> "its setting 'raw' changes the firmware");
   }
 
@@ -36,38 +36,40 @@ public record IsolatedGuest(VmRecord vm) {
    * @param help the output of {@code -help}, which shows how this QEMU gives up root's privileges
    */
   public List<String> command(Map<Integer, String> images, String help) {
-    boolean kvm = vm.hypervisor() == HypervisorType.KVM;
-    List<String> words = new ArrayList<>(List.of(PROGRAM));
-    add(words, "-name restore-test.%s -nodefaults -no-user-config -display none", vm.name());
-    add(words, "-machine %s -accel %s", vm.platform().machineType(), kvm ? "kvm" : "tcg");
-    add(words, "-cpu %s", vm.spec().cpuModel().orElse(vm.platform().cpuModel()));
-    add(words, "-m %dM -smp %d", vm.spec().memoryBytes() >> 20, Math.min(2, vm.spec().cpus()));
-    add(words, "-nic none -sandbox on,spawn=deny,resourcecontrol=deny");
-    add(words, help.contains("user=username") ? "-run-with user=nobody" : "-runas nobody");
-    add(words, "-device VGA,addr=1 -device virtio-rng-pci,addr=2 -serial null");
-    add(words, "-device virtio-serial-pci,addr=3 -chardev stdio,id=agent,signal=off");
-    add(words, "-device virtserialport,chardev=agent,nr=1,name=org.qemu.guest_agent.0");
+    StringBuilder options =
+        new StringBuilder(
+            """
+            %s -name restore-test.%s -nodefaults -no-user-config -display none
+            -machine %s -accel %s -cpu %s -m %dM -smp %d
+            -nic none -sandbox on,spawn=deny,resourcecontrol=deny %s
+            -device VGA,addr=1 -device virtio-rng-pci,addr=2 -serial null
+            -device virtio-serial-pci,addr=3 -chardev stdio,id=agent,signal=off
+            -device virtserialport,chardev=agent,nr=1,name=org.qemu.guest_agent.0
+            """
+                .formatted(
+                    PROGRAM,
+                    vm.name(),
+                    vm.platform().machineType(),
+                    vm.hypervisor() == HypervisorType.KVM ? "kvm" : "tcg",
+                    vm.spec().cpuModel().orElse(vm.platform().cpuModel()),
+                    vm.spec().memoryBytes() >> 20,
+                    Math.min(2, vm.spec().cpus()),
+                    help.contains("user=username") ? "-run-with user=nobody" : "-runas nobody"));
     for (VmDevice disk : vm.attached(DeviceType.DISK)) {
       int number = disk.volumeNumber().orElseThrow();
-      int port = disk.port();
-      add(words, "-device pcie-root-port,id=port%d,chassis=%d,addr=%x", port, port, port + 3);
-      add(
-          words,
-          "-drive if=none,id=disk%d,format=raw,snapshot=on,werror=report,file=%s",
-          number,
-          Objects.requireNonNull(images.get(number)));
-      add(
-          words,
-          "-device virtio-blk-pci,bus=port%d,drive=disk%d,serial=%s%s",
-          port,
-          number,
-          disk.name(),
-          number == 0 ? ",bootindex=1" : "");
+      options.append(
+          """
+          -device pcie-root-port,id=port%1$d,chassis=%1$d,addr=%2$x
+          -drive if=none,id=disk%1$d,format=raw,snapshot=on,werror=report,file=%3$s
+          -device virtio-blk-pci,bus=port%1$d,drive=disk%1$d,serial=%4$s%5$s
+          """
+              .formatted(
+                  disk.port(),
+                  disk.port() + 3,
+                  Objects.requireNonNull(images.get(number)),
+                  disk.name(),
+                  number == 0 ? ",bootindex=1" : ""));
     }
-    return words;
-  }
-
-  private static void add(List<String> words, String format, Object... values) {
-    words.addAll(List.of(format.formatted(values).split(" ", -1)));
+    return List.of(options.toString().strip().split("\\s", -1));
   }
 }

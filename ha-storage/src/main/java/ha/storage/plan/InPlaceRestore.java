@@ -56,7 +56,10 @@ record InPlaceRestore(Preflight preflight, JobDraft draft, RestoreInPlace reques
     new VolumeResources(context, volume).requireNoUsersExcept(List.of(name));
     for (VmDevice disk : saved.disks()) {
       if (disk.volumeNumber().flatMap(request.manifest()::disk).isPresent()
-          && !current.disk(disk.name()).flatMap(VmDevice::volumeNumber).equals(disk.volumeNumber())) {
+          && !current
+              .disk(disk.name())
+              .flatMap(VmDevice::volumeNumber)
+              .equals(disk.volumeNumber())) {
         throw RestoreRequests.mismatch(
             name + " no longer has the disk '" + disk.name() + "' of the backup", AS_NEW);
       }
@@ -168,7 +171,8 @@ record InPlaceRestore(Preflight preflight, JobDraft draft, RestoreInPlace reques
       if (!volume.numbers().contains(number)
           || RestoreRequests.deviceBytes(volume.disk(number).backingBytes()) < file.bytes()) {
         throw RestoreRequests.mismatch(
-            "%s of the backup is larger than its disk in '%s'".formatted(file.name(), volume.name()),
+            "%s of the backup is larger than its disk in '%s'"
+                .formatted(file.name(), volume.name()),
             AS_NEW);
       }
     }

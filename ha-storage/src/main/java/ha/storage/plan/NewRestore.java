@@ -198,13 +198,15 @@ final class NewRestore {
           new DiskChanges.NewDisk(
               number, fits ? nominal : Math.ceilDiv(file.bytes(), MIB) * MIB, Optional.empty()));
     }
-    disks.sort(Comparator.comparing(DiskChanges.NewDisk::number));
+    disks.sort(Comparator.comparingInt(DiskChanges.NewDisk::number));
     return disks;
   }
 
   private JobPlan fileSystem() throws Refusal {
     requireFree(name, VolumeError.VOLUME_EXISTS);
-    if (!request.settings().isEmpty() || request.bridge().isPresent() || request.start().isPresent()) {
+    if (!request.settings().isEmpty()
+        || request.bridge().isPresent()
+        || request.start().isPresent()) {
       throw Preflight.invalid(
           "the backup contains a volume, not a VM", "omit --set, --bridge, --start and --no-start");
     }
@@ -221,7 +223,8 @@ final class NewRestore {
       if (other.hasClusterFileSystem() && other.id().equals(saved.id())) {
         throw RestoreRequests.mismatch(
             "an OCFS2 volume cannot be mounted beside its original",
-            Fix.advice("add --in-place, or see \"Restore single files\" in docs/guides/vms/restore.md"));
+            Fix.advice(
+                "add --in-place, or see \"Restore single files\" in docs/guides/vms/restore.md"));
       }
     }
     ManagedVolume volume =
@@ -229,7 +232,10 @@ final class NewRestore {
             .prepared(
                 new NewVolumes(context, preflight, request.target())
                     .allocate(
-                        name, sizes().getFirst().bytes(), Optional.of(fileSystem), Optional.empty()));
+                        name,
+                        sizes().getFirst().bytes(),
+                        Optional.of(fileSystem),
+                        Optional.empty()));
     JobPlan blank = JobPlans.create(volume, preflight.configuresOcfs2(volume, volume.nodes()));
     draft.check(new VolumeResources(context, volume).added());
     draft.record(volume);

@@ -49,7 +49,8 @@ record RestoreHosts(VmHosts hosts, List<String> warnings) {
               .formatted(saved.cpuModel(), best.cpuModel()));
     }
     boolean older =
-        Arrays.compare(VmHosts.numbers(best.machineType()), VmHosts.numbers(saved.machineType())) < 0;
+        Arrays.compare(VmHosts.numbers(best.machineType()), VmHosts.numbers(saved.machineType()))
+            < 0;
     if (older) {
       warnings.add(
           "QEMU is older here, so the machine type changes from %s to %s."

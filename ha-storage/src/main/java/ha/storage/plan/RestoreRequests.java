@@ -44,18 +44,21 @@ record RestoreRequests(JobContext context, Preflight preflight, JobDraft draft) 
           "backups are not supported until every node runs a newer version of the daemon",
           Fix.hactl("upgrade"));
     }
-    BackupSettings settings = context.definitions().backup().orElseThrow(BackupError::notConfigured);
+    BackupSettings settings =
+        context.definitions().backup().orElseThrow(BackupError::notConfigured);
     return queued(plan(settings, request));
   }
 
   private JobPlan plan(BackupSettings settings, RestoreRequest request) throws Refusal {
     return switch (request) {
       case RestoreAsNew restore -> {
-        RestoreDetail detail = detail(settings, restore.name(), restore.backup(), restore.manifest());
+        RestoreDetail detail =
+            detail(settings, restore.name(), restore.backup(), restore.manifest());
         yield new NewRestore(preflight, draft, restore).plan().with(detail);
       }
       case RestoreInPlace restore -> {
-        RestoreDetail detail = detail(settings, restore.name(), restore.backup(), restore.manifest());
+        RestoreDetail detail =
+            detail(settings, restore.name(), restore.backup(), restore.manifest());
         yield new InPlaceRestore(preflight, draft, restore).plan().with(detail);
       }
       case TestRestore test -> test(settings, test);
@@ -130,7 +133,8 @@ record RestoreRequests(JobContext context, Preflight preflight, JobDraft draft) 
     BackupSubject subject = request.subject();
     ResourceId name = new ResourceId(subject.name());
     List<NodeName> node = List.of(testNode(request, name));
-    List<JobStep> steps = new ArrayList<>(List.of(new JobStep(JobAction.VERIFY_BACKUP, name, node)));
+    List<JobStep> steps =
+        new ArrayList<>(List.of(new JobStep(JobAction.VERIFY_BACKUP, name, node)));
     if (subject.kind() == SubjectKind.VM
         && request.boot().orElse(!settings.restoreTest().skipBoot().contains(name))) {
       steps.add(new JobStep(JobAction.BOOT_BACKUP, name, node));
@@ -146,7 +150,10 @@ record RestoreRequests(JobContext context, Preflight preflight, JobDraft draft) 
             Optional.empty())
         .with(
             new RestoreTestDetail(
-                settings.repository(), subject, request.backup(), settings.restoreTest().timeout()));
+                settings.repository(),
+                subject,
+                request.backup(),
+                settings.restoreTest().timeout()));
   }
 
   /** The node that does not run the VM keeps memory free for it. */

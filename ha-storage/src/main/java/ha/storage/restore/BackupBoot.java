@@ -43,7 +43,8 @@ record BackupBoot(StorageHost host, Restic restic, BackupManifest manifest) {
     if (!host.hasProgram("fusermount")) {
       throw new IOException("the boot needs FUSE; run 'apt install fuse3' on each server");
     }
-    CommandOutcome outcome = host.run(command(vm, mountPoint, timeout), timeout.plus(MOUNT_TIMEOUT));
+    CommandOutcome outcome =
+        host.run(command(vm, mountPoint, timeout), timeout.plus(MOUNT_TIMEOUT));
     int code = outcome instanceof CommandOutcome.Exited exited ? exited.code() : -1;
     List<String> lines = outcome.output().strip().lines().toList();
     String last = lines.isEmpty() ? "" : " (" + lines.getLast() + ")";

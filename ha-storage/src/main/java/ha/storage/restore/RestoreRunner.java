@@ -74,7 +74,17 @@ public record RestoreRunner(
    */
   private void renewXfsUuid(String device) throws IOException, InterruptedException {
     StorageTools tools = new StorageTools(host);
-    tools.run("unshare", "--mount", "--propagation=slave", "mount", "-t", "xfs", "-o", "nouuid", device, "/tmp");
+    tools.run(
+        "unshare",
+        "--mount",
+        "--propagation=slave",
+        "mount",
+        "-t",
+        "xfs",
+        "-o",
+        "nouuid",
+        device,
+        "/tmp");
     tools.run("xfs_admin", "-U", "generate", device);
   }
 }

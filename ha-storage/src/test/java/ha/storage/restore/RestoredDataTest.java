@@ -138,7 +138,8 @@ final class RestoredDataTest {
   private byte[] write(BackupFile image, int size, StorageTask check) throws Exception {
     Path device = Files.write(directory.resolve("device"), TestRepository.random(size));
     var host =
-        new LocalStorageHost((_, _) -> new CommandOutcome.Exited(0, size + "\n", Duration.ZERO), "");
+        new LocalStorageHost(
+            (_, _) -> new CommandOutcome.Exited(0, size + "\n", Duration.ZERO), "");
     NewDiskWriter writer = new NewDiskWriter(host, device.toString(), check);
     new FileReading(restic, List.of(image), progress::add)
         .each((file, content, bytes) -> writer.write(content, file.bytes(), bytes));

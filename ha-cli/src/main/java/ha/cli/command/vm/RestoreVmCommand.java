@@ -120,7 +120,9 @@ final class RestoreVmCommand implements Callable<Integer> {
     String source =
         "the backup %s of %s from %s"
             .formatted(
-                backup.shortId(), backup.subject().text(), Times.minute(backup.at(), context.zone()));
+                backup.shortId(),
+                backup.subject().text(),
+                Times.minute(backup.at(), context.zone()));
     ResourceId target = as == null ? name : as;
     JobStarter starter = new JobStarter(context, options);
     if (!context.json()) {
