@@ -86,7 +86,7 @@ final class RestoredDataTest {
     assertThat(directory.resolve("root.raw")).hasBinaryContent(IMAGE);
   }
 
-  /** debugfs takes the place of guestfish, which needs a minute without KVM. */
+  /** debugfs takes the place of guestfish, which must boot a VM. */
   @Test
   void theManualReadsOneFileFromTheMountedRepository() throws Exception {
     TestRepository.needRoot();
