@@ -3,8 +3,8 @@ package ha.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.Endpoints;
-import ha.api.backup.BackupMessages.BackupDescription;
-import ha.api.backup.BackupMessages.BackupList;
+import ha.api.job.BackupMessages.BackupDescription;
+import ha.api.job.BackupMessages.BackupList;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.JobMessages.ManagedVolumeList;

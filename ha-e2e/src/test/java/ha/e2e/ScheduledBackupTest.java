@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.Endpoints;
 import ha.api.Queries;
-import ha.api.backup.BackupMessages.BackupList;
+import ha.api.job.BackupMessages.BackupList;
 import ha.cli.ExitCode;
 import ha.model.backup.StoredBackup;
 import ha.model.job.BackupDetail;

@@ -10,7 +10,7 @@ import ha.agents.command.Commands;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.api.backup.BackupError;
-import ha.api.backup.BackupMessages.RepositorySetup;
+import ha.api.job.BackupMessages.RepositorySetup;
 import ha.model.backup.RepositoryAddress;
 import ha.model.message.Coded;
 import ha.storage.backup.RepositoryConnector;

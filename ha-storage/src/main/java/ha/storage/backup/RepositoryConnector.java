@@ -4,7 +4,7 @@ import ha.api.ApiError.Kind;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.api.backup.BackupError;
-import ha.api.backup.BackupMessages.RepositorySetup;
+import ha.api.job.BackupMessages.RepositorySetup;
 import ha.model.backup.RepositoryAddress;
 import ha.model.backup.RepositoryAddress.CredentialFile;
 import ha.model.backup.RepositoryAddress.RepositoryType;

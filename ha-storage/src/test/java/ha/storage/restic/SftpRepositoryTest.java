@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import ha.agents.Tools;
 import ha.api.Refusal;
-import ha.api.backup.BackupMessages.RepositorySetup;
+import ha.api.job.BackupMessages.RepositorySetup;
 import ha.model.backup.RepositoryAddress;
 import ha.model.backup.StoredBackup;
 import ha.storage.backup.RepositoryConnector;

@@ -3,7 +3,7 @@ package ha.cli.command.vm;
 import ha.api.ApiError.Kind;
 import ha.api.Endpoints;
 import ha.api.backup.BackupError;
-import ha.api.backup.BackupMessages.BackupList;
+import ha.api.job.BackupMessages.BackupList;
 import ha.cli.CommandFailure;
 import ha.cli.Session;
 import ha.cli.command.volume.StorageOptions;

@@ -2,7 +2,7 @@ package ha.cli.command.vm;
 
 import ha.api.ApiError;
 import ha.api.Endpoints;
-import ha.api.backup.BackupMessages.BackupQuery;
+import ha.api.job.BackupMessages.BackupQuery;
 import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest.RestoreAsNew;

@@ -2,9 +2,9 @@ package ha.cli.command.vm;
 
 import ha.api.Endpoints;
 import ha.api.backup.BackupError;
-import ha.api.backup.BackupMessages.BackupDescription;
-import ha.api.backup.BackupMessages.BackupList;
-import ha.api.backup.BackupMessages.BackupQuery;
+import ha.api.job.BackupMessages.BackupDescription;
+import ha.api.job.BackupMessages.BackupList;
+import ha.api.job.BackupMessages.BackupQuery;
 import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.api.job.VolumeRequest.PruneBackups;
 import ha.api.job.VolumeRequest.RunBackup;

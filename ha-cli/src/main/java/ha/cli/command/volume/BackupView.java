@@ -1,7 +1,7 @@
 package ha.cli.command.volume;
 
-import ha.api.backup.BackupMessages.BackupDescription;
-import ha.api.backup.BackupMessages.BackupList;
+import ha.api.job.BackupMessages.BackupDescription;
+import ha.api.job.BackupMessages.BackupList;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Table;

@@ -1,4 +1,4 @@
-package ha.api.backup;
+package ha.api.job;
 
 import ha.model.FixedMap;
 import ha.model.NodeName;
