@@ -213,7 +213,7 @@ tests:
         values: '1+0x10'
       - series: 'had_problem{job="ha",instance="a",code="backup-missed",resource="web"}'
         values: '1+0x10'
-      - series: 'had_problem{job="ha",instance="a",code="backup-failed",node="b"}'
+      - series: 'had_problem{job="ha",instance="a",code="last-backup-failed",node="b"}'
         values: '1+0x10'
       - series: 'had_problem{job="ha",instance="a",code="restore-test-failed",resource="web"}'
         values: '1+0x10'

@@ -115,7 +115,7 @@ groups:
           description: 'hactl jobs shows whether the backup is slow, was canceled, or waits for another job.'
 
       - alert: HaBackupFailed
-        expr: max by (job, resource, node) (had_problem{code="backup-failed"})
+        expr: max by (job, resource, node) (had_problem{code="last-backup-failed"})
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -52,9 +52,9 @@ class BackupVisibilityTest {
       Path unmounted = Files.move(repository, repository.resolveSibling("unmounted"));
       assertThat(hactl(cluster, RUN)).contains("job 1");
       TestCluster.await("the alert arrives", () -> hasAlert(false));
-      assertThat(hactl(cluster, "doctor")).contains("[backup-failed]", "never (last try failed)");
+      assertThat(hactl(cluster, "doctor")).contains("[last-backup-failed]", "never (last try failed)");
       assertThat(hactl(cluster, "metrics"))
-          .contains("had_problem{code=\"backup-failed\",resource=\"\",node=\"bob\"} 1");
+          .contains("had_problem{code=\"last-backup-failed\",resource=\"\",node=\"bob\"} 1");
       browser.awaitText("main", "never (last try failed)");
       browser.photograph("console-backups-failed");
 
@@ -62,7 +62,7 @@ class BackupVisibilityTest {
       cancelAWaitingJob(cluster, browser, repository);
       assertThat(hactl(cluster, RUN)).contains("is complete");
       TestCluster.await("the alert is resolved", () -> hasAlert(true));
-      assertThat(hactl(cluster, "status -o json")).doesNotContain("backup-failed");
+      assertThat(hactl(cluster, "status -o json")).doesNotContain("last-backup-failed");
       assertThat(hactl(cluster, "metrics"))
           .containsPattern("had_backup_timestamp_seconds\\{kind=\"cluster\",name=\"bob\"} [1-9]");
       assertThat(hactl(cluster, "vm backup test bob")).contains("has the right checksums");
@@ -127,7 +127,7 @@ class BackupVisibilityTest {
 
   private boolean hasAlert(boolean resolved) {
     return alerts.stream()
-        .anyMatch(alert -> alert.about().startsWith("backup-failed/") && alert.over() == resolved);
+        .anyMatch(alert -> alert.about().startsWith("last-backup-failed/") && alert.over() == resolved);
   }
 
   private HttpServer webhook() throws IOException {

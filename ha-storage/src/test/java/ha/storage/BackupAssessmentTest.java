@@ -102,7 +102,7 @@ final class BackupAssessmentTest {
 
     leader.now = DUE.plus(Duration.ofHours(2));
     store(status().failed(leader.now, 0, "no space", false));
-    assertThat(codes()).containsExactly("backup-failed");
+    assertThat(codes()).containsExactly("last-backup-failed");
     assertThat(problems().getFirst().text()).doesNotContain("job");
     assertThat(problems().getFirst().requiresAction()).isFalse();
     assertThat(assessment().problems()).allMatch(one -> one.severity() == Severity.WARNING);

@@ -19,7 +19,7 @@ import ha.model.job.JobPlan.JobKind;
 import ha.model.ledger.BackupCoverage;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem.Severity;
-import ha.storage.job.BackupProblems.BackupFailed;
+import ha.storage.job.BackupProblems.LastBackupFailed;
 import ha.storage.job.BackupProblems.BackupMissed;
 import ha.storage.job.BackupProblems.RestoreTestFailed;
 import java.time.Duration;
@@ -128,7 +128,7 @@ public record BackupAssessment(BackupCoverage coverage, CronTimes times, Instant
     return warning(
         subject,
         failure.at(),
-        new BackupFailed(subject.kind(), subject.name(), job, failure.cause(), retried));
+        new LastBackupFailed(subject.kind(), subject.name(), job, failure.cause(), retried));
   }
 
   private static StatusProblem failedTest(BackupSubject subject, RestoreTestResult test) {

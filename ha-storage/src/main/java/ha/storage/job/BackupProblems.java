@@ -28,7 +28,7 @@ public interface BackupProblems {
   }
 
   /** {@code job} is absent if no job could be started. */
-  record BackupFailed(
+  record LastBackupFailed(
       SubjectKind kind, String name, Optional<Long> job, String cause, boolean retried)
       implements ProblemKind {
     @Override
