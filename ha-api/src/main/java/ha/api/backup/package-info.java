@@ -1,4 +1,4 @@
-/** The messages about the backup repository, and the archive of a node's own files. */
+/** The errors about backups, and the archive of a node's own files. */
 @NullMarked
 package ha.api.backup;
 
