@@ -30,6 +30,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -47,6 +49,9 @@ public final class Restic {
   private static final Duration PRUNE_TIMEOUT = Duration.ofHours(20);
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
   private static final Path ROOT = Path.of("/");
+  private static final Predicate<String> HARMLESS =
+      Pattern.compile("^\\s*$|^subprocess ssh: |returned error, retrying|successful after")
+          .asPredicate();
 
   /** Receives the content of a file. */
   @FunctionalInterface
@@ -102,7 +107,8 @@ public final class Restic {
   public RepositoryContents contents(Duration timeout) throws IOException, InterruptedException {
     try (ResticProcess process = start(ROOT, List.of("--no-lock", "snapshots", "--json"))) {
       String json = finish(process, timeout);
-      return new RepositoryContents(json, !process.errors().contains("could not load snapshot"));
+      // restic skips an unreadable snapshot and exits with 0. Its warning differs between versions.
+      return new RepositoryContents(json, process.errors().lines().allMatch(HARMLESS));
     }
   }
 
