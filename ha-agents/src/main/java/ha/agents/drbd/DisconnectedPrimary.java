@@ -5,6 +5,7 @@ import ha.agents.ClusterView;
 import ha.agents.ClusterView.Facts;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import java.time.Duration;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,6 +18,11 @@ import java.util.concurrent.ConcurrentHashMap;
  * all writes until the peer reconnects.
  */
 final class DisconnectedPrimary {
+  /** The handler polls the cluster twice per second. */
+  private static final Duration HANDLER_POLL = Duration.ofMillis(500);
+
+  private static final int HANDLER_POLLS = 4;
+
   private final ClusterView cluster;
 
   /** The requests made since the connection was lost, so that each peer is marked only once. */
@@ -60,8 +66,21 @@ final class DisconnectedPrimary {
                 call.resource(), r -> new OutdatedPeers(cluster, state.resource(), call.clock()))
             .refusal(away)
             .isEmpty();
-    if (held && allBehind) {
+    if (held && allBehind && !resumesWithoutHelp(call, drbd)) {
       drbd.admin("resume-io");
     }
+  }
+
+  /**
+   * Lets a running handler finish, because it waits for the same mark. If both resume I/O at the
+   * same moment, DRBD 8.4 starts two data generations, and later reports a split brain.
+   */
+  private static boolean resumesWithoutHelp(AgentCall call, Drbd drbd) throws InterruptedException {
+    for (int poll = 0; poll < HANDLER_POLLS && call.pause(HANDLER_POLL); poll++) {
+      if (drbd.look() instanceof Drbd.Found.There(DrbdState now) && !now.isHeldByFencing()) {
+        return true;
+      }
+    }
+    return false;
   }
 }

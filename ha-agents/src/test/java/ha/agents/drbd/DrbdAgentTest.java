@@ -131,6 +131,20 @@ class DrbdAgentTest extends AgentContract {
     assertThat(noted).contains("r0 on bob", "r0 on bob 7");
   }
 
+  /** Two simultaneous resumptions start two data generations, and DRBD reports a split brain. */
+  @Test
+  void leavesTheResumptionToAHandlerThatIsAboutToReturn() throws Exception {
+    perform(Operation.START);
+    perform(Operation.PROMOTE);
+    drbd.cut("Connecting");
+    drbd.suspended = "fencing";
+    drbd.queriesUntilResumed = 2;
+    nodes.put(BOB, Standing.FENCED);
+    perform(Operation.MONITOR);
+    assertThat(drbd.asked).doesNotContain("drbdadm resume-io r0");
+    assertThat(drbd.suspended).isEqualTo("no");
+  }
+
   /** Otherwise, old data could be promoted after the node with the latest data is lost. */
   @Test
   void withoutAHandlerItIsNotedAllTheSameWhoIsBehind() throws Exception {

@@ -43,6 +43,10 @@ final class DrbdDouble implements Commands {
   String suspended = "no";
   String generation = "9AD1E3B2E0B5A0D6";
   String bitmap = "0000000000000000";
+
+  /** The fence-peer handler resumes I/O after this many queries of the state; 0 means never. */
+  int queriesUntilResumed;
+
   private Path system = Path.of("nowhere");
 
   /** Sets the directory that contains the fake {@code /sys}. */
@@ -114,7 +118,13 @@ final class DrbdDouble implements Commands {
 
   private CommandOutcome setup(List<String> words) {
     return switch (words.getFirst()) {
-      case "events2" -> said(0, configured ? events() : "exists -\n");
+      case "events2" -> {
+        String events = configured ? events() : "exists -\n";
+        if (queriesUntilResumed > 0 && --queriesUntilResumed == 0) {
+          suspended = "no";
+        }
+        yield said(0, events);
+      }
       case "down" -> {
         if (!configured) {
           yield said(10, "r0: Failure: (158) Unknown resource\n");
