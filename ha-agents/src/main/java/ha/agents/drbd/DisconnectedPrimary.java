@@ -1,5 +1,6 @@
 package ha.agents.drbd;
 
+import java.util.function.BooleanSupplier;
 import ha.agents.AgentCall;
 import ha.agents.ClusterView;
 import ha.agents.ClusterView.Facts;
@@ -42,11 +43,9 @@ final class DisconnectedPrimary {
     }
     DrbdPeers peers = DrbdPeers.of(facts, call, drbd.configuration(state));
     boolean held = state.isHeldByFencing();
-    if (held
-        && !peers.areKnown()
-        && state.isUpToDate()
-        && cluster.continuesAlone(call.resource())) {
-      drbd.admin("resume-io");
+    BooleanSupplier alone = () -> cluster.continuesAlone(call.resource());
+    if (held && !peers.areKnown() && state.isUpToDate() && alone.getAsBoolean()) {
+      resumeAfterHandler(call, drbd, alone);
       return;
     }
     SortedSet<NodeName> away = peers.away(state);
@@ -60,27 +59,28 @@ final class DisconnectedPrimary {
         && cluster.record().volume(new ResourceId(call.resource().base())).isPresent()) {
       return;
     }
-    boolean allBehind =
-        declared
-            .computeIfAbsent(
-                call.resource(), r -> new OutdatedPeers(cluster, state.resource(), call.clock()))
-            .refusal(away)
-            .isEmpty();
-    if (held && allBehind && !resumesWithoutHelp(call, drbd)) {
-      drbd.admin("resume-io");
+    OutdatedPeers marks =
+        declared.computeIfAbsent(
+            call.resource(), r -> new OutdatedPeers(cluster, state.resource(), call.clock()));
+    BooleanSupplier allBehind = () -> marks.refusal(away).isEmpty();
+    if (allBehind.getAsBoolean() && held) {
+      resumeAfterHandler(call, drbd, allBehind);
     }
   }
 
   /**
-   * Lets a running handler finish, because it waits for the same mark. If both resume I/O at the
-   * same moment, DRBD 8.4 starts two data generations, and later reports a split brain.
+   * Lets a running handler finish, because it waits for the same permission. If both resume I/O at
+   * the same moment, DRBD 8.4 starts two data generations, and later reports a split brain.
    */
-  private static boolean resumesWithoutHelp(AgentCall call, Drbd drbd) throws InterruptedException {
+  private static void resumeAfterHandler(AgentCall call, Drbd drbd, BooleanSupplier stillPermitted)
+      throws InterruptedException {
     for (int poll = 0; poll < HANDLER_POLLS && call.pause(HANDLER_POLL); poll++) {
       if (drbd.look() instanceof Drbd.Found.There(DrbdState now) && !now.isHeldByFencing()) {
-        return true;
+        return;
       }
     }
-    return false;
+    if (stillPermitted.getAsBoolean()) {
+      drbd.admin("resume-io");
+    }
   }
 }

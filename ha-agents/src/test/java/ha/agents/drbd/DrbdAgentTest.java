@@ -145,6 +145,23 @@ class DrbdAgentTest extends AgentContract {
     assertThat(drbd.suspended).isEqualTo("no");
   }
 
+  @Test
+  void afterTheTakeoverWindowTheHandlerAlsoResumesFirst() throws Exception {
+    perform(Operation.START);
+    perform(Operation.PROMOTE);
+    drbd.cut("Connecting");
+    drbd.suspended = "fencing";
+    drbd.queriesUntilResumed = 2;
+    nodes.clear();
+    cluster.alone = true;
+    perform(Operation.MONITOR);
+    assertThat(drbd.asked).doesNotContain("drbdadm resume-io r0");
+
+    drbd.suspended = "fencing";
+    perform(Operation.MONITOR);
+    assertThat(drbd.asked).contains("drbdadm resume-io r0");
+  }
+
   /** Otherwise, old data could be promoted after the node with the latest data is lost. */
   @Test
   void withoutAHandlerItIsNotedAllTheSameWhoIsBehind() throws Exception {

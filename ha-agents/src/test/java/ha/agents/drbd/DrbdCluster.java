@@ -32,6 +32,13 @@ final class DrbdCluster implements ClusterView {
   boolean splitBrain;
   boolean unmanaged;
 
+  boolean alone;
+
+  @Override
+  public boolean continuesAlone(ResourceId resource) {
+    return alone;
+  }
+
   @Override
   public Facts facts() {
     return new Facts(
