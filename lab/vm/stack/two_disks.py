@@ -41,7 +41,7 @@ def repeat_if_busy(run: Run, command: Callable[[], Result]) -> Result:
 
 def hactl(run: Run, node: Machine, words: str) -> str:
     run.say(f"{node.name}# hactl {words}")
-    output: str = repeat_if_busy(run, lambda: run.lab.hactl(node, words, TIMEOUT))
+    output = repeat_if_busy(run, lambda: str(run.lab.hactl(node, words, TIMEOUT)))
     run.say(output.strip().rpartition("\n")[2])
     return output
 
