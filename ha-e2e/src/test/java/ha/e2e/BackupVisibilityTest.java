@@ -43,16 +43,20 @@ class BackupVisibilityTest {
       browser.awaitText(".truth", "Live");
       browser.go("vms");
       browser.awaitText("main", "No backups are set up");
-      String setup =
-          "vm backup setup %s --local-disk --password-file - --password-saved --schedule never";
       Tool.Result result =
-          cluster.hactlTyping(PASSWORD, "alice", setup.formatted(repository).split(" "));
+          cluster.hactlTyping(
+              PASSWORD,
+              "alice",
+              "vm backup setup %s --local-disk --password-file - --password-saved --schedule never"
+                  .formatted(repository)
+                  .split(" "));
       assertThat(result.exitCode()).as(result.said()).isEqualTo(ExitCode.OK);
 
       Path unmounted = Files.move(repository, repository.resolveSibling("unmounted"));
       assertThat(hactl(cluster, RUN)).contains("job 1");
       TestCluster.await("the alert arrives", () -> hasAlert(false));
-      assertThat(hactl(cluster, "doctor")).contains("[last-backup-failed]", "never (last try failed)");
+      assertThat(hactl(cluster, "doctor"))
+          .contains("[last-backup-failed]", "never (last try failed)");
       assertThat(hactl(cluster, "metrics"))
           .contains("had_problem{code=\"last-backup-failed\",resource=\"\",node=\"bob\"} 1");
       browser.awaitText("main", "never (last try failed)");
@@ -127,7 +131,8 @@ class BackupVisibilityTest {
 
   private boolean hasAlert(boolean resolved) {
     return alerts.stream()
-        .anyMatch(alert -> alert.about().startsWith("last-backup-failed/") && alert.over() == resolved);
+        .anyMatch(
+            alert -> alert.about().startsWith("last-backup-failed/") && alert.over() == resolved);
   }
 
   private HttpServer webhook() throws IOException {

@@ -1,6 +1,5 @@
 package ha.agents.drbd;
 
-import java.util.function.BooleanSupplier;
 import ha.agents.AgentCall;
 import ha.agents.ClusterView;
 import ha.agents.ClusterView.Facts;
@@ -10,6 +9,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * Marks the disconnected peers of a promoted replica as outdated, and resumes I/O.

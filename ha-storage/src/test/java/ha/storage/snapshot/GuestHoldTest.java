@@ -69,7 +69,7 @@ final class GuestHoldTest {
             0,
             words.getFirst().equals("xl")
                 ? "Name   ID   Mem VCPUs\tState\tTime(s)\n"
-                      + "Domain-0   0   750   4   r-----   11794.3\n"
+                    + "Domain-0   0   750   4   r-----   11794.3\n"
                     + "web   %d   96   1   %s   32.9\n".formatted(id, paused ? "--p---" : "-b----")
                 : " 3   web2   running\n %d   web    %s\n"
                     .formatted(id, paused ? "paused" : "running"));
