@@ -51,6 +51,7 @@ public final class Admission {
   private final ClusterYaml cluster;
   private final InstantSource clock;
   private final HostFacts there;
+  private final boolean wantsToBeWitness;
   private final JoinConnection connection;
   private final BothTerminals terminals;
 
@@ -68,6 +69,7 @@ public final class Admission {
     this.cluster = cluster;
     this.clock = clock;
     this.there = applicant.facts();
+    this.wantsToBeWitness = applicant.witness();
     this.connection = applicant.connection();
     this.terminals = new BothTerminals(questions, connection);
   }
@@ -106,6 +108,13 @@ public final class Admission {
 
   /** A reason to refuse the server before any question is asked. */
   private Optional<PreflightIssue> against() throws SetupFailure {
+    if (wantsToBeWitness) {
+      return Optional.of(
+          PreflightIssue.refuses(
+              SetupCode.JOIN_REFUSED,
+              "this code is for a server, not for a witness",
+              "on " + here.name() + ", run: hactl init --witness"));
+    }
     return there.name().equals(here.name()) && there.addresses().equals(here.addresses())
         ? Optional.of(
             PreflightIssue.refuses(

@@ -14,6 +14,7 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
@@ -33,10 +34,15 @@ record JoinClient(Known host, JoinConnection connection) {
    * @throws IllegalArgumentException with a message for the user if the code is invalid
    */
   static JoinClient knock(String code, HostFacts facts) throws SetupFailure {
+    return knock(code, facts, false);
+  }
+
+  static JoinClient knock(String code, HostFacts facts, boolean witness) throws SetupFailure {
     JoinCode known = JoinCode.parse(code);
     JoinConnection connection = connect(known);
     try {
-      Knock knock = new Knock(known.secret(), facts);
+      Knock knock =
+          new Knock(known.secret(), facts, witness ? Optional.of(true) : Optional.empty());
       return new JoinClient(connection.ask(knock, Known.class, ANSWER), connection);
     } catch (SetupFailure e) {
       connection.close();

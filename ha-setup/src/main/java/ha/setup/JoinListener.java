@@ -191,7 +191,11 @@ public final class JoinListener implements AutoCloseable {
         return;
       }
       JoinRequest applicant =
-          new JoinRequest(knock.facts(), visitor.getInetAddress().getHostAddress(), connection);
+          new JoinRequest(
+              knock.facts(),
+              knock.witness().orElse(false),
+              visitor.getInetAddress().getHostAddress(),
+              connection);
       if (!applicants.offer(applicant, 1, TimeUnit.SECONDS)) {
         connection.say(
             new Refused(

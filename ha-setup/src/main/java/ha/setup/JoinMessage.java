@@ -1,5 +1,6 @@
 package ha.setup;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.membership.links.KnownKeys;
 import ha.setup.preflight.HostFacts;
 import ha.setup.preflight.LinkTrial;
@@ -14,7 +15,11 @@ import java.util.Optional;
  */
 public sealed interface JoinMessage {
   /** Applicant: its facts and the secret. Sent only after the certificate has been verified. */
-  record Knock(String secret, HostFacts facts) implements JoinMessage {
+  record Knock(
+      String secret,
+      HostFacts facts,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> witness)
+      implements JoinMessage {
     @Override
     public String toString() {
       return "Knock[" + facts.name() + "]";

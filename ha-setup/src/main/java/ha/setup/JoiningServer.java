@@ -50,7 +50,7 @@ public final class JoiningServer {
 
   /** Becomes a node; its daemon runs when this returns. */
   public void join(String code) throws SetupFailure {
-    JoinClient client = knock(code);
+    JoinClient client = knock(code, false);
     try (JoinConnection connection = client.connection();
         ReceivedFiles received = new ReceivedFiles(machine, dialogue)) {
       String host = client.host().facts().name();
@@ -78,7 +78,7 @@ public final class JoiningServer {
 
   /** Becomes the witness; its daemon runs when this returns. */
   public void joinAsWitness(String code) throws SetupFailure {
-    JoinClient client = knock(code);
+    JoinClient client = knock(code, true);
     try (JoinConnection connection = client.connection();
         ReceivedFiles received = new ReceivedFiles(machine, dialogue)) {
       String host = client.host().facts().name();
@@ -90,9 +90,7 @@ public final class JoiningServer {
       }
       if (!(first instanceof JoinMessage.BecomeWitness)) {
         throw refuse(
-            connection,
-            "this code is for a server, not for a witness",
-            "on " + host + ", run: hactl init --witness");
+            connection, host + " cannot add a witness", "install the same version on both hosts");
       }
       JoinMessage wanted = connection.ask(new Done(List.of()), JoinMessage.class, PERSON);
       while (!(wanted instanceof Farewell)) {
@@ -108,9 +106,9 @@ public final class JoiningServer {
     return new SetupFailure(SetupCode.JOIN_REFUSED, why, remedy);
   }
 
-  private JoinClient knock(String code) throws SetupFailure {
+  private JoinClient knock(String code, boolean witness) throws SetupFailure {
     try {
-      return JoinClient.knock(code, here);
+      return JoinClient.knock(code, here, witness);
     } catch (IllegalArgumentException e) {
       throw new SetupFailure(
           SetupCode.JOIN_CODE_INVALID,

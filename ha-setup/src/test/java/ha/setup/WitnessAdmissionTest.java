@@ -119,6 +119,29 @@ final class WitnessAdmissionTest {
     }
   }
 
+  /** An accepted applicant would reserve the code, and the real server could no longer use it. */
+  @Test
+  void aWitnessWithAServersCodeIsRefusedBeforeThePrompt() throws Exception {
+    var person = new Doubles.FakePerson();
+    var joining =
+        new JoiningServer(
+            SetupQuestions.of("hactl join", person), carol, carol.facts(), InstantSource.system());
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      var joined =
+          threads.submit(() -> {
+            joining.joinAsWitness(listener.code());
+            return true;
+          });
+      try (JoinRequest request = listener.next().orElseThrow()) {
+        var answers = SetupQuestions.answered("hactl init", person, "answers", "admit: carol");
+        var admission =
+            new Admission(answers, alice, alice.facts(), cluster, InstantSource.system(), request);
+        assertThat(admission.welcome(request.from())).isFalse();
+      }
+      assertThatThrownBy(joined::get).hasMessageContaining("this code is for a server");
+    }
+  }
+
   @Test
   void theWitnessJoinsWithoutQuestionsAndGetsNoBmcPassword() throws Exception {
     join("carol", "10.0.0.3");
