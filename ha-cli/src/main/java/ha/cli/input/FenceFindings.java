@@ -159,7 +159,8 @@ final class FenceFindings {
               "every fence device of node '" + node.name() + "' loses power when the node does",
               "another fencing level that works when the node has no power: a switched PDU, a"
                   + " shared disk or a watchdog",
-              "add a fencing level under the key 'fence'; otherwise, after a power loss you must"
+              "add a fencing level under the key 'fence', or give two servers a witness with"
+                  + " 'hactl init --witness'; otherwise, after a power loss you must"
                   + " run: hactl fence confirm "
                   + node.name()));
     }
