@@ -37,6 +37,7 @@ import java.util.concurrent.FutureTask;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -54,13 +55,17 @@ final class RestoreBootTest {
   private RestoreCluster cluster;
   private long otherGuestsKib;
 
-  @BeforeEach
-  void needsTheTools() throws IOException {
+  @BeforeAll
+  static void needsTheTools() {
     TestRepository.needRoot();
     TestRepository.need(
         Stream.of("fusermount", "qemu-system-x86_64", "as").allMatch(p -> Tools.find(p).isPresent())
             && Files.exists(Path.of("/dev/fuse")),
         "install fuse3, qemu-system-x86 and binutils");
+  }
+
+  @BeforeEach
+  void createRepository() throws IOException {
     node = new TestRepository(directory);
     restic = node.directory();
   }
