@@ -81,12 +81,14 @@ final class AccessControlTest {
             "situation node-facts node-checkup node-lacks restart-daemon node-secrets key/renew"
                 + " key/accept fence-password node-alerts/test node-alerts/share node-alerts/relay"
                 + " jobs/start jobs/cancel jobs/submit jobs/report node-storage vms/plan-resize"
+                + " backups backups/manifest backups/setup node-backup-credentials"
                 + " config config/apply orders/preview orders fence-peer audit console/close");
     assertThat(refused("anna", "staff"))
         .isEqualTo(
             "node-lacks restart-daemon node-secrets key/renew key/accept fence-password"
                 + " node-alerts/share node-alerts/relay jobs/start jobs/cancel jobs/submit"
-                + " jobs/report node-storage vms/plan-resize fence-peer audit");
+                + " jobs/report node-storage vms/plan-resize backups/setup node-backup-credentials"
+                + " fence-peer audit");
     assertThat(refused("dora", "staff", "cluster")).isEmpty();
     assertThat(refused("eve", "users").split(" ")).hasSameSizeAs(Endpoints.ALL);
   }

@@ -50,17 +50,18 @@ final class AccessTest {
   private static final String OF_OPERATORS =
       "situation node-facts node-checkup config console/close dry-run MigrateOrder StandbyOrder"
           + " MaintenanceOrder TargetRoleOrder RestartOrder CleanupOrder FenceOrder FenceTestOrder"
-          + " CancelOrder HardwareAcceptOrder node-alerts/test";
+          + " CancelOrder HardwareAcceptOrder node-alerts/test backups backups/manifest";
 
   private static final String OF_ADMINS =
       "node-lacks restart-daemon node-secrets key/renew key/accept fence-password fence-peer audit"
           + " apply ShutdownOrder TicketOrder ReplicaCurrentOrder FenceClearOrder FenceConfirmOrder"
           + " LeadAloneOrder node-alerts/share node-alerts/relay jobs/start jobs/cancel jobs/submit"
-          + " jobs/report node-storage vms/plan-resize";
+          + " jobs/report node-storage vms/plan-resize backups/setup node-backup-credentials";
 
   private static final String NOT_IN_A_BROWSER =
       "node-lacks node-secrets key/renew key/accept fence-password fence-peer console console/close"
-          + " node-alerts/share node-alerts/relay jobs/submit jobs/report node-storage";
+          + " node-alerts/share node-alerts/relay jobs/submit jobs/report node-storage"
+          + " backups/setup node-backup-credentials";
 
   /** These name unknown nodes and resources, so none is executed. */
   private static final List<Order> ORDERS = orders(new NodeName("zoe"), new ResourceId("none"));
