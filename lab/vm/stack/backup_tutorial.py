@@ -15,7 +15,7 @@ from stack.vm_tutorial import RECORDS_OFFSET, set_timing, write_answers
 from stack.xen_tutorial import TIMEOUT, VM, Run, execute, read_steps
 
 PAGE = layout.PROJECT / "docs/tutorials/backup-and-restore.md"
-PASSWORD_FILE = "/root/backup-password"
+PASSWORD_FILE = "/etc/backup-password"
 SUBSTITUTIONS = {
     "/dev/sdb": "/dev/vda",
     "hactl vm backup setup": "/usr/bin/hactl vm backup setup",  # runs on the host, which has the password file

@@ -13,7 +13,7 @@ import ha.model.ResourceId;
 import ha.model.job.JobAction;
 import ha.model.ledger.LedgerEntry;
 import ha.model.volume.ManagedVolume;
-import ha.model.volume.ResyncRates;
+import ha.model.definition.ResyncRates;
 import ha.storage.host.DrbdConfigFile;
 import ha.storage.host.DrbdSettings;
 import java.time.Duration;

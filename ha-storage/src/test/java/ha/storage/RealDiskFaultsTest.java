@@ -21,7 +21,7 @@ import ha.model.Term;
 import ha.model.definition.AgentRef;
 import ha.model.ledger.OutdatedCause;
 import ha.model.volume.ManagedVolume;
-import ha.model.volume.ResyncRates;
+import ha.model.definition.ResyncRates;
 import ha.storage.host.DrbdSettings;
 import java.io.IOException;
 import java.net.DatagramSocket;

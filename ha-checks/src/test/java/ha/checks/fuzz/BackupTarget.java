@@ -20,7 +20,7 @@ final class BackupTarget implements FuzzTarget {
       """;
 
   private final HiddenMethod read =
-      HiddenMethod.of("ha.cli.command.backup.Backup", "read", Path.class);
+      HiddenMethod.of("ha.api.backup.Backup", "read", Path.class);
   private final Path file = Files.createTempFile("fuzz-backup", ".zip");
 
   BackupTarget() throws IOException, ReflectiveOperationException {}

@@ -37,7 +37,7 @@ final class TextMatchRule implements Rule {
       Pattern.compile(
           ".*/(O2cbKernel|CommandRunner|Drbd|DiskHead|Umount|IpTool|ScriptChannel|LinkTrialSocket"
               + "|FailureOutput|Kind|WebhookReader|FileFormat|HostInspector|ReplicaComparison"
-              + "|DiskCommands)\\.java");
+              + "|DiskCommands|Restic|ResticException)\\.java");
 
   @Override
   public Stream<Finding> check(Project project) {

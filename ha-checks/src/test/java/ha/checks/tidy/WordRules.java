@@ -42,6 +42,8 @@ record WordRules(Pattern word, String advice, List<Pattern> exceptions) implemen
               // What ip(8) calls the bridge of a link.
               Pattern.compile("lab/(nslab/network|vm/stack/wire_bridges)\\.py"),
               Pattern.compile(".*/FenceSuccessor\\.java"),
+              // The name of a mount propagation type in unshare(1).
+              Pattern.compile("ha-storage/.*/RestoreRunner\\.java"),
               // The names of the bonding driver's files in sysfs.
               Pattern.compile("ha-agents/.*/(KernelSensors|HostSensorsTest)\\.java"),
               // Writes CIBs and reads Pacemaker's answers.

@@ -3,7 +3,7 @@ package ha.storage.host;
 import ha.agents.drbd.ManagedDrbdFile;
 import ha.model.NodeName;
 import ha.model.volume.ManagedVolume;
-import ha.model.volume.ResyncRates;
+import ha.model.definition.ResyncRates;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -4,7 +4,7 @@ import ha.agents.drbd.DrbdStatistics;
 import ha.agents.drbd.ManagedDrbdFile;
 import ha.model.NodeName;
 import ha.model.volume.ManagedVolume;
-import ha.model.volume.ResyncRates;
+import ha.model.definition.ResyncRates;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

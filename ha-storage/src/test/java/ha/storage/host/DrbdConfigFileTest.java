@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.agents.drbd.ManagedDrbdFile;
 import ha.model.NodeName;
-import ha.model.volume.ResyncRates;
+import ha.model.definition.ResyncRates;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

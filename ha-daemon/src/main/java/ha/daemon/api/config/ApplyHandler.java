@@ -33,7 +33,7 @@ import ha.model.ledger.Removal;
 import ha.model.ledger.Revision;
 import ha.model.message.Fix;
 import ha.model.vm.VmSpec;
-import ha.model.volume.ResyncRates;
+import ha.model.definition.ResyncRates;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
 import ha.model.yaml.syntax.Finding;

@@ -13,7 +13,7 @@ import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.ledger.ClusterRecord;
 import ha.model.volume.ManagedVolume;
-import ha.model.volume.ResyncRates;
+import ha.model.definition.ResyncRates;
 import ha.storage.host.DrbdSettings;
 import ha.storage.host.StorageHost;
 import java.io.IOException;

@@ -1,7 +1,5 @@
-package ha.model.volume;
+package ha.model.definition;
 
-import ha.model.definition.DefinitionKeys;
-import ha.model.definition.Definitions;
 import ha.model.definition.OptionNames.Cluster;
 import java.util.function.UnaryOperator;
 
