@@ -19,8 +19,7 @@ final class BackupTarget implements FuzzTarget {
        "clusterFile": "/etc/had/cluster.yaml", "ledger": "/var/lib/had/ledger"}
       """;
 
-  private final HiddenMethod read =
-      HiddenMethod.of("ha.api.backup.Backup", "read", Path.class);
+  private final HiddenMethod read = HiddenMethod.of("ha.api.backup.Backup", "read", Path.class);
   private final Path file = Files.createTempFile("fuzz-backup", ".zip");
 
   BackupTarget() throws IOException, ReflectiveOperationException {}

@@ -2,8 +2,8 @@ package ha.storage.host;
 
 import ha.agents.drbd.ManagedDrbdFile;
 import ha.model.NodeName;
-import ha.model.volume.ManagedVolume;
 import ha.model.definition.ResyncRates;
+import ha.model.volume.ManagedVolume;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
