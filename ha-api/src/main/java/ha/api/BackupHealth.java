@@ -31,7 +31,7 @@ public record BackupHealth(
   /** The result of a restore test, and when it ended (UTC). */
   public record LastRestoreTest(Instant at, RestoreTestOutcome outcome) {}
 
-  /** What a restore test has proven. */
+  /** The result of a restore test. */
   public enum RestoreTestOutcome {
     /** The checksums are correct, and the guest agent responded. */
     BOOTED,
