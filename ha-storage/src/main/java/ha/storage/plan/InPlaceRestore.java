@@ -16,23 +16,15 @@ import ha.model.job.JobStep;
 import ha.model.job.VmTarget;
 import ha.model.message.Fix;
 import ha.model.vm.VmDevice;
-import ha.model.vm.VmKeyGroup;
 import ha.model.vm.VmRecord;
-import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeFileSystem;
 import ha.storage.job.JobContext;
-import ha.storage.job.VmEntry;
 import ha.storage.job.VmJobs;
 import ha.storage.job.VolumeResources;
-import ha.vm.InvalidVmException;
-import ha.vm.VmAllocator;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Plans the job that overwrites an existing VM or volume with a backup (safety rule S14). */
 record InPlaceRestore(Preflight preflight, JobDraft draft, RestoreInPlace request) {
@@ -68,7 +60,7 @@ record InPlaceRestore(Preflight preflight, JobDraft draft, RestoreInPlace reques
     Optional<VmRecord> restored =
         request.keepSettings()
             ? Optional.empty()
-            : Optional.of(restored(current, saved.spec())).filter(vm -> !vm.equals(current));
+            : new SavedHardware(context, draft, volume).restore(current, saved.spec());
     VmSteps job =
         new VmSteps(
             restored.map(vm -> VmTarget.of(vm, Optional.empty())).orElse(VmTarget.of(name)));
@@ -85,42 +77,6 @@ record InPlaceRestore(Preflight preflight, JobDraft draft, RestoreInPlace reques
       job.byLeader(JobAction.WAIT_UNTIL_VM_STARTED);
     }
     return job.plan(JobKind.RESTORE, List.of(volume), Optional.empty());
-  }
-
-  /** The record with the saved hardware. A grown disk keeps its size, and a newer one its data. */
-  private VmRecord restored(VmRecord current, VmSpec saved) throws Refusal {
-    SortedMap<String, String> values = new TreeMap<>(current.spec().values());
-    values.keySet().removeIf(key -> isHardware(key) || isOfOtherDisk(key, saved));
-    saved.values().entrySet().stream()
-        .filter(value -> isHardware(value.getKey()))
-        .forEach(value -> values.put(value.getKey(), value.getValue()));
-    JobContext context = preflight.context();
-    VmEntry entry = new VmEntry(context, current.name());
-    VmSpec spec =
-        entry.specIn(
-            entry.with(
-                new VmSpec(saved.disks(), saved.networks(), current.spec().cloudInit(), values)));
-    draft.check(entry.with(spec));
-    current.spec().disks().stream()
-        .filter(disk -> !saved.disks().contains(disk))
-        .forEach(disk -> draft.warnings.add("The disk '" + disk + "' is detached."));
-    try {
-      return VmAllocator.update(current, spec, Map.of(), context.record().vms());
-    } catch (InvalidVmException e) {
-      throw new Refusal(
-          VmErrors.invalidChange(current.name(), e.getMessage() + "; add --keep-settings"));
-    }
-  }
-
-  private static boolean isHardware(String key) {
-    return VmKeyGroup.of(key)
-        .filter(group -> group == VmKeyGroup.SETTINGS || group == VmKeyGroup.NETWORK)
-        .isPresent();
-  }
-
-  private static boolean isOfOtherDisk(String key, VmSpec saved) {
-    return key.startsWith("disks.")
-        && saved.disks().stream().noneMatch(disk -> key.startsWith("disks." + disk + "."));
   }
 
   private JobPlan fileSystem() throws Refusal {

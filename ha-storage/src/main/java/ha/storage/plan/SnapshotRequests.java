@@ -19,24 +19,15 @@ import ha.model.job.JobStep;
 import ha.model.job.SnapshotDetail;
 import ha.model.job.VmTarget;
 import ha.model.message.Fix;
-import ha.model.vm.VmKeyGroup;
 import ha.model.vm.VmRecord;
-import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.SnapshotSpec;
 import ha.model.volume.VolumeSnapshot;
 import ha.storage.job.JobContext;
-import ha.storage.job.VmEntry;
 import ha.storage.job.VmJobs;
 import ha.storage.job.VolumeResources;
-import ha.vm.InvalidVmException;
-import ha.vm.TypedVms;
-import ha.vm.VmChange;
-import ha.vm.VmPlanner;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Plans the jobs of {@code hactl vm snapshot}. */
@@ -127,8 +118,8 @@ record SnapshotRequests(JobContext context, Preflight preflight, JobDraft draft)
     Optional<VmRecord> restored =
         request.keepSettings()
             ? Optional.empty()
-            : Optional.of(restored(current, snapshot.vm().orElseThrow().spec(), volume))
-                .filter(vm -> !vm.equals(current));
+            : new SavedHardware(context, draft, volume)
+                .restore(current, snapshot.vm().orElseThrow().spec());
     VmSteps job =
         new VmSteps(
             restored.map(vm -> VmTarget.of(vm, Optional.empty())).orElse(VmTarget.of(name)));
@@ -147,53 +138,6 @@ record SnapshotRequests(JobContext context, Preflight preflight, JobDraft draft)
       job.byLeader(JobAction.WAIT_UNTIL_VM_STARTED);
     }
     return plan(job, JobKind.ROLL_BACK_SNAPSHOT, "rollback", name, volume, snapshot);
-  }
-
-  /** The record with the hardware that the VM had at the snapshot. A newer disk is detached. */
-  private VmRecord restored(VmRecord current, VmSpec old, ManagedVolume volume) throws Refusal {
-    ResourceId name = current.name();
-    VmEntry entry = new VmEntry(context, name);
-    VmSpec spec = entry.specIn(entry.with(withHardware(current.spec(), old)));
-    draft.check(entry.with(spec));
-    VmPlanner planner = VmPlanner.of(name, spec, TypedVms.of(context.record()));
-    try {
-      for (VmChange change : planner.changes()) {
-        if (change instanceof VmChange.DiskDetachment(String disk)) {
-          draft.warnings.add(
-              "The disk '" + disk + "' was not attached at the snapshot. It is detached again.");
-        } else if (change instanceof VmChange.DiskCreation
-            || change instanceof VmChange.DiskGrowth) {
-          throw new Refusal(
-              VmErrors.invalidChange(
-                  name, "its disks differ from those in the snapshot; add --keep-settings"));
-        }
-      }
-      List<VmRecord> others =
-          context.record().vms().stream().filter(vm -> !vm.volumeId().equals(volume.id())).toList();
-      return planner.result(volume, current.platform(), others);
-    } catch (InvalidVmException e) {
-      throw new Refusal(VmErrors.invalidChange(name, e.getMessage()));
-    }
-  }
-
-  /** The guest sees the settings and the devices. The other keys keep their current values. */
-  private static VmSpec withHardware(VmSpec current, VmSpec old) {
-    SortedMap<String, String> values = new TreeMap<>(current.values());
-    values.keySet().removeIf(SnapshotRequests::isHardware);
-    old.values()
-        .forEach((key, value) -> {
-          if (isHardware(key)) {
-            values.put(key, value);
-          }
-        });
-    return new VmSpec(old.disks(), old.networks(), current.cloudInit(), values);
-  }
-
-  private static boolean isHardware(String key) {
-    return switch (VmKeyGroup.of(key).orElseThrow()) {
-      case SETTINGS, DISK, DISK_IMAGE, NETWORK -> true;
-      case RESTART, SNAPSHOTS, CREATION, STORAGE, CLOUD_INIT -> false;
-    };
   }
 
   /** A node that is offline deletes its copy when it returns. */
