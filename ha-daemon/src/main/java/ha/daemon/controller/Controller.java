@@ -40,6 +40,7 @@ import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.OwedPower;
 import ha.model.ledger.Position;
+import ha.model.plan.PlannedAction;
 import ha.model.vm.MigrationProgress;
 import ha.model.vm.VmOperation.VmMigration;
 import java.time.Duration;
@@ -135,7 +136,6 @@ public final class Controller {
     return view.defined();
   }
 
-  /** This node's current state, as reported to a leader. */
   public NodeReport report() {
     return local.nodeReport();
   }
@@ -169,13 +169,16 @@ public final class Controller {
     return term;
   }
 
-  /** The leader of the current term, if one is known. */
   public Optional<NodeName> leader() {
     return leader;
   }
 
   public boolean isLeading() {
     return leadership != null;
+  }
+
+  public List<PlannedAction.Operation> operations() {
+    return local.operations();
   }
 
   /** The resources that may be active on this node. */

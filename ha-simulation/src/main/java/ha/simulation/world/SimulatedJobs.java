@@ -11,7 +11,7 @@ import ha.model.job.Job;
 import ha.model.json.Json;
 import ha.storage.job.JobWorker;
 import ha.storage.job.JobWorker.WorkerEffect;
-import ha.storage.job.RestoreTests;
+import ha.storage.job.RunnableJobs;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -37,8 +37,7 @@ final class SimulatedJobs {
     if (!controller.record().jobs().isEmpty()) {
       world.storage().snapshots().keep(daemon);
       List<Job> jobs =
-          new RestoreTests(controller.record())
-              .runnable(daemon.machine().name(), () -> controller.report().operations());
+          RunnableJobs.on(daemon.machine().name(), controller.record(), controller.operations());
       worker.poll(jobs, controller.isLeading(), daemon.machine().mono()).forEach(this::carryOut);
     }
   }

@@ -1,6 +1,7 @@
 package ha.simulation.world;
 
 import ha.api.job.JobMessages.StepOutcome;
+import ha.daemon.runtime.job.SnapshotWatch;
 import ha.model.NodeName;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
@@ -102,7 +103,8 @@ public final class SimulatedSnapshots {
   void keep(SimulatedDaemon daemon) {
     NodeName node = daemon.machine().name();
     ClusterRecord record = daemon.core().controller().record();
-    if (!on(node).isEmpty() && SnapshotKeeper.isRecent(record, node, daemon.core().life())) {
+    if (!on(node).isEmpty()
+        && SnapshotWatch.mayDelete(daemon.core(), node, daemon.machine().mono())) {
       on(node).retainAll(SnapshotKeeper.wanted(record, node));
     }
   }

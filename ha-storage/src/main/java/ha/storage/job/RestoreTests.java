@@ -6,25 +6,20 @@ import ha.model.backup.BackupStatus;
 import ha.model.backup.BackupStatus.RestoreTestResult;
 import ha.model.backup.CronTimes;
 import ha.model.backup.StoredBackup;
-import ha.model.definition.AgentTrait;
 import ha.model.definition.Definitions;
 import ha.model.job.Job;
-import ha.model.job.JobAction;
 import ha.model.job.JobState;
 import ha.model.job.RestoreTestDetail;
 import ha.model.ledger.BackupCoverage;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
-import ha.model.plan.PlannedAction;
-import ha.model.vm.VmOperation;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Decides when a restore test starts, when it gives way, and what its result is. */
+/** Decides when a restore test starts, and what its result is. */
 public record RestoreTests(ClusterRecord record) {
   public Optional<Job> active() {
     return record.jobs().stream()
@@ -65,37 +60,6 @@ public record RestoreTests(ClusterRecord record) {
     return Stream.concat(canceled, status.test().map(RestoreTestResult::at).stream())
         .max(Comparator.naturalOrder())
         .orElse(status.since());
-  }
-
-  /**
-   * The jobs for this node's {@link JobWorker}. A test guest is omitted while a real VM is on its
-   * way to the node. The worker then kills the guest, and later repeats the step.
-   *
-   * @param running the operations that the node's agents are running
-   */
-  public List<Job> runnable(NodeName self, Supplier<List<PlannedAction.Operation>> running) {
-    Job test =
-        active()
-            .filter(job -> job.step().orElseThrow().action() == JobAction.BOOT_BACKUP)
-            .filter(job -> job.waitingFor().contains(self))
-            .orElse(null);
-    if (test == null) {
-      return record.jobs();
-    }
-    boolean vmArrives =
-        running.get().stream().anyMatch(RestoreTests::bringsVm)
-            || record.operations().stream()
-                .anyMatch(operation ->
-                    operation instanceof VmOperation.VmMigration migration
-                        && migration.target().equals(self));
-    return record.jobs().stream().filter(job -> !vmArrives || job.id() != test.id()).toList();
-  }
-
-  /** The promotion of its volume precedes the start of a VM. */
-  private static boolean bringsVm(PlannedAction.Operation operation) {
-    return operation.operation().equals("promote")
-        || (operation.operation().equals("start")
-            && operation.agent().has(AgentTrait.VIRTUAL_MACHINE));
   }
 
   /** For a job that has ended. A cancellation or a lost node proves nothing about the backup. */

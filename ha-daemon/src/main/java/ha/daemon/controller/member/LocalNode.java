@@ -428,4 +428,9 @@ public final class LocalNode {
         arrivals.list(),
         leftovers.list());
   }
+
+  /** The operations that have no result yet. */
+  public List<PlannedAction.Operation> operations() {
+    return inFlight.values().stream().map(InFlight::action).toList();
+  }
 }

@@ -3,7 +3,6 @@ package ha.daemon.controller.state;
 import ha.model.FixedMap;
 import ha.model.history.OperationOutcome;
 import ha.model.json.JsonText;
-import ha.model.plan.PlannedAction;
 import ha.model.snapshot.OperationRecord;
 import java.util.List;
 import java.util.SortedMap;
@@ -54,11 +53,6 @@ public record NodeReport(
   /** Parses the wire format. An empty text is an empty report. */
   public static NodeReport of(JsonText text) {
     return text.isEmpty() ? EMPTY : text.as(NodeReport.class);
-  }
-
-  /** The operations that have no result yet. */
-  public List<PlannedAction.Operation> operations() {
-    return inFlight.stream().map(InFlight::action).toList();
   }
 
   /** The names of resources whose probe failed. Such failures are not in the fail count. */

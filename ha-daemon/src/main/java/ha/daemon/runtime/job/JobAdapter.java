@@ -15,14 +15,12 @@ import ha.api.job.JobMessages.StepVerdict;
 import ha.api.job.VolumeRequest;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
-import ha.daemon.controller.plan.EffectiveConfig;
 import ha.daemon.core.NodeCore;
 import ha.daemon.runtime.agent.AgentAdapter;
 import ha.daemon.runtime.host.InstalledVersion;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
-import ha.model.definition.Definitions;
 import ha.model.job.Job;
 import ha.model.job.JobPlan;
 import ha.model.job.JobStep;
@@ -36,7 +34,7 @@ import ha.storage.host.LocalStorageHost;
 import ha.storage.host.StorageHost;
 import ha.storage.job.JobWorker;
 import ha.storage.job.JobWorker.WorkerEffect;
-import ha.storage.job.RestoreTests;
+import ha.storage.job.RunnableJobs;
 import ha.storage.run.NodeSteps;
 import ha.storage.snapshot.SnapshotKeeper;
 import java.time.Duration;
@@ -162,14 +160,12 @@ public final class JobAdapter implements AutoCloseable {
     core.controller().definitions().ifPresent(requests::use);
     reconciler.tick(
         core.mayAct(now) ? core.controller().definitions() : Optional.empty(), current, now);
-    snapshots.tick(current, mayDeleteSnapshots(core, now), now);
+    snapshots.tick(current, SnapshotWatch.mayDelete(core, self, now), now);
     if (!current.jobs().equals(handedOver) || (active && !now.before(nextPoll))) {
       handedOver = current.jobs();
       active = handedOver.stream().anyMatch(job -> job.state().isActive());
       nextPoll = now.plus(POLL);
-      yieldToDemotion(core, current);
-      List<Job> runnable =
-          new RestoreTests(current).runnable(self, () -> core.controller().report().operations());
+      List<Job> runnable = RunnableJobs.on(self, current, core.controller().operations());
       post(() -> {
         jobs = runnable;
         leader = leads;
@@ -184,33 +180,6 @@ public final class JobAdapter implements AutoCloseable {
       nextScheduleCheck = now.plus(Duration.ofMinutes(1));
       owner.execute(() -> startDueVerification(current, now));
     }
-  }
-
-  /** DRBD cannot demote a device that a job is writing to, and the node would be fenced. */
-  private void yieldToDemotion(NodeCore core, ClusterRecord current) {
-    for (ManagedVolume volume : current.volumes()) {
-      if (volume.halfWritten().isPresent()
-          && core.controller().report().inFlight().stream()
-              .anyMatch(operation ->
-                  operation.resource().base().equals(volume.name().value())
-                      && List.of("demote", "stop").contains(operation.operation()))) {
-        current
-            .activeJob(volume.name())
-            .map(job -> steps.get(job.stepId()))
-            .ifPresent(Thread::interrupt);
-      }
-    }
-  }
-
-  private boolean mayDeleteSnapshots(NodeCore core, MonoTime now) {
-    ClusterRecord current = core.controller().record();
-    Optional<Definitions> definitions = core.controller().definitions();
-    return !current.volumes().isEmpty()
-        && core.mayAct(now)
-        && SnapshotKeeper.isRecent(current, self, core.life())
-        && definitions.isPresent()
-        && !EffectiveConfig.inMaintenance(definitions.get(), current)
-        && current.override("maintenance/" + self).isEmpty();
   }
 
   private void post(Runnable change) {

@@ -1,8 +1,11 @@
 package ha.daemon.runtime.job;
 
 import ha.api.job.VolumeRequest.ReportLostSnapshot;
+import ha.daemon.controller.plan.EffectiveConfig;
+import ha.daemon.core.NodeCore;
 import ha.model.MonoTime;
 import ha.model.NodeName;
+import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
 import ha.storage.snapshot.SnapshotKeeper;
 import java.io.IOException;
@@ -17,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Decides when the {@link SnapshotKeeper} runs. A node without snapshots starts no programs. */
-final class SnapshotWatch {
+public final class SnapshotWatch {
   private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final Duration INTERVAL = Duration.ofSeconds(2);
   private static final Duration FAILURE_INTERVAL = Duration.ofMinutes(1);
@@ -48,12 +51,19 @@ final class SnapshotWatch {
     guests.request();
   }
 
-  /**
-   * Called by the core thread.
-   *
-   * @param mayDelete true if this node may act, and {@code record} is {@linkplain
-   *     SnapshotKeeper#isRecent recent}
-   */
+  /** True if the node may act, and its cluster state lists every snapshot that it must keep. */
+  public static boolean mayDelete(NodeCore core, NodeName self, MonoTime now) {
+    ClusterRecord record = core.controller().record();
+    Optional<Definitions> definitions = core.controller().definitions();
+    return !record.volumes().isEmpty()
+        && core.mayAct(now)
+        && SnapshotKeeper.isRecent(record, self, core.life())
+        && definitions.isPresent()
+        && !EffectiveConfig.inMaintenance(definitions.get(), record)
+        && record.override("maintenance/" + self).isEmpty();
+  }
+
+  /** Called by the core thread, with the result of {@link #mayDelete}. */
   void tick(ClusterRecord record, boolean mayDelete, MonoTime now) {
     boolean changed = mayDelete && trusted.isEmpty();
     if (!record.position().equals(seen.position())) {
