@@ -78,6 +78,16 @@ public record Job(
         .collect(Collectors.joining("; "));
   }
 
+  /**
+   * True if a rollback or a restore has marked its volume as half written, and has not finished.
+   */
+  public boolean hasBegunOverwrite() {
+    List<JobAction> done = plan.steps().stream().limit(position).map(JobStep::action).toList();
+    return state != JobState.ROLLING_BACK
+        && done.contains(JobAction.BEGIN_OVERWRITE)
+        && !done.contains(JobAction.END_OVERWRITE);
+  }
+
   /** True if the job has ended without recording the settings that it was to give a VM. */
   public boolean leftVmUnchanged() {
     return !state.isActive()

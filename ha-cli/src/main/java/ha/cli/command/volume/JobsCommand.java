@@ -112,7 +112,17 @@ public final class JobsCommand implements Callable<Integer> {
           job.state().isActive()
               ? "job " + id + " is being canceled. To follow it, run: hactl jobs wait " + id
               : "job " + id + " has ended, and its completed steps remain";
-      context.show(job, page -> page.add(Line.GOOD, text));
+      context.show(
+          job,
+          page -> {
+            page.add(Line.GOOD, text);
+            if (job.hasBegunOverwrite()) {
+              page.add(
+                  Line.WARNING,
+                  "the disks may be half written, and cannot be used until you repeat the rollback"
+                      + " or restore");
+            }
+          });
       return ExitCode.OK;
     }
   }
