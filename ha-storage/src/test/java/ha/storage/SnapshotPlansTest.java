@@ -24,6 +24,7 @@ import ha.api.job.VolumeRequest.RollBackSnapshot;
 import ha.api.job.VolumeRequest.StorageTarget;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.definition.AgentRef;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobResult;
@@ -32,11 +33,14 @@ import ha.model.job.JobStep;
 import ha.model.job.SnapshotFindings.SnapshotCreated;
 import ha.model.ledger.DiskOverlay;
 import ha.model.ledger.LastingAttributes;
+import ha.model.plan.PlannedAction;
+import ha.model.plan.Reason;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.VmDevice;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeSnapshot.SnapshotDisk;
+import ha.storage.job.RunnableJobs;
 import ha.storage.job.SnapshotProblems;
 import ha.storage.job.VmJobs;
 import java.time.Duration;
@@ -142,6 +146,7 @@ final class SnapshotPlansTest {
     runUntil(JobAction.WRITE_SNAPSHOT);
     assertThat(problems()).isEmpty();
     leader.cancel(false);
+    assertThat(leader.job().hasBegunOverwrite()).isTrue();
     leader.report(leader.job().stepId(), ALICE, new StepOutcome.StepInterrupted());
 
     assertThat(leader.job().state()).isEqualTo(JobState.CANCELED);
@@ -153,6 +158,18 @@ final class SnapshotPlansTest {
     assertRefused(new RemoveSnapshot(WEB, "old"), "last valid snapshot");
     run(ROLLBACK);
     assertThat(problems()).isEmpty();
+    assertThat(leader.job().hasBegunOverwrite()).isFalse();
+  }
+
+  @Test
+  void aRollbackGivesWayToTheDemotionOfItsVolume() throws Refusal {
+    submit(ROLLBACK, false);
+    runUntil(JobAction.WRITE_SNAPSHOT);
+    assertThat(runnable(ALICE, "demote", DISK)).doesNotContain(leader.job());
+    assertThat(runnable(ALICE, "stop", DISK)).doesNotContain(leader.job());
+    assertThat(runnable(ALICE, "monitor", DISK)).contains(leader.job());
+    assertThat(runnable(ALICE, "demote", new ResourceId("db-disk"))).contains(leader.job());
+    assertThat(runnable(BOB, "stop", DISK)).contains(leader.job());
   }
 
   @Test
@@ -211,6 +228,54 @@ final class SnapshotPlansTest {
     leader.configure(yaml + "  db: {disks: {root: {size: 490G}}}\n");
     assertThat(submit(create, true).warnings())
         .anyMatch(text -> text.contains("'vg0' on bob will have") && text.contains("need 49"));
+  }
+
+  @Test
+  void noVmOrVolumeTakesTheSpaceOfTheConfiguredBackups() throws Refusal {
+    String yaml = leader.yaml();
+    String backup = "backup: {repository: /mnt/nas}\n";
+    VolumeRequest volume =
+        new VolumeRequest.CreateVolume(
+            new ResourceId("big"),
+            497 * GIB,
+            StorageTarget.DEFAULT,
+            Optional.empty(),
+            Optional.empty());
+    assertThat(submit(volume, true).warnings()).anyMatch(text -> text.contains("need 6"));
+    leader.configure(yaml + backup);
+    assertRefused(volume, "the backups need 6");
+
+    ApplyVm create = new ApplyVm(new ResourceId("db"), Optional.empty(), false);
+    yaml += "  db: {disks: {root: {size: 490G}}}\n";
+    leader.configure(yaml + backup);
+    assertRefused(create, "the backups need 49");
+    leader.configure(yaml + backup.replace("}", ", exclude: [db]}"));
+    assertThat(submit(create, true).warnings()).anyMatch(text -> text.contains("need 49"));
+  }
+
+  private List<Job> runnable(NodeName node, String operation, ResourceId resource) {
+    return RunnableJobs.on(
+        node,
+        leader.record,
+        List.of(
+            new PlannedAction.Operation(
+                resource,
+                resource,
+                AgentRef.builtIn("drbd"),
+                operation,
+                node,
+                Duration.ZERO,
+                Duration.ofMinutes(1),
+                false,
+                0,
+                new TreeMap<>(),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                false,
+                Reason.of("test", "for the test"))));
   }
 
   private void lose(NodeName node) throws Refusal {

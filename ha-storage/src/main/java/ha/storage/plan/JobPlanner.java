@@ -157,8 +157,9 @@ public final class JobPlanner {
     return JobUpdate.start(request.dryRun() ? 0 : nextId(), plan, author, context.at());
   }
 
-  private JobDecision<JobAnswer> accepted(Optional<Job> job) {
+  private JobDecision<JobAnswer> accepted(Optional<Job> job) throws Refusal {
     if (job.isPresent()) {
+      draft.warnings.addAll(new SnapshotReserve(preflight, job.get().plan()).check());
       warnOfSingleReplica(job.get().plan());
       draft.entries.add(new LedgerEntry.JobChanged(context.at(), job.get(), request.reason()));
       job.get()

@@ -2,17 +2,13 @@ package ha.storage.plan;
 
 import ha.api.ApiError.Kind;
 import ha.api.Refusal;
-import ha.api.job.HostInventory.VolumeGroup;
 import ha.api.job.VolumeError;
 import ha.model.NodeName;
-import ha.model.Sizes;
 import ha.model.message.Fix;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
-import ha.model.volume.SnapshotSpec;
 import ha.model.volume.VolumeSnapshot;
 import ha.storage.job.JobContext;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -64,47 +60,5 @@ record SnapshotConflicts(JobContext context, ManagedVolume volume) {
               .formatted(volume.name(), snapshot.name(), rule),
           Fix.hactl("vm", "snapshot", "remove", vm.name(), snapshot.name()));
     }
-  }
-
-  /** Warns if a job that adds space leaves too little for a snapshot of a volume in that group. */
-  List<String> spaceWarnings(Preflight preflight) {
-    List<String> warnings = new ArrayList<>();
-    for (var host : preflight.submission().hosts()) {
-      for (ManagedVolume.Backing replica : volume.on(host.node()).stream().toList()) {
-        VolumeGroup group = host.volumeGroup(replica.volumeGroup()).orElse(null);
-        long free =
-            group == null ? host.disk().map(disk -> disk.bytes()).orElse(0L) : group.freeBytes();
-        for (ManagedVolume disk : volume.disks()) {
-          String name = disk.on(host.node()).orElseThrow().logicalVolume();
-          free -=
-              disk.backingBytes()
-                  - (group == null ? 0 : group.logicalVolumes().getOrDefault(name, 0L));
-        }
-        long needed = reserve(volume, replica);
-        for (ManagedVolume other : context.record().volumes()) {
-          needed = Math.max(needed, reserve(other, replica));
-        }
-        if (free < needed) {
-          warnings.add(
-              "The volume group '%s' on %s will have %s free, but snapshots and backups need %s."
-                  .formatted(
-                      replica.volumeGroup(),
-                      host.node(),
-                      Sizes.rounded(Math.max(0, free)),
-                      Sizes.rounded(needed)));
-        }
-      }
-    }
-    return warnings;
-  }
-
-  private static long reserve(ManagedVolume volume, ManagedVolume.Backing place) {
-    return volume.disks().stream()
-        .filter(disk ->
-            disk.on(place.node())
-                .filter(own -> own.volumeGroup().equals(place.volumeGroup()))
-                .isPresent())
-        .mapToLong(disk -> SnapshotSpec.reserveBytes(disk.backingBytes()))
-        .sum();
   }
 }

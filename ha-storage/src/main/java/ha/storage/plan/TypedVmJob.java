@@ -104,9 +104,6 @@ final class TypedVmJob {
     }
     VmOptions.requireStorable(List.of(vm, volume));
     disks.reserved().forEach(draft::record);
-    if (deletedDisk.isEmpty() && !disks.volumes().isEmpty()) {
-      draft.warnings.addAll(new SnapshotConflicts(context, volume).spaceWarnings(preflight));
-    }
 
     volume.nodes().stream()
         .filter(node -> !nodes.contains(node))
