@@ -18,6 +18,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -58,6 +62,27 @@ public final class HostInspector {
   public HostInspector(StorageHost host) {
     this.host = host;
     this.tools = new StorageTools(host);
+  }
+
+  /**
+   * Stops its programs at the limit. Otherwise the abandoned queries of a slow node would delay
+   * each retry beyond the limit too.
+   */
+  public HostInventory inventory(
+      NodeName node, List<String> addresses, InventoryQuery query, Duration limit)
+      throws IOException, InterruptedException, TimeoutException {
+    FutureTask<HostInventory> task = new FutureTask<>(() -> inventory(node, addresses, query));
+    Thread.ofPlatform().daemon().name("inventory").start(task);
+    try {
+      return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof RuntimeException cause) {
+        throw cause;
+      }
+      throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+    } finally {
+      task.cancel(true);
+    }
   }
 
   public HostInventory inventory(NodeName node, List<String> addresses, InventoryQuery query)

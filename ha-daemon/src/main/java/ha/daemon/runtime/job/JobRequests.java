@@ -53,6 +53,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
@@ -104,7 +105,10 @@ public final class JobRequests {
           ? start(call.read(JobRequest.class), call.author())
           : ApiReply.ok(
               new HostInspector(host)
-                  .inventory(self, addresses(), call.read(InventoryQuery.class)));
+                  .inventory(
+                      self, addresses(), call.read(InventoryQuery.class), INVENTORY_TIMEOUT));
+    } catch (TimeoutException e) {
+      return inventoryTimeout();
     } catch (Refusal e) {
       return ApiReply.failed(e.error());
     } catch (IllegalArgumentException e) {
@@ -115,6 +119,13 @@ public final class JobRequests {
           VolumeError.VOLUME_HOST_UNSUITABLE,
           String.valueOf(e.getMessage()));
     }
+  }
+
+  private static ApiReply inventoryTimeout() {
+    return ApiReply.failed(
+        ApiError.Kind.TIMED_OUT,
+        RequestError.DAEMON_TIMEOUT,
+        "LVM, DRBD or the hypervisor did not answer in time");
   }
 
   /** DRBD needs numeric addresses. */
@@ -258,17 +269,13 @@ public final class JobRequests {
 
   private Map<NodeName, CompletableFuture<ApiReply>> inventories(
       Map<NodeName, InventoryQuery> queries, String author) {
-    ApiReply silent =
-        ApiReply.failed(
-            ApiError.Kind.TIMED_OUT,
-            RequestError.DAEMON_TIMEOUT,
-            "LVM, DRBD or the hypervisor did not answer in time");
     Map<NodeName, CompletableFuture<ApiReply>> asked = new TreeMap<>();
     queries.forEach((node, query) ->
         asked.put(
             node,
             api.apply(ApiCall.toNode(node, Endpoints.NODE_STORAGE, query, author))
-                .completeOnTimeout(silent, INVENTORY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)));
+                .completeOnTimeout(
+                    inventoryTimeout(), INVENTORY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)));
     return asked;
   }
 }
