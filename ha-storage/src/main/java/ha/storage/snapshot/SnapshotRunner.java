@@ -111,7 +111,11 @@ public final class SnapshotRunner {
 
   /** LVM takes one snapshot at a time. They show one instant if nothing was written in between. */
   private SnapshotCreated create() throws IOException, InterruptedException {
-    lvm.delete(spec.id());
+    // The guest is waiting, so LVM is not asked unless an earlier attempt has left a device.
+    ManagedVolume.Backing first = spec.of(volume.on(self).orElseThrow());
+    if (tools.host().list("/dev/" + first.volumeGroup()).contains(first.logicalVolume())) {
+      lvm.delete(spec.id());
+    }
     DrbdStatistics before = requireCurrent();
     Instant at = Instant.now();
     for (int number : volume.numbers()) {
@@ -120,7 +124,8 @@ public final class SnapshotRunner {
     DrbdStatistics after = requireCurrent();
     if (hasSeveralDisks() && (written(before) != written(after) || after.io().diskPending() > 0)) {
       throw new IOException(
-          "the disks of " + volume.name() + " were written to while the snapshot was taken");
+          "the disks of %s were written to while the snapshot was taken; a guest is resumed after %ds, so retry when the nodes are less busy"
+              .formatted(volume.name(), GuestHold.LIMIT.toSeconds()));
     }
     List<SnapshotDisk> disks = new ArrayList<>();
     for (int number : volume.numbers()) {
@@ -130,7 +135,6 @@ public final class SnapshotRunner {
       }
       disks.add(new SnapshotDisk(number, kib * 1024));
     }
-    lvm.flush(volume, self);
     return new SnapshotCreated(at, disks);
   }
 
@@ -144,6 +148,9 @@ public final class SnapshotRunner {
         before.guest().isPresent()
             ? Optional.of(guest.finish(spec.id(), before.guest().get()))
             : Optional.empty();
+    if (spec.nodes().contains(self)) {
+      lvm.flush(volume, self);
+    }
     DrbdStatistics replica = requireCurrent();
     if (!generations(replica).equals(before.generations())) {
       throw new IOException(

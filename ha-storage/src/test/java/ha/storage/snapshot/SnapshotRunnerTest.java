@@ -69,6 +69,7 @@ final class SnapshotRunnerTest {
   private String attributes = "sri-a-s---";
   private String percent = "0.00";
   private long freeBytes = 100 * GIB;
+  private List<String> devices = List.of();
   private boolean guestWrites;
   private boolean lvcreateFails;
   private int writtenKib;
@@ -125,6 +126,31 @@ final class SnapshotRunnerTest {
     assertThat(commands)
         .filteredOn(command -> command.startsWith("drbd"))
         .allMatch(command -> command.contains("events2") || command.contains("get-gi"));
+  }
+
+  @Test
+  void theGuestWaitsForNoOtherLvmCommandThanLvcreate() throws Exception {
+    run(JobAction.FREEZE_GUEST);
+    commands.clear();
+    run(JobAction.CREATE_SNAPSHOT);
+    assertThat(commands)
+        .filteredOn(command -> command.startsWith("lvm"))
+        .allMatch(command -> command.startsWith("lvm lvcreate"));
+
+    // The flush looks up the disks of the volume group.
+    run(JobAction.THAW_GUEST);
+    assertThat(commands).anyMatch(command -> command.startsWith("lvm pvs"));
+  }
+
+  @Test
+  void aRepeatedStepReplacesItsEarlierSnapshot() throws Exception {
+    devices = List.of("web", "web_hasnap_1");
+    run(JobAction.CREATE_SNAPSHOT);
+    assertThat(commands)
+        .filteredOn(command -> command.matches("lvm lv(remove|create) .*"))
+        .first()
+        .asString()
+        .startsWith("lvm lvremove");
   }
 
   @Test
@@ -280,7 +306,7 @@ final class SnapshotRunnerTest {
 
     @Override
     public List<String> list(String path) {
-      return List.of();
+      return path.equals("/dev/ha") ? devices : List.of();
     }
 
     @Override
