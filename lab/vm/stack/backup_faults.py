@@ -4,18 +4,15 @@ import json
 import time
 from typing import Any
 
-from nslab.system import run as run_program
-from stack import layout, records, two_disks
+from stack import records, two_disks
 from stack.backup_tutorial import PASSWORD_FILE, read_backup
 from stack.machine import LabError, Machine
 from stack.scenarios import STOCK, is_up_again, scenario
-from stack.stock import SHARE
-from stack.two_disks import DISKS, PLATFORM, PauseWatch, Records, device, fill, hactl
+from stack.two_disks import DISKS, PauseWatch, Records, device, fill, hactl
 from stack.volume_faults import PATIENCE, await_health
 from stack.xen_tutorial import VM, Run
 
 REPOSITORY = "/mnt/nas/faults"
-AGENT_GUEST = layout.PROJECT / "ha-storage/src/test/resources/ha/storage/restore/agent-guest.s"
 SNAPSHOT = "before"
 ROLLBACK = f"vm snapshot rollback {VM} {SNAPSHOT} --confirm {VM}"
 ACTIVE = ("RUNNING", "ROLLING_BACK")
@@ -81,7 +78,8 @@ def list_backups(run: Run, node: Machine) -> list[str]:
 
 def list_snapshots(node: Machine) -> list[str]:
     """The logical volumes that are snapshots, in the order of the disks."""
-    return list(node.must("lvs --noheadings --options lv_path --sort origin --select 'origin!=\"\"'").split())
+    output = node.must("lvs --noheadings --options lv_path --sort origin --select 'origin!=\"\"' 2>/dev/null")
+    return list(output.split())
 
 
 def finish(run: Run, boot: str | None) -> None:
@@ -218,7 +216,7 @@ def snapshot_no_space(run: Run) -> None:
     primary, _ = two_disks.prepare(run)
     boot = records.latest(VM).boot
     set_up_repository(run)
-    group = primary.must("vgs --noheadings --options vg_name").strip()
+    group = primary.must("vgs --noheadings --options vg_name 2>/dev/null").strip()
     lab.together(lambda node: node.must(f"lvcreate --yes --name filler --extents 100%FREE {group}"))
     try:
         expect_refusal(run, primary, f"vm snapshot create {VM} {SNAPSHOT}", "volume-group-full")
@@ -245,26 +243,47 @@ def restore_in_place(run: Run) -> None:
     finish(run, None)
 
 
-def restore_test(run: Run) -> None:
-    """The restore test boots the backup of a boot sector that answers like a guest agent, and leaves nothing behind."""
+def restore_copy(run: Run) -> None:
+    """A VM and a mounted XFS volume are restored beside their originals, with two equal replicas each."""
+    lab = run.lab
     primary, _ = two_disks.prepare(run)
     boot = records.latest(VM).boot
     set_up_repository(run)
-    image, code = SHARE / "agent.raw", layout.RUN / "agent.o"
-    run_program("as", "--32", "-o", code, AGENT_GUEST)
-    run_program("ld", "-m", "elf_i386", "-Ttext=0x7c00", "--entry=0x7c00", "--oformat=binary", "-o", image, code)
-    hardware = f"--memory 64M --cpus 1 --disk 8M {PLATFORM}"
-    hactl(run, primary, f"vm create agent --image /mnt/{image.name} --format raw {hardware} --no-cloud-init --no-start")
-    hactl(run, primary, "vm backup run agent")
-    if "its guest agent has answered" not in hactl(run, primary, "vm backup test agent"):
-        raise LabError("the backup was not booted")
-    for node in run.lab.each():
-        if left := node.run("grep restic /proc/mounts; pgrep --list-full --full '[r]estore-test'")[1].strip():
-            raise LabError(f"the test has left on {node.name}: {left}")
-    hactl(run, primary, "vm remove agent --delete-disks --confirm agent")
+    hactl(run, primary, f"vm backup run {VM}")
+    saved = read_backup(primary, REPOSITORY)
+    hactl(run, primary, f"vm restore {VM} --as copy")
+    for node in lab.each():
+        if [two_disks.read_records(node, f"$(drbdadm sh-ll-dev copy-disk/{disk})") for disk in DISKS] != saved:
+            raise LabError(f"the copy on {node.name} does not have the records of the backup")
+    hactl(run, primary, "volume verify copy-disk")
+    hactl(run, primary, "vm remove copy --delete-disks --confirm copy")
+
+    hactl(run, primary, "volume create files --size 320M --filesystem xfs")
+    mounted_on(run, "/srv/files").must("echo saved >/srv/files/note")
+    hactl(run, primary, "vm backup run files")
+    mounted_on(run, "/srv/files").must("echo changed >/srv/files/note")
+    hactl(run, primary, "vm restore files --as old --mount /srv/old")
+    mounted_on(run, "/srv/old").must("grep saved /srv/old/note")
+    identifiers = {
+        mounted_on(run, path).must(f"blkid -p -o value -s UUID $(findmnt -no SOURCE {path})")
+        for path in ("/srv/files", "/srv/old")
+    }
+    if len(identifiers) != 2:
+        raise LabError("the copy has the UUID of its original, so one node could not mount both")
+    hactl(run, primary, "volume verify old")
+    for name in ("old", "files"):
+        hactl(run, primary, f"volume remove {name} --confirm {name}")
     finish(run, boot)
 
 
+def mounted_on(run: Run, directory: str) -> Machine:
+    def find() -> list[Machine]:
+        return [node for node in run.lab.each() if node.run(f"mountpoint -q {directory}")[0] == 0]
+
+    run.lab.wait(f"{directory} is mounted", find, PATIENCE, pause=2)
+    return find()[0]
+
+
 SNAPSHOT_SCENARIOS = (snapshot_rollback, snapshot_crash, snapshot_no_space, rollback_power_loss)
-for action in (*SNAPSHOT_SCENARIOS, backup_power_loss, restore_in_place, restore_test):
+for action in (*SNAPSHOT_SCENARIOS, backup_power_loss, restore_in_place, restore_copy):
     scenario(action.__name__.replace("_", "-"), hosts=STOCK)(action)

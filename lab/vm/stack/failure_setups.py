@@ -8,6 +8,7 @@ from stack.vm_tutorial import init_and_join, set_timing
 from stack.volume_faults import PATIENCE, is_healthy
 from stack.xen_tutorial import VM
 
+PACEMAKER_PACKAGES = "pacemaker pacemaker-cli-utils corosync resource-agents fence-agents-ipmilan ipmitool"
 SETUPS = ("pair", "witness", "pacemaker")
 MARKER = "single-failures-setup"
 VM_SIZE = "--memory 64M --cpus 1 --disk 128M"  # The memory determines the duration of a migration.
@@ -39,7 +40,7 @@ def add_witness(lab: StockLab) -> None:
 
 def switch_to_pacemaker(lab: StockLab, default_timeouts: bool) -> None:
     """Pacemaker takes over the same VM definition and DRBD volume."""
-    stock.build_images("pacemaker")
+    stock.download_packages("pacemaker", *PACEMAKER_PACKAGES.split())
     definition = lab.api(lab.alice, "/v1/jobs")["jobs"][-1]["plan"]["vm"]["definition"]
     lab.hactl(lab.alice, f"stop {VM} --yes --timeout 10min", PATIENCE)
     for node in lab.each():

@@ -20,6 +20,7 @@ from stack.wire import RECORDS
 SCRIPTS = layout.HERE / "stock"
 IMAGES = Path(os.environ.get("LAB_IMAGES", "/var/tmp/ha-stock-image")).resolve()
 BACKUP_TOOLS = IMAGES / "backup-tools"
+BACKUP_PACKAGES = ("restic", "fuse3", "xfsprogs")
 INSTALLED = layout.LAB / "installed"
 SHARE = layout.LAB / "share"  # /mnt on both hosts
 DISKS = ("vda", "vdb")
@@ -58,7 +59,11 @@ def find_package(build: Path, name: str) -> Path:
 
 def build_images(image: str) -> None:
     subprocess.run([SCRIPTS / "build-images", IMAGES, "host", image], check=True)
-    subprocess.run([SCRIPTS / "download-packages", IMAGES, BACKUP_TOOLS.name, "restic", "fuse3"], check=True)
+    download_packages(BACKUP_TOOLS.name, *BACKUP_PACKAGES)
+
+
+def download_packages(directory: str, *packages: str) -> None:
+    subprocess.run([SCRIPTS / "download-packages", IMAGES, directory, *packages], check=True)
 
 
 def install(build: Path) -> bool:

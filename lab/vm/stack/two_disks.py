@@ -33,7 +33,7 @@ def repeat_if_busy(run: Run, command: Callable[[], Result]) -> Result:
         try:
             return command()
         except LabError as error:
-            if "did not answer in time [volume-node-unavailable]" not in str(error):
+            if not any(text in " ".join(str(error).split()) for text in ("did not answer in time", "[daemon-timeout]")):
                 raise
             run.say("the preflight checks have timed out")
     return command()

@@ -89,7 +89,7 @@ def set_timing(lab: Lab, settings: str) -> None:
     """Replaces the timing settings, and keeps the other options that "hactl init" has written."""
 
     def replace(line: re.Match[str]) -> str:
-        kept = re.sub(r", (detection|heartbeat|lease): \w+", "", line[0])
+        kept = re.sub(r", (detection|heartbeat|lease|restart-grace): \w+", "", line[0])
         return f"{kept}, {settings}" if settings else kept
 
     file = layout.RUN / "cluster.yaml"
