@@ -48,6 +48,7 @@ nav:
       - Virtual machines:
           - docs/guides/vms/create-and-change.md
           - docs/guides/vms/migrate-and-stop.md
+          - docs/guides/vms/images.md
           - docs/guides/vms/snapshots.md
           - docs/guides/vms/backups.md
           - docs/guides/vms/restore.md

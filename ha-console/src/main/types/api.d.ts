@@ -305,6 +305,17 @@ type Job = {
   failures: { node: string | null; cause: string }[];
 };
 
+type LibraryImage = {
+  name: string;
+  format: string;
+  bytes: number;
+  sha256: string;
+  added: Instant;
+  copies: string[];
+  missing: string[];
+  usedBy: string[];
+};
+
 type Volume = { resource: string; nodes: string[]; current: string[]; inSync?: boolean };
 type Revision = { number: number; at: Instant; author: string; reason: string };
 
@@ -342,6 +353,7 @@ type Answers = {
     }[];
   };
   "node-facts": { facts: Record<string, string>; log: string[] };
+  images: { images: LibraryImage[]; maxBytes: number };
   jobs: { jobs: Job[] };
   "jobs/start": { job: Job | null; diff: string; warnings: string[] };
   "jobs/cancel": Job;

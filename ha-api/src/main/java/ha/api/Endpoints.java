@@ -17,6 +17,7 @@ import ha.api.job.BackupMessages.CredentialReceipt;
 import ha.api.job.BackupMessages.RepositoryReady;
 import ha.api.job.BackupMessages.RepositorySetup;
 import ha.api.job.HostInventory;
+import ha.api.job.ImageList;
 import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.JobMessages.JobCancel;
 import ha.api.job.JobMessages.JobList;
@@ -246,6 +247,9 @@ public final class Endpoints {
           ManagedVolumeList.class,
           VIEWER,
           "the volumes that the cluster has created");
+
+  public static final Endpoint<Queries.All, ImageList> IMAGES =
+      get("/v1/images", ImageList.class, VIEWER, "the ISOs and disk images in the image library");
 
   public static final Endpoint<Queries.All, JobList> JOBS =
       get("/v1/jobs", JobList.class, VIEWER, "the active jobs and the latest finished jobs");

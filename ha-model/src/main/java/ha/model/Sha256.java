@@ -16,8 +16,13 @@ public final class Sha256 {
 
   /** The 32-byte digest of {@code content}. */
   public static byte[] of(byte[] content) {
+    return digest().digest(content);
+  }
+
+  /** A new digest, for content that is read in pieces. */
+  public static MessageDigest digest() {
     try {
-      return MessageDigest.getInstance("SHA-256").digest(content);
+      return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java has SHA-256", e);
     }

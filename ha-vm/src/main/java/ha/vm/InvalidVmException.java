@@ -1,6 +1,6 @@
 package ha.vm;
 
-/** A VM cannot be built as requested. The message gives the reason and the fix. */
+/** A VM cannot be built as requested. The message gives the reason. */
 public final class InvalidVmException extends Exception {
   private static final long serialVersionUID = 1;
 

@@ -80,13 +80,8 @@ final class LibvirtRenderer implements VmRenderer {
         .filter(device -> !device.detached())
         .sorted(Comparator.comparing(VmDevice::type).thenComparingInt(VmDevice::port))
         .forEach(device -> xml.append(element(vm, device)));
-    if (vm.spec().iso().isPresent() || vm.convertedFrom().isEmpty()) {
-      xml.append("<disk type='file' device='cdrom'><driver name='qemu' type='raw'/>");
-      vm.spec()
-          .iso()
-          .ifPresent(iso -> xml.append("<source file='" + iso + "' startupPolicy='optional'/>"));
-      xml.append("<target dev='sda' bus='sata'/><readonly/></disk>");
-    }
+    CdDrive drive = new CdDrive(vm);
+    xml.append(drive.exists() ? drive.definition() : "");
     xml.append("<controller type='pci' index='0' model='pcie-root'/>");
     for (int port = 1; port <= PciLayout.PORTS; port++) {
       xml.append("<controller type='pci' index='" + port + "' model='pcie-root-port'/>");

@@ -7,6 +7,7 @@ import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmKeyGroup;
 import ha.model.vm.VmRecord;
+import ha.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,14 +54,13 @@ public record RunningVm(SortedMap<String, String> settings, SortedMap<String, St
 
   public List<PendingChange> pending(VmRecord vm) {
     StartSettings configured = StartSettings.of(vm.spec());
-    StartSettings started =
-        vm.convertedFrom()
-            .filter(_ -> settings.isEmpty())
-            .map(StartSettings::of)
-            .orElse(new StartSettings(settings));
+    StartSettings started = started(vm);
     List<PendingChange> changes = new ArrayList<>();
     for (String key : VmKeyGroup.SETTINGS.keys().names()) {
-      changes.add(new PendingChange(key, started.get(key), configured.get(key)));
+      changes.add(
+          key.equals(VmSpec.ISO)
+              ? new PendingChange(key, cd(vm), vm.spec().iso())
+              : new PendingChange(key, started.get(key), configured.get(key)));
     }
     for (VmDevice device : vm.devices()) {
       if (device.type() != DeviceType.SEED) {
@@ -71,6 +71,26 @@ public record RunningVm(SortedMap<String, String> settings, SortedMap<String, St
     return changes.stream()
         .filter(change -> !change.running().equals(change.configured()))
         .toList();
+  }
+
+  /** A disk that {@code raw} has put at the address of an absent drive does not count. */
+  public boolean hasCdDrive(VmRecord vm) {
+    CdDrive drive = new CdDrive(vm);
+    return devices.containsKey(drive.address())
+        && (drive.exists() || started(vm).get(VmSpec.ISO).isPresent());
+  }
+
+  /** The path of the ISO in the guest's drive. */
+  public Optional<String> cd(VmRecord vm) {
+    return Optional.ofNullable(devices.get(new CdDrive(vm).address()))
+        .filter(path -> !path.isEmpty() && hasCdDrive(vm));
+  }
+
+  private StartSettings started(VmRecord vm) {
+    return vm.convertedFrom()
+        .filter(_ -> settings.isEmpty())
+        .map(StartSettings::of)
+        .orElse(new StartSettings(settings));
   }
 
   private static Optional<String> wanted(VmDevice device) {

@@ -57,6 +57,14 @@ public sealed interface VmChange {
     }
   }
 
+  /** The ISO is absent if the CD is ejected. */
+  record CdChange(Optional<String> iso) implements VmChange {
+    @Override
+    public String text() {
+      return iso.map("insert the CD "::concat).orElse("eject the CD");
+    }
+  }
+
   record SettingChange(String key) implements VmChange {
     @Override
     public String text() {

@@ -208,7 +208,10 @@ public record VmPlanner(
     StartSettings after = StartSettings.of(spec);
     for (String key : VmKeyGroup.SETTINGS.keys().names()) {
       if (!before.get(key).equals(after.get(key))) {
-        changes.add(new VmChange.SettingChange(key));
+        changes.add(
+            key.equals(VmSpec.ISO)
+                ? new VmChange.CdChange(after.get(key))
+                : new VmChange.SettingChange(key));
       }
     }
     spec.values()

@@ -37,7 +37,10 @@ public final class XenRenderer implements VmRenderer {
   /** The type is recorded, so that it stays when the user removes the ISO after an installation. */
   static VmPlatform platform(VmSpec spec) {
     return new VmPlatform(
-        spec.value(TYPE).orElse(spec.iso().isPresent() ? HVM : "pvh"), "", List.of());
+        spec.value(TYPE).orElse(spec.iso().isPresent() ? HVM : "pvh"),
+        "",
+        List.of(),
+        Optional.of(true));
   }
 
   /** True if the guest needs {@link #BOOT_LOADER} instead of QEMU. */
@@ -76,8 +79,10 @@ public final class XenRenderer implements VmRenderer {
             : "type = \"hvm\"\nboot = \"cd\"\nserial = \"pty\"\nvnc = 1\nvnclisten = \"127.0.0.1\"";
     List<String> disks = new ArrayList<>(devices(vm, DeviceType.DISK));
     disks.addAll(devices(vm, DeviceType.SEED));
-    spec.iso()
-        .ifPresent(iso -> disks.add("format=raw,vdev=hdc,access=ro,devtype=cdrom,target=" + iso));
+    Optional.of(new CdDrive(vm))
+        .filter(CdDrive::exists)
+        .map(CdDrive::definition)
+        .ifPresent(disks::add);
     return """
     name = "%s"
     uuid = "%s"

@@ -53,6 +53,31 @@ final class VmRendererTest {
   }
 
   @Test
+  void onlyANewXenGuestHasAnEmptyDrive() throws Exception {
+    VmRecord vm = SampleVms.create(DISK + "hypervisor: xen\nxen-type: hvm");
+    VmRecord older = Json.read(Json.text(vm).replace(",\"cdDrive\":true", ""), VmRecord.class);
+
+    assertThat(VmRenderer.render(vm)).contains("\"vdev=hdc,access=ro,devtype=cdrom,target=\"");
+    assertThat(VmRenderer.render(older)).doesNotContain("cdrom");
+  }
+
+  @Test
+  void theCdInTheDriveCountsAndNotTheOneAtTheStart() throws Exception {
+    VmRecord empty = SampleVms.create(DISK);
+    VmRecord loaded = SampleVms.update(empty, DISK + "iso: debian.iso");
+    VmRenderer kvm = VmRenderer.of(empty.hypervisor());
+    RunningVm started = kvm.observe(VmRenderer.render(empty)).orElseThrow();
+    RunningVm inserted =
+        new RunningVm(
+            started.settings(), kvm.observe(VmRenderer.render(loaded)).orElseThrow().devices());
+
+    assertThat(started.pending(loaded))
+        .extracting(PendingChange::text)
+        .containsExactly("iso: none -> /var/lib/ha-images/debian.iso");
+    assertThat(inserted.pending(loaded)).isEmpty();
+  }
+
+  @Test
   void listsThePendingChanges() throws Exception {
     VmRecord vm = SampleVms.create(DISK + "networks: {lan: {bridge: br0}}");
     RunningVm guest =

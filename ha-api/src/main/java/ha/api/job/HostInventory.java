@@ -1,10 +1,12 @@
 package ha.api.job;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.FixedMap;
 import ha.model.NodeName;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * A node's storage, programs and ports, for the preflight checks of a job.
@@ -35,7 +37,8 @@ public record HostInventory(
     boolean mountPointInUse,
     Optional<String> ocfs2Configuration,
     SortedMap<String, String> openDevices,
-    Optional<VmHost> vm) {
+    Optional<VmHost> vm,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<LibraryFacts> library) {
 
   public static final String DRBD_MODULE = "drbd";
 
@@ -50,9 +53,79 @@ public record HostInventory(
     openDevices = FixedMap.copyOf(openDevices);
   }
 
+  /** An inventory without the image library. */
+  public HostInventory(
+      NodeName node,
+      String hostName,
+      List<String> addresses,
+      List<String> missingPrograms,
+      List<VolumeGroup> volumeGroups,
+      List<String> deviceNames,
+      List<String> drbdResources,
+      List<Integer> minors,
+      List<Integer> ports,
+      Optional<InspectedDisk> disk,
+      boolean mountPointInUse,
+      Optional<String> ocfs2Configuration,
+      SortedMap<String, String> openDevices,
+      Optional<VmHost> vm) {
+    this(
+        node,
+        hostName,
+        addresses,
+        missingPrograms,
+        volumeGroups,
+        deviceNames,
+        drbdResources,
+        minors,
+        ports,
+        disk,
+        mountPointInUse,
+        ocfs2Configuration,
+        openDevices,
+        vm,
+        Optional.empty());
+  }
+
+  /** The answer to a query about the image library, which needs no other facts. */
+  public static HostInventory of(NodeName node, List<String> addresses, LibraryFacts library) {
+    return new HostInventory(
+        node,
+        "",
+        addresses,
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        false,
+        Optional.empty(),
+        new TreeMap<>(),
+        Optional.empty(),
+        Optional.of(library));
+  }
+
+  /**
+   * A node's image library.
+   *
+   * @param freeBytes the space that new images may use
+   * @param file the file that the request adds from this node, with the size of the file itself
+   */
+  public record LibraryFacts(long freeBytes, Optional<VmHost.InspectedImage> file) {}
+
   /** Additional items to inspect. The node is named in the URL. */
   public record InventoryQuery(
-      Optional<String> disk, Optional<String> mountPoint, Optional<VmHost.VmQuery> vm) {}
+      Optional<String> disk,
+      Optional<String> mountPoint,
+      Optional<VmHost.VmQuery> vm,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<VolumeRequest.ImageRequest> image) {
+    public InventoryQuery(
+        Optional<String> disk, Optional<String> mountPoint, Optional<VmHost.VmQuery> vm) {
+      this(disk, mountPoint, vm, Optional.empty());
+    }
+  }
 
   /**
    * An LVM volume group.

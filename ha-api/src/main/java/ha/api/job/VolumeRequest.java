@@ -9,6 +9,7 @@ import ha.model.backup.BackupSubject;
 import ha.model.backup.BackupSubject.SubjectKind;
 import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
+import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
 import ha.model.volume.VolumeFileSystem;
@@ -71,7 +72,7 @@ public sealed interface VolumeRequest {
   /**
    * Exactly one of {@code image}, {@code iso} and {@code volume} must be present.
    *
-   * @param iso the path of an installation medium that both nodes have
+   * @param iso the name of a library image, or the path of a medium that both nodes have
    * @param volume an existing volume, which is used as it is
    * @param diskBytes absent: the size of the disk in the image
    * @param hypervisor absent: Xen in a dom0, otherwise KVM
@@ -109,9 +110,24 @@ public sealed interface VolumeRequest {
               iso,
               cloudInit.isPresent(),
               cpuModel,
-              new TreeMap<>(),
+              furtherImages(),
               Optional.ofNullable(settings.get("xen-type")),
               Optional.empty()));
+    }
+
+    /** The images that {@link #settings} give to further disks, by disk. */
+    private SortedMap<String, DiskImage> furtherImages() {
+      VmSpec spec = new VmSpec(List.of(), List.of(), false, settings);
+      SortedMap<String, DiskImage> images = new TreeMap<>();
+      for (String key : settings.keySet()) {
+        if (key.matches("disks\\.[^.]+\\.image")) {
+          String disk = key.split("\\.", -1)[1];
+          image
+              .flatMap(first -> spec.diskImage(disk, first.node()))
+              .ifPresent(file -> images.put(disk, file));
+        }
+      }
+      return images;
     }
   }
 
@@ -289,6 +305,38 @@ public sealed interface VolumeRequest {
   record TestRestore(
       BackupSubject subject, String backup, Optional<NodeName> node, Optional<Boolean> boot)
       implements RestoreRequest {}
+
+  /** A request about the image library. It needs format 8. */
+  sealed interface ImageRequest extends VolumeRequest {
+    String name();
+  }
+
+  /**
+   * Adds a file of {@code node} to the library. Exactly one of {@code path} and {@code upload} must
+   * be present.
+   *
+   * @param sha256 if present, the file must have this checksum
+   */
+  record AddImage(
+      String name,
+      NodeName node,
+      Optional<String> path,
+      Optional<UploadedFile> upload,
+      Optional<String> sha256,
+      boolean setUpSsh)
+      implements ImageRequest {}
+
+  /** A file that a node has received. {@code id} is absent in a dry run before the upload. */
+  record UploadedFile(Optional<String> id, long bytes) {}
+
+  record RemoveImage(String name) implements ImageRequest {}
+
+  /**
+   * A daemon reports that its file differs from the cluster state.
+   *
+   * @param present whether the node has a file with the image's name and size
+   */
+  record SyncImage(String name, NodeName node, boolean present) implements ImageRequest {}
 
   /** Sets up SSH for live migration between the two nodes of a volume. */
   record SetUpSsh(ResourceId name) implements VolumeRequest {}

@@ -28,6 +28,7 @@ public final class FuzzTargets {
               Map.entry("link", LinkTarget::new),
               Map.entry("log", LogTarget::new),
               Map.entry("message", MessageTarget::new),
+              Map.entry("ova", OvaTarget::new),
               Map.entry("redfish", RedfishTarget::new),
               Map.entry("sensor", SensorTarget::new)));
 

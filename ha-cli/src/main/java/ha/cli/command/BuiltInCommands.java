@@ -38,6 +38,7 @@ import ha.cli.command.inspect.StatusCommand;
 import ha.cli.command.inspect.WhyRebootedCommand;
 import ha.cli.command.support.CommandGroup;
 import ha.cli.command.upgrade.UpgradeCommand;
+import ha.cli.command.vm.ImageCommands;
 import ha.cli.command.vm.VmCommands;
 import ha.cli.command.volume.JobsCommand;
 import ha.cli.command.volume.VolumeCommands;
@@ -73,6 +74,7 @@ public final class BuiltInCommands implements CommandCatalog {
           "config",
           "resource",
           "vm",
+          "image",
           "volume",
           "jobs",
           "migrate",
@@ -132,6 +134,7 @@ public final class BuiltInCommands implements CommandCatalog {
       case "config" -> new ConfigCommands(context).group();
       case "resource" -> new ResourceEditCommands(context).group();
       case "vm" -> new VmCommands(context).group();
+      case "image" -> new ImageCommands(context).group();
       case "volume" -> new VolumeCommands(context).group();
       case "jobs" -> new JobsCommand(context).group();
       case "migrate" -> new MigrateCommand(context).spec();

@@ -3,6 +3,7 @@
 import { Definitions } from "./definitions.js";
 import { Dependencies } from "./dependencies.js";
 import { Fencing } from "./fencing.js";
+import { Images } from "./images.js";
 import { NodePage } from "./node.js";
 import { Orders } from "./orders.js";
 import { Overview } from "./overview.js";
@@ -30,6 +31,7 @@ export const PAGES = [
   { path: "definitions", view: Definitions, label: "Configuration", role: "OPERATOR" },
   { path: "volumes", view: Volumes, label: "Volumes" },
   { path: "vms", view: Vms, label: "VMs" },
+  { path: "images", view: Images, label: "Images" },
   { path: "node", view: NodePage },
   { path: "resource", view: ResourcePage },
   { path: "serial", view: SerialPage, role: "ADMIN" },

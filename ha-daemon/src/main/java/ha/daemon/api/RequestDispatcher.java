@@ -21,6 +21,7 @@ import ha.api.QueryString;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.api.WhatIfRequest;
+import ha.api.job.ImageList;
 import ha.api.job.JobMessages.JobList;
 import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.daemon.api.config.ApplyHandler;
@@ -57,6 +58,7 @@ import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Revision;
 import ha.model.message.Fix;
 import ha.model.plan.Plan;
+import ha.storage.job.ImageLibrary;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -187,6 +189,10 @@ final class RequestDispatcher {
       return new CurrentReplicas(s).all();
     } else if (endpoint.equals(Endpoints.MANAGED_VOLUMES)) {
       return new ManagedVolumeList(s.record().volumes(), s.record().vms());
+    } else if (endpoint.equals(Endpoints.IMAGES)) {
+      return s.definitions()
+          .map(definitions -> new ImageLibrary(definitions, s.record()).list())
+          .orElse(new ImageList(List.of(), ImageList.MAX_UPLOAD_BYTES));
     } else if (endpoint.equals(Endpoints.JOBS)) {
       return new JobList(s.record().jobs());
     } else if (endpoint.equals(Endpoints.DEPENDENCIES)) {

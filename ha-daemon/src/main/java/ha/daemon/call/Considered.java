@@ -74,6 +74,7 @@ public sealed interface Considered {
           .anyMatch(e ->
               e instanceof LedgerEntry.JobChanged
                   || e instanceof LedgerEntry.VolumeChanged
+                  || e instanceof LedgerEntry.ImageChanged
                   || e instanceof LedgerEntry.BackupChanged);
     }
 

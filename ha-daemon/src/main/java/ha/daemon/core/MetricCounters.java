@@ -26,6 +26,7 @@ final class MetricCounters {
           .filter(kind -> !kind.equals(LedgerEntry.VolumeChanged.class))
           .filter(kind -> !kind.equals(LedgerEntry.VmOperationChanged.class))
           .filter(kind -> !kind.equals(LedgerEntry.VmOperationEnded.class))
+          .filter(kind -> !kind.equals(LedgerEntry.ImageChanged.class))
           .filter(kind -> !kind.equals(LedgerEntry.VmChanged.class))
           .filter(kind -> !kind.equals(LedgerEntry.BackupChanged.class))
           .collect(

@@ -173,7 +173,7 @@ public final class ApiHttpHandler {
    * Answers without waiting for the body, and closes the connection. The rest of the body is
    * discarded for a short time, because many clients read only after they have sent everything.
    */
-  private void refuse(ApiReply reply, Request request, Response response, Callback callback) {
+  void refuse(ApiReply reply, Request request, Response response, Callback callback) {
     if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2) {
       // An early answer would reset the stream, and some clients then discard the answer.
       drain(request, timeouts.body(), () -> send(reply, response, callback));

@@ -90,6 +90,7 @@ public record MembershipRecord(
           LedgerEntry.VmOperationEnded _,
           LedgerEntry.BackupChanged _,
           LedgerEntry.VmChanged _,
+          LedgerEntry.ImageChanged _,
           LedgerEntry.VolumeChanged _ ->
           this;
     };

@@ -26,7 +26,7 @@ public enum JobAction {
   ADD_VM("add the VM on %s to the cluster configuration", Trait.PLAIN),
   VALIDATE_VM("check that the hypervisor can run %s", Trait.INTERRUPTIBLE),
   RECORD_VM("record the settings of %s", Trait.PLAIN),
-  UPDATE_GUEST("update the disks and networks of %s, if it is running", Trait.PLAIN),
+  UPDATE_GUEST("update the disks, networks and CD of %s, if it is running", Trait.PLAIN),
   FORGET_VM_DISK("remove the deleted disk from the record of %s", Trait.PLAIN),
   STOP_VM("request the shutdown of %s", Trait.PLAIN),
   START_VM("wait until %s has stopped, and let the cluster start it again", Trait.INTERRUPTIBLE),
@@ -59,6 +59,13 @@ public enum JobAction {
   STORE_CLUSTER_FILES("store the configuration, keys and records", Trait.FAILS_IF_OFF),
   DELETE_BACKUPS("delete the backups that are no longer needed", Trait.FAILS_IF_OFF),
   PRUNE_REPOSITORY("free the unused space in the repository", Trait.FAILS_IF_OFF),
+
+  STORE_IMAGE("store and check %s", Trait.FAILS_IF_OFF),
+  FETCH_IMAGE("copy %s from the other node, and verify its checksum", Trait.FAILS_IF_OFF),
+  PUBLISH_IMAGE("move %s into the image library", Trait.FAILS_IF_OFF),
+  RECORD_IMAGE("record the copies of %s in the cluster state", Trait.PLAIN),
+  DISCARD_IMAGE("delete the incomplete copy of %s", Trait.SKIPPED_IF_OFF),
+  DELETE_IMAGE("delete %s from the image library", Trait.FAILS_IF_OFF),
 
   UNCONFIGURE("delete the temporary DRBD resource %s, and keep its data", Trait.PLAIN),
   RECORD_DISK("record the change of %s in the cluster state", Trait.PLAIN),

@@ -5,7 +5,12 @@ import java.util.Optional;
 
 /** The part of a {@link JobPlan} that only one family of jobs has. It needs format 8. */
 public sealed interface JobDetail
-    permits BackupDetail, PruneDetail, RestoreDetail, RestoreTestDetail, SnapshotDetail {
+    permits BackupDetail,
+        ImageDetail,
+        PruneDetail,
+        RestoreDetail,
+        RestoreTestDetail,
+        SnapshotDetail {
   /** Such as {@code vm snapshot create web}. */
   String title();
 

@@ -129,6 +129,9 @@ public record JobPlan(
     REMOVE_SNAPSHOT,
     BACK_UP,
     PRUNE_BACKUPS,
+    ADD_IMAGE,
+    SYNC_IMAGE,
+    REMOVE_IMAGE,
     REPLICATE
   }
 

@@ -4,6 +4,7 @@ package ha.model.job;
 public sealed interface StepFinding
     permits BackupDetail.FileStored,
         BackupDetail.ManifestStored,
+        ImageDetail.ImageStored,
         PruneDetail.BackupsDeleted,
         RestoreTestDetail.BootSkipped,
         SnapshotFindings.ReplicaPrepared,

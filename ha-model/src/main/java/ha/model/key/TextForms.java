@@ -1,6 +1,7 @@
 package ha.model.key;
 
 import ha.model.Sizes;
+import ha.model.vm.LibraryImage;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -19,10 +20,16 @@ public final class TextForms {
           form(text -> bytes(text).isPresent(), "a whole number and a unit (M, G, T)", "4G");
       case "identifier" ->
           matching("\\w[\\w.-]{0,254}", "a name of letters, digits and ._-", "name-1");
-      case "absolute path" -> matching("/\\P{Cc}+", "an absolute path", "/var/tmp/debian.qcow2");
-      case "plain path" ->
+      case "image name or absolute path" ->
           matching(
-              "/[\\w.+@/-]+", "an absolute path of letters, digits and ._+@/-", "/srv/debian.iso");
+              "/\\P{Cc}+|" + LibraryImage.NAME,
+              "an absolute path, or a name from hactl image list",
+              "/var/tmp/debian.qcow2");
+      case "image name or plain path" ->
+          matching(
+              "/[\\w.+@/-]+|" + LibraryImage.NAME,
+              "an absolute path of letters, digits and ._+@/-, or a name from hactl image list",
+              "/srv/debian.iso");
       case "user name" ->
           matching(
               "[a-z_][a-z0-9_-]{0,31}", "a user name of lowercase letters, digits and _-", "admin");

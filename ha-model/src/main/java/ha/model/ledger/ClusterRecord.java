@@ -14,6 +14,7 @@ import ha.model.outage.OutageLog;
 import ha.model.snapshot.FailureBan;
 import ha.model.snapshot.NodeState.FailureCount;
 import ha.model.snapshot.Standing;
+import ha.model.vm.LibraryImage;
 import ha.model.vm.VmOperation;
 import ha.model.vm.VmOperation.JobLock;
 import ha.model.vm.VmOperation.VmMigration;
@@ -50,6 +51,7 @@ import java.util.stream.Stream;
  * @param volumes those that jobs have created
  * @param operations on VMs, including those that wait for a lock
  * @param vms the typed VMs that jobs have created or converted
+ * @param images the image library, by name
  * @param backups the results of backups and restore tests; see {@link BackupCoverage}
  */
 public record ClusterRecord(
@@ -74,6 +76,7 @@ public record ClusterRecord(
     List<ManagedVolume> volumes,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VmOperation> operations,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VmRecord> vms,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LibraryImage> images,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BackupStatus> backups) {
   public static final int HISTORY_KEPT = 1000;
   static final int REVISIONS_KEPT = 50;
@@ -101,6 +104,7 @@ public record ClusterRecord(
           List.of(),
           List.of(),
           List.of(),
+          List.of(),
           List.of());
 
   public ClusterRecord {
@@ -118,6 +122,7 @@ public record ClusterRecord(
     jobs = List.copyOf(jobs);
     volumes = List.copyOf(volumes);
     vms = List.copyOf(vms);
+    images = List.copyOf(images);
     backups = List.copyOf(backups);
     operations = List.copyOf(operations);
   }
@@ -157,6 +162,11 @@ public record ClusterRecord(
 
   public Optional<VmRecord> vm(ResourceId name) {
     return vms.stream().filter(vm -> vm.name().equals(name)).findFirst();
+  }
+
+  /** Includes a removed image whose copies are not all deleted yet. */
+  public Optional<LibraryImage> image(String name) {
+    return images.stream().filter(image -> image.name().equals(name)).findFirst();
   }
 
   public OutageLog outages() {

@@ -105,6 +105,7 @@ final class EntryEvents implements OutageUpdate.Listener {
           LedgerEntry.VmOperationEnded _,
           LedgerEntry.BackupChanged _,
           LedgerEntry.VmChanged _,
+          LedgerEntry.ImageChanged _,
           LedgerEntry.VolumeChanged _ -> {}
     }
   }

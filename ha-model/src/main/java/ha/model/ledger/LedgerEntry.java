@@ -13,12 +13,14 @@ import ha.model.job.Job;
 import ha.model.message.Code;
 import ha.model.message.Described;
 import ha.model.outage.ServiceChange;
+import ha.model.vm.LibraryImage;
 import ha.model.vm.VmOperation;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -343,6 +345,21 @@ public sealed interface LedgerEntry {
     List<BackupStatus> applyTo(List<BackupStatus> before) {
       return Stream.concat(
               before.stream().filter(other -> !other.subject().equals(subject)), status.stream())
+          .toList();
+    }
+  }
+
+  /** The new state of an image of the library, or (absent) its removal. From format 8 on. */
+  record ImageChanged(Instant at, String name, Optional<LibraryImage> image)
+      implements LedgerEntry {
+    public static ImageChanged to(Instant at, LibraryImage image) {
+      boolean gone = image.removed() && image.copies().isEmpty();
+      return new ImageChanged(at, image.name(), Optional.of(image).filter(_ -> !gone));
+    }
+
+    List<LibraryImage> applyTo(List<LibraryImage> before) {
+      return Stream.concat(before.stream().filter(old -> !old.name().equals(name)), image.stream())
+          .sorted(Comparator.comparing(LibraryImage::name))
           .toList();
     }
   }

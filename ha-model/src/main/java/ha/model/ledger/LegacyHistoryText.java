@@ -52,6 +52,7 @@ final class LegacyHistoryText {
           LedgerEntry.VmOperationEnded _,
           LedgerEntry.BackupChanged _,
           LedgerEntry.VmChanged _,
+          LedgerEntry.ImageChanged _,
           LedgerEntry.VolumeChanged _,
           LedgerEntry.ServicesChanged _ ->
           current;

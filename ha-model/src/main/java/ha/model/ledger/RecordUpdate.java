@@ -14,6 +14,7 @@ import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.ClusterRecord.TimeoutFact;
 import ha.model.outage.OutageLog;
 import ha.model.snapshot.Standing;
+import ha.model.vm.LibraryImage;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import java.time.Instant;
@@ -54,6 +55,7 @@ final class RecordUpdate {
   private List<Job> jobs;
   private List<ManagedVolume> volumes;
   private List<VmRecord> vms;
+  private List<LibraryImage> images;
 
   RecordUpdate(ClusterRecord before) {
     former = before;
@@ -73,6 +75,7 @@ final class RecordUpdate {
     jobs = before.jobs();
     volumes = before.volumes();
     vms = before.vms();
+    images = before.images();
   }
 
   ClusterRecord apply(Position at, LedgerEntry entry) {
@@ -101,6 +104,7 @@ final class RecordUpdate {
       case LedgerEntry.JobChanged e -> jobChanged(e.job());
       case LedgerEntry.VolumeChanged e -> volumeChanged(e);
       case LedgerEntry.VmChanged e -> vmChanged(e);
+      case LedgerEntry.ImageChanged e -> images = e.applyTo(images);
       case LedgerEntry.BackupChanged _,
           LedgerEntry.VmOperationChanged _,
           LedgerEntry.VmOperationEnded _,
@@ -142,6 +146,7 @@ final class RecordUpdate {
         volumes,
         EntryOperations.after(former, entry),
         vms,
+        images,
         entry instanceof LedgerEntry.BackupChanged e
             ? e.applyTo(former.backups())
             : former.backups());

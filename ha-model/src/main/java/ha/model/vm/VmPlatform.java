@@ -1,6 +1,8 @@
 package ha.model.vm;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The virtual hardware that both nodes supported when a VM was created.
@@ -8,8 +10,18 @@ import java.util.List;
  * @param machineType a versioned q35 type; for Xen, {@code pvh} or {@code hvm}
  * @param cpuModel empty for Xen
  * @param cpuFeatures required in addition to the model
+ * @param cdDrive true if a Xen HVM guest has a CD drive even without an ISO; absent for older VMs
  */
-public record VmPlatform(String machineType, String cpuModel, List<String> cpuFeatures) {
+public record VmPlatform(
+    String machineType,
+    String cpuModel,
+    List<String> cpuFeatures,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> cdDrive) {
+
+  public VmPlatform(String machineType, String cpuModel, List<String> cpuFeatures) {
+    this(machineType, cpuModel, cpuFeatures, Optional.empty());
+  }
+
   public VmPlatform {
     cpuFeatures = List.copyOf(cpuFeatures);
   }

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The VM that the user wants: an entry of the section {@code vms}, without its resource options.
@@ -44,6 +43,7 @@ public record VmSpec(
   public static final String MEMORY = "memory";
   public static final String CPUS = "cpus";
   public static final String FREEZE = "freeze";
+  public static final String ISO = "iso";
   public static final String RAW = "raw";
   public static final String RESTART_SERIAL = "restart-serial";
 
@@ -95,8 +95,9 @@ public record VmSpec(
     return flag(FREEZE);
   }
 
+  /** The path of the CD image. */
   public Optional<String> iso() {
-    return value("iso");
+    return value(ISO).map(LibraryImage::resolve);
   }
 
   public Optional<String> cpuModel() {
@@ -133,16 +134,35 @@ public record VmSpec(
     return value("disks." + disk + ".image");
   }
 
+  /** The image of a disk as a file of that node. */
+  public Optional<DiskImage> diskImage(String disk, NodeName node) {
+    Optional<String> member = value("disks." + disk + ".image-member");
+    return image(disk)
+        .map(LibraryImage::resolve)
+        .filter(path -> path.startsWith("/"))
+        .flatMap(
+            path -> imageFormat(disk).map(format -> new DiskImage(node, path, format, member)));
+  }
+
+  /** True if the spec names an image of the library or in an OVA, which needs format 8. */
+  public boolean usesLibraryOrOva() {
+    return value(ISO).filter(LibraryImage::isName).isPresent()
+        || disks.stream()
+            .anyMatch(disk ->
+                image(disk).filter(LibraryImage::isName).isPresent()
+                    || value("disks." + disk + ".image-member").isPresent());
+  }
+
   public Optional<NodeName> imageNode(String disk) {
     return value("disks." + disk + ".image-node").map(NodeName::new);
   }
 
   /** In a valid configuration, it is present for every image. */
   public Optional<ImageFormat> imageFormat(String disk) {
-    String path = image(disk).orElse("");
+    String path = value("disks." + disk + ".image-member").or(() -> image(disk)).orElse("");
     String name =
         value("disks." + disk + ".format").orElse(path.substring(path.lastIndexOf('.') + 1));
-    return Stream.of(ImageFormat.values()).filter(f -> f.text().equalsIgnoreCase(name)).findFirst();
+    return ImageFormat.named(name);
   }
 
   public String bridge(String network) {

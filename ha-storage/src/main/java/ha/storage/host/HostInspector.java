@@ -87,6 +87,10 @@ public final class HostInspector {
 
   public HostInventory inventory(NodeName node, List<String> addresses, InventoryQuery query)
       throws IOException, InterruptedException {
+    if (query.image().isPresent()) {
+      return HostInventory.of(
+          node, addresses, new ImageInspector(tools, node).facts(query.image().get()));
+    }
     List<String> missing = missingPrograms();
     boolean hasLvm = !missing.contains("lvm");
     String configuration = missing.contains("drbdadm") ? "" : drbdConfiguration();

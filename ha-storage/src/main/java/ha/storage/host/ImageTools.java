@@ -4,7 +4,12 @@ import ha.api.job.VmHost.InspectedImage;
 import ha.model.json.Json;
 import ha.model.vm.DiskImage;
 import ha.storage.host.StorageTools.StorageTask;
+import ha.vm.InvalidVmException;
+import ha.vm.OvaArchive;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -52,10 +57,11 @@ record ImageTools(StorageTools tools, DiskImage image) {
         return new InspectedImage(
             0, Optional.of("it is mounted, or in use by a VM or another program"));
       }
+      String source = image.member().isPresent() ? json(source()) : image.path();
       Map<?, ?> info =
           StorageTools.json(
               tools.query(
-                  "qemu-img", "info", "--output=json", "-f", image.format().driver(), image.path()),
+                  "qemu-img", "info", "--output=json", "-f", image.format().driver(), source),
               Map.class);
       long bytes = info.get("virtual-size") instanceof Number size ? size.longValue() : 0;
       return new InspectedImage(
@@ -67,7 +73,7 @@ record ImageTools(StorageTools tools, DiskImage image) {
 
   /** Only a warning, because a guest can write any bytes to the start of its raw disk. */
   private Optional<String> formatWarning() throws IOException, InterruptedException {
-    if (image.format() != DiskImage.ImageFormat.RAW) {
+    if (image.format() != DiskImage.ImageFormat.RAW || image.member().isPresent()) {
       return Optional.empty();
     }
     String head = tools.query("od", "-An", "-tx1", "-N8", "--", image.path()).replaceAll("\\s", "");
@@ -128,7 +134,7 @@ record ImageTools(StorageTools tools, DiskImage image) {
     return tools.query("stat", "-L", "-c", "%i %s %y", "--", image.path());
   }
 
-  private Optional<String> obstacle(Map<?, ?> info) {
+  private Optional<String> obstacle(Map<?, ?> info) throws IOException, InterruptedException {
     Map<?, ?> data = map(map(info.get("format-specific")).get("data"));
     if (info.containsKey("backing-filename")) {
       return Optional.of("it depends on the backing file " + info.get("backing-filename"));
@@ -143,10 +149,26 @@ record ImageTools(StorageTools tools, DiskImage image) {
   }
 
   /** The type is only a claim, so the extents are checked too. */
-  private boolean isSingleFile(Map<?, ?> vmdk) {
-    return SINGLE_FILE_VMDK.contains(String.valueOf(vmdk.get("create-type")))
-        && vmdk.get("extents") instanceof List<?> extents
-        && extents.stream().allMatch(extent -> image.path().equals(map(extent).get("filename")));
+  private boolean isSingleFile(Map<?, ?> vmdk) throws IOException, InterruptedException {
+    if (!SINGLE_FILE_VMDK.contains(String.valueOf(vmdk.get("create-type")))
+        || !(vmdk.get("extents") instanceof List<?> extents)) {
+      return false;
+    }
+    for (Object extent : extents) {
+      if (!isContainer(String.valueOf(map(extent).get("filename")))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** QEMU names a part of a file in JSON, with the keys in its own order. */
+  private boolean isContainer(String name) throws IOException, InterruptedException {
+    return image.member().isEmpty()
+        ? name.equals(image.path())
+        : name.startsWith("json:{")
+            && StorageTools.json(name, Map.class)
+                .equals(StorageTools.json(json(container()), Map.class));
   }
 
   private static Map<?, ?> map(@Nullable Object value) {
@@ -174,8 +196,6 @@ record ImageTools(StorageTools tools, DiskImage image) {
    * its end.
    */
   void copy(String device, long offset, long length) throws IOException, InterruptedException {
-    Map<String, Object> source =
-        Map.of("driver", image.format().driver(), "file", file(image.path()));
     tools.run(
         CHUNK_TIMEOUT,
         List.of(
@@ -190,8 +210,8 @@ record ImageTools(StorageTools tools, DiskImage image) {
             "raw",
             "-O",
             "raw",
-            slice(source, offset, length),
-            slice(file(device), offset, length)));
+            json(slice(source(), offset, length)),
+            json(slice(file(device), offset, length))));
   }
 
   private Map<String, Object> file(String path) throws InterruptedException {
@@ -199,9 +219,32 @@ record ImageTools(StorageTools tools, DiskImage image) {
     return Map.of("driver", device ? "host_device" : "file", "filename", path);
   }
 
-  private static String slice(Map<String, Object> of, long offset, long length) {
-    return "json:"
-        + Json.text(
-            new TreeMap<>(Map.of("driver", "raw", "offset", offset, "size", length, "file", of)));
+  private Map<String, Object> source() throws IOException, InterruptedException {
+    return Map.of("driver", image.format().driver(), "file", container());
+  }
+
+  /** The file, or the part of an OVA that has the image. The OVA is not unpacked. */
+  private Map<String, Object> container() throws IOException, InterruptedException {
+    if (image.member().isEmpty()) {
+      return file(image.path());
+    }
+    if (!Files.isRegularFile(Path.of(image.path()))) {
+      throw new IOException("an OVA must be a regular file");
+    }
+    try (FileChannel ova = FileChannel.open(Path.of(image.path()))) {
+      OvaArchive.OvaMember member = OvaArchive.open(ova).member(image.member().get());
+      // QEMU needs whole sectors, and tar pads each file to such a size.
+      return slice(file(image.path()), member.offset(), Math.ceilDiv(member.bytes(), 512) * 512);
+    } catch (InvalidVmException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  private static Map<String, Object> slice(Map<String, Object> of, long offset, long length) {
+    return new TreeMap<>(Map.of("driver", "raw", "offset", offset, "size", length, "file", of));
+  }
+
+  private static String json(Map<String, Object> node) {
+    return "json:" + Json.text(node);
   }
 }

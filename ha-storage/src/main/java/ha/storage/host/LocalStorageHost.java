@@ -16,8 +16,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The node on which this process runs. */
-public record LocalStorageHost(Commands commands, String fenceHandler) implements StorageHost {
+public record LocalStorageHost(Commands commands, String fenceHandler, ImageFiles images)
+    implements StorageHost {
   private static final int MAX_LISTED = 10_000;
+
+  public LocalStorageHost(Commands commands, String fenceHandler) {
+    this(commands, fenceHandler, ImageFiles.LOCAL);
+  }
 
   @Override
   public CommandOutcome run(Command command, Duration timeout) throws InterruptedException {

@@ -7,6 +7,7 @@ import ha.api.job.VmHost.VmQuery;
 import ha.model.NodeName;
 import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
+import ha.model.vm.LibraryImage;
 import ha.vm.CpuModels;
 import ha.vm.XenRenderer;
 import java.io.IOException;
@@ -38,7 +39,7 @@ record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
     if (query.vmRecord().isPresent()) {
       return onlyProblem(type, VmStepRunner.obstacle(tools.host(), query.vmRecord().get()));
     }
-    Optional<DiskImage> image = query.image().filter(file -> file.node().equals(node));
+    Optional<DiskImage> image = query.image().flatMap(file -> file.on(node));
     List<String> missing = missingPackages(type, image.isPresent() || !query.images().isEmpty());
     Optional<String> problem = Optional.empty();
     Optional<HypervisorFacts> facts = Optional.empty();
@@ -127,7 +128,7 @@ record VmHostInspector(StorageTools tools, NodeName node, VmQuery query) {
 
   /** libvirt gives the file to QEMU's unprivileged user, but not the directories above it. */
   Optional<Long> isoBytes(HypervisorType type) throws IOException, InterruptedException {
-    String path = query.iso().orElse("");
+    String path = query.iso().map(LibraryImage::resolve).orElse("");
     String user = type == HypervisorType.XEN ? "0" : "65534";
     return !path.isEmpty()
             && tools.succeeds(

@@ -5,6 +5,7 @@ import ha.model.vm.HypervisorType;
 import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmRecord;
+import ha.vm.CdDrive;
 import ha.vm.RunningVm;
 import ha.vm.VmRenderer;
 import java.io.IOException;
@@ -15,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Makes the disks and networks of a guest on this node match its record. Every call can be
+ * Makes the disks, networks and CD of a guest on this node match its record. Every call can be
  * repeated. A device that is not in the record is left alone, and no removal is forced.
  */
 record VmHotplug(StorageTools tools, VmRecord vm) {
@@ -53,7 +54,38 @@ record VmHotplug(StorageTools tools, VmRecord vm) {
                 .formatted(Spelling.of(device.type()), device.name(), reason));
       }
     }
+    if (guest.isPresent() && !guest.get().cd(vm).equals(vm.spec().iso())) {
+      changeCd(guest.get())
+          .map("the change of the CD is pending: "::concat)
+          .ifPresent(pending::add);
+    }
     return pending;
+  }
+
+  /**
+   * Returns the reason for a failure. A guest that has mounted a CD locks the tray, but loses no
+   * data.
+   */
+  private Optional<String> changeCd(RunningVm guest) throws IOException, InterruptedException {
+    if (!guest.hasCdDrive(vm)) {
+      return Optional.of(
+          "the running guest has no CD drive; to add one, run: hactl restart " + vm.name());
+    }
+    CdDrive drive = new CdDrive(vm);
+    String reason = "the guest has not opened the tray";
+    try {
+      if (!isXen()) {
+        virsh(drive.definition(), "update-device", "--force");
+      } else if (vm.spec().iso().isPresent()) {
+        tools.run("xl", "cd-insert", vm.name().value(), drive.address(), vm.spec().iso().get());
+      } else {
+        tools.run("xl", "cd-eject", vm.name().value(), drive.address());
+      }
+    } catch (IOException e) {
+      reason = String.valueOf(e.getMessage());
+    }
+    boolean differs = running().filter(now -> !now.cd(vm).equals(vm.spec().iso())).isPresent();
+    return differs ? Optional.of(reason) : Optional.empty();
   }
 
   /** Fails while the guest on this node has the disk. */
@@ -82,13 +114,13 @@ record VmHotplug(StorageTools tools, VmRecord vm) {
         attach(device);
       }
     } else {
-      virsh(device.detached() ? "detach-device" : "update-device", device);
+      virsh(text(device), device.detached() ? "detach-device" : "update-device");
     }
   }
 
   private void attach(VmDevice device) throws IOException, InterruptedException {
     if (!isXen()) {
-      virsh("attach-device", device);
+      virsh(text(device), "attach-device");
     } else if (device.type() == DeviceType.DISK) {
       tools.run("xl", "block-attach", vm.name().value(), text(device));
     } else {
@@ -101,19 +133,14 @@ record VmHotplug(StorageTools tools, VmRecord vm) {
     }
   }
 
-  private void virsh(String command, VmDevice device) throws IOException, InterruptedException {
+  private void virsh(String xml, String... command) throws IOException, InterruptedException {
     tools.run(
-        "sh",
-        "-c",
-        "printf %s \"$0\" | \"$@\"",
-        text(device),
-        "virsh",
-        CONNECT,
-        "--quiet",
-        command,
-        vm.uuid(),
-        "/dev/stdin",
-        "--live");
+        Stream.of(
+                List.of("sh", "-c", "printf %s \"$0\" | \"$@\"", xml, "virsh", CONNECT, "--quiet"),
+                List.of(command),
+                List.of(vm.uuid(), "/dev/stdin", "--live"))
+            .flatMap(List::stream)
+            .toArray(String[]::new));
   }
 
   private Optional<RunningVm> running() throws IOException, InterruptedException {

@@ -47,6 +47,7 @@ record LeaderSteps(JobContext context, Job job) {
       case END_OVERWRITE -> Optional.of(new OverwriteRecords(context, job).end());
       case WAIT_FOR_REPOSITORY ->
           new BackupRecords(context, job).isQueued() ? Optional.empty() : Optional.of(List.of());
+      case RECORD_IMAGE -> Optional.of(List.of(imageChanged()));
       case RECORD_DISK -> Optional.of(DiskRecords.entries(context, job));
       case RESTART_RESOURCES -> Optional.of(log().liftOwnOverrides());
       case STOP_RESOURCES -> Optional.of(stopRequests());
@@ -64,6 +65,11 @@ record LeaderSteps(JobContext context, Job job) {
       case FORGET -> Optional.of(forgotten());
       case JobAction other -> throw failure(other + " is not a step for the leader");
     };
+  }
+
+  private LedgerEntry imageChanged() {
+    return LedgerEntry.ImageChanged.to(
+        context.at(), new ImageLibrary(context.definitions(), context.record()).after(job));
   }
 
   private List<LedgerEntry> forgotten() {

@@ -68,6 +68,7 @@ public final class JobPlanner {
           VolumeError.VOLUME_NOT_READY,
           VolumeError.VOLUME_BUSY,
           VolumeError.VM_BUSY,
+          VolumeError.IMAGE_BUSY,
           RequestError.UPGRADE_REQUIRED);
 
   private final JobContext context;
@@ -127,6 +128,8 @@ public final class JobPlanner {
           new SnapshotRequests(context, preflight, draft).plan(snapshot);
       case VolumeRequest.BackupRequest backup ->
           new BackupPlanner(context, preflight, draft).plan(backup);
+      case VolumeRequest.ImageRequest image ->
+          new ImageRequests(context, preflight, draft).plan(image);
       case VolumeRequest.SetUpSsh ssh ->
           Optional.of(JobPlans.setUpSsh(known.replicated(ssh.name())));
       case VolumeRequest.RestoreRequest restore ->

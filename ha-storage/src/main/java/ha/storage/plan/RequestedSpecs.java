@@ -9,6 +9,7 @@ import ha.api.job.VolumeRequest.CreateVm;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.vm.DiskImage;
+import ha.model.vm.LibraryImage;
 import ha.model.vm.VmKeyGroup;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSizes;
@@ -52,8 +53,10 @@ public final class RequestedSpecs {
     put.accept("ssh-setup", Optional.of(false).filter(_ -> !request.setUpSsh()));
     put.accept(disk + ".size", request.diskBytes().map(VmSizes::text));
     put.accept(disk + ".image", request.image().map(DiskImage::path));
-    put.accept(disk + ".format", request.image().map(image -> image.format().text()));
-    put.accept(disk + ".image-node", request.image().map(DiskImage::node));
+    Optional<DiskImage> file = request.image().filter(image -> !LibraryImage.isName(image.path()));
+    put.accept(disk + ".format", file.map(image -> image.format().text()));
+    put.accept(disk + ".image-node", file.map(DiskImage::node));
+    put.accept(disk + ".image-member", file.flatMap(DiskImage::member));
     put.accept(
         "storage.nodes", lines(nodes).filter(_ -> request.volume().isEmpty() && nodes.size() > 1));
     put.accept("storage.volume-group", request.target().volumeGroup());
@@ -65,7 +68,8 @@ public final class RequestedSpecs {
     put.accept("cloud-init.gateway", guest.gateway());
     put.accept("cloud-init.dns", lines(guest.nameServers()));
     for (String key : request.settings().keySet()) {
-      if (group(key).effect() == VmKeyGroup.ChangeEffect.CREATION) {
+      if (group(key).effect() == VmKeyGroup.ChangeEffect.CREATION
+          && !isFurtherImage(request, key)) {
         throw Preflight.invalid(
             "'" + key + "' cannot be given with --set",
             "use its own option, or describe the VM in a file for hactl apply");
@@ -78,6 +82,12 @@ public final class RequestedSpecs {
             request.cloudInit().isPresent(),
             values);
     return changed(spec, ChangeVm.of(request.name(), request.settings(), List.of()));
+  }
+
+  private static boolean isFurtherImage(CreateVm request, String key) throws Refusal {
+    return request.image().isPresent()
+        && group(key) == VmKeyGroup.DISK_IMAGE
+        && !key.startsWith("disks." + InlineVms.DISK + ".");
   }
 
   private static Optional<String> lines(List<?> values) {
@@ -142,11 +152,7 @@ public final class RequestedSpecs {
     for (String disk : spec.disks()) {
       if (record.flatMap(vm -> vm.disk(disk)).isEmpty()
           && spec.imageNode(disk).orElse(node).equals(node)) {
-        spec.image(disk)
-            .filter(path -> path.startsWith("/"))
-            .flatMap(
-                path -> spec.imageFormat(disk).map(format -> new DiskImage(node, path, format)))
-            .ifPresent(image -> images.put(disk, image));
+        spec.diskImage(disk, node).ifPresent(image -> images.put(disk, image));
       }
     }
     return Optional.of(

@@ -146,7 +146,9 @@ final class TypedVmJob {
     if (restart) {
       job.byLeader(JobAction.STOP_VM, JobAction.START_VM, JobAction.WAIT_UNTIL_VM_STARTED);
     }
-    if (deletedDisk.isPresent() || !vm.devices().equals(planner.record().orElseThrow().devices())) {
+    if (deletedDisk.isPresent()
+        || changesCd()
+        || !vm.devices().equals(planner.record().orElseThrow().devices())) {
       job.on(nodes, JobAction.UPDATE_GUEST);
     }
     if (deletedDisk.isPresent()) {
@@ -160,6 +162,14 @@ final class TypedVmJob {
     return job.plan(onlyGrows ? JobKind.GROW : JobKind.CHANGE_VM, volumes, Optional.empty());
   }
 
+  private boolean changesCd() {
+    return changes.stream().anyMatch(VmChange.CdChange.class::isInstance);
+  }
+
+  private ImageRequests library() {
+    return new ImageRequests(context, preflight, draft);
+  }
+
   private VmPlatform checkedPlatform() throws Refusal {
     if (creates) {
       hosts.requireFreeName(name);
@@ -169,8 +179,8 @@ final class TypedVmJob {
     for (String network : spec.networks()) {
       hosts.bridge(Optional.of(spec.bridge(network)));
     }
-    if (spec.iso().isPresent()
-        && (creates || changes.contains(new VmChange.SettingChange("iso")))) {
+    if (spec.iso().isPresent() && (creates || changesCd())) {
+      library().requireUsable(spec.value(VmSpec.ISO).orElseThrow(), true, nodes);
       hosts.requireIso(spec.iso().get());
     }
     return planner.record().isPresent()
@@ -210,6 +220,7 @@ final class TypedVmJob {
     if (disk.image().isEmpty()) {
       return new DiskChanges.NewDisk(disk.number(), disk.bytes().orElseThrow(), Optional.empty());
     }
+    library().requireUsable(disk.image().get(), false, nodes);
     DiskImage image = hosts.image(spec, disk.disk());
     return new DiskChanges.NewDisk(
         disk.number(),

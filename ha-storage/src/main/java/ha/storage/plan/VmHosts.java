@@ -229,10 +229,7 @@ final class VmHosts {
           path + " exists on both nodes, and its content may differ",
           "set 'image-node' for the disk '" + disk + "'");
     }
-    return new DiskImage(
-        spec.imageNode(disk).orElseGet(having::getFirst),
-        path,
-        spec.imageFormat(disk).orElseThrow());
+    return spec.diskImage(disk, spec.imageNode(disk).orElseGet(having::getFirst)).orElseThrow();
   }
 
   private Optional<InspectedImage> inspected(NodeName node, String disk) {
@@ -283,7 +280,8 @@ final class VmHosts {
                   host.isoBytes()
                       .map(n -> n + " bytes")
                       .orElse("no such file that QEMU can reach")),
-          "copy the file to the same directory on both nodes, such as /var/lib/libvirt/images");
+          "add the file with hactl image add, and use its name; or copy it to the same directory on"
+              + " both nodes, such as /var/lib/libvirt/images");
     }
   }
 

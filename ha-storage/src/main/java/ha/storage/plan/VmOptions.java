@@ -6,6 +6,7 @@ import ha.api.job.VolumeRequest.CreateVm;
 import ha.api.job.VolumeRequest.StorageTarget;
 import ha.model.ResourceId;
 import ha.model.ledger.EntryLimits;
+import ha.model.vm.LibraryImage;
 import ha.model.vm.VmSizes;
 import java.net.InetAddress;
 import java.util.List;
@@ -61,13 +62,13 @@ final class VmOptions {
         "the options for cloud-init need --image",
         "omit --user, --ssh-key, --address, --gateway and --dns");
     require(
-        vm.image().stream().allMatch(image -> image.path().startsWith("/")),
+        vm.image().stream().allMatch(image -> LibraryImage.resolve(image.path()).startsWith("/")),
         "the path of the image is not absolute",
-        "use a path such as /var/tmp/debian.qcow2");
+        "use a path such as /var/tmp/debian.qcow2, or a name from hactl image list");
     require(
-        vm.iso().stream().allMatch(iso -> iso.matches("/[\\w.+@/-]+")),
+        vm.iso().stream().allMatch(iso -> LibraryImage.resolve(iso).matches("/[\\w.+@/-]+")),
         "the path of the ISO must be absolute, and may have only letters, digits and ._+@/-",
-        "rename the file on both nodes");
+        "add the file with hactl image add, and use its name");
   }
 
   private static void check(CloudInitSettings guest) throws Refusal {

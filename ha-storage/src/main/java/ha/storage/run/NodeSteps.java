@@ -2,11 +2,13 @@ package ha.storage.run;
 
 import ha.api.job.JobMessages.StepOutcome;
 import ha.model.NodeName;
+import ha.model.job.ImageDetail;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobResult;
 import ha.storage.backup.BackupHost;
 import ha.storage.backup.BackupRunner;
+import ha.storage.host.ImageStepRunner;
 import ha.storage.host.StepRunner;
 import ha.storage.host.StorageHost;
 import ha.storage.restore.RestoreRunner;
@@ -47,6 +49,9 @@ public final class NodeSteps {
   private static JobResult result(
       StorageHost host, Optional<BackupHost> backups, NodeName self, Job job, IntConsumer listener)
       throws IOException, InterruptedException {
+    if (ImageDetail.of(job).isPresent()) {
+      return new ImageStepRunner(host, self, job, listener).run();
+    }
     return switch (job.step().orElseThrow().action()) {
       case FREEZE_GUEST,
           CREATE_SNAPSHOT,

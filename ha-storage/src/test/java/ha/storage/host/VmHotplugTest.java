@@ -86,6 +86,40 @@ final class VmHotplugTest implements StorageHost {
   }
 
   @Test
+  void insertsAndEjectsACd() throws Exception {
+    assertThat(withCd(Optional.of("debian.iso")).apply())
+        .singleElement()
+        .asString()
+        .contains("has no CD drive");
+    disks.put("hdc", "");
+
+    for (Optional<String> iso : List.of(Optional.of("debian.iso"), Optional.<String>empty())) {
+      assertThat(withCd(iso).apply()).isEmpty();
+      assertThat(withCd(iso).apply()).isEmpty();
+    }
+    assertThat(changes)
+        .containsExactly(
+            "xl cd-insert shop hdc /var/lib/ha-images/debian.iso", "xl cd-eject shop hdc");
+  }
+
+  private VmHotplug withCd(Optional<String> iso) {
+    VmPlatform hvm = new VmPlatform("hvm", "", List.of(), Optional.of(true));
+    VmSpec spec = iso.map(name -> SPEC.with(VmSpec.ISO, name)).orElse(SPEC);
+    return new VmHotplug(
+        new StorageTools(this),
+        new VmRecord(
+            OLD.name(),
+            OLD.uuid(),
+            hvm,
+            OLD.volume(),
+            OLD.volumeId(),
+            OLD.devices(),
+            spec,
+            Optional.empty(),
+            true));
+  }
+
+  @Test
   void doesNothingOnAnotherNode() throws Exception {
     runs = false;
     assertThat(hotplug().apply()).isEmpty();
@@ -110,6 +144,8 @@ final class VmHotplugTest implements StorageHost {
     switch (words.get(1)) {
       case "block-attach" -> disks.put(value(line, "vdev"), value(line, "target"));
       case "network-attach" -> nics.put(value(line, "mac"), value(line, "bridge"));
+      case "cd-insert" -> disks.put(words.get(3), words.getLast());
+      case "cd-eject" -> disks.put(words.getLast(), "");
       case "block-detach" -> disks.remove(words.getLast());
       case "network-detach" -> nics.remove(words.getLast());
       default -> throw new AssertionError(line);

@@ -53,7 +53,9 @@ final class CreateVmCommand implements Callable<Integer> {
   @Option(
       names = "--image",
       paramLabel = "FILE",
-      description = "Disk image or block device on this node to copy to the new volume.")
+      description =
+          "Disk image to copy to the new volume: a name from hactl image list, or a file or block"
+              + " device on this node.")
   private @Nullable Path image;
 
   @Option(
@@ -66,7 +68,8 @@ final class CreateVmCommand implements Callable<Integer> {
   @Option(
       names = "--iso",
       paramLabel = "FILE",
-      description = "Installation medium, which must be at this path on both nodes.")
+      description =
+          "Installation medium: a name from hactl image list, or a path that exists on both nodes.")
   private @Nullable Path iso;
 
   @Option(
@@ -158,7 +161,7 @@ final class CreateVmCommand implements Callable<Integer> {
                 StorageOptions.bytes(memory),
                 cpus,
                 diskImage(context, image, format),
-                Optional.ofNullable(iso).map(CreateVmCommand::absolute),
+                Optional.ofNullable(iso).map(path -> ImageCommands.nameOrPath(context, path)),
                 Optional.ofNullable(volume),
                 sizes.stream().findFirst().map(StorageOptions::bytes),
                 StorageOptions.target(devices, volumeGroup, pair),
@@ -169,10 +172,6 @@ final class CreateVmCommand implements Callable<Integer> {
                 !noSshSetup,
                 !noStart,
                 SetVmCommand.parse(settings)));
-  }
-
-  private static String absolute(Path path) {
-    return path.toAbsolutePath().normalize().toString();
   }
 
   /** The extension img is not accepted, because it is used for both raw and qcow2. */
@@ -186,9 +185,7 @@ final class CreateVmCommand implements Callable<Integer> {
     }
     String wanted = format != null ? format : path.toString().replaceFirst("(?s).*\\.", "");
     ImageFormat found =
-        Arrays.stream(ImageFormat.values())
-            .filter(known -> known.text().equalsIgnoreCase(wanted))
-            .findFirst()
+        ImageFormat.named(wanted)
             .orElseThrow(() ->
                 StorageOptions.usage(
                     format != null
@@ -196,10 +193,11 @@ final class CreateVmCommand implements Callable<Integer> {
                         : "the name " + path + " does not show the format of the image",
                     "set --format to raw, qcow2, vmdk, vhdx, vhd or vdi; Ubuntu's .img files are"
                         + " qcow2, and a block device is usually raw"));
-    return Optional.of(new DiskImage(new Session(context).here(), absolute(path), found));
+    return Optional.of(
+        new DiskImage(new Session(context).here(), ImageCommands.nameOrPath(context, path), found));
   }
 
-  private static HypervisorType hypervisor(String text) {
+  static HypervisorType hypervisor(String text) {
     return Arrays.stream(HypervisorType.values())
         .filter(type -> type.text().equals(text))
         .findFirst()

@@ -12,6 +12,7 @@ import ha.cli.command.volume.JobStarter;
 import ha.cli.command.volume.StorageOptions;
 import ha.model.ResourceId;
 import ha.model.message.Fix;
+import ha.model.vm.LibraryImage;
 import ha.model.vm.VmSizes;
 import java.nio.file.Path;
 import java.util.List;
@@ -94,7 +95,9 @@ record VmDeviceCommands(Context context) {
     @Option(
         names = "--image",
         paramLabel = "FILE",
-        description = "Disk image or block device on this node to copy to the new disk.")
+        description =
+            "Disk image to copy to the new disk: a name from hactl image list, or a file or block"
+                + " device on this node.")
     private @Nullable Path image;
 
     @Option(
@@ -114,13 +117,15 @@ record VmDeviceCommands(Context context) {
       CreateVmCommand.diskImage(context, image, format)
           .ifPresent(source ->
               values.putAll(
-                  Map.of(
-                      "image",
-                      source.path(),
-                      "format",
-                      source.format().text(),
-                      "image-node",
-                      source.node().value())));
+                  LibraryImage.isName(source.path())
+                      ? Map.of("image", source.path())
+                      : Map.of(
+                          "image",
+                          source.path(),
+                          "format",
+                          source.format().text(),
+                          "image-node",
+                          source.node().value())));
       if (values.isEmpty()) {
         throw StorageOptions.usage(
             "a new disk needs a size or an image", "add an option such as --size 200G");

@@ -138,6 +138,7 @@ public record JobStarter(Context context, JobOptions options) {
     } catch (CommandFailure e) {
       // An older daemon cannot decode these requests.
       throw (request instanceof VolumeRequest.VmRequest
+                  || request instanceof VolumeRequest.ImageRequest
                   || request instanceof VolumeRequest.SnapshotRequest)
               && e.error().is(RequestError.MALFORMED_REQUEST)
           ? new CommandFailure(VmErrors.upgradeRequired())

@@ -9,6 +9,7 @@ import ha.cli.text.Tone;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Sizes;
+import ha.model.job.ImageDetail;
 import ha.model.job.Job;
 import ha.model.job.JobPlan;
 import ha.model.job.JobState;
@@ -203,6 +204,7 @@ final class JobView {
       case CREATE -> ready(volumes.getFirst());
       case CREATE_SNAPSHOT, ROLL_BACK_SNAPSHOT, REMOVE_SNAPSHOT -> SnapshotView.done(job);
       case BACK_UP, PRUNE_BACKUPS -> BackupView.done(job);
+      case ADD_IMAGE, SYNC_IMAGE, REMOVE_IMAGE -> imageDone(job);
       case RESTORE -> RestoreView.restored(name, job.plan());
       case TEST_RESTORE -> RestoreView.tested(job);
       case CHANGE_VM ->
@@ -237,6 +239,15 @@ final class JobView {
       case REMOVE -> name + " and its data were deleted";
       case BENCH -> "the benchmark is complete, and its scratch volumes were deleted";
     };
+  }
+
+  private static String imageDone(Job job) {
+    ImageDetail image = ImageDetail.of(job).orElseThrow();
+    return image.kind() == JobPlan.JobKind.REMOVE_IMAGE
+        ? image.name() + " was removed"
+        : image.name()
+            + " is in the library, with the SHA-256 checksum "
+            + image.checksum(job.result());
   }
 
   private static String ready(ManagedVolume volume) {

@@ -308,6 +308,11 @@ public final class ApplyHandler {
         next.vms().values().stream().anyMatch(vm -> vm.values().containsKey(VmSpec.FREEZE)),
         "'freeze'",
         s);
+    requireFormat(
+        Build.SINGLE_FAILURES,
+        next.vms().values().stream().anyMatch(VmSpec::usesLibraryOrOva),
+        "an image from the library or from an OVA",
+        s);
     requireWitnessFormat(s, next);
     requireFormat(Build.SINGLE_FAILURES, next.backup().isPresent(), "'backup'", s);
     requireFormat(

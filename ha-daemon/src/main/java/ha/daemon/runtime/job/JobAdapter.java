@@ -74,6 +74,7 @@ public final class JobAdapter implements AutoCloseable {
   private final BackupScheduler backupScheduler;
   private final RestoreTestScheduler testScheduler;
   private final SnapshotWatch snapshots;
+  private final ImageWatch images;
   private final ExecutorService owner =
       new ThreadPoolExecutor(
           0,
@@ -115,6 +116,12 @@ public final class JobAdapter implements AutoCloseable {
     this.vms =
         new VmReconciler(
             request -> requests.start(request, "had@" + self), Thread::startVirtualThread);
+    this.images =
+        new ImageWatch(
+            self,
+            host.images(),
+            Thread.ofPlatform().daemon().name("images")::start,
+            request -> requests.start(request, "had@" + self));
     this.worker = new JobWorker(self);
     this.reconciler =
         new VolumeReconciler(
@@ -161,6 +168,9 @@ public final class JobAdapter implements AutoCloseable {
     reconciler.tick(
         core.mayAct(now) ? core.controller().definitions() : Optional.empty(), current, now);
     snapshots.tick(current, SnapshotWatch.mayDelete(core, self, now), now);
+    if (core.mayAct(now) && SnapshotKeeper.isRecent(current, self, core.life())) {
+      core.controller().definitions().ifPresent(all -> images.tick(all, current, now));
+    }
     if (!current.jobs().equals(handedOver) || (active && !now.before(nextPoll))) {
       handedOver = current.jobs();
       active = handedOver.stream().anyMatch(job -> job.state().isActive());

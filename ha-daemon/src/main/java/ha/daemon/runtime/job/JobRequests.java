@@ -241,7 +241,12 @@ public final class JobRequests {
         queries.put(
             name,
             new InventoryQuery(
-                request.target().disk(name), mountPoint, vmQuery(request, name, author)));
+                request.target().disk(name),
+                mountPoint,
+                vmQuery(request, name, author),
+                request instanceof VolumeRequest.ImageRequest image
+                    ? Optional.of(image)
+                    : Optional.empty()));
       }
     }
     return queries;

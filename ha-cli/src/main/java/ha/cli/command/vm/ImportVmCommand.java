@@ -1,0 +1,274 @@
+package ha.cli.command.vm;
+
+import ha.api.ApiError.Kind;
+import ha.api.job.VolumeError;
+import ha.api.job.VolumeRequest;
+import ha.cli.CommandFailure;
+import ha.cli.Context;
+import ha.cli.Session;
+import ha.cli.command.volume.JobOptions;
+import ha.cli.command.volume.JobStarter;
+import ha.cli.command.volume.StorageOptions;
+import ha.cli.text.Line;
+import ha.cli.text.Page;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Sizes;
+import ha.model.message.Fix;
+import ha.model.vm.DiskImage;
+import ha.model.vm.HypervisorType;
+import ha.model.vm.VmSizes;
+import ha.model.vm.VmSpec;
+import ha.vm.InlineVms;
+import ha.vm.InvalidVmException;
+import ha.vm.OvaArchive;
+import ha.vm.OvaVm;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hactl vm import}. */
+@Command(
+    name = "import",
+    description = {
+      "Create a VM from an OVA file, such as an export of VMware or VirtualBox.",
+      "The VM gets the disks, CPUs, memory, firmware and MAC addresses of the file. The command"
+          + " lists what it does not use."
+    },
+    footer = {"%nExample:", "  hactl vm import shop.ova --bridge br0"})
+final class ImportVmCommand implements Callable<Integer> {
+
+  private final Context context;
+  @Mixin private final JobOptions options = new JobOptions();
+  @Mixin private final StorageOptions storage = new StorageOptions();
+  @Mixin private final StorageOptions.NodePairOptions pair = new StorageOptions.NodePairOptions();
+
+  @Parameters(paramLabel = "FILE", description = "OVA file on this node. It is not unpacked.")
+  private Path file = Path.of("");
+
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      description = "Name of the VM (default: from the file).")
+  private @Nullable ResourceId name;
+
+  @Option(
+      names = "--bridge",
+      paramLabel = "[NETWORK=]BRIDGE",
+      description =
+          "Bridge for all network interfaces, or for those on one network of the file. Can be"
+              + " repeated (default for a single interface: the only bridge that both nodes have).")
+  private List<String> bridges = new ArrayList<>();
+
+  @Option(
+      names = "--new-macs",
+      description = "Generate new MAC addresses, to run the VM beside its original.")
+  private boolean newMacs;
+
+  @Option(
+      names = "--hypervisor",
+      paramLabel = "kvm|xen|qemu",
+      description = "Hypervisor (default: xen in a dom0, otherwise kvm).")
+  private @Nullable String hypervisor;
+
+  @Option(
+      names = "--no-ssh-setup",
+      description = "Do not set up SSH between the nodes, which live migration needs.")
+  private boolean noSshSetup;
+
+  @Option(names = "--no-start", description = "Add the VM as stopped.")
+  private boolean noStart;
+
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description =
+          "Setting that replaces the one from the file, such as memory=8G. Can be repeated.")
+  private List<String> settings = new ArrayList<>();
+
+  ImportVmCommand(Context context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    if (!Files.isRegularFile(file)) {
+      throw StorageOptions.usage(
+          file + " is not a file", "run the command on the node that has the OVA file");
+    }
+    JobStarter starter = new JobStarter(context, options);
+    VolumeRequest.CreateVm request;
+    try (FileChannel channel = FileChannel.open(file)) {
+      OvaArchive archive = OvaArchive.open(channel);
+      OvaVm vm = OvaVm.in(archive);
+      request = request(vm);
+      starter.send(request, true); // A refusal should not have to wait for the checksums.
+      report(page -> describe(page, vm));
+      boolean verified = archive.verify();
+      report(page ->
+          page.add(
+              verified
+                  ? "The checksums of the manifest are correct."
+                  : "The file has no checksums to verify."));
+    } catch (InvalidVmException e) {
+      throw new CommandFailure(
+          Kind.INVALID,
+          VolumeError.OVA_INVALID,
+          file + " cannot be imported, because " + e.getMessage(),
+          Fix.advice("copy the file again, or export a single VM again without compression"));
+    } catch (IOException e) {
+      throw new CommandFailure(
+          Kind.REFUSED, VolumeError.VM_SOURCE_UNUSABLE, file + " cannot be read: " + e);
+    }
+    return starter.run(request);
+  }
+
+  /** With JSON output, the standard output has only the job. */
+  private void report(Consumer<Page> text) {
+    Page page = context.page();
+    text.accept(page);
+    if (context.json()) {
+      context.err().print(page.text());
+    } else {
+      context.print(page);
+    }
+  }
+
+  private void describe(Page page, OvaVm vm) {
+    page.add(
+        "%s describes '%s' with %s, %s of memory, %s, %s and %s."
+            .formatted(
+                file,
+                vm.name(),
+                counted(vm.cpus(), "CPU"),
+                Sizes.rounded(vm.memoryBytes()),
+                vm.uefi() ? (vm.secureBoot() ? "UEFI with Secure Boot" : "UEFI") : "BIOS",
+                counted(vm.disks().size(), "disk"),
+                counted(vm.networks().size(), "network interface")));
+    if (vm.networks().isEmpty()) {
+      page.add(Line.WARNING, "The VM gets a network interface, although the file has none.");
+    } else if (!newMacs && vm.networks().stream().anyMatch(network -> network.mac().isEmpty())) {
+      page.add(Line.WARNING, "An interface has no MAC address in the file, so it gets a new one.");
+    }
+    if (!vm.unused().isEmpty()) {
+      page.heading("Not used");
+      vm.unused().forEach(part -> page.add(Line.of("  - "), part));
+      page.gap();
+    }
+  }
+
+  private static String counted(int count, String noun) {
+    return count + " " + noun + (count == 1 ? "" : "s");
+  }
+
+  private VolumeRequest.CreateVm request(OvaVm vm) {
+    NodeName here = new Session(context).here();
+    String path = file.toAbsolutePath().normalize().toString();
+    Optional<HypervisorType> type =
+        Optional.ofNullable(hypervisor).map(CreateVmCommand::hypervisor);
+    SortedMap<String, String> values =
+        vm.hardware(type.map(HypervisorType.XEN::equals).orElseGet(ImportVmCommand::isDom0));
+    for (int i = 1; i < vm.disks().size(); i++) {
+      String disk = "disks.disk" + (i + 1) + ".";
+      switch (vm.disks().get(i)) {
+        case OvaVm.OvaEmptyDisk empty -> values.put(disk + "size", VmSizes.text(empty.bytes()));
+        case OvaVm.OvaImage image -> {
+          values.put(disk + "image", path);
+          values.put(disk + "image-member", image.member());
+          values.put(disk + "format", image.format().text());
+          values.put(disk + "image-node", here.value());
+        }
+      }
+    }
+    addNetworks(vm, values);
+    values.putAll(SetVmCommand.parse(settings));
+    OvaVm.OvaImage boot = (OvaVm.OvaImage) vm.disks().getFirst();
+    return new VolumeRequest.CreateVm(
+        name != null ? name : defaultName(vm),
+        Optional.ofNullable(values.remove(VmSpec.MEMORY))
+            .map(StorageOptions::bytes)
+            .orElse(vm.memoryBytes()),
+        vm.cpus(),
+        Optional.of(new DiskImage(here, path, boot.format(), Optional.of(boot.member()))),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        storage.target(pair),
+        type,
+        bridge(vm.networks().isEmpty() ? "" : vm.networks().getFirst().name()),
+        Optional.empty(),
+        Optional.empty(),
+        !noSshSetup,
+        !noStart,
+        values);
+  }
+
+  /** Separate networks are joined on one bridge only on request. */
+  private void addNetworks(OvaVm vm, Map<String, String> values) {
+    List<String> names = vm.networks().stream().map(OvaVm.OvaNetwork::name).distinct().toList();
+    String advice =
+        "add "
+            + String.join(
+                " ", names.stream().map(network -> "--bridge '" + network + "=BRIDGE'").toList());
+    for (String option : bridges) {
+      if (option.contains("=") && !names.contains(option.substring(0, option.lastIndexOf('=')))) {
+        throw StorageOptions.usage(
+            "--bridge " + option + " names a network that the file does not have",
+            names.isEmpty() ? "use --bridge BRIDGE" : advice);
+      }
+    }
+    for (int i = 0; i < vm.networks().size(); i++) {
+      OvaVm.OvaNetwork network = vm.networks().get(i);
+      String prefix = "networks." + InlineVms.NETWORK + (i == 0 ? "" : i + 1) + ".";
+      if (vm.networks().size() > 1) {
+        values.put(
+            prefix + "bridge",
+            bridge(network.name())
+                .orElseThrow(() ->
+                    StorageOptions.usage(
+                        "the VM has several network interfaces, and each needs a bridge", advice)));
+      }
+      network.mac().filter(_ -> !newMacs).ifPresent(mac -> values.put(prefix + "mac", mac));
+    }
+  }
+
+  private Optional<String> bridge(String network) {
+    return bridges.stream()
+        .filter(option -> option.startsWith(network + "="))
+        .map(option -> option.substring(option.lastIndexOf('=') + 1))
+        .findFirst()
+        .or(() -> bridges.stream().filter(option -> !option.contains("=")).findFirst());
+  }
+
+  private static ResourceId defaultName(OvaVm vm) {
+    String plain =
+        vm.name().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
+    if (!plain.matches("[a-z].{0,34}")) {
+      throw StorageOptions.usage(
+          "'" + vm.name() + "' cannot be used as the name of a VM", "add --name NAME");
+    }
+    return new ResourceId(plain);
+  }
+
+  private static boolean isDom0() {
+    try {
+      return Files.readString(Path.of("/proc/xen/capabilities")).contains("control_d");
+    } catch (IOException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,156 @@
+package ha.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ha.api.Endpoints;
+import ha.api.Here;
+import ha.api.job.ImageList;
+import ha.api.job.JobMessages;
+import ha.api.job.VolumeRequest;
+import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Sha256;
+import ha.model.vm.DiskImage;
+import ha.model.vm.LibraryImage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** {@code hactl image}, {@code hactl vm cd} and {@code hactl vm import}. */
+class ImageCommandsTest extends CommandTest {
+
+  private static final ResourceId WEB = new ResourceId("web");
+
+  @BeforeEach
+  void daemonAcceptsEverything() {
+    has(
+        image("debian.iso", List.of(), List.of(WEB)),
+        image("debian-13-genericcloud-amd64.qcow2", List.of(Samples.BOB), List.of()));
+    daemon().on(Endpoints.HERE, _ -> new Here(Samples.ALICE));
+    daemon()
+        .on(Endpoints.START_JOB, _ -> new JobMessages.JobAnswer(Optional.empty(), "", List.of()));
+  }
+
+  @Test
+  void listsTheImages() throws IOException {
+    String text = hactl("image list").out() + hactl("image list -o json").out();
+    has();
+    Golden.check("image-list", text + hactl("image list").out());
+  }
+
+  @Test
+  void aNameOfTheLibraryIsNotAPath() {
+    for (String iso : List.of("debian.iso", "./debian.iso", "other.iso")) {
+      hactl("vm create web --disk 1G --iso " + iso);
+    }
+    hactl("vm cd insert web debian.iso");
+    hactl("vm cd eject web");
+
+    assertThat(started().subList(0, 3))
+        .extracting(request -> ((VolumeRequest.CreateVm) request).iso().orElseThrow())
+        .containsExactly(
+            "debian.iso",
+            Path.of("debian.iso").toAbsolutePath().toString(),
+            Path.of("other.iso").toAbsolutePath().toString());
+    assertThat(started())
+        .endsWith(
+            VolumeRequest.ChangeVm.of(WEB, Map.of("iso", "debian.iso"), List.of()),
+            VolumeRequest.ChangeVm.of(WEB, Map.of(), List.of("iso")));
+  }
+
+  @Test
+  void importsAnOva() throws Exception {
+    Path ova = ova();
+    assertThat(hactl("vm import " + ova).err()).contains("each needs a bridge", "'DMZ=BRIDGE'");
+    assertThat(hactl("vm import " + ova + " --bridge dmz=br1").err()).contains("does not have");
+
+    Run run =
+        hactl(
+            "vm import " + ova + " --hypervisor kvm --bridge br0 --bridge DMZ=br1 --set memory=4G");
+
+    assertThat(run.out()).contains("Not used", "the device 'Virtual TPM'", "no checksums");
+    VolumeRequest.CreateVm vm = (VolumeRequest.CreateVm) started().getFirst();
+    assertThat(vm.name().value()).isEqualTo("web-shop");
+    assertThat(vm.memoryBytes()).isEqualTo(4L << 30);
+    assertThat(vm.cloudInit()).isEmpty();
+    assertThat(vm.image())
+        .contains(
+            new DiskImage(
+                Samples.ALICE,
+                ova.toString(),
+                DiskImage.ImageFormat.VMDK,
+                Optional.of("disk1.vmdk")));
+    assertThat(vm.settings())
+        .containsAllEntriesOf(
+            Map.of(
+                "firmware", "uefi",
+                "disks.disk2.size", "200GiB",
+                "networks.lan.bridge", "br0",
+                "networks.lan.mac", "00:50:56:8a:12:34",
+                "networks.lan2.bridge", "br1"));
+  }
+
+  @Test
+  void aDamagedOvaStartsNoJob() throws Exception {
+    Files.writeString(directory().resolve("shop.mf"), "SHA256(disk1.vmdk)= " + "0".repeat(64));
+    Path ova = ova();
+    assertThat(hactl("vm import " + ova + " --bridge br0").err()).contains("damaged");
+
+    Files.write(ova, Arrays.copyOf(Files.readAllBytes(ova), 3000));
+    Run run = hactl("vm import " + ova + " --bridge br0");
+
+    assertThat(run.err()).contains("truncated");
+    assertThat(run.code()).isEqualTo(1);
+    assertThat(started()).isEmpty();
+  }
+
+  private Path ova() throws Exception {
+    Files.copy(
+        Path.of("../ha-vm/src/test/resources/ova/vmware.ovf"), directory().resolve("shop.ovf"));
+    Files.write(directory().resolve("disk1.vmdk"), new byte[700]);
+    Files.write(directory().resolve("shop.nvram"), new byte[1]);
+    Process tar =
+        new ProcessBuilder("sh", "-c", "tar -cf vm.ova shop.* disk1.vmdk")
+            .directory(directory().toFile())
+            .start();
+    assertThat(tar.waitFor()).isZero();
+    return directory().resolve("vm.ova");
+  }
+
+  private List<VolumeRequest> started() {
+    return daemon().received(JobMessages.JobRequest.class).stream()
+        .filter(request -> !request.dryRun())
+        .map(JobMessages.JobRequest::request)
+        .toList();
+  }
+
+  private void has(ImageList.ListedImage... images) {
+    daemon().on(Endpoints.IMAGES, _ -> new ImageList(List.of(images), ImageList.MAX_UPLOAD_BYTES));
+  }
+
+  private static ImageList.ListedImage image(
+      String name, List<NodeName> missing, List<ResourceId> users) {
+    return new ImageList.ListedImage(
+        name,
+        LibraryImage.format(name),
+        700L << 20,
+        Sha256.hex(name),
+        Samples.NOW.minus(Duration.ofHours(5)),
+        "root@alice",
+        Stream.of(Samples.ALICE, Samples.BOB).filter(node -> !missing.contains(node)).toList(),
+        missing,
+        users);
+  }
+
+  private Run hactl(String arguments) {
+    return run().hactl(arguments.split(" ", -1));
+  }
+}

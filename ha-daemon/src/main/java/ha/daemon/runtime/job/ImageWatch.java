@@ -1,0 +1,138 @@
+package ha.daemon.runtime.job;
+
+import ha.api.ApiError;
+import ha.api.job.JobMessages;
+import ha.api.job.VolumeRequest;
+import ha.daemon.call.ApiReply;
+import ha.model.MonoTime;
+import ha.model.NodeName;
+import ha.model.definition.Definitions;
+import ha.model.job.ImageDetail;
+import ha.model.ledger.ClusterRecord;
+import ha.model.vm.LibraryImage;
+import ha.storage.host.ImageFiles;
+import ha.storage.job.ImageLibrary;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps this node's image files in line with the cluster state. It requests a job for an image that
+ * was added or removed while the node was off, and reports a file that has disappeared.
+ */
+final class ImageWatch {
+
+  private static final Logger LOG = LoggerFactory.getLogger("had");
+  private static final Duration INTERVAL = Duration.ofSeconds(30);
+  private static final Duration MAX_RETRY = Duration.ofHours(1);
+
+  private record SyncAttempt(MonoTime at, Duration retryAfter) {}
+
+  private final NodeName self;
+  private final ImageFiles files;
+  private final Executor executor;
+  private final Function<JobMessages.JobRequest, ApiReply> start;
+  private final AtomicBoolean running = new AtomicBoolean();
+
+  // Used by one check at a time.
+  private final Map<LibraryImage, SyncAttempt> attempts = new HashMap<>();
+
+  // Used by the core thread.
+  private List<LibraryImage> seen = List.of();
+  private Optional<MonoTime> next = Optional.empty();
+
+  ImageWatch(
+      NodeName self,
+      ImageFiles files,
+      Executor executor,
+      Function<JobMessages.JobRequest, ApiReply> start) {
+    this.self = self;
+    this.files = files;
+    this.executor = executor;
+    this.start = start;
+  }
+
+  /** Called by the core thread, while this node may act and {@code record} is recent. */
+  void tick(Definitions definitions, ClusterRecord record, MonoTime now) {
+    boolean due = next.isEmpty() || !now.before(next.get()) || !record.images().equals(seen);
+    if (due && running.compareAndSet(false, true)) {
+      seen = record.images();
+      next = Optional.of(now.plus(INTERVAL));
+      executor.execute(() -> {
+        try {
+          check(new ImageLibrary(definitions, record), now);
+        } catch (IOException e) {
+          LOG.warn("cannot check the image library: {}", e.toString());
+        } finally {
+          running.set(false);
+        }
+      });
+    }
+  }
+
+  private void check(ImageLibrary library, MonoTime now) throws IOException {
+    if (!library.servers().contains(self)) {
+      return;
+    }
+    ClusterRecord record = library.record();
+    Set<String> active =
+        record.jobs().stream()
+            .filter(job -> job.state().isActive())
+            .flatMap(job -> ImageDetail.of(job).stream())
+            .map(ImageDetail::fileId)
+            .collect(Collectors.toSet());
+    files.discardAbandoned(active, Instant.now());
+    attempts.keySet().retainAll(record.images());
+    if (!active.isEmpty()) {
+      return; // One copy at a time, because the replication link also carries the VMs' writes.
+    }
+    for (LibraryImage image : record.images()) {
+      boolean present = files.has(image);
+      boolean differs =
+          image.copies().contains(self)
+              ? image.removed() || !present
+              : !image.removed()
+                  && (present || !Collections.disjoint(image.copies(), record.members().keySet()));
+      if (differs && mayTry(image, now) && request(image, present)) {
+        return;
+      }
+    }
+  }
+
+  /** The delay doubles until the image's record changes. */
+  private boolean mayTry(LibraryImage image, MonoTime now) {
+    SyncAttempt last = attempts.get(image);
+    if (last != null && now.before(last.at().plus(last.retryAfter()))) {
+      return false;
+    }
+    Duration delay = last == null ? INTERVAL : last.retryAfter().multipliedBy(2);
+    attempts.put(image, new SyncAttempt(now, delay.compareTo(MAX_RETRY) < 0 ? delay : MAX_RETRY));
+    return true;
+  }
+
+  private boolean request(LibraryImage image, boolean present) {
+    ApiReply reply =
+        start.apply(
+            new JobMessages.JobRequest(
+                new VolumeRequest.SyncImage(image.name(), self, present), false, ""));
+    if (!reply.succeeded()) {
+      LOG.warn(
+          "cannot update this node's copy of {}, and will retry: {}",
+          image.name(),
+          reply.read(ApiError.class).message());
+    }
+    return reply.succeeded();
+  }
+}

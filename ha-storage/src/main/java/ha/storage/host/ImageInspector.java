@@ -1,0 +1,70 @@
+package ha.storage.host;
+
+import ha.api.job.HostInventory;
+import ha.api.job.VmHost;
+import ha.api.job.VolumeRequest;
+import ha.model.NodeName;
+import ha.model.vm.DiskImage;
+import ha.model.vm.LibraryImage;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks that a file can be added to the image library. It changes nothing. */
+record ImageInspector(StorageTools tools, NodeName node) {
+
+  /** The identifier in the first volume descriptor, after 16 sectors and one byte. */
+  private static final long ISO_IDENTIFIER_OFFSET = 16 * 2048 + 1;
+
+  /** Those of ISO 9660 and of UDF. */
+  private static final List<String> ISO_IDENTIFIERS = List.of("CD001", "BEA01");
+
+  HostInventory.LibraryFacts facts(VolumeRequest.ImageRequest request)
+      throws IOException, InterruptedException {
+    Optional<VmHost.InspectedImage> file = Optional.empty();
+    if (request instanceof VolumeRequest.AddImage add
+        && add.node().equals(node)
+        && LibraryImage.isName(add.name())
+        && add.path().filter(path -> path.startsWith("/")).isPresent()) {
+      file = Optional.of(inspect(Path.of(add.path().get()), add.name()));
+    }
+    return new HostInventory.LibraryFacts(tools.host().images().freeBytes(), file);
+  }
+
+  /** The result has the size of the file. {@code name} determines the format. */
+  VmHost.InspectedImage inspect(Path file, String name) throws IOException, InterruptedException {
+    if (!Files.isRegularFile(file)) {
+      return unusable(Files.exists(file) ? "it is not a regular file" : "it does not exist");
+    }
+    long bytes = Files.size(file);
+    Optional<DiskImage.ImageFormat> format = DiskImage.ImageFormat.named(LibraryImage.format(name));
+    if (format.isEmpty()) {
+      return isIso(file)
+          ? new VmHost.InspectedImage(bytes, Optional.empty())
+          : unusable("it is not an ISO 9660 or UDF image");
+    }
+    if (!tools.host().hasProgram("qemu-img")) {
+      return unusable("it cannot be checked without the package qemu-utils");
+    }
+    VmHost.InspectedImage disk =
+        new ImageTools(tools, new DiskImage(node, file.toString(), format.get())).inspect();
+    return new VmHost.InspectedImage(bytes, disk.obstacle(), disk.warning());
+  }
+
+  private static boolean isIso(Path file) throws IOException {
+    ByteBuffer identifier = ByteBuffer.allocate(5);
+    try (FileChannel channel = FileChannel.open(file)) {
+      channel.read(identifier, ISO_IDENTIFIER_OFFSET);
+    }
+    return ISO_IDENTIFIERS.contains(new String(identifier.array(), StandardCharsets.ISO_8859_1));
+  }
+
+  private static VmHost.InspectedImage unusable(String reason) {
+    return new VmHost.InspectedImage(0, Optional.of(reason));
+  }
+}

@@ -1,0 +1,206 @@
+package ha.storage.host;
+
+import ha.api.job.VmHost;
+import ha.model.NodeName;
+import ha.model.Sha256;
+import ha.model.job.ImageDetail;
+import ha.model.job.Job;
+import ha.model.job.JobAction;
+import ha.model.job.JobResult;
+import ha.model.volume.ManagedVolume;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.IntConsumer;
+
+/** Runs the steps of a job with an {@link ImageDetail} on one node. */
+public final class ImageStepRunner {
+
+  /** Progress and free space are checked after each chunk. */
+  private static final int CHUNK_MIB = 256;
+
+  private static final Duration CHUNK_TIMEOUT = Duration.ofMinutes(30);
+
+  private final StorageTools tools;
+  private final ImageFiles files;
+  private final NodeName self;
+  private final Job job;
+  private final ImageDetail image;
+  private final IntConsumer listener;
+  private int percent = -1;
+
+  /** {@code listener} gets the percentage of a long step whenever that changes. */
+  public ImageStepRunner(StorageHost host, NodeName self, Job job, IntConsumer listener) {
+    this.tools = new StorageTools(host);
+    this.files = host.images();
+    this.self = self;
+    this.job = job;
+    this.image = ImageDetail.of(job).orElseThrow();
+    this.listener = listener;
+  }
+
+  public JobResult run() throws IOException, InterruptedException {
+    JobAction action = job.step().orElseThrow().action();
+    switch (action) {
+      case CREATE_SSH_KEY -> {
+        return new JobResult(Optional.empty(), List.of(), List.of(ssh().identity()));
+      }
+      case STORE_IMAGE -> {
+        return JobResult.of(new ImageDetail.ImageStored(store()));
+      }
+      case TRUST_SSH_KEY -> ssh().trust(job.result().identities());
+      case CHECK_SSH -> ssh().check();
+      case FETCH_IMAGE -> fetch();
+      case PUBLISH_IMAGE -> files.publish(image.fileId(), image.name());
+      case DELETE_IMAGE -> files.delete(image.name());
+      case DISCARD_IMAGE -> discard();
+      case JobAction _ -> throw new IOException(action + " is not a step for an image");
+    }
+    return JobResult.NONE;
+  }
+
+  /** Checks the copy, because the original may have been replaced since the job was planned. */
+  private String store() throws IOException, InterruptedException {
+    Path stored = files.incoming(image.fileId());
+    if (image.path().isPresent()) {
+      copy(Path.of(image.path().get()));
+    }
+    VmHost.InspectedImage found = new ImageInspector(tools, self).inspect(stored, image.name());
+    if (found.obstacle().isPresent() || found.bytes() != image.bytes()) {
+      throw new IOException(
+          "the file cannot be added as %s, because %s"
+              .formatted(image.name(), found.obstacle().orElse("its size has changed")));
+    }
+    String checksum = checksum(stored);
+    if (!image.sha256().orElse(checksum).equals(checksum)) {
+      throw new IOException(
+          "the file has the SHA-256 checksum %s instead of %s; download it again"
+              .formatted(checksum, image.sha256().orElseThrow()));
+    }
+    return checksum;
+  }
+
+  private void copy(Path original) throws IOException {
+    FileTime modified = Files.getLastModifiedTime(original);
+    try (FileChannel source = FileChannel.open(original);
+        ImageFiles.IncomingFile target = files.create(image.fileId(), image.bytes())) {
+      ByteBuffer buffer = ByteBuffer.allocate(ImageFiles.BUFFER_BYTES);
+      while (target.written() <= image.bytes() && source.read(buffer.clear()) >= 0) {
+        target.write(buffer.flip());
+        report(0, 50, target.written());
+      }
+      if (target.written() != image.bytes()
+          || !Files.getLastModifiedTime(original).equals(modified)) {
+        throw new IOException(
+            original
+                + " has changed while it was copied; wait until it is complete, and try again");
+      }
+      target.complete();
+    }
+  }
+
+  private void fetch() throws IOException, InterruptedException {
+    String expected = image.checksum(job.result());
+    Path existing = files.file(image.name());
+    if (!image.adds() && Files.exists(existing) && checksum(existing).equals(expected)) {
+      files.discard(image.fileId());
+      return;
+    }
+    if (image.addresses().isEmpty()) {
+      throw new IOException(existing + " has the wrong checksum, and no online node has a copy");
+    }
+    try (ImageFiles.IncomingFile target = files.create(image.fileId(), image.bytes())) {
+      for (long mib = 0; mib << 20 < image.bytes(); mib += CHUNK_MIB) {
+        files.requireSpace(image.bytes() - (mib << 20));
+        report(0, 50, mib << 20);
+        appendChunk(mib);
+      }
+      if (!checksum(files.incoming(image.fileId())).equals(expected)) {
+        throw new IOException(
+            "the copy of %s from %s has the wrong checksum; remove the image, and add it again"
+                .formatted(image.name(), peer()));
+      }
+      target.complete();
+    }
+  }
+
+  /** The remote shell gets only an image's name or a file ID, which need no quoting. */
+  private void appendChunk(long firstMib) throws IOException, InterruptedException {
+    ImageFiles remote = ImageFiles.LOCAL;
+    Path source = image.adds() ? remote.incoming(image.fileId()) : remote.file(image.name());
+    try {
+      tools.run(
+          CHUNK_TIMEOUT,
+          List.of(
+              "sh",
+              "-c",
+              "\"$@\" >>\"$0\" && sync \"$0\"",
+              files.incoming(image.fileId()).toString(),
+              "ssh",
+              "-n",
+              "-oBatchMode=yes",
+              "-oConnectTimeout=30",
+              "-oServerAliveInterval=20",
+              "root@" + image.addresses().get(peer()),
+              "dd if=%s bs=1M skip=%s count=%s status=none"
+                  .formatted(source, firstMib, CHUNK_MIB)));
+    } catch (IOException e) {
+      throw new IOException("the copy from " + peer() + " failed: " + e.getMessage(), e);
+    }
+  }
+
+  private String checksum(Path file) throws IOException {
+    MessageDigest digest = Sha256.digest();
+    int start = Math.max(0, percent);
+    try (FileChannel channel = FileChannel.open(file)) {
+      ByteBuffer buffer = ByteBuffer.allocate(ImageFiles.BUFFER_BYTES);
+      while (channel.read(buffer.clear()) >= 0) {
+        digest.update(buffer.flip());
+        report(start, 100, channel.position());
+      }
+    }
+    return HexFormat.of().formatHex(digest.digest());
+  }
+
+  /** A file that the node had before the job is kept. */
+  private void discard() throws IOException {
+    files.discard(image.fileId());
+    if (image.adds()) {
+      files.delete(image.name());
+    }
+  }
+
+  private void report(int from, int to, long bytes) {
+    int now = from + (int) ((to - from) * Math.min(bytes, image.bytes()) / image.bytes());
+    if (now != percent) {
+      percent = now;
+      listener.accept(now);
+    }
+  }
+
+  private NodeName peer() {
+    return image.addresses().keySet().stream()
+        .filter(node -> !node.equals(self))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private MigrationSsh ssh() {
+    return new MigrationSsh(
+        tools, end(self), end(peer()), System.getProperty("user.home") + "/.ssh/");
+  }
+
+  private ManagedVolume.Backing end(NodeName node) {
+    return new ManagedVolume.Backing(
+        node, Objects.requireNonNull(image.addresses().get(node)), "", "", Optional.empty());
+  }
+}

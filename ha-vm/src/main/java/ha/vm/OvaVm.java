@@ -1,0 +1,88 @@
+package ha.vm;
+
+import ha.model.vm.DiskImage;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The VM that an OVA describes.
+ *
+ * @param disks the first one has an image, and is the boot disk
+ * @param virtioDisks whether the guest already uses virtio for all disks
+ * @param unused the parts of the OVA that have no equivalent in the new VM
+ */
+public record OvaVm(
+    String name,
+    int cpus,
+    long memoryBytes,
+    boolean uefi,
+    boolean secureBoot,
+    boolean windows,
+    boolean virtioDisks,
+    List<OvaDisk> disks,
+    List<OvaNetwork> networks,
+    List<String> unused) {
+
+  public OvaVm {
+    disks = List.copyOf(disks);
+    networks = List.copyOf(networks);
+    unused = List.copyOf(unused);
+  }
+
+  /** One disk. */
+  public sealed interface OvaDisk {}
+
+  /** A disk that has the size and the content of a file in the archive. */
+  public record OvaImage(String member, DiskImage.ImageFormat format) implements OvaDisk {}
+
+  public record OvaEmptyDisk(long bytes) implements OvaDisk {}
+
+  /** A network interface. {@code name} is that of the network to which it was connected. */
+  public record OvaNetwork(String name, Optional<String> mac, boolean virtio) {}
+
+  /** Reads the OVF descriptor, and checks that the archive has every file that it names. */
+  public static OvaVm in(OvaArchive archive) throws IOException, InvalidVmException {
+    String descriptor =
+        archive.names().stream()
+            .filter(name -> name.toLowerCase(Locale.ROOT).endsWith(".ovf"))
+            .findFirst()
+            .orElseThrow(() -> new InvalidVmException("it contains no .ovf file"));
+    DomainElement envelope;
+    try {
+      envelope = DomainElement.parse(archive.text(descriptor));
+    } catch (IllegalArgumentException e) {
+      throw new InvalidVmException("it has invalid XML in " + descriptor + ": " + e.getMessage());
+    }
+    return new OvfReader(archive, new OvfElement(envelope)).read();
+  }
+
+  /**
+   * The settings for the firmware and the device models. Without virtio drivers, a guest needs SATA
+   * and e1000e. Xen emulates devices for an HVM guest, and refuses UEFI later.
+   */
+  public SortedMap<String, String> hardware(boolean xen) {
+    SortedMap<String, String> settings = new TreeMap<>();
+    if (uefi || (windows && !xen)) {
+      settings.put("firmware", uefi ? "uefi" : "bios");
+    }
+    if (xen) {
+      settings.put("xen-type", "hvm");
+      return settings;
+    }
+    if (windows || secureBoot) {
+      settings.put("secure-boot", String.valueOf(secureBoot));
+    }
+    if (windows) {
+      settings.put("os", "windows");
+      settings.put("tpm", "false");
+    }
+    boolean virtioNetworks = networks.stream().allMatch(OvaNetwork::virtio);
+    settings.put("disk-bus", virtioDisks ? "virtio" : "sata");
+    settings.put("network-model", virtioNetworks && !networks.isEmpty() ? "virtio" : "e1000e");
+    return settings;
+  }
+}

@@ -1,0 +1,307 @@
+package ha.vm;
+
+import ha.model.vm.DiskImage;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Reads an OVF descriptor (DMTF DSP0243), with the extensions of VMware and VirtualBox. Use it
+ * once.
+ */
+final class OvfReader {
+
+  // The resource types of CIM_ResourceAllocationSettingData.
+  private static final String CPU = "3";
+  private static final String MEMORY = "4";
+  private static final String NETWORK = "10";
+  private static final String DISK = "17";
+
+  private static final int MAX_ITEMS = 200;
+  private static final long MIB = 1 << 20;
+  private static final Pattern POWER_OF_TWO = Pattern.compile("byte\\*2\\^([1-4]?\\d)");
+  private static final Map<String, Integer> UNITS =
+      Map.of("byte", 0, "bytes", 0, "kilobytes", 10, "megabytes", 20, "gigabytes", 30);
+  private static final List<String> SECURE_BOOT_KEYS =
+      List.of("bootOptions.efiSecureBootEnabled", "uefi.secureBoot.enabled");
+  private static final List<String> READ_SECTIONS =
+      List.of("Info", "Name", "VirtualHardwareSection", "OperatingSystemSection", "Machine");
+
+  private final OvaArchive archive;
+  private final OvfElement envelope;
+  private final List<String> unused = new ArrayList<>();
+  private final Set<String> usedFiles = new HashSet<>();
+  private final List<OvaVm.OvaDisk> disks = new ArrayList<>();
+  private final List<OvaVm.OvaNetwork> networks = new ArrayList<>();
+  private boolean virtioDisks = true;
+  private long cpus;
+  private long memoryBytes;
+
+  OvfReader(OvaArchive archive, OvfElement envelope) {
+    this.archive = archive;
+    this.envelope = envelope;
+  }
+
+  OvaVm read() throws InvalidVmException {
+    List<OvfElement> systems = envelope.all("VirtualSystem");
+    if (systems.size() != 1) {
+      throw new InvalidVmException("it does not describe exactly one VM");
+    }
+    OvfElement system = systems.getFirst();
+    OvfElement hardware =
+        system.all("VirtualHardwareSection").stream()
+            .findFirst()
+            .orElseThrow(() -> new InvalidVmException("it describes no virtual hardware"));
+    for (OvfElement file : envelope.all("References/File")) {
+      member(file);
+    }
+    List<OvfElement> items = items(hardware);
+    for (OvfElement item : items) {
+      readItem(item, items, system);
+    }
+    moveBootDiskFirst();
+    if (cpus < 1 || cpus > 255 || memoryBytes == 0) {
+      throw new InvalidVmException("it states no valid number of CPUs or no memory size");
+    }
+    Map<String, String> settings = new TreeMap<>();
+    Stream.concat(hardware.all("Config").stream(), hardware.all("ExtraConfig").stream())
+        .forEach(entry -> settings.put(entry.attribute("key"), entry.attribute("value")));
+    boolean uefi =
+        "efi".equalsIgnoreCase(settings.get("firmware"))
+            || system.all("Machine/Hardware/Firmware").stream()
+                .anyMatch(firmware -> firmware.attribute("type").startsWith("EFI"));
+    boolean secureBoot =
+        uefi
+            && SECURE_BOOT_KEYS.stream()
+                .anyMatch(key -> "true".equalsIgnoreCase(settings.get(key)));
+    listUnused(system, settings.keySet());
+    return new OvaVm(
+        system.text("Name").isEmpty() ? system.attribute("id") : system.text("Name"),
+        (int) cpus,
+        memoryBytes,
+        uefi,
+        secureBoot,
+        isWindows(system),
+        virtioDisks,
+        disks,
+        networks,
+        unused);
+  }
+
+  /** Omits the limits of ranges, and the items of other deployment sizes than the default. */
+  private List<OvfElement> items(OvfElement hardware) throws InvalidVmException {
+    String sizes = "DeploymentOptionSection/Configuration";
+    Optional<String> size =
+        envelope
+            .find(sizes, "default", "true")
+            .or(() -> envelope.all(sizes).stream().findFirst())
+            .map(chosen -> chosen.attribute("id"));
+    size.ifPresent(id -> unused.add("deployment sizes other than '" + id + "'"));
+    List<OvfElement> items =
+        hardware.children().stream()
+            .filter(item -> item.name().endsWith("Item"))
+            .filter(item -> !List.of("min", "max").contains(item.attribute("bound")))
+            .filter(item ->
+                item.attribute("configuration").isEmpty()
+                    || List.of(item.attribute("configuration").split(" ", -1))
+                        .contains(size.orElse("")))
+            .toList();
+    if (items.size() > MAX_ITEMS) {
+      throw new InvalidVmException("it describes more than " + MAX_ITEMS + " devices");
+    }
+    return items;
+  }
+
+  private void readItem(OvfElement item, List<OvfElement> items, OvfElement system)
+      throws InvalidVmException {
+    switch (item.text("ResourceType")) {
+      case CPU -> cpus = number(item.text("VirtualQuantity"), "the number of CPUs");
+      case MEMORY -> {
+        String units = item.text("AllocationUnits");
+        memoryBytes =
+            bytes(
+                item.text("VirtualQuantity"), units.isEmpty() ? "MegaBytes" : units, "the memory");
+      }
+      case NETWORK -> networks.add(network(item, system));
+      case DISK -> {
+        disks.add(disk(item.text("HostResource")));
+        virtioDisks &=
+            items.stream()
+                .filter(controller -> controller.text("InstanceID").equals(item.text("Parent")))
+                .anyMatch(OvfReader::isVirtio);
+      }
+      default -> unused.add("the device " + label(item));
+    }
+  }
+
+  private static String label(OvfElement item) {
+    String name =
+        Stream.of("ElementName", "Caption", "Description")
+            .map(item::text)
+            .filter(text -> !text.isEmpty())
+            .findFirst()
+            .orElse("of type " + item.text("ResourceType"));
+    String model = item.text("ResourceSubType");
+    return "'" + name + "'" + (model.isEmpty() ? "" : " (" + model + ")");
+  }
+
+  private static boolean isVirtio(OvfElement item) {
+    return item.text("ResourceSubType").toLowerCase(Locale.ROOT).contains("virtio");
+  }
+
+  /** VirtualBox has the MAC addresses only in its own section, in the order of the items. */
+  private OvaVm.OvaNetwork network(OvfElement item, OvfElement system) {
+    String address =
+        !item.text("Address").isEmpty()
+            ? item.text("Address")
+            : system.all("Machine/Hardware/Network/Adapter").stream()
+                .filter(adapter -> adapter.attribute("enabled").equals("true"))
+                .skip(networks.size())
+                .findFirst()
+                .map(adapter -> adapter.attribute("MACAddress"))
+                .orElse("");
+    String digits = address.replaceAll("[:-]", "").toLowerCase(Locale.ROOT);
+    boolean unicast = digits.matches("(?!0+$)[0-9a-f][02468ace][0-9a-f]{10}");
+    if (!unicast && !address.isEmpty()) {
+      unused.add("the invalid MAC address " + address);
+    }
+    return new OvaVm.OvaNetwork(
+        item.text("Connection"),
+        unicast
+            ? Optional.of(HexFormat.ofDelimiter(":").formatHex(HexFormat.of().parseHex(digits)))
+            : Optional.empty(),
+        isVirtio(item));
+  }
+
+  private OvaVm.OvaDisk disk(String resource) throws InvalidVmException {
+    OvfElement disk =
+        envelope
+            .find("DiskSection/Disk", "diskId", resource.replaceFirst("^(ovf:)?/disk/", ""))
+            .orElseThrow(() ->
+                new InvalidVmException(
+                    "it uses the disk '" + resource + "', which is not in the archive"));
+    String id = disk.attribute("diskId");
+    if (!disk.attribute("parentRef").isEmpty()) {
+      throw new InvalidVmException(
+          "it has only the changes of the disk '" + id + "' since a snapshot");
+    }
+    if (disk.attribute("fileRef").isEmpty()) {
+      String units = disk.attribute("capacityAllocationUnits");
+      return new OvaVm.OvaEmptyDisk(
+          bytes(
+              disk.attribute("capacity"),
+              units.isEmpty() ? "byte" : units,
+              "the size of the disk '" + id + "'"));
+    }
+    OvfElement file =
+        envelope
+            .find("References/File", "id", disk.attribute("fileRef"))
+            .orElseThrow(
+                () -> new InvalidVmException("it names no file for the disk '" + id + "'"));
+    String name = member(file);
+    if (!List.of("", "identity").contains(file.attribute("compression"))) {
+      throw new InvalidVmException(
+          "it has the disk " + name + " compressed with " + file.attribute("compression"));
+    }
+    usedFiles.add(name);
+    return new OvaVm.OvaImage(name, format(name, disk.attribute("format")));
+  }
+
+  private static DiskImage.ImageFormat format(String name, String specification)
+      throws InvalidVmException {
+    Optional<DiskImage.ImageFormat> stated =
+        specification.contains("vmdk")
+            ? Optional.of(DiskImage.ImageFormat.VMDK)
+            : Optional.of(DiskImage.ImageFormat.QCOW2).filter(_ -> specification.contains("qcow"));
+    return stated
+        .or(() -> DiskImage.ImageFormat.named(name.substring(name.lastIndexOf('.') + 1)))
+        .orElseThrow(
+            () -> new InvalidVmException("it does not state a known format for the disk " + name));
+  }
+
+  /** The name in the archive. Some exporters encode the spaces of a reference, as in a URL. */
+  private String member(OvfElement file) throws InvalidVmException {
+    String href = file.attribute("href");
+    OvaArchive.requireInside(href);
+    if (!file.attribute("chunkSize").isEmpty()) {
+      throw new InvalidVmException("it has " + href + " in several chunks");
+    }
+    String name =
+        (archive.names().contains(href) ? href : href.replace("%20", " "))
+            .replaceFirst("^\\./", "");
+    long bytes = archive.member(name).bytes();
+    if (!file.attribute("size").isEmpty()
+        && bytes < number(file.attribute("size"), "the size of " + name)) {
+      throw new InvalidVmException(
+          "it is truncated: %s has only %s of %s bytes"
+              .formatted(name, bytes, file.attribute("size")));
+    }
+    return name;
+  }
+
+  private void moveBootDiskFirst() throws InvalidVmException {
+    OvaVm.OvaDisk boot =
+        disks.stream()
+            .filter(OvaVm.OvaImage.class::isInstance)
+            .findFirst()
+            .orElseThrow(() -> new InvalidVmException("it contains no disk image"));
+    disks.remove(boot);
+    disks.addFirst(boot);
+  }
+
+  private static boolean isWindows(OvfElement system) {
+    return system.all("OperatingSystemSection").stream()
+        .flatMap(os -> Stream.of(os.attribute("osType"), os.text("OSType"), os.text("Description")))
+        .anyMatch(text -> text.matches("(?is)(microsoft )?win.*"));
+  }
+
+  private void listUnused(OvfElement system, Set<String> vmwareKeys) {
+    archive.names().stream()
+        .filter(name -> !usedFiles.contains(name) && !name.matches("(?is).*\\.(ovf|mf)"))
+        .forEach(name -> unused.add("the file " + name));
+    List<String> keys =
+        vmwareKeys.stream()
+            .filter(key -> !key.equals("firmware") && !SECURE_BOOT_KEYS.contains(key))
+            .toList();
+    if (!keys.isEmpty()) {
+      unused.add("the VMware settings " + String.join(", ", keys));
+    }
+    if (!system.all("Machine").isEmpty()) {
+      unused.add("the VirtualBox settings, except the firmware and the MAC addresses");
+    }
+    system.children().stream()
+        .map(OvfElement::name)
+        .filter(name -> !READ_SECTIONS.contains(name))
+        .distinct()
+        .forEach(name -> unused.add("the section " + name));
+  }
+
+  /** Rounded up to whole MiB. */
+  private static long bytes(String quantity, String units, String subject)
+      throws InvalidVmException {
+    String unit = units.replace(" ", "").toLowerCase(Locale.ROOT);
+    Matcher power = POWER_OF_TWO.matcher(unit);
+    int shift = power.matches() ? Integer.parseInt(power.group(1)) : UNITS.getOrDefault(unit, -1);
+    long number = number(quantity, subject);
+    if (shift < 0 || number == 0 || number > (1L << 50) >> shift) {
+      throw new InvalidVmException("it has '%s %s' as %s".formatted(quantity, units, subject));
+    }
+    return Math.ceilDiv(number << shift, MIB) * MIB;
+  }
+
+  private static long number(String text, String subject) throws InvalidVmException {
+    if (!text.matches("\\d{1,18}")) {
+      throw new InvalidVmException("it has '" + text + "' as " + subject);
+    }
+    return Long.parseLong(text);
+  }
+}

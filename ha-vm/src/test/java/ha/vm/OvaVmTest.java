@@ -1,0 +1,205 @@
+package ha.vm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ha.model.vm.DiskImage;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** OVA files that the real {@code tar} has packed. */
+final class OvaVmTest {
+
+  private static final OvaVm.OvaDisk BOOT =
+      new OvaVm.OvaImage("disk1.vmdk", DiskImage.ImageFormat.VMDK);
+
+  @TempDir private Path directory;
+
+  @BeforeEach
+  void writeTheFiles() throws IOException {
+    Files.write(directory.resolve("disk1.vmdk"), new byte[700]);
+    Files.write(directory.resolve("shop.nvram"), new byte[1]);
+    describe(sample("vmware"));
+  }
+
+  @Test
+  void readsAnExportOfVmware() throws Exception {
+    OvaVm vm = read(pack());
+
+    assertThat(vm.name()).isEqualTo("Web Shop");
+    assertThat(vm.cpus()).isEqualTo(4);
+    assertThat(vm.memoryBytes()).isEqualTo(8L << 30);
+    assertThat(vm.disks()).containsExactly(BOOT, new OvaVm.OvaEmptyDisk(200L << 30));
+    assertThat(vm.networks())
+        .containsExactly(
+            new OvaVm.OvaNetwork("VM Network", Optional.of("00:50:56:8a:12:34"), false),
+            new OvaVm.OvaNetwork("DMZ", Optional.empty(), false));
+    assertThat(vm.hardware(false))
+        .hasToString(
+            "{disk-bus=sata, firmware=uefi, network-model=e1000e, os=windows, secure-boot=true,"
+                + " tpm=false}");
+    assertThat(vm.hardware(true)).hasToString("{firmware=uefi, xen-type=hvm}");
+    assertThat(vm.unused())
+        .containsExactly(
+            "the device 'SCSI controller 0' (lsilogicsas)",
+            "the device 'Virtual TPM' (vmware.vtpm)",
+            "the file shop.nvram",
+            "the VMware settings cpuHotAddEnabled",
+            "the section ProductSection");
+  }
+
+  @Test
+  void readsAnExportOfVirtualBoxInUtf16() throws Exception {
+    Files.writeString(directory.resolve("shop.ovf"), sample("virtualbox"), StandardCharsets.UTF_16);
+    OvaVm vm = read(pack());
+
+    assertThat(vm.name()).isEqualTo("mail");
+    assertThat(vm.memoryBytes()).isEqualTo(2L << 30);
+    assertThat(vm.disks()).containsExactly(BOOT);
+    assertThat(vm.networks())
+        .containsExactly(new OvaVm.OvaNetwork("NAT", Optional.of("08:00:27:ab:12:cd"), true));
+    assertThat(vm.hardware(false))
+        .hasToString("{disk-bus=sata, firmware=uefi, network-model=virtio}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ustar", "gnu", "pax"})
+  void readsLongNames(String format) throws Exception {
+    String name = "d".repeat(90) + "/" + "n".repeat(60) + ".vmdk";
+    describe(sample("vmware").replace("disk1.vmdk", name));
+
+    assertThat(read(pack("--format=" + format, "--transform=s,disk1.vmdk," + name + ",")).disks())
+        .startsWith(new OvaVm.OvaImage(name, DiskImage.ImageFormat.VMDK));
+  }
+
+  /** Only the header is packed, and the rest of the archive is a hole. */
+  @ParameterizedTest
+  @ValueSource(strings = {"gnu", "pax"})
+  void readsTheSizeOfADiskAbove8Gib(String format) throws Exception {
+    shell(
+        "truncate -s 9G big && tar --format="
+            + format
+            + " -c big | head -c 2048 >big.ova && truncate -s 10G big.ova");
+    try (FileChannel file = FileChannel.open(directory.resolve("big.ova"))) {
+      assertThat(OvaArchive.open(file).member("big").bytes()).isEqualTo(9L << 30);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          disk1.vmdk      | ../disk1.vmdk                       | outside the archive: ../disk1.vmdk
+          disk1.vmdk      | /srv/disk1.vmdk                     | outside the archive
+          shop.nvram      | file:///srv/shop.nvram              | outside the archive
+          disk1.vmdk      | other.vmdk                          | does not contain other.vmdk
+          ovf:/disk/vmdisk2 | /dev/sdb                          | not in the archive
+          "700"           | "701"                               | has only 700 of 701 bytes
+          ovf:size="700"  | ovf:compression="gzip"              | compressed with gzip
+          ovf:size="700"  | ovf:chunkSize="100"                 | several chunks
+          ovf:capacity="40" | ovf:parentRef="vmdisk2"           | since a snapshot
+          ovf:fileRef     | ovf:other                           | no disk image
+          >8192<          | >999999999999999999<                | as the memory
+          >8192<          | >-1<                                | has '-1' as the memory
+          VirtualSystem   | VirtualSystemCollection             | exactly one VM
+          </Envelope>     | ''                                  | invalid XML in shop.ovf
+          <Envelope       | <!DOCTYPE a [<!ENTITY b "c">]><Envelope | DOCTYPE
+          """)
+  void refusesABadDescriptor(String old, String replacement, String message) throws Exception {
+    describe(sample("vmware").replace(old, replacement));
+
+    assertRefused(pack(), message);
+  }
+
+  @Test
+  void refusesABadArchive() throws Exception {
+    assertRefused(pack("--gzip"), "not an uncompressed tar archive");
+    assertRefused(pack("-P", "--transform=s,^disk,../disk,"), "outside the archive");
+    assertRefused(pack("--transform=s,shop.nvram,disk1.vmdk,"), "disk1.vmdk twice");
+    assertRefused(pack("--exclude=*.ovf"), "no .ovf file");
+    shell("ln -sf disk1.vmdk shop.nvram");
+    assertRefused(pack(), "shop.nvram as a link");
+  }
+
+  @Test
+  void refusesAnArchiveThatEndsAnywhereBeforeItsLastFile() throws Exception {
+    Path ova = pack("--format=ustar");
+    try (FileChannel file =
+        FileChannel.open(ova, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+      for (long size = OvaArchive.open(file).member("shop.nvram").offset();
+          size >= 0;
+          size -= 128) {
+        file.truncate(size);
+        assertRefused(ova, "truncated");
+      }
+    }
+  }
+
+  @Test
+  void verifiesTheManifest() throws Exception {
+    assertThat(verify(pack())).isFalse();
+    shell(
+        "sha256sum --tag disk1.vmdk | sed 's/ (/(/; s/) =/)=/' >shop.mf; sha1sum --tag shop.ovf"
+            + " >>shop.mf");
+    assertThat(verify(pack("shop.mf"))).isTrue();
+
+    shell("echo x >>disk1.vmdk");
+    assertThatThrownBy(() -> verify(pack("shop.mf")))
+        .hasMessageContaining("checksum of disk1.vmdk differs");
+  }
+
+  private static void assertRefused(Path ova, String message) {
+    assertThatThrownBy(() -> read(ova))
+        .isInstanceOf(InvalidVmException.class)
+        .hasMessageContaining(message);
+  }
+
+  private static OvaVm read(Path ova) throws Exception {
+    try (FileChannel file = FileChannel.open(ova)) {
+      return OvaVm.in(OvaArchive.open(file));
+    }
+  }
+
+  private static boolean verify(Path ova) throws Exception {
+    try (FileChannel file = FileChannel.open(ova)) {
+      return OvaArchive.open(file).verify();
+    }
+  }
+
+  private Path pack(String... options) throws Exception {
+    shell(
+        "tar -cf shop.ova "
+            + Stream.of(options).map(option -> "'" + option + "' ").collect(Collectors.joining())
+            + "shop.ovf disk1.vmdk shop.nvram");
+    return directory.resolve("shop.ova");
+  }
+
+  private void shell(String command) throws Exception {
+    assertThat(
+            new ProcessBuilder("sh", "-c", command).directory(directory.toFile()).start().waitFor())
+        .as(command)
+        .isZero();
+  }
+
+  private void describe(String xml) throws IOException {
+    Files.writeString(directory.resolve("shop.ovf"), xml);
+  }
+
+  private static String sample(String name) throws IOException {
+    return Files.readString(Path.of("src/test/resources/ova", name + ".ovf"));
+  }
+}
