@@ -15,15 +15,17 @@ final class IncomingSession {
   /**
    * Identifies a session. Any holder of the cluster key can copy a salt, but not a pair secret.
    *
+   * @param keyId the cluster key from which the session key is derived
    * @param seal the encryption mode from the packet header
    * @param pair null if the packets are encrypted with the cluster key only
    */
-  record Id(Salt salt, byte seal, @Nullable PairSecret pair) {
+  record Id(Salt salt, int keyId, byte seal, @Nullable PairSecret pair) {
     // Faster than the generated method, which matters because it runs for every packet.
     @Override
     public boolean equals(@Nullable Object other) {
       return other instanceof Id that
           && salt.equals(that.salt)
+          && keyId == that.keyId
           && seal == that.seal
           && pair == that.pair;
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 import javax.crypto.Cipher;
 import org.jspecify.annotations.Nullable;
 
@@ -86,8 +87,18 @@ final class PacketReceiver {
     this.duplicates = new DuplicateDetector(wire, events, cluster, self);
   }
 
+  /** Replaces the cluster keys, and ends the sessions of the deleted keys. */
   void keys(KeyRing ring) {
     keys = ring;
+    Predicate<IncomingSession.Id> deleted = id -> ring.byId(id.keyId()) == null;
+    proven.keySet().removeIf(deleted);
+    unproven.keySet().removeIf(deleted);
+    for (Peer peer : wire.peers().values()) {
+      IncomingSession session = peer.session();
+      if (session != null && deleted.test(session.id)) {
+        peer.endSession();
+      }
+    }
   }
 
   long count(Verdict verdict) {
@@ -142,7 +153,7 @@ final class PacketReceiver {
       judged(Verdict.UNPROVEN);
       return;
     }
-    IncomingSession.Id id = new IncomingSession.Id(salt, data[Datagram.SEAL], pair);
+    IncomingSession.Id id = new IncomingSession.Id(salt, key.id, data[Datagram.SEAL], pair);
     IncomingSession session = proven.get(id);
     if (session == null) {
       session = unproven.get(id);

@@ -99,6 +99,11 @@ final class Peer {
     heard(nowNanos);
   }
 
+  /** The peer must repeat the handshake. */
+  void endSession() {
+    session = null;
+  }
+
   /** Records a "port unreachable" reply on this link. */
   void unreachable(PeerLink path) {
     if (path.heardInSession()) {

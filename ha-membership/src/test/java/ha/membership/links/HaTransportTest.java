@@ -43,7 +43,7 @@ class HaTransportTest implements WireEvents {
         Stack stack = new Stack(config, wire, self, TestNode.THREADS, this::received)) {
       stack.start();
       Peer peer = Objects.requireNonNull(wire.peers().get(witness.name()));
-      IncomingSession.Id id = new IncomingSession.Id(Salt.draw(), Datagram.BY_KEYLESS, null);
+      IncomingSession.Id id = new IncomingSession.Id(Salt.draw(), 0, Datagram.BY_KEYLESS, null);
       peer.begin(new IncomingSession(id, config.keys().sealing(), Sender.newCipher()), witness, 0);
       await()
           .atMost(Duration.ofSeconds(60))

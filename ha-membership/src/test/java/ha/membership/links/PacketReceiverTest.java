@@ -1,5 +1,6 @@
 package ha.membership.links;
 
+import javax.crypto.SecretKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.membership.links.PacketReceiver.Verdict;
@@ -257,6 +258,34 @@ class PacketReceiverTest implements WireEvents {
   }
 
   @Test
+  void aSessionEndsWithItsClusterKey() throws Exception {
+    prove();
+    wire().reception().keys(KeyRing.of(TestNode.secret(2), TestNode.secret(1)));
+    beatAfter(0);
+    assertThat(delivered).as("the old key is still accepted").hasValue(1);
+
+    KeyRing next = KeyRing.of(TestNode.secret(2));
+    wire().reception().keys(next);
+    // The key ID is public, so the holder of the old key can put the new ID in the header.
+    Salt salt = session.salt();
+    Datagram.putHeader(sealed, Datagram.FOR_PAIR, next.sealing().id, peerB().tag, salt, 1000);
+    take(sealed, encrypt(pairOf("b").sealing(keys.sealing(), salt), Datagram.BEAT, new byte[5]));
+    assertThat(delivered).hasValue(1);
+    assertThat(peerB().session()).isNull();
+  }
+
+  /** Completes the packet whose header is in {@link #sealed}, and returns its length. */
+  private int encrypt(SecretKey key, byte type, byte[] body) throws Exception {
+    byte[] nonce = new byte[12];
+    BigEndian.putLong(nonce, 4, BigEndian.longAt(sealed, Datagram.COUNTER));
+    Cipher cipher = Sender.newCipher();
+    cipher.init(Cipher.ENCRYPT_MODE, key, new GCMParameterSpec(128, nonce));
+    cipher.updateAAD(sealed, 0, Datagram.HEADER);
+    byte[] plain = ByteBuffer.allocate(1 + body.length).put(type).put(body).array();
+    return Datagram.HEADER + cipher.doFinal(plain, 0, plain.length, sealed, Datagram.HEADER);
+  }
+
+  @Test
   void aNodeProvesNeitherAnothersNameNorAnothersAddress() {
     Peer witness = Objects.requireNonNull(wire().peers().get(new NodeName("w")));
     OutgoingSession its = sessionOf("w");
@@ -304,12 +333,7 @@ class PacketReceiverTest implements WireEvents {
             .encode();
     Salt salt = Salt.draw();
     Datagram.putHeader(sealed, (byte) 0, keys.sealing().id, Datagram.clusterTag("test"), salt, 0);
-    Cipher cipher = Sender.newCipher();
-    cipher.init(
-        Cipher.ENCRYPT_MODE, keys.sealing().session(salt), new GCMParameterSpec(128, new byte[12]));
-    cipher.updateAAD(sealed, 0, Datagram.HEADER);
-    byte[] plain = ByteBuffer.allocate(1 + hello.length).put(Datagram.HELLO).put(hello).array();
-    take(sealed, Datagram.HEADER + cipher.doFinal(plain, 0, plain.length, sealed, Datagram.HEADER));
+    take(sealed, encrypt(keys.sealing().session(salt), Datagram.HELLO, hello));
   }
 
   @Test
