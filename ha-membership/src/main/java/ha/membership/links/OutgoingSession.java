@@ -55,6 +55,10 @@ final class OutgoingSession {
     salt = drawn;
   }
 
+  void renew() {
+    renew(root);
+  }
+
   /** The counter of the last encrypted packet. */
   long lastCounter() {
     return counter - 1;
@@ -108,7 +112,7 @@ final class OutgoingSession {
     lastNanos = nanos;
     lastMillis = millis;
     if (passed > PAUSE_NANOS || Math.abs(drift) > JUMP_MILLIS) {
-      renew(root);
+      renew();
     }
   }
 }

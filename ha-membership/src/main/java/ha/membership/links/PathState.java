@@ -84,6 +84,11 @@ final class PathState {
     reachedNanos = nowNanos;
   }
 
+  /** Whether the peer has recently confirmed a packet that was sent over this link. */
+  synchronized boolean isAcknowledged(long nowNanos) {
+    return nowNanos - reachedNanos < slower * RECENT_NANOS;
+  }
+
   /** A new process is at the other end. */
   synchronized void begin() {
     told = false;
@@ -154,7 +159,7 @@ final class PathState {
   synchronized Way way(long nowNanos) {
     long heard = arrivedNanos;
     boolean arrives = source != null && nowNanos - heard < slower * RECENT_NANOS;
-    boolean reaches = nowNanos - reachedNanos < slower * RECENT_NANOS;
+    boolean reaches = isAcknowledged(nowNanos);
     if (arrives && heard - Math.max(reachedNanos, arrivingSince) > slower * GRACE_NANOS) {
       return Way.ONLY_THEIRS;
     }
@@ -170,7 +175,7 @@ final class PathState {
         && size.isWhole()
         && !size.isSearching()
         && lostPercent == 0
-        && nowNanos - reachedNanos < slower * RECENT_NANOS
+        && isAcknowledged(nowNanos)
         && way(nowNanos) == Way.BOTH;
   }
 }

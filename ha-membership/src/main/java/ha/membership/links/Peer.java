@@ -33,6 +33,9 @@ final class Peer {
   /** The local session that the peer reports as accepted. */
   private Salt knownToPeer = Salt.NONE;
 
+  /** Whether the peer has acknowledged a packet since {@link #hasStoppedAcknowledging} was true. */
+  private boolean acknowledging;
+
   /** Whether the process was reported as gone and has sent nothing since. */
   boolean reportedGone;
 
@@ -151,6 +154,22 @@ final class Peer {
   /** Whether a link works only inbound. A firewall may then report an open port as closed. */
   boolean isDeaf(long nowNanos) {
     return paths.stream().anyMatch(path -> path.state.way(nowNanos) == Way.ONLY_THEIRS);
+  }
+
+  /**
+   * True once when the peer's packets still arrive, but it acknowledges none of ours on any link.
+   * It is false for a silent peer, which could not complete a new handshake.
+   */
+  boolean hasStoppedAcknowledging(long nowNanos) {
+    for (PeerLink path : paths) {
+      if (path.state.isAcknowledged(nowNanos)) {
+        acknowledging = true;
+        return false;
+      }
+    }
+    boolean stopped = acknowledging && isDeaf(nowNanos);
+    acknowledging &= !stopped;
+    return stopped;
   }
 
   /** Builds the report of packets received from the peer on each link. */

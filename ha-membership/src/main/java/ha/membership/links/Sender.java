@@ -58,6 +58,11 @@ final class Sender {
     session.renew(with);
   }
 
+  /** Starts a new session with the same cluster key. */
+  synchronized void renew() {
+    session.renew();
+  }
+
   /** Sends over all links to the peers, and fragments the packet where it exceeds the path MTU. */
   synchronized void send(byte type, byte[] body, int offset, int length, Collection<Peer> peers) {
     if (length > Datagram.LONGEST_BODY) {

@@ -333,7 +333,7 @@ final class Wire implements AutoCloseable {
     return config.tuning().linkTimeout().toNanos() * turns();
   }
 
-  private void tick(long now) {
+  void tick(long now) {
     if (ticks % TICKS_PER_SECOND == 0) {
       reopen();
     }
@@ -359,6 +359,12 @@ final class Wire implements AutoCloseable {
       if (path.expired(now, linkTimeoutNanos())) {
         events.hint(new PeerHint.LinkDown(peer.name, path.link));
       }
+    }
+    if (peer.hasStoppedAcknowledging(now)) {
+      // After a memory snapshot was restored, the peer drops our counters as replays.
+      LOG.info("node {} acknowledges no packets; starting a new session", peer.name);
+      sender.renew();
+      greet(now);
     }
     if (peer.session() != null) {
       for (PeerLink path : peer.paths) {

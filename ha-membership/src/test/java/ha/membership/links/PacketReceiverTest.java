@@ -1,6 +1,5 @@
 package ha.membership.links;
 
-import javax.crypto.SecretKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.membership.links.PacketReceiver.Verdict;
@@ -9,14 +8,17 @@ import ha.model.NodeName;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.crypto.Cipher;
+import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 import org.jgroups.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -283,6 +285,35 @@ class PacketReceiverTest implements WireEvents {
     cipher.updateAAD(sealed, 0, Datagram.HEADER);
     byte[] plain = ByteBuffer.allocate(1 + body.length).put(type).put(body).array();
     return Datagram.HEADER + cipher.doFinal(plain, 0, plain.length, sealed, Datagram.HEADER);
+  }
+
+  @Test
+  void aNewSessionStartsOnceWhenThePeerStopsAcknowledging() {
+    prove();
+    Salt first = wire().sender().salt();
+    for (int received = 1; received < 10; received++) {
+      reportAfterASecond(received);
+    }
+    for (int second = 0; second < 10; second++) {
+      now += 1_000_000_000L;
+      wire().tick(now);
+    }
+    assertThat(wire().sender().salt()).as("the peer is only silent").isEqualTo(first);
+
+    Set<Salt> sessions = new HashSet<>();
+    for (int second = 0; second < 30; second++) {
+      reportAfterASecond(10);
+      sessions.add(wire().sender().salt());
+    }
+    assertThat(sessions).hasSize(2).contains(first);
+  }
+
+  private void reportAfterASecond(long received) {
+    now += 1_000_000_000L;
+    byte[] report = new LinkReport(List.of(new LinkReport.Entry(received, 100))).encode(0);
+    var origin = new PacketReceiver.Origin(link, peerB().links.getFirst(), false);
+    wire().reception().take(origin, sealed, seal(Datagram.RECEIPT, report), now);
+    wire().tick(now);
   }
 
   @Test
