@@ -18,6 +18,7 @@ import ha.daemon.runtime.config.LinkOverrides;
 import ha.daemon.runtime.fence.FenceAdapter;
 import ha.daemon.runtime.hardware.HardwareAdapter;
 import ha.daemon.runtime.host.DaemonJars;
+import ha.daemon.runtime.host.FormerNodeKeys;
 import ha.daemon.runtime.host.HostMonitor;
 import ha.daemon.runtime.host.HostShutdown;
 import ha.daemon.runtime.host.ServiceNotifier;
@@ -44,9 +45,11 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
 import ha.model.definition.Definitions;
+import ha.model.ledger.ClusterRecord;
 import ha.model.system.PrivateFiles;
 import ha.model.yaml.NodeConfig;
 import ha.policy.Scheduler;
+import ha.storage.snapshot.SnapshotKeeper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -80,6 +83,7 @@ public final class Daemon implements AutoCloseable {
   private final NodeFactsAdapter facts;
   private final AlertAdapter alerts;
   private final JobAdapter jobs;
+  private final FormerNodeKeys formerNodeKeys;
   private final HardwareAdapter hardware;
   private final FailoverWatch failover = new FailoverWatch(Scheduler::decide);
   private final DiskAdapter disk;
@@ -149,6 +153,7 @@ public final class Daemon implements AutoCloseable {
     SecretCalls secrets = new SecretCalls(config.node(), keys, nodeKeys.keys(), fences, loop::call);
     alerts = new AlertAdapter(config, definitions, failover, loop);
     jobs = new JobAdapter(config, loop::call);
+    formerNodeKeys = FormerNodeKeys.here(config.node());
     hardware = new HardwareAdapter(config.node(), fences, loop);
     facts =
         new NodeFactsAdapter(
@@ -190,7 +195,11 @@ public final class Daemon implements AutoCloseable {
     hardware.loopIsAlive(core, now);
     if (core.mayAct(now)) {
       fences.joined(core.life());
-      linkCorrection.tick(core.controller().record().revision(), now);
+      ClusterRecord record = core.controller().record();
+      linkCorrection.tick(record.revision(), now);
+      if (SnapshotKeeper.isRecent(record, config.node(), core.life())) {
+        core.controller().definitions().ifPresent(all -> formerNodeKeys.tick(all, record, now));
+      }
     }
     if (!loop.term().equals(Term.NONE)) {
       core.controller().definitions().ifPresent(d -> messages.defendAddresses(d.cluster()));

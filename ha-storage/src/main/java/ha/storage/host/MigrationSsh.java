@@ -50,10 +50,11 @@ record MigrationSsh(
   void trust(List<SshIdentity> identities) throws IOException, InterruptedException {
     SshIdentity theirs = of(peer, identities);
     if (theirs.clientKey().isPresent()) {
-      append(
-          "authorized_keys",
-          "restrict,pty,from=\"%s\" %s ha-migration@%s"
-              .formatted(peer.address(), theirs.clientKey().get(), peer.node()));
+      String key = theirs.clientKey().get();
+      // A node has only one key, so any other one belongs to a server that was replaced.
+      new MigrationKeys(tools.host(), directory + "authorized_keys")
+          .revoke(old -> old.node().equals(peer.node()) && !old.key().equals(key));
+      append("authorized_keys", MigrationKeys.line(peer.node(), peer.address(), key));
     }
     if (of(own, identities).clientKey().isPresent()) {
       for (String key : theirs.hostKeys()) {

@@ -383,8 +383,7 @@ public final class StepRunner {
   }
 
   private MigrationSsh ssh() {
-    return new MigrationSsh(
-        tools, replica, volume.peerOf(replica), System.getProperty("user.home") + "/.ssh/");
+    return new MigrationSsh(tools, replica, volume.peerOf(replica), MigrationKeys.SSH_DIRECTORY);
   }
 
   private FileSystemTools fileSystem() {

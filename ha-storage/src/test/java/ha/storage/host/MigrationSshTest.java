@@ -1,5 +1,6 @@
 package ha.storage.host;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +13,7 @@ import ha.model.job.JobResult.SshIdentity;
 import ha.model.volume.ManagedVolume.Backing;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +65,29 @@ final class MigrationSshTest {
     assertThat(Files.readString(home.resolve("config"))).containsOnlyOnce("Host 192.168.9.2\n");
     assertThatThrownBy(ssh()::check)
         .hasMessageContaining("root cannot log in to bob at 192.168.9.2");
+  }
+
+  @Test
+  void aNewKeyOfThePeerRevokesItsOldKey() throws Exception {
+    String others =
+        """
+        ssh-rsa AAAAadmin Jürgen ha-migration@bob
+        restrict,pty,from="192.168.9.3" ssh-ed25519 AAAAcarol ha-migration@carol
+        """;
+    String bob = "restrict,pty,from=\"192.168.9.2\" ssh-ed25519 %s ha-migration@bob\n";
+    Path shared =
+        Files.writeString(home.resolve("shared"), bob.formatted("AAAAold") + others, ISO_8859_1);
+    Files.setPosixFilePermissions(shared, PosixFilePermissions.fromString("rw-r-----"));
+    Path link = Files.createSymbolicLink(home.resolve("authorized_keys"), shared);
+
+    var peer = new SshIdentity(BOB, List.of(), Optional.of("ssh-ed25519 AAAAnew"));
+    ssh().trust(List.of(ssh().identity(), peer));
+
+    assertThat(Files.readString(shared, ISO_8859_1)).isEqualTo(others + bob.formatted("AAAAnew"));
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(shared)))
+        .isEqualTo("rw-r-----");
+    assertThat(link).isSymbolicLink();
+    assertThat(home.toFile().list()).containsExactlyInAnyOrder("shared", "authorized_keys");
   }
 
   private MigrationSsh ssh() {

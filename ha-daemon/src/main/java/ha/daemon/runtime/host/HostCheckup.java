@@ -54,6 +54,7 @@ public record HostCheckup(NodeConfig config, Function<ApiCall, CompletableFuture
   private NodeCheckup check(Definitions definitions) {
     List<DoctorFinding> findings = new ArrayList<>();
     startAtBoot(new BootCheck(Path.of("/"))).ifPresent(findings::add);
+    findings.addAll(FormerNodeKeys.here(config.node()).findings(definitions));
     Optional<Instant> console = Optional.empty();
     try {
       console = ConsoleExpiry.of(config.console());
