@@ -24,7 +24,7 @@ record AuditAction(String what, String reason, Effect effect) {
   /** The effect of a call that succeeds. */
   enum Effect {
     NONE,
-    /** Changes nothing, but runs agents with parameters from the request. */
+    /** Changes nothing, but runs programs with parameters from the request. */
     VALIDATION,
     CHANGE
   }
@@ -69,7 +69,7 @@ record AuditAction(String what, String reason, Effect effect) {
     if (call.isTo(Endpoints.START_JOB)) {
       JobMessages.JobRequest job = call.read(JobMessages.JobRequest.class);
       return job.dryRun()
-          ? new AuditAction("dry run of " + words(job.request()), job.reason(), Effect.NONE)
+          ? new AuditAction("dry run of " + words(job.request()), job.reason(), Effect.VALIDATION)
           : new AuditAction(words(job.request()), job.reason(), effect);
     }
     return new AuditAction(

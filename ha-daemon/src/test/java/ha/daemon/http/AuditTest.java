@@ -14,10 +14,13 @@ import ha.api.KeyRenewal;
 import ha.api.Order;
 import ha.api.OrderRequest;
 import ha.api.Queries;
+import ha.api.job.JobMessages;
+import ha.api.job.VolumeRequest;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.model.DeviceId;
 import ha.model.NodeName;
+import ha.model.ResourceId;
 import ha.model.definition.AccessRole;
 import ha.model.json.Json;
 import java.io.IOException;
@@ -193,6 +196,14 @@ final class AuditTest {
         .map(AuditEntry::what)
         .containsExactly("dry run of config/apply file=a.yaml");
     assertThat(directory.resolve("changes")).as("dry runs displace no changes").doesNotExist();
+  }
+
+  @Test
+  void aDryRunOfAJobIsRecorded() {
+    var request = new VolumeRequest.VerifyVolume(new ResourceId("web"));
+    call(ANNA, Endpoints.START_JOB, new JobMessages.JobRequest(request, true, ""), DONE);
+
+    assertThat(entries()).map(AuditEntry::what).containsExactly("dry run of VerifyVolume name=web");
   }
 
   @Test
