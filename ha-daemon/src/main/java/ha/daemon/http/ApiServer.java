@@ -38,6 +38,10 @@ public final class ApiServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ApiServer.class);
 
   private static final int THREADS = 8;
+
+  /** Linux's default limit. While the queue is full, a nonblocking client such as curl fails. */
+  private static final int ACCEPT_QUEUE = 4096;
+
   private static final Duration STOPPING = Duration.ofSeconds(2);
 
   private final Server server;
@@ -90,6 +94,7 @@ public final class ApiServer implements AutoCloseable {
     LimitedConnector connector =
         new LimitedConnector(server, new HttpConnectionFactory(http), users::isRoot);
     connector.setUnixDomainPath(socket);
+    connector.setAcceptQueueSize(ACCEPT_QUEUE);
     connector.setIdleTimeout(ApiHttpHandler.PATIENCE.multipliedBy(2).toMillis());
     server.addConnector(connector);
     ApiHttpHandler door = doors.apply(threads);

@@ -287,6 +287,18 @@ final class FencePeerHandlerTest {
             ReplicaBehind.class, b -> assertThat(b.epoch()).as("declared once").isEqualTo(2));
   }
 
+  @Test
+  void perlAsksIfCurlCannotConnect() throws Exception {
+    members.put(ALICE, NodeReport.EMPTY);
+    members.put(BOB, startedReplica());
+    // curl exits with this code if the socket's accept queue is full.
+    ProgramFiles.write(only("perl").resolve("curl"), "rwx------", "#!/bin/sh\nexit 7\n");
+    try (ApiServer server = ApiServer.start(socket(), "alice", this::answer)) {
+      assertThat(server).isNotNull();
+      assertThat(end(begin("perl"))).as(() -> text()).isEqualTo(OUTDATED);
+    }
+  }
+
   /** Two promoted replicas that have lost each other: a cable is pulled, and put back. */
   @Test
   void peerThatIsConnectedAgainIsNotFenced() throws Exception {

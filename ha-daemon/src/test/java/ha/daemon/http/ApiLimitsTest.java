@@ -16,6 +16,7 @@ import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.model.definition.AccessRole;
 import java.io.IOException;
+import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -126,6 +127,19 @@ final class ApiLimitsTest {
     await()
         .atMost(Duration.ofSeconds(60))
         .until(() -> ApiServerTest.asNobody(this::ask) instanceof Reply.Done);
+  }
+
+  @Test
+  void aBurstOfNonblockingClientsCanConnect() throws Exception {
+    serve(new SocketUsers("alice"), NEVER);
+    // These connections are cheaper to open than to accept, so most of them wait in the queue.
+    for (int i = 0; i < 500; i++) {
+      held.add(SocketChannel.open(StandardProtocolFamily.UNIX));
+      held.getLast().configureBlocking(false);
+    }
+    for (SocketChannel channel : held) {
+      assertThat(channel.connect(UnixDomainSocketAddress.of(socket()))).isTrue();
+    }
   }
 
   @Test
