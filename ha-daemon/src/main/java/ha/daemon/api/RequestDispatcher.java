@@ -142,7 +142,11 @@ final class RequestDispatcher {
           ? order(request, call, s)
           : preview(order, call.author(), s);
     }
-    return Considered.answered(question(endpoint, call.query(), s, lately));
+    Record answer = question(endpoint, call.query(), s, lately);
+    boolean redact =
+        (answer instanceof JobList || answer instanceof ManagedVolumeList)
+            && AccessControl.refusal(call, Endpoints.CONFIG.role(), s.definitions()).isPresent();
+    return Considered.answered(redact ? ViewerRedaction.of(answer) : answer);
   }
 
   private static void require(AccessRole role, ApiCall call, ApiView s) throws Refusal {
