@@ -111,6 +111,9 @@ final class JobPlannerTest {
   void refusesNamesThatAreTakenOrReserved() throws Refusal {
     assertRefused(create("other", GIB), "already has a resource named 'other'");
     assertRefused(create("all", GIB), "reserved");
+    for (String name : List.of("disk", "net", "on", "meta-disk")) {
+      assertRefused(create(name, GIB), "keyword of DRBD");
+    }
     createWeb();
     assertRefused(create("web", GIB), "already exists");
   }

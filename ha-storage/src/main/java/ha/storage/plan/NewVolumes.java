@@ -213,6 +213,11 @@ final class NewVolumes {
           "'" + name + "' is not a valid volume name, or is reserved by LVM or DRBD",
           "use at most 40 lowercase letters, digits and hyphens, starting with a letter");
     }
+    if (DrbdKeywords.contains(name.value())) {
+      throw Preflight.invalid(
+          "'" + name + "' is a keyword of DRBD, so it cannot be the name of a volume",
+          "choose another name");
+    }
     if (context.record().volume(name).isPresent()) {
       throw exists("the volume '" + name + "' already exists");
     }

@@ -134,6 +134,15 @@ record Preflight(JobContext context, JobSubmission submission) {
               + "', but DRBD needs it to be the node name",
           Fix.run("hostnamectl", "set-hostname", node).after("on " + node + ", run"));
     }
+    if (DrbdKeywords.contains(node.value())) {
+      throw new Refusal(
+          Kind.REFUSED,
+          VolumeError.VOLUME_HOST_UNSUITABLE,
+          "the node name '"
+              + node
+              + "' is a number or a keyword of DRBD, so the node cannot store volumes",
+          Fix.advice("remove the node, and add it again with another host name"));
+    }
     requirePrograms(host, ALWAYS_NEEDED);
     if (fileSystem.isPresent()) {
       requirePrograms(host, List.of("mkfs." + fileSystem.get().type().text()));
