@@ -117,6 +117,21 @@ final class CreateVmTest {
   }
 
   @Test
+  void aKeyCommentCannotMakeTheSeedInvalidYaml() throws Refusal {
+    Optional<String> none = Optional.empty();
+    cloudInit =
+        Optional.of(
+            new CloudInitSettings(none, List.of(KEY + (char) 0xffff), none, none, List.of()));
+    for (boolean typed : List.of(false, true)) {
+      leader.typedVms = typed;
+      JobPlan plan = submit(true).job().orElseThrow().plan();
+
+      assertThat(plan.volumes().getFirst().seed().orElseThrow().files().get("user-data"))
+          .contains(Json.text(KEY));
+    }
+  }
+
+  @Test
   void warnsIfOneNodeCouldNotRunAllVms() throws Refusal {
     assertThat(submit(true).warnings()).isEmpty();
     memory = 7 * GIB;

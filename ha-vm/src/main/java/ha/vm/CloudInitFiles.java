@@ -88,7 +88,8 @@ public record CloudInitFiles(VmRecord vm) {
     return new BigInteger(1, InetAddress.ofLiteral(address).getAddress());
   }
 
+  /** Unlike JSON, YAML forbids these two characters. Only the comment of a key can have them. */
   private static String text(Map<String, Object> data) {
-    return Json.text(new TreeMap<>(data)) + "\n";
+    return Json.text(new TreeMap<>(data)).replaceAll("[\\x{FFFE}\\x{FFFF}]", "") + "\n";
   }
 }
