@@ -30,6 +30,16 @@ public final class LibvirtDefinition implements VmDefinition {
     }
   }
 
+  /** The line of the first syntax error, counted from the first line with text; 0 if none. */
+  public static int malformedLine(String text) {
+    try {
+      DomainXml.parse(text);
+      return 0;
+    } catch (XMLStreamException e) {
+      return e.getLocation() == null ? 0 : e.getLocation().getLineNumber();
+    }
+  }
+
   @Override
   public String text() {
     return xml.text();

@@ -45,7 +45,7 @@ public record OfflineCheck(List<Finding> findings, Optional<Definitions> definit
     Optional<AgentCatalog> agents = ServiceLoader.load(AgentCatalog.class).findFirst();
     YamlReader plain = new YamlReader(new QuartzCron());
     YamlReader reader = agents.map(plain::knowing).orElse(plain);
-    ReadResult read = VmFindings.addedTo(reader.read(file.label(), file.text()));
+    ReadResult read = VmFindings.addedTo(reader.read(file.label(), file.text()), file.text());
     List<Finding> all = new ArrayList<>(read.findings());
     read.definitions().ifPresent(d -> all.addAll(FenceFindings.of(d, directory(file))));
     return new OfflineCheck(all, read.definitions());
@@ -61,7 +61,7 @@ public record OfflineCheck(List<Finding> findings, Optional<Definitions> definit
             .lenient()
             .read(Revision.label(revision.number()), revision.yaml());
     List<Finding> all = new ArrayList<>(read.findings());
-    read.definitions().map(VmFindings::of).ifPresent(all::addAll);
+    read.definitions().map(d -> VmFindings.of(d, revision.yaml())).ifPresent(all::addAll);
     read.definitions().map(FenceFindings::sharedPower).ifPresent(all::addAll);
     return all;
   }

@@ -38,7 +38,7 @@ public final class ConfigLoader {
 
   /** Parses a configuration that is to be applied, and checks it against this node's agents. */
   public static ReadResult read(String label, String yaml, AgentCatalog agents) {
-    return timed(VmFindings.addedTo(READER.knowing(agents).read(label, yaml)));
+    return timed(VmFindings.addedTo(READER.knowing(agents).read(label, yaml), yaml));
   }
 
   private static ReadResult timed(ReadResult read) {
