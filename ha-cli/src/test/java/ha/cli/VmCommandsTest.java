@@ -373,6 +373,8 @@ class VmCommandsTest extends CommandTest {
     assertThat(vm("disk remove web data --delete --yes").code()).isNotZero();
     assertThat(vm("set web memory").code()).isEqualTo(ExitCode.USAGE);
     assertThat(vm("create web --image d.raw --if-missing").code()).isZero();
+    assertThat(vm("remove gone --if-exists").code()).isZero();
+    assertThat(vm("remove web --if-exists").code()).as("is not confirmed").isNotZero();
     assertThat(jobs()).isEmpty();
 
     vm("disk add web logs --size 2G");

@@ -105,6 +105,17 @@ class VolumeCommandsTest extends CommandTest {
   }
 
   @Test
+  void createIfMissingSkipsAnExistingVolume() {
+    jobEndsWith(JobKind.CREATE, JobResult.NONE);
+    daemon().on(Endpoints.MANAGED_VOLUMES, _ -> new ManagedVolumeList(List.of(VOLUME)));
+
+    assertThat(run().hactl("volume", "create", "web", "--size=1G", "--if-missing").code()).isZero();
+    assertThat(started()).isEmpty();
+    assertThat(run().hactl("volume", "create", "db", "--size=1G", "--if-missing").code()).isZero();
+    assertThat(started()).hasSize(1);
+  }
+
+  @Test
   void createShowsEachStep() throws IOException {
     jobEndsWith(JobKind.CREATE, JobResult.NONE);
     String dryRun =

@@ -1,5 +1,6 @@
 package ha.cli.command.vm;
 
+import ha.agents.guest.ConfiguredVm;
 import ha.api.ApiError;
 import ha.api.Order;
 import ha.api.PlanSummary;
@@ -57,12 +58,20 @@ final class RemoveVmCommand implements Callable<Integer> {
       description = "With --delete-disks: the VM's name again, instead of the question.")
   private @Nullable String confirm;
 
+  @Option(
+      names = "--if-exists",
+      description = "Change nothing and exit with code 0 if the VM is not configured.")
+  private boolean ifExists;
+
   RemoveVmCommand(Context context) {
     this.context = context;
   }
 
   @Override
   public Integer call() {
+    if (ifExists && ConfiguredVm.named(new Session(context).definitions(), name).isEmpty()) {
+      return JobStarter.unchanged(context, "no changes: " + name + " does not exist");
+    }
     ClusterVm vm = ClusterVm.named(new Session(context), name);
     List<ManagedVolume> delete = deleteDisks ? vm.volumes() : List.of();
     if (deleteDisks) {

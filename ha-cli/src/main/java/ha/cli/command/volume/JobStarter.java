@@ -21,6 +21,8 @@ import ha.model.ResourceId;
 import ha.model.job.Job;
 import ha.model.message.Fix;
 import ha.model.volume.ManagedVolume;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Starts a job, or shows what it would do, and follows it to its end. */
@@ -62,6 +64,12 @@ public record JobStarter(Context context, JobOptions options) {
       context.print(page);
     }
     return new JobFollower(context).follow(job);
+  }
+
+  /** Reports that a command needs no job, with the same JSON as if the daemon had found that. */
+  public static int unchanged(Context context, String text) {
+    context.show(new JobAnswer(Optional.empty(), "", List.of()), page -> page.add(Line.GOOD, text));
+    return ExitCode.OK;
   }
 
   private static String replication(ManagedVolume volume) {

@@ -1,6 +1,7 @@
 package ha.cli.command.volume;
 
 import ha.api.ApiError;
+import ha.api.Endpoints;
 import ha.api.job.VolumeError;
 import ha.api.job.VolumeRequest;
 import ha.cli.CommandFailure;
@@ -131,8 +132,19 @@ public final class VolumeCommands {
         description = "TCP port for the replication (default: the first free port from 7900).")
     private @Nullable Integer port;
 
+    @Option(
+        names = "--if-missing",
+        description = "Change nothing and exit with code 0 if the volume already exists.")
+    private boolean ifMissing;
+
     @Override
     public Integer call() {
+      if (ifMissing
+          && new Session(context)
+              .ask(Endpoints.MANAGED_VOLUMES).volumes().stream()
+                  .anyMatch(volume -> volume.name().equals(name) && volume.complete())) {
+        return JobStarter.unchanged(context, "no changes: " + name + " already exists");
+      }
       return new JobStarter(context, options)
           .run(
               new VolumeRequest.CreateVolume(
