@@ -58,7 +58,7 @@ class CommandLineTest {
     assertThat(run.code()).isEqualTo(ExitCode.OK);
     assertThat(run.out())
         .contains(new BuiltInCommands().names())
-        .contains("greet")
+        .contains("greet", "witness")
         .contains("Exit codes:");
   }
 

@@ -7,11 +7,22 @@ import ha.api.ApiError.Kind;
 import ha.api.Endpoints;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code hactl init} and {@code hactl join} beside a daemon that runs. */
 class SetupTest extends CommandTest {
+  @Test
+  void aMistypedCodeIsReportedBeforeTheHostIsChecked() {
+    String config = directory().resolve("had.yaml").toString();
+
+    Run run = new Run.How(directory().resolve("none.sock")).hactl("join", "x1", "--config", config);
+
+    assertThat(run.out()).isEmpty();
+    assertThat(run.err()).contains("incomplete or mistyped");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"init", "join x"})
   void aDaemonThatWaitsForOthersIsToBeStoppedFirst(String command) {

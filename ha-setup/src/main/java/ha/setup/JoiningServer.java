@@ -107,8 +107,14 @@ public final class JoiningServer {
   }
 
   private JoinClient knock(String code, boolean witness) throws SetupFailure {
+    requireWellFormed(code);
+    return JoinClient.knock(code, here, witness);
+  }
+
+  /** Fails if the code is incomplete or mistyped. It does not contact the other server. */
+  public static void requireWellFormed(String code) throws SetupFailure {
     try {
-      return JoinClient.knock(code, here, witness);
+      var _ = JoinCode.parse(code);
     } catch (IllegalArgumentException e) {
       throw new SetupFailure(
           SetupCode.JOIN_CODE_INVALID,

@@ -65,12 +65,14 @@ public record WitnessAdmission(
                 name(),
                 "{links: " + links.stream().map(YamlEdit::value).toList() + ", kind: witness}")
             : before;
+    questions.dialogue().say("Configuring " + name());
     connection.ask(new JoinMessage.Keep(files(text)), JoinMessage.Done.class, WORK);
     Admission.exchangeKeys(cluster, name(), connection);
     // A replacement changes nothing in the configuration, so it needs no quorum.
     if (!text.equals(before)) {
       cluster.write(text, name() + " joins as the witness");
     }
+    questions.dialogue().say("Starting the daemon on " + name());
     connection.ask(new JoinMessage.StartDaemon(), JoinMessage.Done.class, WORK);
     terminals.well("The daemon runs on " + name());
     connection.say(new JoinMessage.Farewell());

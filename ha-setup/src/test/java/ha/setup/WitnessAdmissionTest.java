@@ -114,6 +114,8 @@ final class WitnessAdmissionTest {
         admission.admit();
         request.connection().close();
         assertThat(joined.get()).isEmpty();
+        assertThat(person.heard)
+            .containsSubsequence("Configuring " + name, "Starting the daemon on " + name);
         return admission;
       }
     }

@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
     name = "init",
     description = {
       "Create a cluster on this server and wait for the second server to join. On a node of a"
-          + " running cluster, this command adds another server.",
+          + " running cluster, this command adds another server, or a witness (--witness).",
       "Asks for the settings that it cannot detect, and shows the command to run on the other"
           + " server.",
       "If it is interrupted, run it again. Completed steps are kept."
@@ -79,9 +79,9 @@ public final class InitCommand implements Callable<Integer> {
     FutureNode machine = options.machine();
     SetupQuestions questions = options.questions("hactl init", dialogue);
     Optional<ClusterYaml> running = RunningCluster.here(context);
-    HostFacts here = SetupOptions.look(machine, dialogue);
-    ClusterYaml cluster = running.isPresent() ? running.get() : clusterText(machine, here);
     witness |= questions.written("witness").isPresent();
+    HostFacts here = SetupOptions.look(machine, dialogue, witness);
+    ClusterYaml cluster = running.isPresent() ? running.get() : clusterText(machine, here);
     if (single && witness) {
       throw new SetupFailure(
           SetupCode.ANSWER_INVALID,

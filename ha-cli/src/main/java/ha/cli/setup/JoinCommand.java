@@ -19,7 +19,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "join",
     description = {
-      "Add this server to a cluster, using the code that hactl init shows on another server.",
+      "Add this server or witness to a cluster, using the code that hactl init shows on another"
+          + " server.",
       "If it is interrupted, run it again."
     })
 public final class JoinCommand implements Callable<Integer> {
@@ -52,10 +53,15 @@ public final class JoinCommand implements Callable<Integer> {
     TerminalDialogue dialogue = new TerminalDialogue(context);
     FutureNode machine = options.machine();
     boolean runs = RunningCluster.here(context).isPresent();
+    // The checks of the host are slow, and their output would hide a mistyped code.
+    String typed = runs ? "" : code(code, context.surroundings().inputIsTerminal(), context::ask);
+    if (!runs) {
+      JoiningServer.requireWellFormed(typed);
+    }
     HostFacts here =
         witness
             ? SetupOptions.lookAtWitness(machine, dialogue)
-            : SetupOptions.look(machine, dialogue);
+            : SetupOptions.look(machine, dialogue, false);
     if (runs || here.former().ledger()) {
       throw new SetupFailure(
           SetupCode.ALREADY_A_NODE,
@@ -68,7 +74,6 @@ public final class JoinCommand implements Callable<Integer> {
     SetupQuestions questions = options.questions("hactl join", dialogue);
     JoiningServer server =
         new JoiningServer(questions, machine, here, context.surroundings().clock());
-    String typed = code(code, context.surroundings().inputIsTerminal(), context::ask);
     if (witness) {
       server.joinAsWitness(typed);
     } else {

@@ -55,9 +55,10 @@ final class SetupOptions {
   }
 
   /** Runs the preflight checks of this host, prints their issues, and returns the host's facts. */
-  static HostFacts look(FutureNode machine, Dialogue dialogue) throws SetupFailure {
+  static HostFacts look(FutureNode machine, Dialogue dialogue, boolean addsWitness)
+      throws SetupFailure {
     HostPreflight survey = machine.survey();
-    report(survey.concerns(), dialogue);
+    report(addsWitness ? survey.concernsWithAutomaticWatchdog() : survey.concerns(), dialogue);
     machine.vmReadiness().forEach(dialogue::say);
     return survey.facts();
   }

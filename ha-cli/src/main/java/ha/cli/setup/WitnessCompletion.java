@@ -42,7 +42,7 @@ record WitnessCompletion(Context context, Dialogue dialogue, ClusterYaml cluster
     String name = admission.applicant().facts().name();
     try {
       admission.admit();
-      if (!await(WitnessCompletion::hasOnlineWitness)) {
+      if (!await(name + " is online", WitnessCompletion::hasOnlineWitness)) {
         throw new SetupFailure(
             SetupCode.CLUSTER_NOT_FORMED,
             "the witness " + name + " did not come online",
@@ -65,7 +65,7 @@ record WitnessCompletion(Context context, Dialogue dialogue, ClusterYaml cluster
     if (!text.equals(before)) {
       cluster.write(text, "fence by watchdog if the BMC does not answer");
     }
-    if (!await(status -> unarmed(status).isEmpty())) {
+    if (!await("the servers have armed their watchdogs", status -> unarmed(status).isEmpty())) {
       throw new SetupFailure(
           SetupCode.WATCHDOG_UNAVAILABLE,
           "no watchdog is armed on "
@@ -101,7 +101,8 @@ record WitnessCompletion(Context context, Dialogue dialogue, ClusterYaml cluster
         .toList();
   }
 
-  private boolean await(Predicate<ClusterStatus> condition) {
+  private boolean await(String goal, Predicate<ClusterStatus> condition) {
+    dialogue.say("Waiting up to " + PATIENCE.toSeconds() + " s until " + goal);
     Session session = new Session(context);
     long end = System.nanoTime() + PATIENCE.toNanos();
     while (session.attempt(Endpoints.STATUS).done().filter(condition).isEmpty()) {

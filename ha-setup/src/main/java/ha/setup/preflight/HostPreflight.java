@@ -5,6 +5,7 @@ import ha.membership.agreement.Build;
 import ha.model.NodeName;
 import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
+import ha.model.message.Code;
 import ha.setup.preflight.HostFacts.OwnAddress;
 import ha.setup.preflight.HostFacts.OwnBmc;
 import ha.setup.preflight.HostFacts.WatchdogFound;
@@ -30,6 +31,14 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
 
   public HostPreflight {
     concerns = List.copyOf(concerns);
+  }
+
+  /** Omits the advice to load softdog, because the daemon then loads it. */
+  public List<PreflightIssue> concernsWithAutomaticWatchdog() {
+    Optional<Code> watchdog = Optional.of(SetupCode.WATCHDOG_UNAVAILABLE.code());
+    return concerns.stream()
+        .filter(issue -> !(facts.watchdogs().isEmpty() && issue.code().equals(watchdog)))
+        .toList();
   }
 
   /**

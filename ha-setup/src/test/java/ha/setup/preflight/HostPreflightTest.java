@@ -154,6 +154,7 @@ class HostPreflightTest {
     assertThat(look().concerns())
         .extracting(PreflightIssue::remedy)
         .containsExactly("modprobe softdog && echo softdog > /etc/modules-load.d/softdog.conf");
+    assertThat(look().concernsWithAutomaticWatchdog()).isEmpty();
 
     machine.file(
         "/lib/modprobe.d/blacklist_linux_6.8.0-41-generic.conf",
