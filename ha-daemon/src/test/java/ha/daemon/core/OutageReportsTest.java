@@ -23,7 +23,10 @@ import ha.membership.ledger.Durable;
 import ha.model.DeviceId;
 import ha.model.Incarnation;
 import ha.model.NodeName;
+import ha.model.ResourceId;
+import ha.model.Role;
 import ha.model.event.NodeEvents;
+import ha.model.event.ResourceEvents;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.FenceFact;
@@ -200,9 +203,21 @@ final class OutageReportsTest {
         .matches(FenceFact::hadPower);
     assertThat(ask(Endpoints.HISTORY, "node=bob").events())
         .extracting(HistoryEvent::text)
-        .endsWith("bob is off: fenced by pdu", "bob was powered on again");
+        .endsWith("bob is off: fenced by pdu", "bob is powered on");
     assertThat(ask(Endpoints.WHY_REBOOTED, "node=bob").verdict())
         .isEqualTo("bob was fenced by pdu: alice received no heartbeat from the node for 1s");
+  }
+
+  @Test
+  void aStartThatDependsOnProbesIsNotReportedAsCertain() {
+    order(new Order.TargetRoleOrder(new ResourceId("web"), Role.STOPPED, Optional.empty(), ""));
+    order(new Order.TargetRoleOrder(new ResourceId("web"), Role.STARTED, Optional.empty(), ""));
+
+    assertThat(events(ResourceEvents.ActionPlanned.class))
+        .extracting(HistoryEvent::text)
+        .filteredOn(text -> text.startsWith("decided that web starts on bob"))
+        .extracting(text -> text.contains("only if it is not running yet"))
+        .containsExactly(true, false);
   }
 
   @Test

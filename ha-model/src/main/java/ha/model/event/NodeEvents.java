@@ -182,10 +182,11 @@ public interface NodeEvents {
     }
   }
 
+  /** The node may have been on already, for example if a restarted daemon repeats the power-on. */
   record NodePoweredOn(NodeName node) implements Described {
     @Override
     public String text() {
-      return node + " was powered on again";
+      return node + " is powered on";
     }
   }
 

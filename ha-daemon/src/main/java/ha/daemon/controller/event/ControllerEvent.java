@@ -55,7 +55,7 @@ public sealed interface ControllerEvent
 
       /** For the log. */
       public String sentence(NodeName node) {
-        return on ? node + " was powered on again" : node + " stays off: " + detail;
+        return on ? node + " is powered on" : node + " stays off: " + detail;
       }
     }
   }

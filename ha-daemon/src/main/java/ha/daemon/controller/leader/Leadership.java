@@ -399,7 +399,7 @@ public final class Leadership {
     }
     if (fresh) {
       fresh = false;
-      entries.note(notes.of(plan(), step.wall()), step);
+      entries.note(notes.of(prepared(), step.wall()), step);
     }
     if (execution.isComplete()) {
       services.write(step);
