@@ -7,7 +7,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from kvmlab import benchmark, hardware, scenarios
+from kvmlab import benchmark, hardware, migration_benchmark, scenarios
 from kvmlab.cluster import Failure, running_cluster
 from kvmlab.guest import Guest
 from nslab import builds, had
@@ -41,14 +41,23 @@ def _count(text: str) -> int:
     return int(text)
 
 
+def _mib(text: str) -> int:
+    if not text.isdecimal() or not 1 <= int(text) <= 2048:
+        raise argparse.ArgumentTypeError("expected a number from 1 to 2048")
+    return int(text)
+
+
 def _parser() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(prog="lab/kvm", description=__doc__)
     commands = parser.add_subparsers(dest="command", required=True)
     test = commands.add_parser("test", help="inject faults, and check the guest's records")
     names = f"default: {' '.join(scenarios.SCENARIOS)}; only on request: evacuate"
     test.add_argument("scenarios", nargs="*", type=_scenario, help=names)
-    bench = commands.add_parser("bench", help="measure the cost of many idle guests")
+    bench = commands.add_parser("bench", help="measure the cost of many idle guests, or a live migration")
     bench.add_argument("counts", nargs="*", type=_count, default=[1, 10, 25, 50], help="default: 1 10 25 50")
+    bench.add_argument("--migrate", type=_mib, metavar="MIB", help="compare migrations of this much memory with virsh")
+    bench.add_argument("--runs", type=_count, default=4, help="migrations of each kind (4)")
+    bench.add_argument("--transport", choices=["native", "tunnel"], help="default: both")
     up = commands.add_parser("up", help="start a cluster with one guest, and keep it running")
     up.add_argument("--evacuation", action="store_true", help="monitor the hardware, and evacuate a faulty node")
     for command in (test, bench, up):
@@ -104,6 +113,9 @@ def _with_new_cluster(options: argparse.Namespace) -> None:
         if options.command == "test":
             names = options.scenarios or scenarios.SCENARIOS
             scenarios.run_all(cluster, [(name, ALL_SCENARIOS[name]) for name in names])
+        elif options.command == "bench" and options.migrate:
+            transports = [options.transport] if options.transport else ["native", "tunnel"]
+            migration_benchmark.measure(cluster, options.migrate, options.runs, transports)
         elif options.command == "bench":
             benchmark.measure(cluster, options.counts)
         else:

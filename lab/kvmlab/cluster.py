@@ -10,7 +10,7 @@ from typing import Any
 from kvmlab.guest import Guest
 from nslab import had
 from nslab.lab import Lab
-from nslab.node import Node
+from nslab.node import Node, address
 from nslab.system import Argument, require, run, wait_until
 
 BOOT = Path(__file__).with_name("boot-libvirt")
@@ -91,10 +91,10 @@ class Cluster:
             shutil.copytree(ssh, node.disk.directory / "root/.ssh")
             (node.disk.directory / "hosts").write_text(f"127.0.0.1 localhost\n{hosts}")
 
-    def add_guest(self, name: str, idle: bool = False) -> Guest:
+    def add_guest(self, name: str, idle: bool = False, used_mib: int = 0) -> Guest:
         """Takes effect at the next apply()."""
         guest = Guest(self.lab.directory, name)
-        guest.create(idle)
+        guest.create(idle, used_mib)
         hosts = " ".join(f"{node.name}={node.address(REPLICATION_LINK)}" for node in self.nodes)
         self.resources[name] = {
             "agent": "libvirt",
@@ -103,6 +103,20 @@ class Cluster:
             "operations": {"migrate_to": {"on-fail": "stay"}},
         }
         return guest
+
+    def set_migration_options(self, native: bool, bandwidth: int | None = None) -> None:
+        """Takes effect at the next apply()."""
+        options = self.config["cluster"]
+        network = f"{address(REPLICATION_LINK, 0)}/24" if native else None
+        for key, value in (("private-migration-network", network), ("migration-bandwidth", bandwidth)):
+            options.pop(key, None)
+            if value:
+                options[key] = value
+
+    def configure_migration(self, native: bool, bandwidth: int | None = None) -> None:
+        self.set_migration_options(native, bandwidth)
+        self.apply()
+        self.settle()
 
     def _config_text(self) -> str:
         return json.dumps(self.config, indent=1) + "\n"  # JSON is valid YAML.

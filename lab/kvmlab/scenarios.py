@@ -36,14 +36,14 @@ class Run:
         problems = had.request(self.source, "/v1/status", timeout=60)["problems"]
         return any(problem["code"] == "resource-degraded" for problem in problems)
 
-    def migrate(self, source: Node, target: Node) -> None:
-        virsh(source, "migrate-setspeed", self.guest.name, 10000)
+    def migrate(self, source: Node, target: Node, native: bool = False) -> None:
+        self.cluster.configure_migration(native)
         hactl(source, "migrate", self.guest.name, "--to", target.name, "--yes")
 
-    def start_slow_migration(self) -> None:
+    def start_slow_migration(self, native: bool = False) -> None:
         """Returns while memory is being copied, which would take about a minute."""
         name = self.guest.name
-        virsh(self.source, "migrate-setspeed", name, 1)
+        self.cluster.configure_migration(native, bandwidth=1)
         self.cluster.order("MigrateOrder", resource=name, to=self.target.name)
         copying = re.compile(r"Memory processed: +[1-9]")
         expect("memory is being copied", lambda: copying.search(virsh(self.source, "domjobinfo", name, check=False)))
@@ -122,13 +122,51 @@ def migrate(run: Run) -> None:
         run.expect_outcome(target)
 
 
-def lose_link(run: Run) -> None:
+def native(run: Run) -> None:
+    """A native migration listens only on the private link. It is canceled, and succeeds without its bandwidth limit."""
+    address = run.target.address(REPLICATION_LINK)
+    run.start_slow_migration(native=True)
+    sockets = run.target.run("ss", "--no-header", "--tcp", "--all", "--numeric", "sport = :49152").stdout
+    local = {line.split()[3] for line in sockets.splitlines()}
+    if local != {f"{address}:49152"} or "LISTEN" not in sockets:
+        raise Failure(f"expected QEMU to listen only on {address}:49152, found:\n{sockets}")
+    run.cluster.order("CancelOrder", request=f"migration/{run.guest.name}")
+    run.expect_outcome(run.source)
+    run.cluster.order("CleanupOrder")
+    run.migrate(run.source, run.target, native=True)
+    run.expect_outcome(run.target)
+
+
+def block_port(run: Run) -> None:
+    """A firewall drops or rejects a native migration. The error names the fix, and the guest keeps running."""
+    run.cluster.configure_migration(native=True)
+    for verdict, commands in (("drop", ("doctor", "migrate")), ("reject", ("migrate",))):
+        undo = run.target.add_firewall([f"tcp dport 49152-49215 tcp flags syn / syn,ack {verdict}"])
+        for command in commands:
+            arguments = [run.guest.name, "--to", run.target.name, "--yes"] if command == "migrate" else []
+            result = run.source.run(had.hactl(run.source), command, *arguments, check=False)
+            output = result.stdout + result.stderr
+            run.cluster.lab.log(f"hactl {command} printed:\n{output}")
+            if result.returncode == 0 or "had-migration" not in output:
+                raise Failure(f"expected hactl {command} to fail and to name had-migration, found:\n{output}")
+        run.expect_outcome(run.source)
+        undo()
+        run.cluster.order("CleanupOrder")
+        run.cluster.settle()
+
+
+def lose_link(run: Run, native: bool = False) -> None:
     """The replication link is cut during a migration. The guest keeps running on the source."""
-    run.start_slow_migration()
+    run.start_slow_migration(native)
     reconnect = run.target.cut([REPLICATION_LINK])
     run.expect_outcome(run.source)
     reconnect()
     run.expect_outcome(run.source)
+
+
+def lose_native_link(run: Run) -> None:
+    """The replication link is cut during a native migration. The guest keeps running on the source."""
+    lose_link(run, native=True)
 
 
 def lose_target(run: Run) -> None:
@@ -157,7 +195,10 @@ def isolate_source(run: Run) -> None:
 
 SCENARIOS: dict[str, Callable[[Run], None]] = {
     scenario.__name__.replace("_", "-"): scenario
-    for scenario in (kill_guest, kill_libvirtd, cancel, migrate, lose_link, lose_target, lose_source, isolate_source)
+    for scenario in (
+        *(kill_guest, kill_libvirtd, cancel, migrate, native, block_port),
+        *(lose_link, lose_native_link, lose_target, lose_source, isolate_source),
+    )
 }
 
 
@@ -187,6 +228,7 @@ def run_all(cluster: Cluster, selected: Sequence[tuple[str, Callable[[Run], None
         run = Run(cluster, guest)
         scenario(run)
         cluster.order("CleanupOrder")
+        cluster.set_migration_options(native=False)
         run.set_monitor_interval("10s")
         print(f"  passed in {time.monotonic() - run.started:.0f} s", flush=True)
     last = Run(cluster, guest)

@@ -1,14 +1,14 @@
 """Runs the VM of the tutorial under Corosync and Pacemaker, with VirtualDomain and ocf:linbit:drbd."""
 
 import re
+from collections.abc import Sequence
 
 from stack import layout
 from stack.lab import Lab
-from stack.volume_faults import PATIENCE, VOLUME
+from stack.volume_faults import PATIENCE
 from stack.wire_bridges import CLIENT
 from stack.xen_tutorial import VM
 
-DOMAIN_FILE = f"/etc/{VM}.xml"
 HANDLERS = 'fence-peer "/usr/lib/drbd/crm-fence-peer.sh"; after-resync-target "/usr/lib/drbd/crm-unfence-peer.sh";'
 
 # The handler of Debian 13 predates Pacemaker 3, which has no role "Master" and stores node states as timestamps.
@@ -57,8 +57,51 @@ def fence_device(node: str) -> str:
 </primitive>"""
 
 
-# The monitor intervals are those that the agents recommend. With "off", a failover does not wait for the power-on.
-CONFIGURATION = f"""\
+def domain_file(vm: str) -> str:
+    return f"/etc/{vm}.xml"
+
+
+def _resources(vm: str, suffix: str) -> str:
+    """The monitor intervals are those that the agents recommend."""
+    return f"""\
+  <clone id="volume{suffix}">
+    <meta_attributes id="volume-options{suffix}">
+      <nvpair id="promotable{suffix}" name="promotable" value="true"/>
+      <nvpair id="notify{suffix}" name="notify" value="true"/>
+    </meta_attributes>
+    <primitive id="drbd{suffix}" class="ocf" provider="linbit" type="drbd">
+      <instance_attributes id="drbd-parameters{suffix}">
+        <nvpair id="drbd-resource{suffix}" name="drbd_resource" value="{vm}-disk"/>
+      </instance_attributes>
+      <operations>
+        <op id="drbd-promoted{suffix}" name="monitor" interval="10s" role="Promoted"/>
+        <op id="drbd-unpromoted{suffix}" name="monitor" interval="20s" role="Unpromoted"/>
+      </operations>
+    </primitive>
+  </clone>
+  <primitive id="vm{suffix}" class="ocf" provider="heartbeat" type="VirtualDomain">
+    <instance_attributes id="vm-parameters{suffix}">
+      <nvpair id="vm-config{suffix}" name="config" value="{domain_file(vm)}"/>
+      <nvpair id="vm-hypervisor{suffix}" name="hypervisor" value="qemu:///system"/>
+    </instance_attributes>
+    <operations><op id="vm-monitor{suffix}" name="monitor" interval="10s"/></operations>
+  </primitive>
+"""
+
+
+def _constraints(suffix: str) -> str:
+    return f"""\
+  <rsc_colocation id="together{suffix}" rsc="vm{suffix}" with-rsc="volume{suffix}"
+    with-rsc-role="Promoted" score="INFINITY"/>
+  <rsc_order id="order{suffix}" first="volume{suffix}" first-action="promote"
+    then="vm{suffix}" then-action="start"/>
+"""
+
+
+def configuration(more_vms: Sequence[str] = ()) -> str:
+    """With the action "off", a failover does not wait for the power-on."""
+    suffixes = {VM: ""} | {vm: f"-{vm}" for vm in more_vms}
+    return f"""\
 <configuration>
 <crm_config><cluster_property_set id="cib-bootstrap-options">
   <nvpair id="action" name="stonith-action" value="off"/>
@@ -66,32 +109,9 @@ CONFIGURATION = f"""\
 <nodes><node id="1" uname="alice"/><node id="2" uname="bob"/></nodes>
 <resources>
   {fence_device("alice")}{fence_device("bob")}
-  <clone id="volume">
-    <meta_attributes id="volume-options">
-      <nvpair id="promotable" name="promotable" value="true"/><nvpair id="notify" name="notify" value="true"/>
-    </meta_attributes>
-    <primitive id="drbd" class="ocf" provider="linbit" type="drbd">
-      <instance_attributes id="drbd-parameters">
-        <nvpair id="drbd-resource" name="drbd_resource" value="{VOLUME}"/>
-      </instance_attributes>
-      <operations>
-        <op id="drbd-promoted" name="monitor" interval="10s" role="Promoted"/>
-        <op id="drbd-unpromoted" name="monitor" interval="20s" role="Unpromoted"/>
-      </operations>
-    </primitive>
-  </clone>
-  <primitive id="vm" class="ocf" provider="heartbeat" type="VirtualDomain">
-    <instance_attributes id="vm-parameters">
-      <nvpair id="vm-config" name="config" value="{DOMAIN_FILE}"/>
-      <nvpair id="vm-hypervisor" name="hypervisor" value="qemu:///system"/>
-    </instance_attributes>
-    <operations><op id="vm-monitor" name="monitor" interval="10s"/></operations>
-  </primitive>
-</resources>
+{"".join(_resources(vm, suffix) for vm, suffix in suffixes.items())}</resources>
 <constraints>
-  <rsc_colocation id="together" rsc="vm" with-rsc="volume" with-rsc-role="Promoted" score="INFINITY"/>
-  <rsc_order id="order" first="volume" first-action="promote" then="vm" then-action="start"/>
-</constraints>
+{"".join(map(_constraints, suffixes.values()))}</constraints>
 <rsc_defaults><meta_attributes id="resource-defaults">
   <nvpair id="stickiness" name="resource-stickiness" value="100"/>
 </meta_attributes></rsc_defaults>
@@ -100,6 +120,10 @@ CONFIGURATION = f"""\
 </meta_attributes></op_defaults>
 </configuration>
 """
+
+
+DOMAIN_FILE = domain_file(VM)
+CONFIGURATION = configuration()
 
 # The usual way to follow the network. The interval and the dampening are the agent's defaults.
 # Without a timeout, the agent derives one from the operation's timeout, and waits 36 s for a reply.
@@ -117,22 +141,30 @@ PING = f"""\
   </rule></rsc_location>"""
 # On a slow host with one CPU, Pacemaker would otherwise run only one action at a time.
 NO_THROTTLING = '<nvpair id="load" name="load-threshold" value="1000%"/></cluster_property_set>'
-STOCK_CONFIGURATION = CONFIGURATION.replace("</resources>\n<constraints>", PING).replace(
-    "</cluster_property_set>", NO_THROTTLING
-)
 
 
-def start(lab: Lab, token_ms: int, configuration: str = CONFIGURATION) -> None:
+def unthrottled(xml: str) -> str:
+    return xml.replace("</cluster_property_set>", NO_THROTTLING)
+
+
+STOCK_CONFIGURATION = unthrottled(CONFIGURATION.replace("</resources>\n<constraints>", PING))
+
+
+def start(lab: Lab, token_ms: int, xml: str = CONFIGURATION) -> None:
     script = f"""set -e
 cat >/etc/corosync/corosync.conf <<'END'
 {corosync_conf(token_ms)}END
 (umask 077; for i in $(seq 8); do cat /etc/had/key; done >/etc/corosync/authkey)
-sed -i 's|fence-peer .*|{HANDLERS}|' /etc/drbd.d/{VOLUME}.res
+sed -i 's|fence-peer .*|{HANDLERS}|' /etc/drbd.d/*-disk.res
 systemctl enable --now pacemaker
 """
     lab.together(lambda node: node.must(script, PATIENCE))
     lab.wait("Pacemaker is idle", lambda: is_idle(lab), PATIENCE, pause=3)
-    lab.alice.must(f"cibadmin --replace --scope configuration --xml-pipe <<'END'\n{configuration}END")
+    configure(lab, xml)
+
+
+def configure(lab: Lab, xml: str) -> None:
+    lab.alice.must(f"cibadmin --replace --scope configuration --xml-pipe <<'END'\n{xml}END")
 
 
 def is_idle(lab: Lab) -> bool:
