@@ -1,5 +1,6 @@
 package ha.agents;
 
+import ha.model.definition.MigrationSettings;
 import ha.model.FixedMap;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -37,6 +38,11 @@ public interface ClusterView {
   /** The local copy of the cluster state. Returns immediately. */
   default ClusterRecord record() {
     return ClusterRecord.EMPTY;
+  }
+
+  /** From the current configuration. Returns immediately. */
+  default MigrationSettings migrationSettings() {
+    return MigrationSettings.DEFAULT;
   }
 
   /** An attribute of this node in the local copy of the cluster state. Returns immediately. */

@@ -247,8 +247,7 @@ public final class LibvirtAgent implements ResourceAgent {
       return AgentResult.failed("not migrated: " + status.describe());
     }
     LiveMigration migration =
-        new LiveMigration(
-            call, domain.withUuid(active.uuid()), host, new MigrationWatch(call, cluster), paused);
+        new LiveMigration(call, domain.withUuid(active.uuid()), host, cluster, paused);
     return AgentResult.inOrder(
         () -> permit.during(call, () -> migration.run(processes, scratchFile(call))),
         () -> forget(call));

@@ -1,8 +1,10 @@
 package ha.agents.libvirt;
 
+import ha.agents.ClusterView;
+import ha.model.definition.MigrationSettings;
+import java.util.ArrayList;
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
-import ha.agents.ToolRun.Answer;
 import ha.agents.command.Following;
 import ha.agents.libvirt.DomainStatus.Active;
 import ha.agents.libvirt.DomainStatus.Phase;
@@ -29,6 +31,8 @@ final class LiveMigration {
   /** The limit for a command while the guest may be paused. */
   private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
+  private static final Duration PORT_TIMEOUT = Duration.ofSeconds(10);
+
   private static final Pattern NO_JOB = Pattern.compile("(?m)^Job type: +None");
 
   private final AgentCall call;
@@ -38,19 +42,25 @@ final class LiveMigration {
   private final Virsh source;
   private final Virsh target;
   private final MigrationWatch watch;
+  private final MigrationJob job;
+  private final MigrationSettings settings;
+  private final Optional<NativeTransport> nativeTransport;
   private final boolean paused;
   private volatile Optional<MonoTime> suspended = Optional.empty();
   private Optional<Duration> pause = Optional.empty();
 
   LiveMigration(
-      AgentCall call, ManagedDomain domain, String host, MigrationWatch watch, boolean paused) {
+      AgentCall call, ManagedDomain domain, String host, ClusterView cluster, boolean paused) {
     this.paused = paused;
     this.call = call;
-    this.watch = watch;
+    this.watch = new MigrationWatch(call, cluster);
     this.domain = domain;
     this.uuid = domain.uuid().orElseThrow();
     this.host = host;
     this.source = Virsh.local(call);
+    this.job = new MigrationJob(source, uuid);
+    this.settings = cluster.migrationSettings();
+    this.nativeTransport = NativeTransport.to(host, settings);
     String uri = call.parameter("migration-uri").orElse("qemu+ssh://%n/system?no_tty=1");
     this.target =
         new Virsh(
@@ -62,7 +72,7 @@ final class LiveMigration {
   AgentResult run(QemuProcesses processes, Path scratch) throws InterruptedException {
     AgentResult result;
     try (Following _ = source.followEvents(uuid, this::onEvent)) {
-      result = watch.run(() -> migrate(processes, scratch), new MigrationJob(source, uuid));
+      result = watch.run(() -> migrate(processes, scratch), job);
     }
     pause.ifPresent(watch::reportPause);
     return result;
@@ -94,17 +104,20 @@ final class LiveMigration {
 
   private AgentResult move(QemuProcesses processes, ResumeConnection connection)
       throws InterruptedException {
-    AgentResult result =
-        AgentResult.inOrder(
-            this::activateDisks, () -> source.markMigrating(uuid, paused).result("virsh"));
-    if (result instanceof AgentResult.Ok) {
-      result = transfer().result("virsh");
+    boolean seen = processes.of(domain).known().filter(qemu -> !qemu.isEmpty()).isPresent();
+    AgentResult result = AgentResult.inOrder(this::activateDisks, this::prepare, this::transfer);
+    // libvirt normally ends QEMU itself. The paused guest then need not wait for more queries.
+    boolean exited =
+        result instanceof AgentResult.Ok
+            && seen
+            && processes.of(domain).known().filter(List::isEmpty).isPresent();
+    if (!exited) {
+      DomainStatus status = source.within(MAX_PAUSE).status(domain);
+      if (!(result instanceof AgentResult.Ok) || status.is(Phase.RUNNING)) {
+        return rollBack(result.reason());
+      }
+      result = new DomainStop(call, domain, processes, false).destroy(status);
     }
-    DomainStatus status = source.within(MAX_PAUSE).status(domain);
-    if (!(result instanceof AgentResult.Ok) || status.is(Phase.RUNNING)) {
-      return rollBack(result.reason());
-    }
-    result = new DomainStop(call, domain, processes, false).destroy(status);
     // Shortens the pause. If this fails, migrate_from resumes the domain.
     if (result instanceof AgentResult.Ok && !paused && connection.resume(uuid)) {
       pause = suspended.map(call.clock().now()::since);
@@ -125,30 +138,42 @@ final class LiveMigration {
   }
 
   private List<String> problems(Path scratch) throws InterruptedException {
-    Optional<String> running = source.read("dumpxml", "--migratable", "--update-cpu", uuid);
+    List<String> problems;
     try {
-      return new TargetCheck(source, target, DomainXml.parse(running.orElse("")), scratch)
-          .problems(domain, VmParameters.checksMemory(call));
+      problems =
+          new TargetCheck(source, target, DomainXml.parse(job.inspect()), scratch)
+              .problems(domain, VmParameters.checksMemory(call));
     } catch (XMLStreamException e) {
       return List.of("nothing was checked, because virsh dumpxml failed on this node");
     }
+    // The target has answered by now, so only a firewall can keep the ports from answering.
+    return problems.isEmpty()
+        ? nativeTransport
+            .flatMap(transport -> transport.problem(PORT_TIMEOUT))
+            .map(problem -> List.of(problem + "; " + NativeTransport.FIREWALL_FIX))
+            .orElse(problems)
+        : problems;
   }
 
-  /** The memory travels through the libvirt connection, so it is encrypted like the connection. */
-  private Answer transfer() throws InterruptedException {
+  private AgentResult prepare() throws InterruptedException {
+    return source.markMigrating(uuid, paused, job.setLimits(settings.bandwidth())).result("virsh");
+  }
+
+  /** A tunneled transfer uses the libvirt connection, so it is encrypted like that connection. */
+  private AgentResult transfer() throws InterruptedException {
     Duration forRollback = call.share(3, Duration.ofMinutes(1));
     MonoTime deadline = call.clock().now().plus(call.remaining().minus(forRollback));
-    return source.runUntil(
-        deadline,
-        "migrate",
-        "--live",
-        "--p2p",
-        "--tunnelled",
-        "--suspend",
-        "--auto-converge",
-        "--abort-on-error",
-        uuid,
-        target.uri());
+    List<String> words =
+        new ArrayList<>(
+            List.of(
+                "migrate", "--live", "--p2p", "--suspend", "--auto-converge", "--abort-on-error"));
+    words.addAll(nativeTransport.map(NativeTransport::options).orElse(List.of("--tunnelled")));
+    words.addAll(List.of(uuid, target.uri()));
+    AgentResult result = source.runUntil(deadline, words.toArray(String[]::new)).result("virsh");
+    // A firewall that rejects connections passes the port test. The text only selects the advice.
+    return nativeTransport.isPresent() && result.reason().contains("unable to connect to server")
+        ? AgentResult.failed(result.reason() + "; " + NativeTransport.FIREWALL_FIX)
+        : result;
   }
 
   private AgentResult rollBack(String error) throws InterruptedException {
@@ -163,7 +188,7 @@ final class LiveMigration {
       status = source.status(domain);
     }
     if (status instanceof Active) {
-      source.unmarkMigrating(uuid);
+      source.unmarkMigrating(uuid, job.restoreLimits());
     }
     // Even a complete copy is worthless: the source may have run and written since it was made.
     if (copy instanceof Active && target.isMarkedMigrating(uuid)) {

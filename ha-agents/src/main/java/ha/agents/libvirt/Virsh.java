@@ -1,5 +1,6 @@
 package ha.agents.libvirt;
 
+import java.util.stream.Stream;
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.ToolRun;
@@ -78,19 +79,27 @@ record Virsh(AgentCall call, String uri, Duration responseTimeout) {
    * output. The map is empty if the last query has failed.
    */
   Map<List<String>, String> readAll(List<List<String>> queries) throws InterruptedException {
-    String script =
-        queries.stream()
-            .map(words ->
-                words.stream()
-                    .map(word -> "'" + word.replace("'", "'\\''") + "'")
-                    .collect(Collectors.joining(" ")))
-            .collect(Collectors.joining("; echo " + SEPARATOR + "; "));
+    String script = script(queries.stream(), "; echo " + SEPARATOR + "; ");
     String[] outputs = read(script).map(all -> all.split(SEPARATOR, -1)).orElse(new String[0]);
     return outputs.length != queries.size()
         ? Map.of()
         : IntStream.range(0, outputs.length)
             .boxed()
             .collect(Collectors.toMap(queries::get, i -> outputs[i].strip()));
+  }
+
+  /** Runs several commands in one process. Only the last one determines the exit code. */
+  private Answer runAll(List<List<String>> first, String... last) throws InterruptedException {
+    return run(script(Stream.concat(first.stream(), Stream.of(List.of(last))), "; "));
+  }
+
+  private static String script(Stream<List<String>> commands, String delimiter) {
+    return commands
+        .map(words ->
+            words.stream()
+                .map(word -> "'" + word.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining(" ")))
+        .collect(Collectors.joining(delimiter));
   }
 
   private Answer query(String... arguments) throws InterruptedException {
@@ -180,9 +189,10 @@ record Virsh(AgentCall call, String uri, Duration responseTimeout) {
     UNKNOWN
   }
 
-  Answer markMigrating(String uuid, boolean paused) throws InterruptedException {
+  /** The commands in {@code first} run in the same process, and may fail. */
+  Answer markMigrating(String uuid, boolean paused, List<List<String>> first) throws InterruptedException {
     String element = paused ? "<migration paused='yes'/>" : "<migration/>";
-    return run("metadata", uuid, MIGRATION_MARK, "--live", "--key=ha", "--set=" + element);
+    return runAll(first, "metadata", uuid, MIGRATION_MARK, "--live", "--key=ha", "--set=" + element);
   }
 
   MigrationMark migrationMark(String uuid) throws InterruptedException {
@@ -201,6 +211,10 @@ record Virsh(AgentCall call, String uri, Duration responseTimeout) {
   }
 
   void unmarkMigrating(String uuid) throws InterruptedException {
-    run("metadata", uuid, MIGRATION_MARK, "--live", "--remove");
+    unmarkMigrating(uuid, List.of());
+  }
+
+  void unmarkMigrating(String uuid, List<List<String>> first) throws InterruptedException {
+    runAll(first, "metadata", uuid, MIGRATION_MARK, "--live", "--remove");
   }
 }

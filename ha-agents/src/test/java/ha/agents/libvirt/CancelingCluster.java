@@ -1,5 +1,6 @@
 package ha.agents.libvirt;
 
+import ha.model.definition.MigrationSettings;
 import ha.agents.AttributeSink;
 import ha.agents.Calls;
 import ha.agents.ClusterView;
@@ -25,6 +26,7 @@ public final class CancelingCluster implements ClusterView {
   volatile boolean cancelOnProgress;
   public volatile Optional<MonoTime> shutdown = Optional.empty();
   public volatile ClusterRecord state = ClusterRecord.EMPTY;
+  volatile MigrationSettings migration = MigrationSettings.DEFAULT;
   private final Supplier<Calls> source;
 
   public CancelingCluster(Supplier<Calls> source) {
@@ -48,6 +50,11 @@ public final class CancelingCluster implements ClusterView {
         .filter(progress -> cancelOnProgress && progress.remaining().isPresent())
         .filter(_ -> name.equals(MigrationProgress.cancelAttribute(vm)))
         .map(MigrationProgress::id);
+  }
+
+  @Override
+  public MigrationSettings migrationSettings() {
+    return migration;
   }
 
   @Override

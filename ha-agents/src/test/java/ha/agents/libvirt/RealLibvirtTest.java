@@ -1,5 +1,6 @@
 package ha.agents.libvirt;
 
+import ha.model.definition.MigrationSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -220,6 +221,44 @@ final class RealLibvirtTest extends TwoLibvirtHosts {
     assertThat(disk.boots()).isEqualTo(1);
   }
 
+  /** QEMU 7.2 aborts if a guest migrates again without having run in between. */
+  @Test
+  void aPausedGuestSurvivesConsecutiveNativeMigrations() throws Exception {
+    cluster.migration = new MigrationSettings(Optional.of("127.0.0.0/8"), Optional.empty());
+    useAddressForBob("127.0.0.2");
+    boot();
+    alice.host.virsh("suspend", "web");
+    for (Node source : List.of(alice, bob, alice)) {
+      assertThat(source.run(Operation.MIGRATE_TO)).isEqualTo(AgentResult.OK);
+      assertDegraded((source.equals(alice) ? bob : alice).run(Operation.MIGRATE_FROM), "paused");
+    }
+    bob.host.virsh("resume", "web");
+    assertRunsOnlyOn(bob);
+  }
+
+  @Test
+  void tunnelsUnlessBothAddressesAreInThePrivateNetwork() throws Exception {
+    useAddressForBob("127.0.0.2");
+    boot();
+    List<String> arguments = new CopyOnWriteArrayList<>();
+    intercept(
+        "migrate",
+        (command, _) -> {
+          arguments.addAll(command.arguments());
+          return new CommandOutcome.Exited(1, "error", Duration.ZERO);
+        });
+    // The route to 127.0.0.2 has the source address 127.0.0.1.
+    for (String network : List.of("127.0.0.1/32", "127.0.0.2/32")) {
+      cluster.migration = new MigrationSettings(Optional.of(network), Optional.empty());
+      alice.run(Operation.MIGRATE_TO);
+      assertThat(arguments).contains("--tunnelled");
+      arguments.clear();
+    }
+    cluster.migration = new MigrationSettings(Optional.of("127.0.0.0/30"), Optional.empty());
+    alice.run(Operation.MIGRATE_TO);
+    assertThat(arguments).contains("--listen-address=127.0.0.2").doesNotContain("--tunnelled");
+  }
+
   @Test
   void aSlowVirshFailsNoOperationAndKillsNoGuest() throws Exception {
     for (Node node : List.of(alice, bob)) {
@@ -283,6 +322,29 @@ final class RealLibvirtTest extends TwoLibvirtHosts {
   }
 
   @Test
+  void runsNoQueryBetweenTheTransferAndTheResume() throws Exception {
+    boot();
+    List<List<String>> commands = new CopyOnWriteArrayList<>();
+    alice.calls.running((command, deadline) -> {
+      // The progress is queried on another thread.
+      if (!command.arguments().contains("domjobinfo") && !command.arguments().contains("sh")) {
+        commands.add(command.arguments());
+      }
+      return alice.host.commands().run(command, deadline);
+    });
+    assertThat(alice.run(Operation.MIGRATE_TO)).isEqualTo(AgentResult.OK);
+    assertThat(commands.getLast()).contains("migrate");
+  }
+
+  @Test
+  void aSourceThatSurvivesTheTransferKeepsTheTargetPaused() throws Exception {
+    boot();
+    intercept("migrate", (_, _) -> new CommandOutcome.Exited(0, "", Duration.ZERO));
+    assertFailed(alice.run(Operation.MIGRATE_TO), "the domain keeps running on this node");
+    assertRunsOnlyOn(alice);
+  }
+
+  @Test
   void theTargetResumesTheGuestIfTheSourceCouldNot() throws Exception {
     boot();
     alice.calls.running((command, deadline) ->
@@ -324,7 +386,7 @@ final class RealLibvirtTest extends TwoLibvirtHosts {
             .formatted(Files.write(shared.resolve("filler"), filler));
     writeXml(xml -> xml.replace(">16<", ">80<").replace("</domain>", loader + "</domain>"));
     boot();
-    alice.host.virsh("migrate-setspeed", "web", "1");
+    cluster.migration = new MigrationSettings(Optional.empty(), Optional.of(1));
   }
 
   @Test
@@ -333,6 +395,8 @@ final class RealLibvirtTest extends TwoLibvirtHosts {
     cluster.cancelOnProgress = true;
     assertFailed(alice.run(Operation.MIGRATE_TO), "canceled on request");
     assertRunsOnlyOn(alice);
+    assertThat(alice.host.virsh("migrate-getspeed", "web")).isNotEqualTo("1");
+    assertThat(alice.host.virsh("migrate-getmaxdowntime", "web")).isEqualTo("300");
     cluster.cancelOnProgress = false;
     intercept("migrate", (command, _) -> killOnceActive(command));
     assertFailed(alice.run(Operation.MIGRATE_TO), "the domain keeps running on this node");

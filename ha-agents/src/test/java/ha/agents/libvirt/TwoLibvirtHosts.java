@@ -1,5 +1,7 @@
 package ha.agents.libvirt;
 
+import java.util.TreeMap;
+import ha.model.definition.MigrationSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -90,6 +92,7 @@ abstract class TwoLibvirtHosts extends AgentContract {
   protected Calls prepare() throws IOException {
     cluster.shutdown = Optional.empty();
     cluster.state = ClusterRecord.EMPTY;
+    cluster.migration = MigrationSettings.DEFAULT;
     disk = GuestDisk.create(shared.resolve("disk"), true);
     writeXml(UnaryOperator.identity());
     alice = node("alice", "bob");
@@ -125,6 +128,13 @@ abstract class TwoLibvirtHosts extends AgentContract {
         host,
         new LibvirtAgent(AgentSettings.of(run, run).with(cluster), host.system()),
         new Calls("libvirt", "web").with(parameters(name, peer)).running(host.commands()));
+  }
+
+  /** Makes alice reach bob at a loopback address. */
+  void useAddressForBob(String address) {
+    Map<String, String> parameters = new TreeMap<>(parameters("alice", address));
+    parameters.put("migration-uri", bob.host.uri());
+    alice.calls.with(parameters);
   }
 
   private Map<String, String> parameters(String name, String peer) {

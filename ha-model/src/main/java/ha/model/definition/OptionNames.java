@@ -19,6 +19,8 @@ public final class OptionNames {
     public static final String FENCE_TIMEOUT = "fence-timeout";
     public static final String STARTUP_FENCING = "startup-fencing";
     public static final String MIGRATION_LIMIT = "migration-limit";
+    public static final String MIGRATION_BANDWIDTH = "migration-bandwidth";
+    public static final String PRIVATE_MIGRATION_NETWORK = "private-migration-network";
     public static final String RESYNC_MIN_RATE = "resync-min-rate";
     public static final String RESYNC_MAX_RATE = "resync-max-rate";
     public static final String HARDWARE_MONITORING = "hardware-monitoring";

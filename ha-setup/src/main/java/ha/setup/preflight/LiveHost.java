@@ -1,5 +1,6 @@
 package ha.setup.preflight;
 
+import ha.model.definition.MigrationSettings;
 import ha.api.DoctorFinding;
 import ha.api.LastBackup;
 import ha.api.NodeCheckup;
@@ -70,6 +71,7 @@ public final class LiveHost {
       HostPreflight.sharedPort(source, List.copyOf(addresses.values())).ifPresent(issues::add);
       watchdog();
       otherManagers();
+      migrationNetwork();
       LvmFilter.check(source, definitions).ifPresent(issues::add);
       software.putAll(SoftwareVersions.of(source, issues::add));
       certificates.addAll(DeviceCertificates.of(definitions, config.node(), issues::add));
@@ -146,6 +148,19 @@ public final class LiveHost {
             "cannot check the link " + link + ": " + cause,
             "compare the node's links with the output of: ip address"));
     return Optional.empty();
+  }
+
+  private void migrationNetwork() {
+    if (MigrationSettings.of(definitions).privateNetwork().isEmpty()) {
+      return;
+    }
+    try {
+      List<String> own =
+          OwnNetworks.of(source, Set.of()).stream().map(OwnAddress::address).toList();
+      issues.addAll(new MigrationNetworkCheck(definitions, config.node()).run(own));
+    } catch (ToolFailure e) {
+      issues.add(e.skipped("the migration network"));
+    }
   }
 
   /** A daemon does not start unless it can open its configured watchdog. */

@@ -69,6 +69,7 @@ final class HostedDrbdAgent implements MonoClock, Commands, AttributeSink {
             daemon.machine().name(),
             this::ask,
             () -> daemon.core().controller().record(),
+            Optional::empty,
             Optional::empty);
     Path root = volume.systemRoot();
     this.agent =

@@ -1,5 +1,6 @@
 package ha.daemon.api.config;
 
+import ha.model.definition.MigrationSettings;
 import ha.api.ApiError.Kind;
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
@@ -312,6 +313,11 @@ public final class ApplyHandler {
         Build.SINGLE_FAILURES,
         next.vms().values().stream().anyMatch(VmSpec::usesLibraryOrOva),
         "an image from the library or from an OVA",
+        s);
+    requireFormat(
+        Build.SINGLE_FAILURES,
+        MigrationSettings.areSetIn(next),
+        "'private-migration-network' or 'migration-bandwidth'",
         s);
     requireWitnessFormat(s, next);
     requireFormat(Build.SINGLE_FAILURES, next.backup().isPresent(), "'backup'", s);

@@ -1,5 +1,7 @@
 package ha.daemon.runtime.agent;
 
+import ha.model.definition.MigrationSettings;
+import ha.model.definition.Definitions;
 import ha.agents.ClusterPicture;
 import ha.agents.ClusterView;
 import ha.api.ApiError;
@@ -46,7 +48,8 @@ public record ClusterFacts(
     NodeName self,
     Function<ApiCall, CompletableFuture<ApiReply>> api,
     Supplier<ClusterRecord> state,
-    Supplier<Optional<MonoTime>> shutdown)
+    Supplier<Optional<MonoTime>> shutdown,
+    Supplier<Optional<Definitions>> definitions)
     implements ClusterView {
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
@@ -58,6 +61,11 @@ public record ClusterFacts(
   @Override
   public ClusterRecord record() {
     return state.get();
+  }
+
+  @Override
+  public MigrationSettings migrationSettings() {
+    return definitions.get().map(MigrationSettings::of).orElse(MigrationSettings.DEFAULT);
   }
 
   @Override

@@ -18,6 +18,7 @@ public final class Checks {
     SizeChecks.run(definitions, findings);
     new NodeChecks(definitions, context.clusterPlaces, findings).run();
     new FencingChecks(definitions, context, findings).run();
+    new MigrationChecks(definitions, context.clusterPlaces, findings).run();
     new OrderingCycles(graph, findings).run(definitions);
     new PlacementChecks(definitions, graph, context).run();
     definitions.resources().values().forEach(new AgentChecks(context)::check);

@@ -1,0 +1,56 @@
+package ha.model.definition;
+
+import ha.model.definition.OptionNames.Cluster;
+import java.net.InetAddress;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The cluster options for the transfer of a libvirt VM's memory. They are not resource parameters,
+ * so a change restarts no VM. Values with a rule are ignored.
+ *
+ * @param privateNetwork an address with a prefix length, as validated by the configuration reader
+ * @param bandwidth the limit for one migration, in MiB/s
+ */
+public record MigrationSettings(Optional<String> privateNetwork, Optional<Integer> bandwidth) {
+  public static final MigrationSettings DEFAULT =
+      new MigrationSettings(Optional.empty(), Optional.empty());
+
+  public static MigrationSettings of(Definitions definitions) {
+    return new MigrationSettings(
+        option(definitions, Cluster.PRIVATE_MIGRATION_NETWORK),
+        option(definitions, Cluster.MIGRATION_BANDWIDTH).map(Integer::valueOf));
+  }
+
+  private static Optional<String> option(Definitions definitions, String name) {
+    return AttributeSet.withoutRule(definitions.clusterOptions(), name);
+  }
+
+  /** True if the configuration has one of the options, which older daemons cannot read. */
+  public static boolean areSetIn(Definitions definitions) {
+    return Stream.of(Cluster.PRIVATE_MIGRATION_NETWORK, Cluster.MIGRATION_BANDWIDTH)
+        .anyMatch(option -> definitions.clusterOption(option).isPresent());
+  }
+
+  /** The address, if it is in the private network. A name never is, because DNS could change it. */
+  public Optional<InetAddress> privateAddress(String host) {
+    try {
+      return Optional.of(InetAddress.ofLiteral(host)).filter(this::isPrivate);
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  public boolean isPrivate(InetAddress address) {
+    if (privateNetwork.isEmpty()) {
+      return false;
+    }
+    String[] parts = privateNetwork.get().split("/", -1);
+    byte[] network = InetAddress.ofLiteral(parts[0]).getAddress();
+    byte[] other = address.getAddress();
+    return network.length == other.length
+        && IntStream.range(0, Math.min(Integer.parseInt(parts[1]), 8 * network.length))
+            .allMatch(bit -> ((network[bit / 8] ^ other[bit / 8]) & (0x80 >> (bit % 8))) == 0);
+  }
+}
