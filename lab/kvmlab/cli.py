@@ -15,7 +15,7 @@ from nslab.node import enter_command, init_pid
 from nslab.sensors import Part, Sensors
 from nslab.system import ENVIRONMENT, SetupError, interrupt_on_termination, run
 
-ALL_SCENARIOS = scenarios.SCENARIOS | {"evacuate": hardware.evacuate}
+ALL_SCENARIOS = scenarios.SCENARIOS | scenarios.NATIVE_SCENARIOS | {"evacuate": hardware.evacuate}
 PARTS = {part.name.lower().replace("_", "-"): part for part in Part}
 
 INSTRUCTIONS = """\
@@ -51,7 +51,8 @@ def _parser() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(prog="lab/kvm", description=__doc__)
     commands = parser.add_subparsers(dest="command", required=True)
     test = commands.add_parser("test", help="inject faults, and check the guest's records")
-    names = f"default: {' '.join(scenarios.SCENARIOS)}; only on request: evacuate"
+    optional = " ".join(name for name in ALL_SCENARIOS if name not in scenarios.SCENARIOS)
+    names = f"default: {' '.join(scenarios.SCENARIOS)}; only on request: {optional}"
     test.add_argument("scenarios", nargs="*", type=_scenario, help=names)
     bench = commands.add_parser("bench", help="measure the cost of many idle guests, or a live migration")
     bench.add_argument("counts", nargs="*", type=_count, default=[1, 10, 25, 50], help="default: 1 10 25 50")

@@ -37,13 +37,19 @@ class Run:
         return any(problem["code"] == "resource-degraded" for problem in problems)
 
     def migrate(self, source: Node, target: Node, native: bool = False) -> None:
-        self.cluster.configure_migration(native)
+        if native:
+            self.cluster.configure_migration(native)
+        else:
+            virsh(source, "migrate-setspeed", self.guest.name, 10000)
         hactl(source, "migrate", self.guest.name, "--to", target.name, "--yes")
 
     def start_slow_migration(self, native: bool = False) -> None:
         """Returns while memory is being copied, which would take about a minute."""
         name = self.guest.name
-        self.cluster.configure_migration(native, bandwidth=1)
+        if native:
+            self.cluster.configure_migration(native, bandwidth=1)
+        else:
+            virsh(self.source, "migrate-setspeed", name, 1)
         self.cluster.order("MigrateOrder", resource=name, to=self.target.name)
         copying = re.compile(r"Memory processed: +[1-9]")
         expect("memory is being copied", lambda: copying.search(virsh(self.source, "domjobinfo", name, check=False)))
@@ -122,7 +128,7 @@ def migrate(run: Run) -> None:
         run.expect_outcome(target)
 
 
-def native(run: Run) -> None:
+def native_transport(run: Run) -> None:
     """A native migration listens only on the private link. It is canceled, and succeeds without its bandwidth limit."""
     address = run.target.address(REPLICATION_LINK)
     run.start_slow_migration(native=True)
@@ -195,10 +201,12 @@ def isolate_source(run: Run) -> None:
 
 SCENARIOS: dict[str, Callable[[Run], None]] = {
     scenario.__name__.replace("_", "-"): scenario
-    for scenario in (
-        *(kill_guest, kill_libvirtd, cancel, migrate, native, block_port),
-        *(lose_link, lose_native_link, lose_target, lose_source, isolate_source),
-    )
+    for scenario in (kill_guest, kill_libvirtd, cancel, migrate, lose_link, lose_target, lose_source, isolate_source)
+}
+NATIVE_SCENARIOS: dict[str, Callable[[Run], None]] = {
+    "native": native_transport,
+    "block-port": block_port,
+    "lose-native-link": lose_native_link,
 }
 
 

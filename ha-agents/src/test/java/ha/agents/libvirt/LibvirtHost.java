@@ -155,6 +155,27 @@ final class LibvirtHost implements AutoCloseable {
         .toList();
   }
 
+  /** The addresses on which this host's QEMU processes listen, in the notation of /proc/net/tcp. */
+  List<String> listeningAddresses() {
+    try {
+      List<String> sockets = new ArrayList<>();
+      for (ProcessHandle qemu : qemuProcesses()) {
+        try (Stream<Path> files = Files.list(Path.of("/proc/" + qemu.pid() + "/fd"))) {
+          for (Path file : files.toList()) {
+            sockets.add(Files.readSymbolicLink(file).toString());
+          }
+        }
+      }
+      return Files.readAllLines(Path.of("/proc/net/tcp")).stream()
+          .map(line -> line.strip().split(" +", -1))
+          .filter(row -> row[3].equals("0A") && sockets.contains("socket:[" + row[9] + "]"))
+          .map(row -> row[1].substring(0, row[1].indexOf(':')))
+          .toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   @Override
   public void close() {
     killDaemon();

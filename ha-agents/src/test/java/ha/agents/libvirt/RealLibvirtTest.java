@@ -1,6 +1,9 @@
 package ha.agents.libvirt;
 
 import ha.model.definition.MigrationSettings;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -22,7 +25,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -260,6 +262,40 @@ final class RealLibvirtTest extends TwoLibvirtHosts {
   }
 
   @Test
+  void aNativeMigrationListensOnOneAddressAndCanBeCanceled() throws Exception {
+    useAddressForBob("127.0.0.2");
+    bootWithASlowMigration();
+    cluster.migration = new MigrationSettings(Optional.of("127.0.0.0/8"), Optional.of(1));
+    cluster.cancelOnProgress = true;
+    List<String> listeners = new CopyOnWriteArrayList<>();
+    intercept(
+        "domjobabort",
+        (command, deadline) -> {
+          listeners.addAll(bob.host.listeningAddresses());
+          return alice.host.commands().run(command, deadline);
+        });
+    assertFailed(alice.run(Operation.MIGRATE_TO), "canceled on request");
+    cluster.cancelOnProgress = false;
+    assertThat(listeners).containsOnly("0200007F");
+    assertRunsOnlyOn(alice);
+  }
+
+  @Test
+  void blockedPortsLeaveTheGuestRunning() throws Exception {
+    useAddressForBob("127.0.0.3");
+    cluster.migration = new MigrationSettings(Optional.of("127.0.0.0/8"), Optional.empty());
+    boot();
+    // Like a firewall, Linux drops connection requests while a listener's queue is full.
+    InetAddress address = InetAddress.ofLiteral("127.0.0.3");
+    try (ServerSocket full = new ServerSocket(NativeTransport.LAST_PORT, 1, address);
+        Socket _ = new Socket(address, full.getLocalPort());
+        Socket _ = new Socket(address, full.getLocalPort())) {
+      assertFailed(alice.run(Operation.MIGRATE_TO), "allow the firewall service had-migration");
+    }
+    assertRunsOnlyOn(alice);
+  }
+
+  @Test
   void aSlowVirshFailsNoOperationAndKillsNoGuest() throws Exception {
     for (Node node : List.of(alice, bob)) {
       node.calls.running((command, deadline) ->
@@ -371,22 +407,6 @@ final class RealLibvirtTest extends TwoLibvirtHosts {
     AgentResult result = alice.run(Operation.MIGRATE_TO);
     assertThat(result).isInstanceOf(AgentResult.Unknown.class);
     assertThat(result.reason()).contains("the domain is running on bob");
-  }
-
-  private void bootWithASlowMigration() throws Exception {
-    // Zero pages migrate in no time. This filler takes a minute at 1 MiB/s.
-    byte[] filler = new byte[60 << 20];
-    Arrays.fill(filler, (byte) 1);
-    String loader =
-        """
-        <commandline xmlns='http://libvirt.org/schemas/domain/qemu/1.0'>
-          <arg value='-device'/><arg value='loader,force-raw=on,addr=0x200000,file=%s'/>
-        </commandline>
-        """
-            .formatted(Files.write(shared.resolve("filler"), filler));
-    writeXml(xml -> xml.replace(">16<", ">80<").replace("</domain>", loader + "</domain>"));
-    boot();
-    cluster.migration = new MigrationSettings(Optional.empty(), Optional.of(1));
   }
 
   @Test

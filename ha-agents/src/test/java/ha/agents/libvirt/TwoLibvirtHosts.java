@@ -1,5 +1,6 @@
 package ha.agents.libvirt;
 
+import java.util.Arrays;
 import java.util.TreeMap;
 import ha.model.definition.MigrationSettings;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -174,6 +175,22 @@ abstract class TwoLibvirtHosts extends AgentContract {
   void boot() throws InterruptedException {
     assertThat(alice.run(Operation.START)).isEqualTo(AgentResult.OK);
     await().atMost(LONG).until(() -> disk.boots() == 1);
+  }
+
+  void bootWithASlowMigration() throws Exception {
+    // Zero pages migrate in no time. This filler takes a minute at 1 MiB/s.
+    byte[] filler = new byte[60 << 20];
+    Arrays.fill(filler, (byte) 1);
+    String loader =
+        """
+        <commandline xmlns='http://libvirt.org/schemas/domain/qemu/1.0'>
+          <arg value='-device'/><arg value='loader,force-raw=on,addr=0x200000,file=%s'/>
+        </commandline>
+        """
+            .formatted(Files.write(shared.resolve("filler"), filler));
+    writeXml(xml -> xml.replace(">16<", ">80<").replace("</domain>", loader + "</domain>"));
+    boot();
+    cluster.migration = new MigrationSettings(Optional.empty(), Optional.of(1));
   }
 
   static void assertDegraded(AgentResult result, String reason) {
