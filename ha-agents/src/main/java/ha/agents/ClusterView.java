@@ -1,10 +1,10 @@
 package ha.agents;
 
-import ha.model.definition.MigrationSettings;
 import ha.model.FixedMap;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.definition.MigrationSettings;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.OutdatedCause;
 import ha.model.snapshot.Standing;

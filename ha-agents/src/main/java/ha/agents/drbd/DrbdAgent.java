@@ -1,6 +1,5 @@
 package ha.agents.drbd;
 
-import ha.model.plan.PlannedAction;
 import ha.agents.AgentCall;
 import ha.agents.AgentDescription;
 import ha.agents.AgentResult;
@@ -18,6 +17,7 @@ import ha.agents.WrongParameter;
 import ha.agents.command.Command;
 import ha.agents.command.Following;
 import ha.agents.drbd.Drbd.Found;
+import ha.model.plan.PlannedAction;
 import ha.model.snapshot.Standing;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,18 +1,18 @@
 package ha.agents.libvirt;
 
-import ha.agents.ClusterView;
-import ha.model.definition.MigrationSettings;
-import java.util.ArrayList;
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
+import ha.agents.ClusterView;
 import ha.agents.command.Following;
 import ha.agents.libvirt.DomainStatus.Active;
 import ha.agents.libvirt.DomainStatus.Phase;
 import ha.agents.vm.MigrationWatch;
 import ha.agents.vm.VmParameters;
 import ha.model.MonoTime;
+import ha.model.definition.MigrationSettings;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,6 +1,5 @@
 package ha.agents.libvirt;
 
-import java.util.stream.Stream;
 import ha.agents.AgentCall;
 import ha.agents.AgentResult;
 import ha.agents.ToolRun;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Runs {@code virsh} against one libvirt daemon. Decisions use exit codes and documented output,
@@ -190,9 +190,11 @@ record Virsh(AgentCall call, String uri, Duration responseTimeout) {
   }
 
   /** The commands in {@code first} run in the same process, and may fail. */
-  Answer markMigrating(String uuid, boolean paused, List<List<String>> first) throws InterruptedException {
+  Answer markMigrating(String uuid, boolean paused, List<List<String>> first)
+      throws InterruptedException {
     String element = paused ? "<migration paused='yes'/>" : "<migration/>";
-    return runAll(first, "metadata", uuid, MIGRATION_MARK, "--live", "--key=ha", "--set=" + element);
+    return runAll(
+        first, "metadata", uuid, MIGRATION_MARK, "--live", "--key=ha", "--set=" + element);
   }
 
   MigrationMark migrationMark(String uuid) throws InterruptedException {

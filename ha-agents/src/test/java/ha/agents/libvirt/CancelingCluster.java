@@ -1,6 +1,5 @@
 package ha.agents.libvirt;
 
-import ha.model.definition.MigrationSettings;
 import ha.agents.AttributeSink;
 import ha.agents.Calls;
 import ha.agents.ClusterView;
@@ -11,6 +10,7 @@ import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.Score;
 import ha.model.Term;
+import ha.model.definition.MigrationSettings;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LastingAttributes;
 import ha.model.ledger.LedgerEntry;

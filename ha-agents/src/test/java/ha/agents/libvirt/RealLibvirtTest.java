@@ -1,9 +1,5 @@
 package ha.agents.libvirt;
 
-import ha.model.definition.MigrationSettings;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,9 +15,13 @@ import ha.agents.command.Command;
 import ha.agents.command.CommandOutcome;
 import ha.agents.command.MonoClock;
 import ha.model.ResourceId;
+import ha.model.definition.MigrationSettings;
 import ha.model.ledger.DiskOverlay;
 import ha.model.vm.MigrationProgress;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

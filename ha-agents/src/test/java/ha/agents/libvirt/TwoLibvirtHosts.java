@@ -1,8 +1,5 @@
 package ha.agents.libvirt;
 
-import java.util.Arrays;
-import java.util.TreeMap;
-import ha.model.definition.MigrationSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,15 +13,18 @@ import ha.agents.Calls;
 import ha.agents.Needs;
 import ha.agents.Operation;
 import ha.agents.command.Commands;
+import ha.model.definition.MigrationSettings;
 import ha.model.ledger.ClusterRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;

@@ -16,8 +16,9 @@ class MigrationSettingsTest {
         cluster: {name: test, fencing: false, %s}
         nodes: {alice: {links: [10.0.0.1]}}
         resources: {web: {agent: %s, with: {config: /etc/had/web}}}
-        """;
-    return new YamlReader().read("file", yaml.formatted(options, agent));
+        """
+            .formatted(options, agent);
+    return new YamlReader().read("file", yaml);
   }
 
   private static MigrationSettings settings(String options) {

@@ -1,6 +1,5 @@
 package ha.setup.preflight;
 
-import ha.model.definition.MigrationSettings;
 import ha.api.DoctorFinding;
 import ha.api.LastBackup;
 import ha.api.NodeCheckup;
@@ -8,6 +7,7 @@ import ha.api.NodeCheckup.CertificateExpiry;
 import ha.api.NodeCheckup.LinkInterface;
 import ha.model.definition.AutomaticWatchdogs;
 import ha.model.definition.Definitions;
+import ha.model.definition.MigrationSettings;
 import ha.model.definition.NodeDefinition;
 import ha.model.message.Fix;
 import ha.model.yaml.HostName;

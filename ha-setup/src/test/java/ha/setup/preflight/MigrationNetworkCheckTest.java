@@ -19,9 +19,10 @@ class MigrationNetworkCheckTest {
         nodes:
           alice: {links: [10.0.0.1, 192.168.9.1]}
           bob: {links: [10.0.0.2, 192.168.9.2]}
-        """;
+        """
+            .formatted(network);
     return new MigrationNetworkCheck(
-            YamlReader.definitionsIn("file", yaml.formatted(network)).orElseThrow(),
+            YamlReader.definitionsIn("file", yaml).orElseThrow(),
             new NodeName("alice"),
             address -> {
               probed.add(address.getHostAddress());

@@ -1,6 +1,5 @@
 package ha.daemon.api.config;
 
-import ha.model.definition.MigrationSettings;
 import ha.api.ApiError.Kind;
 import ha.api.ApplyAnswer;
 import ha.api.ApplyRequest;
@@ -24,6 +23,7 @@ import ha.model.definition.AlertDefinition;
 import ha.model.definition.AutomaticWatchdogs;
 import ha.model.definition.Definitions;
 import ha.model.definition.FenceDeviceDefinition;
+import ha.model.definition.MigrationSettings;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.RestartGraceSettings;
 import ha.model.definition.ResyncRates;

@@ -1,6 +1,5 @@
 package ha.daemon.api.replica;
 
-import ha.model.ledger.ClusterRecord;
 import ha.api.ApiError.Kind;
 import ha.api.FencePeerAnswer;
 import ha.api.FencePeerAnswer.Word;
@@ -23,6 +22,7 @@ import ha.model.definition.Definitions;
 import ha.model.definition.MigrationVolumes;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;

@@ -87,7 +87,9 @@ public final class AgentAdapter implements AutoCloseable {
     this.requests = new WorkThread(RealTimePriority.threads("requests"), fatal);
     AgentSettings settings =
         settings(config)
-            .with(new ClusterFacts(config.node(), core::call, core::state, () -> guestDeadline, newest::get));
+            .with(
+                new ClusterFacts(
+                    config.node(), core::call, core::state, () -> guestDeadline, newest::get));
     settings
         .journal()
         .endLeftovers()

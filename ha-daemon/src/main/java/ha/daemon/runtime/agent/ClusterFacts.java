@@ -1,7 +1,5 @@
 package ha.daemon.runtime.agent;
 
-import ha.model.definition.MigrationSettings;
-import ha.model.definition.Definitions;
 import ha.agents.ClusterPicture;
 import ha.agents.ClusterView;
 import ha.api.ApiError;
@@ -19,6 +17,8 @@ import ha.daemon.call.ApiReply;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.ResourceId;
+import ha.model.definition.Definitions;
+import ha.model.definition.MigrationSettings;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.ClusterRecord.OverrideFact;

@@ -1,10 +1,10 @@
 package ha.daemon.api.replica;
 
-import ha.api.FencePeerAnswer;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ha.api.FencePeerAnswer;
 import ha.api.FencePeerAnswer.Word;
 import ha.api.FencePeerRequest;
 import ha.api.Order;

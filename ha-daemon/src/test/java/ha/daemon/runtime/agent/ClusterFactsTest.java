@@ -223,6 +223,7 @@ final class ClusterFactsTest {
   }
 
   private ClusterFacts view() {
-    return new ClusterFacts(ALICE, this::answer, () -> ClusterRecord.EMPTY, Optional::empty, Optional::empty);
+    return new ClusterFacts(
+        ALICE, this::answer, () -> ClusterRecord.EMPTY, Optional::empty, Optional::empty);
   }
 }

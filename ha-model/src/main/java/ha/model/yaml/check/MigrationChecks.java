@@ -1,11 +1,11 @@
 package ha.model.yaml.check;
 
-import ha.model.definition.SourcePosition;
 import ha.model.definition.AgentRef;
 import ha.model.definition.AgentTrait;
 import ha.model.definition.Definitions;
 import ha.model.definition.OptionNames.Cluster;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.definition.SourcePosition;
 import ha.model.vm.HypervisorType;
 import ha.model.yaml.syntax.FindingCode;
 import ha.model.yaml.syntax.Findings;
