@@ -161,8 +161,12 @@ def block_port(run: Run) -> None:
         run.cluster.settle()
 
 
-def lose_link(run: Run, native: bool = False) -> None:
+def lose_link(run: Run) -> None:
     """The replication link is cut during a migration. The guest keeps running on the source."""
+    _lose_link(run, native=False)
+
+
+def _lose_link(run: Run, native: bool) -> None:
     run.start_slow_migration(native)
     reconnect = run.target.cut([REPLICATION_LINK])
     run.expect_outcome(run.source)
@@ -172,7 +176,7 @@ def lose_link(run: Run, native: bool = False) -> None:
 
 def lose_native_link(run: Run) -> None:
     """The replication link is cut during a native migration. The guest keeps running on the source."""
-    lose_link(run, native=True)
+    _lose_link(run, native=True)
 
 
 def lose_target(run: Run) -> None:
