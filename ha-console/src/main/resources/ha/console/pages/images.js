@@ -35,7 +35,10 @@ export function Images() {
         Modal,
         { title: `Remove ${removing}`, onClose },
         h(JobForm, {
-          fields: el("p", "The file is deleted on all servers. Disks that were created from it do not need it."),
+          fields: el(
+            "p",
+            "The file is deleted on all servers. Disks that were created from it do not need it.",
+          ),
           request: { type: "RemoveImage", name: removing },
           action: `Remove ${removing}`,
           onStarted,
@@ -45,7 +48,9 @@ export function Images() {
 }
 
 const imageJobs = () =>
-  get("jobs").then(({ jobs }) => ({ jobs: jobs.filter((job) => job.plan.kind.endsWith("_IMAGE")) }));
+  get("jobs").then(({ jobs }) => ({
+    jobs: jobs.filter((job) => job.plan.kind.endsWith("_IMAGE")),
+  }));
 
 /** @param {{ onChanged: () => void }} props */
 const UploadPanel = ({ onChanged }) => imageUpload(onChanged);
@@ -61,11 +66,26 @@ function ImageTable({ images, remove }) {
       missing.length
         ? signed(copies.length ? "doubtful" : "bad", `missing on ${missing.join(", ")}`)
         : signed("ok", copies.join(", ")),
-      usedBy.length ? joined(usedBy.map((vm) => resourceLink(vm)), ", ") : "none",
+      usedBy.length
+        ? joined(
+            usedBy.map((vm) => resourceLink(vm)),
+            ", ",
+          )
+        : "none",
       ago(added),
       el("code", { title: sha256 }, sha256.slice(0, 12)),
-      ...(admin ? [el("div.tools", dialogButton("Remove", () => remove(name)))] : []),
+      ...(admin
+        ? [
+            el(
+              "div.tools",
+              dialogButton("Remove", () => remove(name)),
+            ),
+          ]
+        : []),
     ]);
-    return table(["Image", "Size", "Copies", "Used by", "Added", "SHA-256", ...(admin ? ["Commands"] : [])], rows);
+    return table(
+      ["Image", "Size", "Copies", "Used by", "Added", "SHA-256", ...(admin ? ["Commands"] : [])],
+      rows,
+    );
   });
 }

@@ -38,7 +38,9 @@ function ImageUpload({ onAdded }) {
   const onChange = () => {
     const chosen = chooser.current?.files?.[0];
     setFile(chosen);
-    setName(chosen?.name.replace(/[^\w.-]+/g, "-").replace(/\.\w+$/, (end) => end.toLowerCase()) ?? "");
+    setName(
+      chosen?.name.replace(/[^\w.-]+/g, "-").replace(/\.\w+$/, (end) => end.toLowerCase()) ?? "",
+    );
     setResult("");
   };
   const start = async () => {
@@ -120,19 +122,25 @@ function send(file, { name, sha256 }, report, signal) {
         fraction: sent / file.size,
         uploading: sent < file.size,
       });
-    xhr.open("POST", `/v1/images/upload?${new URLSearchParams(sha256 ? { name, sha256 } : { name })}`);
+    xhr.open(
+      "POST",
+      `/v1/images/upload?${new URLSearchParams(sha256 ? { name, sha256 } : { name })}`,
+    );
     xhr.setRequestHeader("X-Ha-Console", "1");
     xhr.setRequestHeader("Content-Type", "application/octet-stream");
     xhr.responseType = "json";
     xhr.upload.onprogress = ({ loaded }) => show(loaded);
     xhr.onload = () =>
-      xhr.status === 200 ? resolve(xhr.response) : reject(new Refusal(xhr.status, xhr.response ?? {}));
+      xhr.status === 200
+        ? resolve(xhr.response)
+        : reject(new Refusal(xhr.status, xhr.response ?? {}));
     xhr.onabort = () => reject(new Error("the upload was canceled"));
     xhr.onerror = () =>
       reject(
         new Refusal(0, {
           message: "the upload was interrupted",
-          remedy: "The server deletes an incomplete file. Check the list, and upload the file again.",
+          remedy:
+            "The server deletes an incomplete file. Check the list, and upload the file again.",
         }),
       );
     signal.onabort = () => xhr.abort();
@@ -150,7 +158,9 @@ async function follow(id, report, signal) {
     const job = answer?.jobs.find((one) => one.id === id);
     if (job?.state === "DONE") return;
     if (answer && job?.state !== "RUNNING" && job?.state !== "ROLLING_BACK") {
-      const causes = job?.failures.map(({ node, cause }) => (node ? `on ${node}: ${cause}` : cause));
+      const causes = job?.failures.map(({ node, cause }) =>
+        node ? `on ${node}: ${cause}` : cause,
+      );
       throw new Error(`the image was not added: ${causes?.join("; ") || "its job was canceled"}`);
     }
     report({
