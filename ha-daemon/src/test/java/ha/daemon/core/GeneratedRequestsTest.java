@@ -88,7 +88,9 @@ final class GeneratedRequestsTest {
     ExtremeJson json = new ExtremeJson(random, () -> ExtremeConfigs.next(random));
     Set<Class<?>> applied = new HashSet<>();
     ClusterRecord record = ClusterRecord.EMPTY;
-    for (int i = 1; i <= REQUESTS; i++) {
+    int kinds = LedgerEntry.class.getPermittedSubclasses().length;
+    // A large entry, such as a job, is rarely valid, so the usual number of attempts can miss it.
+    for (int i = 1; i <= REQUESTS || (applied.size() < kinds && i <= 100 * REQUESTS); i++) {
       LedgerEntry entry;
       try {
         entry = new ApiReply(200, json.body(LedgerEntry.class)).read(LedgerEntry.class);
