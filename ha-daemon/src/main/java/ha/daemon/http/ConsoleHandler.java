@@ -14,6 +14,7 @@ import ha.daemon.http.SerialConsoles.SerialCaller;
 import ha.daemon.http.Sessions.Pass;
 import ha.model.key.Spelling;
 import ha.model.message.Fix;
+import ha.storage.host.ImageFiles;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -72,6 +73,7 @@ final class ConsoleHandler extends Handler.Abstract {
   private final SerialConsoles serial;
   private final Executor threads;
   private final ApiHttpHandler api;
+  private final ImageUploads uploads;
   private final Pages pages = new Pages();
   private final Semaphore places = new Semaphore(MOST_UNDER_WAY);
 
@@ -93,6 +95,7 @@ final class ConsoleHandler extends Handler.Abstract {
     this.threads = threads;
     this.api =
         new ApiHttpHandler(backend::ask, backend::role, ApiHttpHandler.Timeouts.CONSOLE, threads);
+    this.uploads = new ImageUploads(backend.node(), backend::ask, api, ImageFiles.LOCAL);
     this.cookie = "__Host-ha-" + backend.node();
   }
 
@@ -130,6 +133,8 @@ final class ConsoleHandler extends Handler.Abstract {
       answer(logOut(browser, session.get(), response), response, callback);
     } else if (route.equals("GET " + EVENTS)) {
       stream(browser, session.get(), response, callback);
+    } else if (route.equals("POST " + ImageUploads.PATH)) {
+      uploads.take(request, caller(browser, session.get()), response, callback);
     } else if (route.equals("POST " + SERIAL)) {
       sendFailure(
           serialCaller(browser, session.get())
