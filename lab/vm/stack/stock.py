@@ -196,7 +196,7 @@ class StockLab(Lab):  # type: ignore[misc]
             if int(Path("/proc/sys/vm/max_map_count").read_text()) < MAPPINGS:
                 raise LabError(f"this guest needs more memory mappings; run: sysctl vm.max_map_count={MAPPINGS}")
 
-    def boot_fresh_hosts(self) -> None:
+    def boot_fresh_hosts(self, packages_of_alice: Path | None = None) -> None:
         self.end()
         SHARE.mkdir(exist_ok=True)
         if not layout.NODE_KEY.exists():
@@ -207,6 +207,8 @@ class StockLab(Lab):  # type: ignore[misc]
         self.launch_wire("stack.wire_bridges")
         self.wait("the network is up", wire_bridges.pid, 60, pause=0.1)
         self.together(StockMachine.fresh_disks)
+        if packages_of_alice:
+            self.alice.add_packages(packages_of_alice)
         for node in self.each():
             node.start_bmc()
         self.boot()

@@ -54,6 +54,8 @@ final class RestoreBootTest {
   private Restic restic;
   private RestoreCluster cluster;
   private long otherGuestsKib;
+  private String settings = "";
+  private final List<byte[]> firmware = new ArrayList<>();
 
   @BeforeAll
   static void needsTheTools() {
@@ -89,6 +91,35 @@ final class RestoreBootTest {
     assertThat(TestRepository.restore(restic, backup, 0)).isEqualTo(disk);
     assertThat(node.arguments).noneMatch(word -> word.contains("drbd") || word.equals("-uuid"));
     assertThat(directory.resolve("work/restore-test")).doesNotExist();
+  }
+
+  @Test
+  void bootsFromSataWithACopyOfTheTpm() throws Exception {
+    settings = "disk-bus: sata\n    tpm: true";
+    firmware.add(tpm());
+    start(guest(), "2min", manifest -> manifest);
+    Job job = finish();
+    assertThat(job.state()).as(job.cause()).isEqualTo(JobState.DONE);
+    assertThat(RestoreTestDetail.of(job).orElseThrow().notBooted(job)).isEmpty();
+  }
+
+  /** The guest is only a boot sector, which UEFI does not run. */
+  @Test
+  void startsUefiWithItsVariables() throws Exception {
+    settings = "firmware: uefi";
+    Path variables = Path.of("/usr/share/OVMF/OVMF_VARS_4M.fd");
+    TestRepository.need(Files.exists(variables), "install ovmf");
+    firmware.add(Files.readAllBytes(variables));
+    start(guest(), "10s", manifest -> manifest);
+    assertThat(finish().cause()).contains("the guest agent did not answer within 10s");
+    assertThat(node.arguments).anyMatch(word -> word.matches("if=pflash,.*snapshot=on.*/2.raw"));
+  }
+
+  private byte[] tpm() throws Exception {
+    TestRepository.need(Tools.find("swtpm_setup").isPresent(), "install swtpm-tools");
+    Path state = directory.resolve("tpm");
+    node.run(Tools.command("swtpm_setup", "--tpm2", "--tpmstate", "file://" + state));
+    return Arrays.copyOf(Files.readAllBytes(state), DISK_BYTES);
   }
 
   @Test
@@ -196,15 +227,18 @@ final class RestoreBootTest {
                     cpu-model: qemu64
                     disks: {root: {size: 4M}, data: {size: 4M}}
                     networks: {lan: {bridge: br0}}
+                    %s
                 """
-                    .formatted(restic.address(), timeout));
+                    .formatted(restic.address(), timeout, settings));
     BackupSubject subject = BackupSubject.of(cluster.create(WEB));
     List<BackupFile> files = new ArrayList<>();
-    for (byte[] disk : List.of(boot, new byte[DISK_BYTES])) {
+    List<byte[]> images = new ArrayList<>(List.of(boot, new byte[DISK_BYTES]));
+    images.addAll(firmware);
+    for (byte[] disk : images) {
       int number = files.size();
       var source =
           new BackupSource(
-              number + ".raw", Optional.of(number), node.source(disk).path(), DISK_BYTES);
+              number + ".raw", Optional.of(number), node.source(disk).path(), disk.length);
       files.add(restic.store(subject, source, Optional.empty(), _ -> {}));
     }
     StoredBackup backup = restic.commit(change.apply(cluster.backUp(WEB).withFiles(files)));

@@ -22,6 +22,7 @@ import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobResult;
 import ha.model.job.JobStep;
+import ha.model.vm.FirmwarePackage;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
@@ -38,6 +39,8 @@ final class RestoreCluster {
   final TestLeader leader = new TestLeader();
   String bridge = "br0";
   String machineType = "pc-q35-7.2";
+  List<FirmwarePackage> firmwarePackages = List.of(FirmwarePackage.values());
+  Optional<Long> isoBytes = Optional.empty();
   List<String> cpuModels = List.of("EPYC", "qemu64");
 
   RestoreCluster(String yaml) {
@@ -66,9 +69,12 @@ final class RestoreCluster {
 
   static List<BackupFile> files(ManagedVolume volume) {
     return volume.numbers().stream()
-        .map(n ->
-            new BackupFile(n + ".raw", Optional.of(n), ID, volume.disk(n).bytes() + 4096, ID, 0))
+        .map(n -> new BackupFile(n + ".raw", Optional.of(n), ID, imageBytes(volume.disk(n)), ID, 0))
         .toList();
+  }
+
+  private static long imageBytes(ManagedVolume disk) {
+    return disk.bytes() + (disk.hasExactSize() ? 0 : 4096);
   }
 
   BackupManifest manifest(Optional<VmRecord> vm, ManagedVolume volume, List<BackupFile> files) {
@@ -108,10 +114,19 @@ final class RestoreCluster {
             List.of(),
             Optional.empty(),
             Optional.of(
-                new HypervisorFacts(List.of(), machineType, cpuModels, 16 * GIB, 12 * GIB, 0)),
+                new HypervisorFacts(
+                    List.of(),
+                    machineType,
+                    cpuModels,
+                    16 * GIB,
+                    12 * GIB,
+                    0,
+                    List.of(),
+                    Optional.empty(),
+                    firmwarePackages)),
             List.of(bridge),
             Optional.empty(),
-            Optional.empty());
+            isoBytes);
     return leader.submit(
         request,
         false,

@@ -1,5 +1,6 @@
 package ha.vm;
 
+import ha.model.vm.FirmwarePackage;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
@@ -32,7 +33,7 @@ public record IsolatedGuest(VmRecord vm) {
   /**
    * The guest agent is on the standard input and output. Writes go to temporary files.
    *
-   * @param images the raw image of each attached disk, by its volume number
+   * @param images the raw image of each attached disk and firmware volume, by its volume number
    * @param help the output of {@code -help}, which shows how this QEMU gives up root's privileges
    */
   public List<String> command(Map<Integer, String> images, String help) {
@@ -56,20 +57,47 @@ public record IsolatedGuest(VmRecord vm) {
                     Math.min(2, vm.spec().cpus()),
                     help.contains("user=username") ? "-run-with user=nobody" : "-runas nobody"));
     for (VmDevice disk : vm.attached(DeviceType.DISK)) {
-      int number = disk.volumeNumber().orElseThrow();
+      options.append(disk(disk, image(images, disk)));
+    }
+    for (VmDevice variables : vm.attached(DeviceType.NVRAM)) {
       options.append(
           """
-          -device pcie-root-port,id=port%1$d,chassis=%1$d,addr=%2$x
-          -drive if=none,id=disk%1$d,format=raw,snapshot=on,werror=report,file=%3$s
-          -device virtio-blk-pci,bus=port%1$d,drive=disk%1$d,serial=%4$s%5$s
+          -machine smm=on -global driver=cfi.pflash01,property=secure,value=on
+          -drive if=pflash,unit=0,format=raw,readonly=on,file=%s
+          -drive if=pflash,unit=1,format=raw,snapshot=on,file=%s
           """
-              .formatted(
-                  disk.port(),
-                  disk.port() + 3,
-                  Objects.requireNonNull(images.get(number)),
-                  disk.name(),
-                  number == 0 ? ",bootindex=1" : ""));
+              .formatted(FirmwarePackage.OVMF.file(), image(images, variables)));
+    }
+    if (tpmImage(images).isPresent()) {
+      options.append("-tpmdev emulator,id=tpm,chardev=swtpm -device tpm-crb,tpmdev=tpm");
     }
     return List.of(options.toString().strip().split("\\s", -1));
+  }
+
+  /** If this is present, the caller must add the character device {@code swtpm} to the command. */
+  public Optional<String> tpmImage(Map<Integer, String> images) {
+    return vm.attached(DeviceType.TPM).stream().map(tpm -> image(images, tpm)).findFirst();
+  }
+
+  private String disk(VmDevice disk, String image) {
+    String device =
+        vm.spec().hasSataDisks()
+            ? "-device ide-hd,bus=ide." + SataPorts.port(disk)
+            : "-device pcie-root-port,id=port%1$d,chassis=%1$d,addr=%2$x -device virtio-blk-pci,bus=port%1$d"
+                .formatted(disk.port(), disk.port() + 3);
+    return """
+    -drive if=none,id=disk%1$d,format=raw,snapshot=on,werror=report,file=%2$s
+    %3$s,drive=disk%1$d,serial=%4$s%5$s
+    """
+        .formatted(
+            disk.port(),
+            image,
+            device,
+            disk.name(),
+            disk.volumeNumber().orElseThrow() == 0 ? ",bootindex=1" : "");
+  }
+
+  private static String image(Map<Integer, String> images, VmDevice device) {
+    return Objects.requireNonNull(images.get(device.volumeNumber().orElseThrow()));
   }
 }

@@ -1,6 +1,7 @@
 package ha.vm;
 
 import ha.model.vm.VmDevice;
+import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
 import java.util.ArrayList;
@@ -19,18 +20,28 @@ final class LibvirtRenderer implements VmRenderer {
   private static final List<String> MERGED = List.of("devices", "features", "metadata");
   private static final List<String> SINGLE_DEVICES = List.of("graphics", "video", "memballoon");
 
+  /** Every KVM host has these Hyper-V features, so they do not restrict a migration. */
+  private static final String HYPER_V =
+      """
+      <hyperv>
+        <relaxed state='on'/><vapic state='on'/><spinlocks state='on' retries='8191'/>
+        <vpindex state='on'/><synic state='on'/><stimer state='on'/>
+      </hyperv>
+      """;
+
   /** The guest boots from its disk first, so an installer runs only while that disk is empty. */
   private static String generated(VmRecord vm) {
     VmSpec spec = vm.spec();
+    FirmwareXml firmware = new FirmwareXml(vm);
     return """
     <domain type='%s'>
       <name>%s</name>
       <uuid>%s</uuid>
-      <metadata><ha:vm xmlns:ha='urn:ha:vm'>%s</ha:vm></metadata>
+      <metadata><ha:vm xmlns:ha='urn:ha:vm'>%s</ha:vm>%s</metadata>
       <memory unit='MiB'>%s</memory>
       <vcpu>%s</vcpu>
-      <os><type arch='x86_64' machine='%s'>hvm</type><boot dev='hd'/><boot dev='cdrom'/></os>
-      <features><acpi/><apic/></features>
+      <os><type arch='x86_64' machine='%s'>hvm</type>%s<boot dev='hd'/><boot dev='cdrom'/></os>
+      <features><acpi/><apic/>%s</features>
       %s
       <devices>%s</devices>
     </domain>
@@ -40,11 +51,14 @@ final class LibvirtRenderer implements VmRenderer {
             vm.name(),
             vm.uuid(),
             StartSettings.of(spec).stamp(),
+            firmware.metadata(),
             spec.memoryBytes() >> 20,
             spec.cpus(),
             vm.platform().machineType(),
+            firmware.loader(),
+            (spec.isWindows() ? HYPER_V : "") + firmware.features(),
             platform(vm),
-            devices(vm));
+            devices(vm) + firmware.tpm());
   }
 
   /**
@@ -52,7 +66,8 @@ final class LibvirtRenderer implements VmRenderer {
    */
   private static String platform(VmRecord vm) {
     String model = vm.spec().cpuModel().orElse(vm.platform().cpuModel());
-    if (vm.convertedFrom().isPresent()) {
+    boolean windows = vm.spec().isWindows();
+    if (vm.convertedFrom().isPresent() && !windows) {
       return CpuModels.element(model) + "<clock offset='utc'/>";
     }
     StringBuilder cpu =
@@ -65,13 +80,16 @@ final class LibvirtRenderer implements VmRenderer {
     }
     return CpuModels.element(model, cpu.toString())
         + """
-        <clock offset='utc'>
+        <clock offset='%s'>
           <timer name='rtc' tickpolicy='catchup'/>
           <timer name='pit' tickpolicy='delay'/>
-          <timer name='hpet' present='no'/>
+          <timer name='hpet' present='no'/>%s
         </clock>
         <pm><suspend-to-mem enabled='no'/><suspend-to-disk enabled='no'/></pm>
-        """;
+        """
+            .formatted(
+                windows ? "localtime" : "utc",
+                windows ? "<timer name='hypervclock' present='yes'/>" : "");
   }
 
   private static String devices(VmRecord vm) {
@@ -109,6 +127,7 @@ final class LibvirtRenderer implements VmRenderer {
   private static String element(VmRecord vm, VmDevice device) {
     return switch (device.type()) {
       case DISK -> disk(vm, device);
+      case NVRAM, TPM -> "";
       // The kernels of some cloud images have no SATA driver, so the seed is not a CD.
       case SEED ->
           """
@@ -121,27 +140,30 @@ final class LibvirtRenderer implements VmRenderer {
       case NETWORK ->
           """
           <interface type='bridge'>
-            <source bridge='%s'/><mac address='%s'/><model type='virtio'/>%s
+            <source bridge='%s'/><mac address='%s'/><model type='%s'/>%s
           </interface>
           """
-              .formatted(device.source(), device.address(), pci(device.port()));
+              .formatted(
+                  device.source(), device.address(), vm.spec().networkModel(), pci(device.port()));
     };
   }
 
   private static String disk(VmRecord vm, VmDevice disk) {
     boolean converted = vm.convertedFrom().isPresent() && disk.port() == PciLayout.INLINE_DISK;
+    boolean sata = vm.spec().hasSataDisks();
     return """
     <disk type='block' device='disk'>
       <driver name='qemu' type='raw' cache='none' io='native'%s/>
-      <source dev='%s'/><target dev='%s' bus='virtio'/>%s%s
+      <source dev='%s'/><target dev='%s' bus='%s'/>%s%s
     </disk>
     """
         .formatted(
             vm.spec().flag("discard") ? " discard='unmap'" : "",
             disk.source(),
-            disk.address(),
+            sata ? SataPorts.target(disk) : disk.address(),
+            sata ? "sata" : "virtio",
             converted ? "" : "<serial>" + disk.name() + "</serial>",
-            pci(disk.port()));
+            sata ? "" : pci(disk.port()));
   }
 
   private static String pci(int port) {
@@ -163,9 +185,16 @@ final class LibvirtRenderer implements VmRenderer {
     if (vm.spec().value("xen-type").isPresent()) {
       return List.of("'xen-type' applies only to Xen; remove it, or set hypervisor: xen");
     }
+    if (vm.spec().hasSataDisks()
+        && !vm.attached(DeviceType.DISK).stream().allMatch(SataPorts::hasPort)) {
+      return List.of(
+          "SATA allows only five disks, including detached ones; delete a disk, or set disk-bus:"
+              + " virtio");
+    }
     try {
       return raw(vm).stream()
-          .filter(element -> RESERVED.contains(element.name))
+          .filter(element ->
+              RESERVED.contains(element.name) || (element.name.equals("os") && vm.spec().isUefi()))
           .map(element -> "the cluster writes <" + element.name + "> itself; remove it from 'raw'")
           .toList();
     } catch (IllegalArgumentException e) {
@@ -208,16 +237,18 @@ final class LibvirtRenderer implements VmRenderer {
     try {
       DomainElement domain = DomainElement.parse(output);
       SortedMap<String, String> devices = new TreeMap<>();
+      StartSettings started = StartSettings.in(domain.text("metadata/ha:vm"));
+      boolean sata = new VmSpec(List.of(), List.of(), false, started.values()).hasSataDisks();
       for (DomainElement disk : domain.all("devices/disk").toList()) {
+        String target = disk.attribute("target", "dev");
         devices.put(
-            disk.attribute("target", "dev"),
+            sata ? SataPorts.address(target) : target,
             disk.attribute("source", "dev") + disk.attribute("source", "file"));
       }
       for (DomainElement nic : domain.all("devices/interface").toList()) {
         devices.put(nic.attribute("mac", "address"), nic.attribute("source", "bridge"));
       }
-      return Optional.of(
-          new RunningVm(StartSettings.in(domain.text("metadata/ha:vm")).values(), devices));
+      return Optional.of(new RunningVm(started.values(), devices));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -70,7 +70,7 @@ public record RestoredVm(ResourceId name, VmRecord saved, List<VmRecord> others)
     List<VmDevice> devices = new ArrayList<>();
     for (VmDevice device : saved.devices()) {
       switch (device.type()) {
-        case DISK ->
+        case DISK, NVRAM, TPM ->
             device
                 .volumeNumber()
                 .filter(volume.numbers()::contains)

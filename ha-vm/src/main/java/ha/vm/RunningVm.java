@@ -63,7 +63,7 @@ public record RunningVm(SortedMap<String, String> settings, SortedMap<String, St
               : new PendingChange(key, started.get(key), configured.get(key)));
     }
     for (VmDevice device : vm.devices()) {
-      if (device.type() != DeviceType.SEED) {
+      if (device.type().isPluggable()) {
         String section = device.type() == DeviceType.DISK ? "disks." : "networks.";
         changes.add(new PendingChange(section + device.name(), source(device), wanted(device)));
       }

@@ -4,6 +4,7 @@ import ha.model.ResourceId;
 import ha.model.Sha256;
 import ha.model.ownership.GuestIdentity;
 import ha.model.vm.CloudInitSeed;
+import ha.model.vm.FirmwareVolume;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
@@ -45,7 +46,7 @@ public final class VmAllocator {
    * because a guest that is already on the volume knows them.
    *
    * @param platform ignored for Xen
-   * @param disks a source for each disk of the spec
+   * @param disks a source for each disk and {@link FirmwareVolume} of the spec
    * @param all the cluster's VMs, including those that jobs are creating
    */
   public static VmRecord create(
@@ -78,7 +79,7 @@ public final class VmAllocator {
   /**
    * The record after a change. An unchanged spec gives an equal record.
    *
-   * @param newDisks a source for each disk of the spec that the record does not have
+   * @param newDisks a source for each disk and {@link FirmwareVolume} that the record does not have
    */
   public static VmRecord update(
       VmRecord old, VmSpec spec, Map<String, DiskSource> newDisks, List<VmRecord> all)
@@ -94,6 +95,9 @@ public final class VmAllocator {
     }
     for (String network : spec.networks()) {
       allocator.attachNetwork(network);
+    }
+    for (FirmwareVolume firmware : FirmwareVolume.neededBy(spec)) {
+      allocator.attachFirmware(firmware, newDisks);
     }
     return allocator.checked();
   }
@@ -140,6 +144,22 @@ public final class VmAllocator {
             source.device(),
             Optional.of(source.volumeNumber()),
             false));
+  }
+
+  private void attachFirmware(FirmwareVolume firmware, Map<String, DiskSource> sources)
+      throws InvalidVmException {
+    String name = firmware.deviceName();
+    Optional<VmDevice> known = vm.stored(name);
+    DiskSource source = sources.get(name);
+    if (known.isPresent()) {
+      reattach(known.get(), name, known.get().source());
+    } else if (source != null) {
+      Optional<Integer> number = Optional.of(source.volumeNumber());
+      devices.add(new VmDevice(firmware.type(), name, "", 0, source.device(), number, false));
+    } else {
+      throw new InvalidVmException(
+          "this command cannot create " + firmware.text() + "; use hactl vm set for that");
+    }
   }
 
   private void attachNetwork(String name) throws InvalidVmException {

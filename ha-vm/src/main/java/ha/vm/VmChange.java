@@ -1,6 +1,7 @@
 package ha.vm;
 
 import ha.model.Sizes;
+import ha.model.vm.FirmwareVolume;
 import java.util.Optional;
 
 /** One difference between the configuration of a VM and the VM that exists. */
@@ -23,6 +24,13 @@ public sealed interface VmChange {
           + disk
           + bytes.map(size -> " (" + Sizes.rounded(size) + ")").orElse("")
           + image.map(" from "::concat).orElse("");
+    }
+  }
+
+  record FirmwareCreation(FirmwareVolume firmware, int number) implements VmChange {
+    @Override
+    public String text() {
+      return "create " + firmware.text();
     }
   }
 

@@ -4,6 +4,7 @@ import ha.model.ResourceId;
 import ha.model.Sizes;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
+import ha.model.vm.FirmwareVolume;
 import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmKeyGroup;
@@ -14,6 +15,7 @@ import ha.model.vm.VmSpec;
 import ha.model.volume.ManagedVolume;
 import ha.vm.VmAllocator.DiskSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,6 +90,9 @@ public record VmPlanner(
       changes.add(new VmChange.VmCreation());
     }
     addDisks(changes);
+    firmwareNumbers()
+        .forEach(
+            (firmware, number) -> changes.add(new VmChange.FirmwareCreation(firmware, number)));
     if (record.isPresent()) {
       addRemovals(record.get(), changes);
       addSettings(record.get(), changes);
@@ -107,6 +112,10 @@ public record VmPlanner(
     numbers()
         .forEach((disk, number) ->
             sources.put(disk, new DiskSource(number, storage.disk(number).device())));
+    firmwareNumbers()
+        .forEach((firmware, number) ->
+            sources.put(
+                firmware.deviceName(), new DiskSource(number, storage.disk(number).device())));
     if (record.isEmpty()) {
       return VmAllocator.create(name, spec, platform, storage, sources, others).withComplete(true);
     }
@@ -127,11 +136,7 @@ public record VmPlanner(
 
   private Map<String, Integer> numbers() {
     List<Integer> existing = volume.map(ManagedVolume::numbers).orElse(List.of());
-    Stream<Integer> recorded =
-        record.stream()
-            .flatMap(vm -> vm.devices().stream())
-            .flatMap(device -> device.volumeNumber().stream());
-    int unused = Stream.concat(existing.stream(), recorded).max(Integer::compare).orElse(-1) + 1;
+    int unused = firstUnused(List.of());
     Iterator<Integer> free =
         Stream.concat(
                 existing.stream().filter(_ -> record.isEmpty()),
@@ -142,6 +147,25 @@ public record VmPlanner(
       numbers.put(disk, device(disk).flatMap(VmDevice::volumeNumber).orElseGet(free::next));
     }
     return numbers;
+  }
+
+  /** The numbers of the firmware volumes that the VM does not have yet. */
+  private Map<FirmwareVolume, Integer> firmwareNumbers() {
+    int unused = firstUnused(numbers().values());
+    Map<FirmwareVolume, Integer> numbers = new LinkedHashMap<>();
+    for (FirmwareVolume firmware : FirmwareVolume.neededBy(spec)) {
+      if (record.flatMap(vm -> vm.stored(firmware.deviceName())).isEmpty()) {
+        numbers.put(firmware, unused + numbers.size());
+      }
+    }
+    return numbers;
+  }
+
+  private int firstUnused(Collection<Integer> planned) {
+    List<Integer> used = new ArrayList<>(planned);
+    volume.ifPresent(existing -> used.addAll(existing.numbers()));
+    record.ifPresent(vm -> vm.stored().forEach(one -> used.add(one.volumeNumber().orElseThrow())));
+    return used.stream().max(Integer::compare).orElse(-1) + 1;
   }
 
   private Optional<VmDevice> device(String disk) {

@@ -3,6 +3,7 @@ package ha.vm;
 import ha.model.json.Json;
 import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
+import ha.model.vm.VmKeyGroup;
 import ha.model.vm.VmPlatform;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
@@ -58,6 +59,11 @@ public final class XenRenderer implements VmRenderer {
     }
     if (vm.spec().flag("discard")) {
       return List.of("'discard' does not apply to Xen; remove it");
+    }
+    for (String key : VmSpec.PLATFORM_KEYS) {
+      if (!vm.spec().value(key).equals(VmKeyGroup.key(key).orElseThrow().usual())) {
+        return List.of("'" + key + "' is supported only on KVM; remove it from this Xen guest");
+      }
     }
     return RESERVED
         .matcher(vm.spec().value(VmSpec.RAW).orElse(""))
@@ -126,6 +132,7 @@ public final class XenRenderer implements VmRenderer {
       case SEED ->
           "format=raw,vdev=%s,access=ro,target=%s"
               .formatted(isPvh(vm) ? device.address() : "xvdz", device.source());
+      case NVRAM, TPM -> throw new IllegalArgumentException("Xen has no " + device.type());
       case NETWORK -> "bridge=" + device.source() + ",mac=" + device.address();
     };
   }

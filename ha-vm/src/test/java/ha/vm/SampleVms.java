@@ -3,6 +3,7 @@ package ha.vm;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
+import ha.model.vm.FirmwareVolume;
 import ha.model.vm.VmPlatform;
 import ha.model.vm.VmRecord;
 import ha.model.vm.VmSpec;
@@ -13,6 +14,7 @@ import ha.model.yaml.YamlReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -63,12 +65,14 @@ final class SampleVms {
 
   static VmRecord update(VmRecord old, String vm) throws InvalidVmException {
     VmSpec spec = spec(vm);
-    return VmAllocator.update(old, spec, sources(spec, old.disks().size()), List.of(old));
+    return VmAllocator.update(old, spec, sources(spec, old.stored().size()), List.of(old));
   }
 
   private static Map<String, VmAllocator.DiskSource> sources(VmSpec spec, int first) {
     Map<String, VmAllocator.DiskSource> sources = new TreeMap<>();
-    for (String disk : spec.disksInBootOrder()) {
+    List<String> names = new ArrayList<>(spec.disksInBootOrder());
+    FirmwareVolume.neededBy(spec).forEach(firmware -> names.add(firmware.deviceName()));
+    for (String disk : names) {
       int number = first + sources.size();
       sources.put(disk, new VmAllocator.DiskSource(number, "/dev/drbd" + (100 + number)));
     }

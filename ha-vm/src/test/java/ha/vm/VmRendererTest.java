@@ -21,7 +21,7 @@ final class VmRendererTest {
   private static final String DISK = "disks: {root: {size: 1G}}\n";
 
   @ParameterizedTest
-  @ValueSource(strings = {"kvm", "kvm-raw", "xen", "xen-iso"})
+  @ValueSource(strings = {"kvm", "kvm-raw", "kvm-windows", "xen", "xen-iso"})
   void matchesTheGoldenFile(String name) throws Exception {
     VmRecord vm = SampleVms.create(SampleVms.file("golden/" + name + ".yaml"));
     Path golden = SampleVms.RESOURCES.resolve("golden/" + name + ".txt");
@@ -43,6 +43,42 @@ final class VmRendererTest {
   void refusesABadRawFragment(String hypervisor, String raw, String message) {
     assertThatThrownBy(() -> SampleVms.create(DISK + "hypervisor: " + hypervisor + "\nraw: " + raw))
         .hasMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "os: windows",
+        "firmware: uefi",
+        "tpm: true",
+        "disk-bus: sata",
+        "network-model: e1000e"
+      })
+  void xenRefusesTheSettingsForKvm(String setting) {
+    assertThatThrownBy(() -> SampleVms.create(DISK + "hypervisor: xen\n" + setting))
+        .hasMessageContaining("'" + setting.replaceFirst(":.*", "") + "' is supported only on KVM");
+  }
+
+  @Test
+  void refusesWhatTheHardwareCannotDo() {
+    assertThatThrownBy(() -> SampleVms.create(DISK + "firmware: uefi\nraw: <os/>"))
+        .hasMessageContaining("writes <os> itself");
+    assertThatThrownBy(() -> SampleVms.create(DISK + "secure-boot: true"))
+        .hasMessageContaining("Secure Boot needs UEFI");
+    String six = "disks: {a: S, b: S, c: S, d: S, e: S, f: S}".replace("S", "{size: 1G}");
+    assertThatThrownBy(() -> SampleVms.create(six + "\ndisk-bus: sata"))
+        .hasMessageContaining("only five disks");
+  }
+
+  @Test
+  void aChangeOfTheBusIsPendingButMovesNoDisk() throws Exception {
+    String yaml = SampleVms.file("golden/kvm-windows.yaml");
+    VmRecord vm = SampleVms.create(yaml);
+    RunningVm guest = VmRenderer.of(vm.hypervisor()).observe(VmRenderer.render(vm)).orElseThrow();
+    assertThat(guest.pending(vm)).isEmpty();
+    VmRecord virtio = SampleVms.update(vm, yaml + "disk-bus: virtio");
+    assertThat(guest.pending(virtio)).extracting(PendingChange::key).containsExactly("disk-bus");
+    assertThat(VmRenderer.render(virtio)).contains("dev='vdb' bus='virtio'");
   }
 
   @Test

@@ -128,7 +128,7 @@ record DomainStop(
     return destroy(briefVirsh().status(domain));
   }
 
-  /** Succeeds when no QEMU process is left and libvirt cannot start one. */
+  /** Succeeds when no QEMU or swtpm process is left and libvirt cannot start one. */
   AgentResult destroy(DomainStatus initial) throws InterruptedException {
     Virsh virsh = briefVirsh();
     DomainStatus status = initial;
@@ -150,7 +150,9 @@ record DomainStop(
           status instanceof Inactive
               || (status instanceof Unreachable silent && !(silent.hung() && startPending));
       if (left.isEmpty() && settled) {
-        return AgentResult.OK;
+        return domain.uuid().isPresent()
+            ? new Swtpm(call, domain.uuid().get()).stop()
+            : AgentResult.OK;
       }
       int signal = now().before(killAt) ? Signals.TERM : Signals.KILL;
       left.forEach(process -> Signals.toProcess(process.pid(), signal));

@@ -1,5 +1,6 @@
 package ha.agents.libvirt;
 
+import ha.vm.FirmwareXml;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -65,10 +66,11 @@ record DomainXml(String text, LibvirtXml root) {
     if (root.attributes("devices/disk/driver", "cache").contains("unsafe")) {
       problems.add("a disk has cache='unsafe', which loses data in a failover; use cache='none'");
     }
-    if (root.first("devices/tpm").isPresent()) {
+    if (root.all("devices/tpm").size() > (tpmDevice().isPresent() ? 1 : 0)) {
       problems.add(
           "the domain has a TPM, whose state is stored on one node and would be lost in a"
-              + " failover; remove <tpm>, after you have unsealed any disk encryption keys");
+              + " failover; remove <tpm>, after you have unsealed any disk encryption keys. A VM"
+              + " from hactl vm create --tpm gets a new, replicated TPM");
     }
     if (hasUefiVariables() && uefiVariables().isEmpty() && !hasNetworkVariables()) {
       problems.add(
@@ -109,7 +111,24 @@ record DomainXml(String text, LibvirtXml root) {
         .map(Path::of);
   }
 
+  Optional<Path> uefiDevice() {
+    return root.attributes("os/nvram/source", "dev").stream().findFirst().map(Path::of);
+  }
+
+  /** Present if the domain has a TPM that the agent runs, as {@link FirmwareXml} describes it. */
+  Optional<Path> tpmDevice() {
+    List<String> sockets = root.attributes("devices/tpm/backend/source", "path");
+    return root.attributes("metadata/state", "dev").stream()
+        .findFirst()
+        .filter(device -> device.matches("/[\\w./-]+"))
+        .filter(_ -> uuid().map(FirmwareXml::tpmSocket).filter(sockets::contains).isPresent())
+        .map(Path::of);
+  }
+
   private static boolean isReplicated(Path file) {
+    if (file.toString().matches("/dev/drbd\\d+")) {
+      return true; // A job checks the definition before it creates the device.
+    }
     try {
       // At the first start, libvirt creates the file from a template.
       Path existing = Files.exists(file) ? file : file.resolveSibling(".");

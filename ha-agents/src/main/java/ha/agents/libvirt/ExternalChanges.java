@@ -128,6 +128,16 @@ final class ExternalChanges {
     return warnings;
   }
 
+  /** The XML of the running domain. A recent dump is reused if the domain has not changed. */
+  Optional<DomainXml> running(AgentCall call, ManagedDomain domain) throws InterruptedException {
+    return dump(Virsh.local(call), domain);
+  }
+
+  /** The XML of the running domain at its last check. */
+  Optional<DomainXml> lastChecked(AgentCall call) {
+    return Optional.ofNullable(dumps.get(call.resource())).map(DomainDump::xml);
+  }
+
   /** Records a snapshot or merge since the last monitor, before any node can start the VM again. */
   void beforeStop(AgentCall call, ManagedDomain domain, Optional<DomainXml> definition)
       throws InterruptedException {

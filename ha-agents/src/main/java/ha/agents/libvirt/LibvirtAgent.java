@@ -63,6 +63,7 @@ public final class LibvirtAgent implements ResourceAgent {
   private final HungGuests hangs;
   private final ResumePermit permit;
   private final ExternalChanges changes;
+  private final DomainFirmware firmware;
   private final Map<String, DomainWatches> watchesByUri = new ConcurrentHashMap<>();
 
   public LibvirtAgent(AgentSettings settings, Path system) {
@@ -73,6 +74,7 @@ public final class LibvirtAgent implements ResourceAgent {
     this.processes = new QemuProcesses(system.resolve("proc"));
     this.permit = new ResumePermit(settings);
     this.changes = new ExternalChanges(settings, system);
+    this.firmware = new DomainFirmware(settings, system, processes);
     this.hangs = new HungGuests(new StorageStall(system), cluster);
   }
 
@@ -113,7 +115,15 @@ public final class LibvirtAgent implements ResourceAgent {
     }
     if (result instanceof AgentResult.NotRunning && expected && !startPending.isSet(call)) {
       if (call.interval().isZero()) {
-        forget(call); // No stop follows a probe.
+        if (domain.uuid().filter(uuid -> new Swtpm(call, uuid).mayRun()).isPresent()) {
+          return AgentResult.failed("QEMU has exited, but its swtpm is still running");
+        }
+        // No stop follows a probe.
+        AgentResult flushed = firmware.stopFlushing(call);
+        if (!(flushed instanceof Ok)) {
+          return flushed;
+        }
+        forget(call);
       } else if (watches(call).hasPoweredOff(domain.name())) {
         return new AgentResult.NotRunning(GuestPoweredOff.EXIT_REASON);
       }
@@ -127,6 +137,15 @@ public final class LibvirtAgent implements ResourceAgent {
       return result;
     }
     List<String> warnings = new ArrayList<>(changes.check(call, domain, currentXml(call)));
+    Optional<DomainXml> running = changes.lastChecked(call);
+    if (running.isPresent()) {
+      firmware.keepFlushed(call, domain, running.get());
+      // The guest may have shut down during this monitor.
+      firmware
+          .warning(call, running.get())
+          .filter(_ -> processes.probablyRuns(domain))
+          .ifPresent(warnings::add);
+    }
     if (result.degraded()) {
       warnings.addFirst(result.reason());
     }
@@ -187,7 +206,10 @@ public final class LibvirtAgent implements ResourceAgent {
         .of(domain)
         .then(qemu ->
             qemu.isEmpty()
-                ? AgentResult.inOrder(() -> startPending.set(call), () -> create(call, xml, domain))
+                ? AgentResult.inOrder(
+                    () -> firmware.beforeStart(call, xml),
+                    () -> startPending.set(call),
+                    () -> create(call, xml, domain))
                 : AgentResult.failed(
                     "not started: the domain already runs as process " + qemu.getFirst()));
   }
@@ -208,7 +230,10 @@ public final class LibvirtAgent implements ResourceAgent {
         () -> answer.result("virsh"),
         // The scan lets a later stop recognize this QEMU while it is exiting.
         () -> processes.of(domain).problem(),
-        () -> awaitBoot(call, domain.uuid().orElseThrow()));
+        () -> {
+          firmware.keepFlushed(call, domain, xml);
+          return awaitBoot(call, domain.uuid().orElseThrow());
+        });
   }
 
   private AgentResult awaitBoot(AgentCall call, String uuid) throws InterruptedException {
@@ -226,7 +251,8 @@ public final class LibvirtAgent implements ResourceAgent {
           call, domain, call.parameter(VmParameters.DEFINITION).flatMap(_ -> xml(call).known()));
     }
     AgentResult result = hangs.stopping(call) ? stop.destroy() : stop.gracefully(cluster, permit);
-    return AgentResult.inOrder(() -> result, () -> forget(call), () -> result);
+    return AgentResult.inOrder(
+        () -> result, () -> firmware.stopFlushing(call), () -> forget(call), () -> result);
   }
 
   @Override
@@ -249,8 +275,20 @@ public final class LibvirtAgent implements ResourceAgent {
     LiveMigration migration =
         new LiveMigration(call, domain.withUuid(active.uuid()), host, cluster, paused);
     return AgentResult.inOrder(
+        () -> prepareTpm(call, domain, host),
         () -> permit.during(call, () -> migration.run(processes, scratchFile(call))),
+        () -> firmware.stopFlushing(call),
         () -> forget(call));
+  }
+
+  /** A monitor has normally dumped the XML. If a dump fails here, so does the migration's. */
+  private AgentResult prepareTpm(AgentCall call, ManagedDomain domain, String host)
+      throws InterruptedException {
+    Optional<DomainXml> running = changes.lastChecked(call);
+    if (running.isEmpty()) {
+      running = changes.running(call, domain);
+    }
+    return running.isEmpty() ? AgentResult.OK : firmware.beforeMigration(call, running.get(), host);
   }
 
   private static boolean isMovableWhilePaused(AgentCall call, Active domain)

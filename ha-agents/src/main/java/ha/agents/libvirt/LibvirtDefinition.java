@@ -4,6 +4,7 @@ import ha.agents.vm.HypervisorState;
 import ha.agents.vm.VmDefinition;
 import ha.model.Nearest;
 import ha.model.system.TextFile;
+import ha.model.vm.FirmwarePackage;
 import ha.model.vm.StartObstacle;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -93,7 +94,15 @@ public final class LibvirtDefinition implements VmDefinition {
     root.attributes("devices/disk/backingStore/source", "file")
         .forEach(path -> paths.add(StartObstacle.missingFile("backing file", path)));
     root.text("os/loader")
-        .ifPresent(path -> paths.add(StartObstacle.missingFile("firmware", path)));
+        .map(path ->
+            path.equals(FirmwarePackage.OVMF.file())
+                ? FirmwarePackage.OVMF.obstacle()
+                : StartObstacle.missingFile("firmware", path))
+        .ifPresent(paths::add);
+    if (xml.tpmDevice().isPresent()) {
+      paths.add(FirmwarePackage.SWTPM.obstacle());
+      paths.add(FirmwarePackage.SWTPM_TOOLS.obstacle());
+    }
     Stream.of("os/kernel", "os/initrd", "os/dtb", "os/acpi/table", "devices/emulator")
         .flatMap(element -> root.text(element).stream())
         .forEach(path -> paths.add(StartObstacle.missingFile("file", path)));

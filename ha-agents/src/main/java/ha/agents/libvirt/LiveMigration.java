@@ -117,6 +117,9 @@ final class LiveMigration {
         return rollBack(result.reason());
       }
       result = new DomainStop(call, domain, processes, false).destroy(status);
+    } else {
+      // A late flush of the source's swtpm could overwrite what the resumed guest writes.
+      result = new Swtpm(call, uuid).stop();
     }
     // Shortens the pause. If this fails, migrate_from resumes the domain.
     if (result instanceof AgentResult.Ok && !paused && connection.resume(uuid)) {

@@ -2,6 +2,7 @@ package ha.api.job;
 
 import ha.model.FixedMap;
 import ha.model.vm.DiskImage;
+import ha.model.vm.FirmwarePackage;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.VmRecord;
 import java.util.List;
@@ -105,6 +106,7 @@ public record VmHost(
    * @param guestBytes the memory of the running VMs
    * @param cpuFeatures the optional CPU features that a guest can get here
    * @param hostUuid libvirt's host identifier, which must differ between migration hosts
+   * @param firmwarePackages those that are installed
    */
   public record HypervisorFacts(
       List<String> domains,
@@ -114,7 +116,8 @@ public record VmHost(
       long freeBytes,
       long guestBytes,
       List<String> cpuFeatures,
-      Optional<String> hostUuid) {
+      Optional<String> hostUuid,
+      List<FirmwarePackage> firmwarePackages) {
     /** The facts that both hypervisors report. */
     public HypervisorFacts(
         List<String> domains,
@@ -131,13 +134,15 @@ public record VmHost(
           freeBytes,
           guestBytes,
           List.of(),
-          Optional.empty());
+          Optional.empty(),
+          List.of());
     }
 
     public HypervisorFacts {
       domains = List.copyOf(domains);
       cpuModels = List.copyOf(cpuModels);
       cpuFeatures = List.copyOf(cpuFeatures);
+      firmwarePackages = List.copyOf(firmwarePackages);
     }
   }
 

@@ -30,7 +30,8 @@ public final class FuzzTargets {
               Map.entry("message", MessageTarget::new),
               Map.entry("ova", OvaTarget::new),
               Map.entry("redfish", RedfishTarget::new),
-              Map.entry("sensor", SensorTarget::new)));
+              Map.entry("sensor", SensorTarget::new),
+              Map.entry("tpm", TpmStateTarget::new)));
 
   private FuzzTargets() {}
 

@@ -22,6 +22,7 @@ public enum JobAction {
   TRUST_SSH_KEY("add the other node's keys to ~root/.ssh, if necessary", Trait.PLAIN),
   CHECK_SSH("check that root can log in to the other node", Trait.INTERRUPTIBLE),
   COPY_IMAGE("copy the image to %s", Trait.INTERRUPTIBLE),
+  CREATE_FIRMWARE("write new firmware state to %s", Trait.INTERRUPTIBLE),
   WRITE_SEED("write the cloud-init settings for the guest on %s", Trait.PLAIN),
   ADD_VM("add the VM on %s to the cluster configuration", Trait.PLAIN),
   VALIDATE_VM("check that the hypervisor can run %s", Trait.INTERRUPTIBLE),

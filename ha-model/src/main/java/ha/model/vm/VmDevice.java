@@ -25,7 +25,21 @@ public record VmDevice(
     DISK,
     NETWORK,
     /** The read-only disk for cloud-init. */
-    SEED
+    SEED,
+    /** The UEFI variables. */
+    NVRAM,
+    /** The state of the TPM. */
+    TPM;
+
+    /** True for a {@link FirmwareVolume}, which has neither an address nor a port. */
+    public boolean isFirmware() {
+      return this == NVRAM || this == TPM;
+    }
+
+    /** True if a running guest can gain or lose such a device. */
+    public boolean isPluggable() {
+      return this == DISK || this == NETWORK;
+    }
   }
 
   public VmDevice asDetached() {

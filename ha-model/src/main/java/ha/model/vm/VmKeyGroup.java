@@ -12,6 +12,7 @@ public enum VmKeyGroup {
   SETTINGS("", "vm settings", ChangeEffect.NEXT_START),
   RESTART("", "vm restart", ChangeEffect.LIVE),
   SNAPSHOTS("", "vm snapshots", ChangeEffect.LIVE),
+  REPAIR("", "vm repair", ChangeEffect.LIVE),
   CREATION("", "vm creation", ChangeEffect.CREATION),
   DISK("disks.*.", "vm disk", ChangeEffect.LIVE),
   DISK_IMAGE("disks.*.", "vm disk image", ChangeEffect.CREATION),

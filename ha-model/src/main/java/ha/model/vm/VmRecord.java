@@ -42,6 +42,15 @@ public record VmRecord(
     return devices.stream().filter(device -> device.type() == DeviceType.DISK).toList();
   }
 
+  /** The disks and the firmware state, including detached ones. Their names are unique. */
+  public List<VmDevice> stored() {
+    return devices.stream().filter(device -> device.volumeNumber().isPresent()).toList();
+  }
+
+  public Optional<VmDevice> stored(String device) {
+    return stored().stream().filter(one -> one.name().equals(device)).findFirst();
+  }
+
   public Optional<VmDevice> disk(String disk) {
     return disks().stream().filter(device -> device.name().equals(disk)).findFirst();
   }

@@ -45,7 +45,18 @@ public record VmSpec(
   public static final String FREEZE = "freeze";
   public static final String ISO = "iso";
   public static final String RAW = "raw";
+  public static final String OS = "os";
+  public static final String FIRMWARE = "firmware";
+  public static final String SECURE_BOOT = "secure-boot";
+  public static final String TPM = "tpm";
+  public static final String DISK_BUS = "disk-bus";
+  public static final String NETWORK_MODEL = "network-model";
+  public static final String REPAIR_TPM = "repair-tpm";
   public static final String RESTART_SERIAL = "restart-serial";
+
+  /** The keys that select the firmware and the device models. Only libvirt supports them. */
+  public static final List<String> PLATFORM_KEYS =
+      List.of(OS, FIRMWARE, SECURE_BOOT, TPM, DISK_BUS, NETWORK_MODEL);
 
   public VmSpec {
     disks = List.copyOf(disks);
@@ -93,6 +104,30 @@ public record VmSpec(
   /** Whether a snapshot freezes the guest's file systems through its agent. */
   public boolean freezes() {
     return flag(FREEZE);
+  }
+
+  public boolean isWindows() {
+    return value(OS).equals(Optional.of("windows"));
+  }
+
+  public boolean isUefi() {
+    return value(FIRMWARE).equals(Optional.of("uefi"));
+  }
+
+  public boolean secureBoot() {
+    return flag(SECURE_BOOT);
+  }
+
+  public boolean hasTpm() {
+    return flag(TPM);
+  }
+
+  public boolean hasSataDisks() {
+    return value(DISK_BUS).map("sata"::equals).orElse(isWindows());
+  }
+
+  public String networkModel() {
+    return value(NETWORK_MODEL).orElse(isWindows() ? "e1000e" : "virtio");
   }
 
   /** The path of the CD image. */
@@ -177,7 +212,12 @@ public record VmSpec(
   public Map<String, Object> toYaml() {
     Map<String, Object> vm =
         mapping(
-            "", VmKeyGroup.CREATION, VmKeyGroup.SETTINGS, VmKeyGroup.RESTART, VmKeyGroup.SNAPSHOTS);
+            "",
+            VmKeyGroup.CREATION,
+            VmKeyGroup.SETTINGS,
+            VmKeyGroup.RESTART,
+            VmKeyGroup.SNAPSHOTS,
+            VmKeyGroup.REPAIR);
     vm.put("disks", devices("disks.", disks, VmKeyGroup.DISK, VmKeyGroup.DISK_IMAGE));
     vm.put("networks", devices("networks.", networks, VmKeyGroup.NETWORK));
     vm.put("storage", mapping("storage.", VmKeyGroup.STORAGE));

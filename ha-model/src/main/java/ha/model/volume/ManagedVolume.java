@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.vm.CloudInitSeed;
+import ha.model.vm.FirmwareVolume;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -134,6 +135,11 @@ public record ManagedVolume(
 
   public String device() {
     return "/dev/drbd" + minor;
+  }
+
+  /** True for a VM's UEFI variables. DRBD limits their device to {@link #bytes}. */
+  public boolean hasExactSize() {
+    return bytes == FirmwareVolume.NVRAM_BYTES;
   }
 
   /** True for the device of any disk, and for the links to it that udev creates. */

@@ -1,6 +1,7 @@
 package ha.setup.preflight;
 
 import ha.model.system.HostPackages;
+import ha.model.vm.FirmwarePackage;
 import ha.model.vm.NetworkBridges;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +41,7 @@ public final class VmReadiness {
 
   private List<String> report() {
     hypervisor();
+    firmware();
     storage();
     bridge();
     require("drbdadm", "drbd-utils");
@@ -98,6 +100,17 @@ public final class VmReadiness {
       advice.add(
           "libvirt-guests can start and stop VMs without the cluster. Run: systemctl disable"
               + " libvirt-guests");
+    }
+  }
+
+  private void firmware() {
+    List<String> missing =
+        Stream.of(FirmwarePackage.OVMF, FirmwarePackage.SWTPM, FirmwarePackage.SWTPM_TOOLS)
+            .filter(wanted -> !Files.exists(source.at(wanted.file())))
+            .map(FirmwarePackage::debianName)
+            .toList();
+    if (!missing.isEmpty() && isInstalled("apt") && !isXenHost(source)) {
+      advice.add("For guests with UEFI or a TPM, run: apt install " + String.join(" ", missing));
     }
   }
 

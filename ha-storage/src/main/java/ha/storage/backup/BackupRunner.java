@@ -97,7 +97,7 @@ public record BackupRunner(BackupHost host, NodeName self, Job job, IntConsumer 
   /** The name of the disk in the configuration, or else that of the volume. */
   private static String fileName(SnapshotSpec spec, int number) {
     return spec.vm().stream()
-            .flatMap(vm -> vm.disks().stream())
+            .flatMap(vm -> vm.stored().stream())
             .filter(disk -> disk.volumeNumber().equals(Optional.of(number)))
             .map(VmDevice::name)
             .findFirst()

@@ -34,6 +34,8 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
   private static final String HOST_SECTION = "\n  on ";
   private static final Pattern SETTINGS_SECTION = Pattern.compile("\\b(net|disk|options)\\s*\\{");
 
+  private static final Pattern SIZE_SECTION = Pattern.compile("disk \\{ size \\d+k; }");
+
   /** Otherwise DRBD 9 promotes a replica when any program opens it. */
   private static final String NO_AUTO_PROMOTE = "    auto-promote no;\n";
 
@@ -137,7 +139,7 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
       return Optional.empty();
     }
     String rest = old.substring(expected.length()).replace(section("options", NO_AUTO_PROMOTE), "");
-    return SETTINGS_SECTION.matcher(rest).find()
+    return SETTINGS_SECTION.matcher(SIZE_SECTION.matcher(rest).replaceAll("")).find()
         ? Optional.empty()
         : Optional.of(currentSettings() + rest);
   }
@@ -245,6 +247,10 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
             drbd9 ? "    node-id " + index + ";\n" : "");
   }
 
+  static String exactSize(ManagedVolume disk) {
+    return (disk.bytes() >> 10) + "k";
+  }
+
   private String disk(int number, NodeName node) {
     ManagedVolume disk = volume.disk(number);
     String lines =
@@ -252,7 +258,8 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
             + disk.device()
             + ";\ndisk "
             + disk.on(node).orElseThrow().path()
-            + ";\nmeta-disk internal;\n";
+            + ";\nmeta-disk internal;\n"
+            + (disk.hasExactSize() ? "disk { size " + exactSize(disk) + "; }\n" : "");
     return volume.extraDisks().isEmpty()
         ? lines
         : "volume " + number + " {\n" + lines.indent(2) + "}\n";

@@ -2,6 +2,7 @@ package ha.storage.host;
 
 import ha.agents.guest.StartCheck;
 import ha.api.job.VmHost.HypervisorFacts;
+import ha.model.vm.FirmwarePackage;
 import ha.model.vm.HypervisorType;
 import ha.model.volume.ManagedVolume;
 import ha.vm.CpuModels;
@@ -45,7 +46,18 @@ record LibvirtTools(StorageTools tools) {
         StorageTools.sum(GUEST_KIB, virsh("domstats", "--balloon", "--list-active", "--nowait"))
             << 10,
         CpuModels.features(capabilities),
-        new StartCheck(tools.host()).state(type).uuid());
+        new StartCheck(tools.host()).state(type).uuid(),
+        firmwarePackages());
+  }
+
+  private List<FirmwarePackage> firmwarePackages() throws IOException, InterruptedException {
+    List<FirmwarePackage> installed = new ArrayList<>();
+    for (FirmwarePackage candidate : FirmwarePackage.values()) {
+      if (!tools.host().list(candidate.file()).isEmpty()) {
+        installed.add(candidate);
+      }
+    }
+    return installed;
   }
 
   /**

@@ -93,6 +93,9 @@ record ResourceDisks(DrbdDevice drbd, NodeName self) {
                 replica.path(),
                 "internal",
                 "--on-io-error=detach"));
+    if (disk.hasExactSize()) {
+      command.add("--size=" + DrbdConfigFile.exactSize(disk));
+    }
     if (!drbd9) {
       command.add("--fencing=" + DrbdConfigFile.FENCING);
       DrbdConfigFile.diskOptions(ResyncRates.DEFAULT)

@@ -10,6 +10,7 @@ import ha.model.job.JobPlan;
 import ha.model.job.JobResult;
 import ha.model.job.JobStep;
 import ha.model.job.VmTarget;
+import ha.model.vm.FirmwareVolume;
 import ha.model.vm.PlannedVm;
 import ha.model.volume.ManagedVolume;
 import ha.storage.host.StorageTools.StorageTask;
@@ -95,6 +96,7 @@ public final class StepRunner {
       case TRUST_SSH_KEY -> perform(() -> ssh().trust(earlier.identities()));
       case CHECK_SSH -> perform(ssh()::check);
       case COPY_IMAGE -> perform(this::copyImage);
+      case CREATE_FIRMWARE -> perform(this::createFirmware);
       case WRITE_SEED -> perform(new SeedFile(tools, volume.seed().orElseThrow())::write);
       case RESIZE_GUEST_DISK -> perform(this::resizeGuestDisk);
       case DISCONNECT -> performIfUnused(drbd::down);
@@ -195,6 +197,18 @@ public final class StepRunner {
     fill(
         "the image was copied",
         check -> image.copyAll(volume.device(), found.bytes(), version, this::progress, check));
+  }
+
+  private void createFirmware() throws IOException, InterruptedException {
+    FirmwareVolume firmware =
+        plan.target().flatMap(VmTarget::record).orElseThrow().stored().stream()
+            .filter(device -> device.source().equals(volume.device()))
+            .flatMap(device -> FirmwareVolume.of(device).stream())
+            .findFirst()
+            .orElseThrow();
+    lvm.requireUnused(volume, replica);
+    fill(
+        "the firmware state was written", _ -> NewFirmware.write(tools, firmware, volume.device()));
   }
 
   private void fill(String during, DiskFiller filler) throws IOException, InterruptedException {

@@ -31,7 +31,7 @@ record VmHotplug(StorageTools tools, VmRecord vm) {
   List<String> apply() throws IOException, InterruptedException {
     List<VmDevice> removalsFirst =
         vm.devices().stream()
-            .filter(device -> device.type() != DeviceType.SEED)
+            .filter(device -> device.type().isPluggable())
             .sorted(Comparator.comparing(device -> !device.detached()))
             .toList();
     List<String> pending = new ArrayList<>();

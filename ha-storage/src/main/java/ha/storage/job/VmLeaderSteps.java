@@ -97,8 +97,8 @@ final class VmLeaderSteps {
     if (old != null) {
       List<VmDevice> joined =
           target().record().stream()
-              .flatMap(vm -> vm.disks().stream())
-              .filter(disk -> old.disk(disk.name()).isEmpty())
+              .flatMap(vm -> vm.stored().stream())
+              .filter(disk -> old.stored(disk.name()).isEmpty())
               .filter(disk ->
                   context
                       .record()

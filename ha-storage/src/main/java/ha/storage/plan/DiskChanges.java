@@ -42,8 +42,16 @@ final class DiskChanges {
   private Optional<NewVolumes> allocator = Optional.empty();
   private Optional<ManagedVolume> result = Optional.empty();
 
-  /** {@code number} is an unused DRBD volume number. */
-  record NewDisk(int number, long bytes, Optional<DiskImage> image) {}
+  /**
+   * @param number an unused DRBD volume number
+   * @param firmwareWriter present if the disk stores firmware state, which this node creates
+   */
+  record NewDisk(
+      int number, long bytes, Optional<DiskImage> image, Optional<NodeName> firmwareWriter) {
+    NewDisk(int number, long bytes, Optional<DiskImage> image) {
+      this(number, bytes, image, Optional.empty());
+    }
+  }
 
   DiskChanges(JobContext context, Preflight preflight) {
     this.context = context;
@@ -64,7 +72,7 @@ final class DiskChanges {
             prepared(
                 allocator.get().allocate(name, first.bytes(), Optional.empty(), Optional.empty())));
     reserved.add(volume);
-    include(JobPlans.newDisk(volume, first.image()));
+    include(JobPlans.newDisk(volume, first));
     return withNewDisks(volume, disks.subList(1, disks.size()), JobAction.WRITE_CONFIGURATION);
   }
 
@@ -88,7 +96,7 @@ final class DiskChanges {
               .with(VerifyState.NONE);
       reserved.add(disk);
       temporary.add(disk);
-      include(JobPlans.newDisk(disk, wanted.image()));
+      include(JobPlans.newDisk(disk, wanted));
       completion.add(recording(volume, wanted.number()));
       next = next.withDisk(wanted.number(), disk);
     }

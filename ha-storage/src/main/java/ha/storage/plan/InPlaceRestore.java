@@ -46,10 +46,10 @@ record InPlaceRestore(Preflight preflight, JobDraft draft, RestoreInPlace reques
     new VmJobs(context.record()).requireIdle(name);
     ManagedVolume volume = confirmed(current.volume());
     new VolumeResources(context, volume).requireNoUsersExcept(List.of(name));
-    for (VmDevice disk : saved.disks()) {
+    for (VmDevice disk : saved.stored()) {
       if (disk.volumeNumber().flatMap(request.manifest()::disk).isPresent()
           && !current
-              .disk(disk.name())
+              .stored(disk.name())
               .flatMap(VmDevice::volumeNumber)
               .equals(disk.volumeNumber())) {
         throw RestoreRequests.mismatch(

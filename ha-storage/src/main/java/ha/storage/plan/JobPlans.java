@@ -123,9 +123,13 @@ final class JobPlans {
   }
 
   /** Leaves two equal replicas that DRBD does not use yet. */
-  static JobPlans newDisk(ManagedVolume disk, Optional<DiskImage> image) {
+  static JobPlans newDisk(ManagedVolume disk, DiskChanges.NewDisk content) {
     JobPlans plan = new JobPlans();
     plan.fill(disk);
+    content
+        .firmwareWriter()
+        .ifPresent(node -> plan.add(JobAction.CREATE_FIRMWARE, disk, List.of(node)));
+    Optional<DiskImage> image = content.image();
     image.ifPresent(file ->
         plan.steps.add(
             new JobStep(COPY_IMAGE, disk.name(), List.of(file.node()), Optional.empty(), image)));

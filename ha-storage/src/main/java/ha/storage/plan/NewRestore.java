@@ -86,6 +86,7 @@ final class NewRestore {
     RestoreHosts place = new RestoreHosts(hosts, draft.warnings);
     VmSpec spec = written(place.adapted(requested(restored.spec(blank), nodes), request.bridge()));
     hosts.requireMemory(spec.memoryBytes());
+    hosts.requireFirmware(spec);
     VmPlatform platform = place.platform(old.platform(), spec);
     VmRecord vm = restored.record(spec, platform, blank);
     DiskChanges disks = new DiskChanges(context, preflight);

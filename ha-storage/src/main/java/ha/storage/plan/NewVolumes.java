@@ -11,6 +11,7 @@ import ha.model.Sha256;
 import ha.model.Sizes;
 import ha.model.message.Fix;
 import ha.model.ownership.VolumeOwnership;
+import ha.model.vm.FirmwareVolume;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
 import ha.model.volume.VolumeFileSystem;
@@ -116,6 +117,7 @@ final class NewVolumes {
       Optional<Integer> wantedPort)
       throws Refusal {
     requireName(name);
+    requireSize(bytes, fileSystem);
     return newVolume(name, bytes, fileSystem, wantedPort);
   }
 
@@ -126,6 +128,9 @@ final class NewVolumes {
       throw JobPlanner.notReady(
           "an earlier job has left the incomplete volume '" + name + "'",
           Fix.hactl("volume", "remove", name));
+    }
+    if (bytes != FirmwareVolume.NVRAM_BYTES) {
+      requireSize(bytes, Optional.empty());
     }
     ManagedVolume disk = newVolume(name, bytes, Optional.empty(), Optional.empty());
     for (ManagedVolume.Backing replica : owner.replicas()) {
@@ -158,7 +163,6 @@ final class NewVolumes {
       Optional<VolumeFileSystem> fileSystem,
       Optional<Integer> wantedPort)
       throws Refusal {
-    requireSize(bytes, fileSystem);
     if (spaces.size() < 2
         && fileSystem.filter(fs -> fs.type() == VolumeFileSystem.Type.OCFS2).isPresent()) {
       throw Preflight.needsTwoServers("a cluster file system");

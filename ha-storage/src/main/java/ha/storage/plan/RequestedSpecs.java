@@ -81,7 +81,25 @@ public final class RequestedSpecs {
             List.of(network),
             request.cloudInit().isPresent(),
             values);
-    return changed(spec, ChangeVm.of(request.name(), request.settings(), List.of()));
+    return changed(spec, ChangeVm.of(request.name(), settings(request, former), List.of()));
+  }
+
+  /** A guest that is already on the volume keeps its firmware. Windows 11 needs all of it. */
+  private static Map<String, String> settings(CreateVm request, Optional<VmSpec> former) {
+    Map<String, String> settings = new TreeMap<>();
+    former.ifPresent(spec -> settings.putAll(spec.values()));
+    settings.keySet().retainAll(VmSpec.PLATFORM_KEYS);
+    settings.putAll(request.settings());
+    boolean newWindows = former.isEmpty() && "windows".equals(settings.get(VmSpec.OS));
+    if (newWindows && !"bios".equals(settings.get(VmSpec.FIRMWARE))) {
+      settings.putIfAbsent(VmSpec.FIRMWARE, "uefi");
+      settings.putIfAbsent(VmSpec.SECURE_BOOT, "true");
+      settings.putIfAbsent(VmSpec.TPM, "true");
+    }
+    if ("true".equals(settings.get(VmSpec.SECURE_BOOT))) {
+      settings.putIfAbsent(VmSpec.FIRMWARE, "uefi");
+    }
+    return settings;
   }
 
   private static boolean isFurtherImage(CreateVm request, String key) throws Refusal {

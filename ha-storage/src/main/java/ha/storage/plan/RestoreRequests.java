@@ -109,7 +109,9 @@ record RestoreRequests(JobContext context, Preflight preflight, JobDraft draft) 
         && manifest.files().stream().allMatch(RestoreRequests::isPlain)
         && manifest.vm().isPresent() == manifest.volume().orElseThrow().fileSystem().isEmpty()
         && manifest.vm().stream()
-            .flatMap(vm -> vm.attached(DeviceType.DISK).stream())
+            .flatMap(vm -> vm.devices().stream())
+            .filter(one ->
+                !one.detached() && (one.type() == DeviceType.DISK || one.type().isFirmware()))
             .allMatch(disk -> disk.volumeNumber().filter(saved::contains).isPresent());
   }
 

@@ -1,6 +1,7 @@
 package ha.storage.plan;
 
 import ha.api.Refusal;
+import ha.api.VmErrors;
 import ha.api.job.VolumeRequest.CreateVm;
 import ha.api.job.VolumeRequest.StorageTarget;
 import ha.model.NodeName;
@@ -11,6 +12,8 @@ import ha.model.job.JobPlan.JobKind;
 import ha.model.job.JobStep;
 import ha.model.job.VmTarget;
 import ha.model.vm.DiskImage;
+import ha.model.vm.FirmwarePackage;
+import ha.model.vm.FirmwareVolume;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.PlannedVm;
 import ha.model.vm.VmDevice;
@@ -29,6 +32,7 @@ import ha.vm.VmRenderer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -117,8 +121,7 @@ final class TypedVmJob {
     if (deletedDisk.isEmpty()) {
       job.steps.addAll(disks.completion());
     }
-    if (changes.stream()
-        .anyMatch(change -> change instanceof VmChange.DiskAttachment disk && disk.number() > 0)) {
+    if (attachesAgain(vm)) {
       // The job that created the disk may have failed at this step.
       job.steps.add(new JobStep(JobAction.JOIN_DISKS, volume.name(), nodes));
     }
@@ -135,6 +138,15 @@ final class TypedVmJob {
           Optional.of(new PlannedVm(name, vm.hypervisor(), VmRenderer.render(vm), image, start)));
     }
     return changePlan(job, vm, volumes, start, deletedDisk);
+  }
+
+  private boolean attachesAgain(VmRecord vm) {
+    return changes.stream()
+            .anyMatch(change -> change instanceof VmChange.DiskAttachment disk && disk.number() > 0)
+        || planner.record().stream()
+            .flatMap(old -> old.stored().stream())
+            .anyMatch(
+                old -> old.type().isFirmware() && old.detached() && !vm.devices().contains(old));
   }
 
   private JobPlan changePlan(
@@ -176,6 +188,7 @@ final class TypedVmJob {
       draft.warnings.addAll(hosts.creationWarnings(spec));
     }
     hosts.requireMemory(spec.memoryBytes());
+    hosts.requireFirmware(spec);
     for (String network : spec.networks()) {
       hosts.bridge(Optional.of(spec.bridge(network)));
     }
@@ -192,6 +205,8 @@ final class TypedVmJob {
     for (VmChange change : changes) {
       if (change instanceof VmChange.DiskCreation disk) {
         newDisks.add(newDisk(disk));
+      } else if (change instanceof VmChange.FirmwareCreation creation) {
+        newDisks.add(newFirmware(creation));
       }
     }
     if (planner.volume().isEmpty()) {
@@ -222,10 +237,33 @@ final class TypedVmJob {
     }
     library().requireUsable(disk.image().get(), false, nodes);
     DiskImage image = hosts.image(spec, disk.disk());
+    long bytes = hosts.diskBytes(disk.disk(), image, disk.bytes(), draft.warnings);
+    // A disk with the size of UEFI variables would be taken for them.
+    NewVolumes.requireSize(bytes, Optional.empty());
+    return new DiskChanges.NewDisk(disk.number(), bytes, Optional.of(image));
+  }
+
+  private DiskChanges.NewDisk newFirmware(VmChange.FirmwareCreation creation) throws Refusal {
+    if (!context.singleReplicas()) {
+      throw new Refusal(VmErrors.upgradeRequired());
+    }
+    FirmwareVolume firmware = creation.firmware();
+    List<NodeName> enrolling = hosts.having(FirmwarePackage.VIRT_FIRMWARE);
+    if (firmware == FirmwareVolume.SECURE_BOOT && enrolling.isEmpty()) {
+      draft.warnings.add(
+          "Secure Boot gets only Microsoft's certificates of 2011, and rejects boot loaders that"
+              + " have only the signature of 2023. To add the newer certificates, first install"
+              + " python3-virt-firmware, which Debian 13 has.");
+    }
+    if (firmware != FirmwareVolume.TPM && planner.record().isPresent()) {
+      draft.warnings.add(
+          "The new UEFI variables have no boot entries. The guest boots only if its disk has"
+              + " \\EFI\\BOOT\\BOOTX64.EFI, and may ask for the recovery key of an encrypted disk."
+              + " To undo the change, restore the former setting.");
+    }
+    NodeName writer = enrolling.stream().findFirst().orElse(nodes.getFirst());
     return new DiskChanges.NewDisk(
-        disk.number(),
-        hosts.diskBytes(disk.disk(), image, disk.bytes(), draft.warnings),
-        Optional.of(image));
+        creation.number(), firmware.bytes(), Optional.empty(), Optional.of(writer));
   }
 
   /** The volume has only its first disk yet, and the seed does not depend on the others. */
@@ -233,8 +271,9 @@ final class TypedVmJob {
     if (!spec.cloudInit()) {
       return volume;
     }
-    VmSpec first =
-        new VmSpec(spec.disksInBootOrder().subList(0, 1), spec.networks(), true, spec.values());
+    SortedMap<String, String> values = new TreeMap<>(spec.values());
+    values.keySet().removeAll(VmSpec.PLATFORM_KEYS);
+    VmSpec first = new VmSpec(spec.disksInBootOrder().subList(0, 1), spec.networks(), true, values);
     try {
       VmRecord vm =
           VmPlanner.of(name, first, TypedVms.NONE).result(volume, platform, otherVms(volume));

@@ -15,6 +15,8 @@ import ha.model.Sizes;
 import ha.model.message.Fix;
 import ha.model.system.HostPackages;
 import ha.model.vm.DiskImage;
+import ha.model.vm.FirmwarePackage;
+import ha.model.vm.FirmwareVolume;
 import ha.model.vm.HostReport;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.NetworkBridges;
@@ -120,6 +122,36 @@ final class VmHosts {
           node + " has only " + Sizes.rounded(host.memoryBytes()) + " of memory",
           Fix.advice("give the VM less memory"));
     }
+  }
+
+  /** Refuses settings for which a node lacks the packages. */
+  void requireFirmware(VmSpec spec) throws Refusal {
+    if (hypervisor() == HypervisorType.XEN) {
+      return; // The renderer refuses these settings.
+    }
+    for (Map.Entry<NodeName, HypervisorFacts> host : facts.entrySet()) {
+      List<String> missing =
+          FirmwareVolume.neededBy(spec).stream()
+              .flatMap(firmware -> firmware.packages().stream())
+              .filter(needed -> !host.getValue().firmwarePackages().contains(needed))
+              .map(FirmwarePackage::debianName)
+              .toList();
+      if (!missing.isEmpty()) {
+        throw unsuitable(
+            host.getKey() + " lacks " + Phrases.all(missing),
+            Fix.run("apt", "install")
+                .with(missing.toArray())
+                .after("on " + host.getKey() + ", run"));
+      }
+    }
+  }
+
+  /** The nodes that have the package. */
+  List<NodeName> having(FirmwarePackage wanted) {
+    return facts.entrySet().stream()
+        .filter(host -> host.getValue().firmwarePackages().contains(wanted))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   HypervisorType hypervisor() {

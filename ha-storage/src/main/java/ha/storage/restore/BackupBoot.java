@@ -5,6 +5,8 @@ import ha.agents.command.CommandOutcome;
 import ha.model.Durations;
 import ha.model.Sizes;
 import ha.model.backup.BackupManifest;
+import ha.model.vm.FirmwarePackage;
+import ha.model.vm.FirmwareVolume;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.VmRecord;
 import ha.storage.host.StorageHost;
@@ -70,6 +72,13 @@ record BackupBoot(StorageHost host, Restic restic, BackupManifest manifest) {
         || (vm.hypervisor() == HypervisorType.KVM && host.list("/dev/kvm").isEmpty())) {
       return Optional.of("the node has no KVM");
     }
+    for (FirmwareVolume firmware : FirmwareVolume.neededBy(vm.spec())) {
+      for (FirmwarePackage needed : firmware.packages()) {
+        if (host.list(needed.file()).isEmpty()) {
+          return Optional.of("the node lacks the package " + needed.debianName());
+        }
+      }
+    }
     long free = freeBytes();
     long needed = vm.spec().memoryBytes() + SPARE_BYTES;
     return free >= needed
@@ -117,7 +126,8 @@ record BackupBoot(StorageHost host, Restic restic, BackupManifest manifest) {
     // No prune runs during the job, and a lock would remain whenever the test is killed.
     Command mount = restic.command("--no-lock", "mount");
     List<String> words = new ArrayList<>(List.of("bash", "-c", script(), "boot-test.sh"));
-    List.of(mountPoint, timeout.toSeconds(), images.size(), mount.arguments().size())
+    String tpm = new IsolatedGuest(vm).tpmImage(images).orElse("");
+    List.of(mountPoint, timeout.toSeconds(), images.size(), tpm, mount.arguments().size())
         .forEach(value -> words.add(value.toString()));
     words.addAll(mount.arguments());
     words.addAll(

@@ -2,6 +2,7 @@ package ha.storage.snapshot;
 
 import ha.agents.command.MonoClock;
 import ha.agents.drbd.DrbdStatistics;
+import ha.agents.libvirt.TpmState;
 import ha.model.NodeName;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
@@ -10,6 +11,7 @@ import ha.model.job.SnapshotFindings.GuestThawed;
 import ha.model.job.SnapshotFindings.ReplicaPrepared;
 import ha.model.job.SnapshotFindings.SnapshotCreated;
 import ha.model.vm.HypervisorType;
+import ha.model.vm.VmDevice;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.SnapshotSpec;
@@ -24,6 +26,7 @@ import ha.storage.host.StorageTools;
 import ha.storage.snapshot.LvmSnapshots.ListedVolume;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -97,6 +100,12 @@ public final class SnapshotRunner {
       } else if (volume.fileSystem().isPresent()) {
         // The directory need not exist while the file system is stopped.
         tools.succeeds("sync", "--file-system", volume.fileSystem().get().directory());
+      }
+      if (held.isPresent()) {
+        // QEMU has flushed the UEFI variables at the pause.
+        for (VmDevice tpm : spec.vm().orElseThrow().attached(VmDevice.DeviceType.TPM)) {
+          new TpmState(Path.of(tpm.source())).flush();
+        }
       }
       if (hasSeveralDisks()) {
         // Xen completes the requests of a paused guest in the background.

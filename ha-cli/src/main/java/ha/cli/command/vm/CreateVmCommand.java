@@ -45,6 +45,7 @@ final class CreateVmCommand implements Callable<Integer> {
 
   @Mixin private final JobOptions options = new JobOptions();
   @Mixin private final NodePairOptions pair = new NodePairOptions();
+  @Mixin private final FirmwareOptions firmware = new FirmwareOptions();
   @Mixin private final CloudInitOptions cloudInit = new CloudInitOptions();
 
   @Parameters(paramLabel = "NAME", description = "Name of the VM. Its volume is named NAME-disk.")
@@ -171,7 +172,7 @@ final class CreateVmCommand implements Callable<Integer> {
                 cloudInit.settings(image != null),
                 !noSshSetup,
                 !noStart,
-                SetVmCommand.parse(settings)));
+                firmware.addedTo(SetVmCommand.parse(settings))));
   }
 
   /** The extension img is not accepted, because it is used for both raw and qcow2. */

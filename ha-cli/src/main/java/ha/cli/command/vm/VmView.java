@@ -15,6 +15,7 @@ import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Sizes;
+import ha.model.vm.FirmwareVolume;
 import ha.model.vm.MigrationProgress;
 import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
@@ -209,6 +210,9 @@ final class VmView {
     for (VmDevice device : vm.devices()) {
       if (device.type() == DeviceType.DISK && device.detached()) {
         row.accept("disk " + device.name(), "detached, " + device.source());
+      } else if (!device.detached()) {
+        FirmwareVolume.of(device)
+            .ifPresent(state -> row.accept("firmware", state.text() + " on " + device.source()));
       }
     }
     for (String address : vm.macAddresses()) {

@@ -23,6 +23,9 @@ public final class VmExpansion {
   /** The agents' default is too short for a VM with several devices on a busy host. */
   private static final String START_TIMEOUT = "3min";
 
+  /** Windows installs updates during its shutdown. */
+  private static final String WINDOWS_STOP_TIMEOUT = "20min";
+
   private final Yaml.Entry vm;
 
   private VmExpansion(Yaml.Entry vm) {
@@ -60,9 +63,13 @@ public final class VmExpansion {
    * timeout, and does not look into lists of operations or of defaults.
    */
   public static boolean setsStartTimeout(Yaml root, Yaml vm) {
+    return lacksTimeout(root, vm, "start");
+  }
+
+  private static boolean lacksTimeout(Yaml root, Yaml vm, String operation) {
     Optional<Yaml> defaults = root.get("defaults").flatMap(all -> all.get(OPERATIONS));
     Optional<Yaml> operations = vm.get(OPERATIONS);
-    return Stream.of(defaults, operations, operations.flatMap(all -> all.get("start")))
+    return Stream.of(defaults, operations, operations.flatMap(all -> all.get(operation)))
         .flatMap(Optional::stream)
         .allMatch(options -> options instanceof Yaml.Mapping && !options.has(TIMEOUT));
   }
@@ -89,7 +96,6 @@ public final class VmExpansion {
         .flatMap(value -> value.items().stream())
         .filter(other -> !other.asText().equals(volume.asText()))
         .forEach(needs::add);
-    Yaml.Entry migration = entry("migrate_to", entry("on-fail", "stay"));
     Yaml.Entry defaults =
         entry(
             vm.key(),
@@ -98,9 +104,7 @@ public final class VmExpansion {
             new Yaml.Entry(
                 ConstraintKeys.DEPENDS_ON, vm.position(), new Yaml.Sequence(needs, vm.position())),
             entry("live-migration", "true"),
-            setsStartTimeout(root, written)
-                ? entry(OPERATIONS, migration, entry("start", entry(TIMEOUT, START_TIMEOUT)))
-                : entry(OPERATIONS, migration));
+            operations(root));
     Yaml.Entry[] own =
         written.entries().stream()
             .filter(e ->
@@ -109,6 +113,19 @@ public final class VmExpansion {
             .filter(e -> !e.key().equals(ConstraintKeys.DEPENDS_ON))
             .toArray(Yaml.Entry[]::new);
     return merged(defaults, entry(vm.key(), own));
+  }
+
+  private Yaml.Entry operations(Yaml root) {
+    List<Yaml.Entry> operations = new ArrayList<>();
+    operations.add(entry("migrate_to", entry("on-fail", "stay")));
+    if (setsStartTimeout(root, vm.value())) {
+      operations.add(entry("start", entry(TIMEOUT, START_TIMEOUT)));
+    }
+    if (vm.value().text(VmSpec.OS).equals(Optional.of("windows"))
+        && lacksTimeout(root, vm.value(), "stop")) {
+      operations.add(entry("stop", entry(TIMEOUT, WINDOWS_STOP_TIMEOUT)));
+    }
+    return entry(OPERATIONS, operations.toArray(Yaml.Entry[]::new));
   }
 
   /** Mappings are merged key by key. Any other value replaces the default. */

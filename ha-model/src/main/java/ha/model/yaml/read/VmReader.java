@@ -37,6 +37,7 @@ final class VmReader {
           .keys()
           .and(VmKeyGroup.RESTART.keys())
           .and(VmKeyGroup.SNAPSHOTS.keys())
+          .and(VmKeyGroup.REPAIR.keys())
           .and(VmKeyGroup.CREATION.keys());
   static final Keys KEYS = DefinitionKeys.of("vm").and(VALUES).and(DefinitionKeys.RESOURCE_OPTIONS);
   private static final Keys DISK = VmKeyGroup.DISK.keys().and(VmKeyGroup.DISK_IMAGE.keys());
@@ -126,6 +127,14 @@ final class VmReader {
     VmSizes.problem(spec.memoryBytes(), spec.cpus())
         .ifPresent(
             _ -> vm.wrong(VmSpec.MEMORY, "at least 64M, in whole MiB", "use a value such as 4G"));
+    if (spec.secureBoot() && !spec.isUefi()) {
+      vm.refuse(
+          FindingCode.CONFIG_MISSING_KEY,
+          VmSpec.SECURE_BOOT,
+          "Secure Boot needs UEFI",
+          "",
+          "add firmware: uefi, or remove 'secure-boot'");
+    }
     if (vm.has("volume")) {
       refuse(vm, "storage", "does not apply to an existing volume");
     }
