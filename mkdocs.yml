@@ -79,6 +79,7 @@ nav:
           - docs/guides/operations/upgrade.md
           - docs/guides/operations/backup.md
           - docs/guides/operations/access.md
+          - docs/guides/operations/tokens.md
           - docs/guides/operations/keys.md
       - Monitoring:
           - docs/guides/monitoring/alerts.md

@@ -3,7 +3,14 @@
 
 type Instant = string;
 type AccessRole = "VIEWER" | "OPERATOR" | "ADMIN";
-type Session = { user: string; role: AccessRole; node: string; cluster: string };
+type Session = {
+  user: string;
+  role: AccessRole;
+  node: string;
+  cluster: string;
+  tokenExpires?: Instant;
+};
+type NodeConsole = { urls: string[] };
 type Duration = string;
 type Fix = { instruction: string; command: string[] };
 type ApiError = { kind: string; message: string; remedy: string; code?: string | null };
@@ -322,6 +329,7 @@ type Revision = { number: number; at: Instant; author: string; reason: string };
 /** The answer to each question, by its path below /v1. */
 type Answers = {
   session: Session;
+  "node-console": NodeConsole;
   explain: { answers: Answer[] };
   history: { events: HistoryEvent[]; more: boolean };
   outages: { recording: boolean; outages: OutageItem[] };

@@ -32,7 +32,7 @@ public record ApiError(
   public enum Kind {
     /** The request cannot be understood. */
     USAGE(400, 2),
-    /** The browser has no session. Only the console returns this. */
+    /** The client has no session and no valid token. Only the console returns this. */
     NO_SESSION(401, 1),
     /** The caller may not do this. */
     DENIED(403, 1),
@@ -44,6 +44,8 @@ public record ApiError(
     REFUSED(412, 5),
     /** The configuration has errors. */
     INVALID(422, 1),
+    /** The client has failed to log in too often. Only the console returns this. */
+    TOO_MANY_ATTEMPTS(429, 1),
     /** A bug, or a failed disk write. */
     INTERNAL(500, 1),
     /** No quorum or no leader: nothing can be changed now. */

@@ -1,10 +1,19 @@
 package ha.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.NodeName;
+import java.time.Instant;
+import java.util.Optional;
 
 /**
  * The user, node and cluster of a browser session.
  *
  * @param role the user's current role, spelled as in the configuration
+ * @param tokenExpires present if the caller uses a token
  */
-public record ConsoleSession(String user, String role, NodeName node, String cluster) {}
+public record ConsoleSession(
+    String user,
+    String role,
+    NodeName node,
+    String cluster,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Instant> tokenExpires) {}

@@ -425,6 +425,10 @@ public final class Endpoints {
           SOCKET_ONLY,
           "close the node's web console, and end all its login links and sessions");
 
+  static {
+    DECLARED.addAll(ConsoleEndpoints.ALL);
+  }
+
   /** All endpoints in documentation order. Must be declared last, because it copies the list. */
   public static final List<Endpoint<?, ?>> ALL = List.copyOf(DECLARED);
 

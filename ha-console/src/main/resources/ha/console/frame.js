@@ -1,13 +1,13 @@
 // What stands around every page, and what stands in its place while nobody is logged in.
 
-import { capital, el, h, useLayoutEffect, useRef } from "./base/dom.js";
+import { el, h, useLayoutEffect, useRef } from "./base/dom.js";
 import * as live from "./base/live.js";
 import { clusterLook } from "./base/looks.js";
 import { shortcuts, theme } from "./base/preferences.js";
 import { address, route } from "./base/route.js";
 import { PAGES } from "./pages/pages.js";
 import { CommandDialog } from "./parts/command-dialog.js";
-import { line } from "./parts/offer.js";
+import { LoginForm } from "./parts/login.js";
 import { Alone, heading } from "./parts/panel.js";
 import { Settings } from "./parts/settings.js";
 import { state } from "./parts/signs.js";
@@ -18,7 +18,7 @@ const logo = () => el("img", { src: "icon.svg", alt: "", width: 28, height: 28 }
 export function Frame() {
   const [session, status, silent] = [live.session.use(), live.status.use(), live.silentSince.use()];
   document.documentElement.dataset.theme = theme.use();
-  if (session instanceof Error) return door(session);
+  if (session instanceof Error) return el("main.door", logo(), h(LoginForm, { why: session }));
   if (!session || !status)
     return el(
       "main.door",
@@ -27,17 +27,6 @@ export function Frame() {
     );
   return h(Console, { status, stale: silent !== undefined });
 }
-
-/** @param {Error} why */
-const door = (why) =>
-  el(
-    "main.door",
-    logo(),
-    el("h1", "Not logged in"),
-    el("p.faint", capital(why.message), "."),
-    el("p", "To get a one-time login link, run this command on any node:"),
-    line("hactl console"),
-  );
 
 function toContent() {
   /** @type {HTMLElement | null} */ (document.querySelector("main h1"))?.focus({

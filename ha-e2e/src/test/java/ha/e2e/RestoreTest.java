@@ -2,6 +2,8 @@ package ha.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.api.ConsoleEndpoints;
+import ha.api.Queries;
 import ha.cli.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +21,7 @@ class RestoreTest {
   void aClusterThatIsGoneBeginsAnewWithItsDefinitions(TestCluster cluster) throws IOException {
     cluster.applyWith(cluster.leader(), "kept");
     cluster.awaitAny("it runs", s -> TestCluster.runs(s, "kept") && s.settled());
+    hactl(cluster, cluster.nodes().getFirst(), "token", "create", "old", "--role", "admin");
     for (TestNode node : cluster.nodes()) {
       hactl(cluster, node, "backup", backup(cluster, node), "--config", config(cluster, node));
     }
@@ -41,6 +44,9 @@ class RestoreTest {
 
     cluster.awaitWhole();
     cluster.awaitAny("what was defined last runs", s -> TestCluster.runs(s, "kept"));
+    assertThat(cluster.call(cluster.leader(), ConsoleEndpoints.TOKENS, new Queries.All()).done())
+        .as("a token may have been revoked since the backup")
+        .hasValueSatisfying(list -> assertThat(list.tokens()).isEmpty());
   }
 
   private static void hactl(TestCluster cluster, TestNode node, String... arguments) {

@@ -23,6 +23,7 @@ import ha.cli.command.control.ResourceCommands;
 import ha.cli.command.control.ShutdownCommand;
 import ha.cli.command.control.StandbyCommands;
 import ha.cli.command.control.TicketCommands;
+import ha.cli.command.control.TokenCommands;
 import ha.cli.command.doctor.DoctorCommand;
 import ha.cli.command.drbd.DrbdFencePeerCommand;
 import ha.cli.command.drbd.DrbdResolveCommand;
@@ -93,6 +94,7 @@ public final class BuiltInCommands implements CommandCatalog {
           "hardware",
           "quorum",
           "key",
+          "token",
           "backup",
           "restore",
           "agents",
@@ -153,6 +155,7 @@ public final class BuiltInCommands implements CommandCatalog {
       case "hardware" -> HardwareAcceptCommand.group(context);
       case "quorum" -> new QuorumCommands(context).group();
       case "key" -> new KeyCommands(context).group();
+      case "token" -> new TokenCommands(context).group();
       case "backup" -> new BackupCommand(context);
       case "restore" -> new RestoreCommand(context);
       case "agents" -> new AgentsCommands(context).group();

@@ -48,6 +48,14 @@ export async function logIn(token) {
   }
 }
 
+/** Rejects with the daemon's refusal. @param {string} token @param {boolean} remember */
+export async function logInWithToken(token, remember) {
+  await post("session", { token, remember });
+  // This call fails if the browser has not stored the cookie.
+  session.set(await get("session"));
+  listen();
+}
+
 export async function logOut() {
   await remove("session");
   end(new Error("you have logged out"));
@@ -59,6 +67,7 @@ function end(why) {
   clearTimeout(staleSoon);
   session.set(why);
   status.set(undefined);
+  silentSince.set(undefined);
 }
 
 async function listen() {

@@ -3,30 +3,30 @@
 import { el, joined, useEffect, useRef, useState } from "../base/dom.js";
 import { me, silentSince } from "../base/live.js";
 import { clusterLook } from "../base/looks.js";
-import { age, clock } from "../base/time.js";
+import { age, ahead, clock, HOUR_MS, now } from "../base/time.js";
+import { otherConsoles, useOtherConsoles } from "./other-consoles.js";
 import { signed, state } from "./signs.js";
 
 /** A screen reader is not interrupted more often. */
 const ANNOUNCE_EVERY_MS = 4000;
+
+const EXPIRY_WARNING_MS = 14 * 24 * HOUR_MS;
 
 /** @param {{ status: ClusterStatus }} props */
 export function Truth({ status }) {
   const { quorum, leader, answeredBy } = status;
   const silent = silentSince.value;
   const here = me().node;
+  const consoles = useOtherConsoles(status);
   if (silent) {
-    const others = status.nodes.map((node) => node.name).filter((name) => name !== here);
     return el(
       "div.truth.silent",
       signed(
         "doubtful",
         el("strong", `No updates from ${here} for `, age(silent), "."),
         ` This page shows the state at ${clock(silent)}. Reconnecting. `,
-        others.length > 0 && [
-          "The cluster may still be running. To check, run ",
-          el("code", "hactl console"),
-          ` on ${others.slice(0, 2).join(" or ")}.`,
-        ],
+        status.nodes.length > 1 && "The cluster may still be running. ",
+        otherConsoles(status, consoles),
       ),
     );
   }
@@ -37,7 +37,8 @@ export function Truth({ status }) {
       signed(
         "doubtful",
         el("strong", `This is the view of ${answeredBy} only.`),
-        ` It has no leader (${votes}, ${quorum.needed} needed). Other nodes may have newer information.`,
+        ` It has no leader (${votes}, ${quorum.needed} needed). Other nodes may have newer information. `,
+        otherConsoles(status, consoles),
       ),
     );
   }
@@ -46,9 +47,16 @@ export function Truth({ status }) {
     `leader ${leader}`,
     `quorum with ${votes}${2 * quorum.votes > quorum.total ? "" : ` (${quorum.reason})`}`,
     `revision ${status.revision}`,
+    ...expiryWarning(me().tokenExpires),
   ];
   return el("div.truth", state({ sign: "well", words: "Live" }), el("span", joined(facts, " · ")));
 }
+
+/** @param {Instant | undefined} expires */
+const expiryWarning = (expires) =>
+  expires && Date.parse(expires) - now() < EXPIRY_WARNING_MS
+    ? [el("strong", "your token expires ", ahead(expires))]
+    : [];
 
 /** Tells screen readers and the tab's title how the cluster is. @param {{ status: ClusterStatus }} props */
 export function Announcer({ status }) {

@@ -43,6 +43,9 @@ public final class AccessControl {
 
   /** The caller's role; empty if the caller has none. */
   public static Optional<AccessRole> role(ApiCall call, Optional<Definitions> definitions) {
+    if (call.tokenRole().isPresent()) {
+      return call.tokenRole();
+    }
     return call.groups().isEmpty()
         ? Optional.of(AccessRole.ADMIN)
         : definitions.flatMap(d -> AccessRole.of(d.access(), call.user(), call.groups().get()));
@@ -62,6 +65,10 @@ public final class AccessControl {
             + " role, but "
             + call.user()
             + has.map(r -> " has the " + Spelling.of(r) + " role").orElse(" has no role");
+    if (call.tokenRole().isPresent()) {
+      Fix other = Fix.advice("use a token with the " + role + " role");
+      return Optional.of(ApiError.of(Kind.DENIED, RequestError.PERMISSION_DENIED, message, other));
+    }
     return Optional.of(
         ApiError.of(
             Kind.DENIED,

@@ -2,6 +2,7 @@ package ha.daemon.api;
 
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
+import ha.api.ConsoleEndpoints;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.FailoverReadiness;
@@ -53,7 +54,7 @@ public final class ApiHandler {
   private static final int MOST_TRIES = 5;
 
   /** Endpoints that are handled by the node named in the URL. */
-  static final List<Endpoint<?, ?>> ONE_NODES_OWN =
+  public static final List<Endpoint<?, ?>> ONE_NODES_OWN =
       List.of(
           Endpoints.NODE_FACTS,
           Endpoints.NODE_CHECKUP,
@@ -63,6 +64,7 @@ public final class ApiHandler {
           Endpoints.NODE_SECRETS,
           Endpoints.NODE_BACKUP_CREDENTIALS,
           Endpoints.AUDIT,
+          ConsoleEndpoints.NODE_CONSOLE,
           Endpoints.NODE_ALERTS,
           Endpoints.TEST_ALERTS,
           Endpoints.SHARE_ALERTS,
@@ -80,6 +82,7 @@ public final class ApiHandler {
           Endpoints.FENCE_PASSWORD,
           Endpoints.NODE_KEYS,
           Endpoints.ACCEPT_KEY,
+          ConsoleEndpoints.OPENAPI,
           Endpoints.CONSOLE,
           Endpoints.CLOSE_CONSOLE);
 

@@ -132,6 +132,8 @@ final class RequestDispatcher {
           : new ReplicaHandler(s, s.whileLeading(), call).take(request);
     } else if (JobHandler.ENDPOINTS.contains(endpoint)) {
       return new JobHandler(s, applyHandler).take(call);
+    } else if (TokenHandler.ENDPOINTS.contains(endpoint)) {
+      return new TokenHandler(s).take(call);
     } else if (endpoint.equals(Endpoints.WHAT_IF)) {
       return Considered.answered(WhatIfHandler.answer(call.read(WhatIfRequest.class), s, decider));
     } else if (endpoint.equals(Endpoints.ORDER) || endpoint.equals(Endpoints.PREVIEW)) {

@@ -1,5 +1,6 @@
 package ha.daemon.call;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.api.ApiError;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
@@ -7,6 +8,7 @@ import ha.api.Queries;
 import ha.api.QueryString;
 import ha.api.RequestLimits;
 import ha.model.NodeName;
+import ha.model.definition.AccessRole;
 import ha.model.json.Json;
 import ha.model.limit.LimitExceededException;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +23,7 @@ import java.util.Optional;
  * @param author {@code user@node}: from the socket's peer credentials, never from the request
  * @param groups the groups of a user who is subject to access control; empty for root or a daemon
  * @param browser the browser's address, if the call came through the console
+ * @param tokenRole the role of the caller's token, which takes the place of the configured roles
  */
 public record ApiCall(
     String method,
@@ -29,7 +32,20 @@ public record ApiCall(
     String body,
     String author,
     Optional<List<String>> groups,
-    Optional<String> browser) {
+    Optional<String> browser,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<AccessRole> tokenRole) {
+
+  /** A call of a Unix user. */
+  public ApiCall(
+      String method,
+      String path,
+      String query,
+      String body,
+      String author,
+      Optional<List<String>> groups,
+      Optional<String> browser) {
+    this(method, path, query, body, author, groups, browser, Optional.empty());
+  }
 
   /** A call with full privileges. */
   public ApiCall(String method, String path, String query, String body, String author) {
@@ -47,6 +63,11 @@ public record ApiCall(
     String query = QueryString.of(new Queries.OfNode(node));
     return new ApiCall(
         endpoint.method().name(), endpoint.path(), query, Json.text(request), author);
+  }
+
+  /** The same caller's call with another body. */
+  public ApiCall withBody(String other) {
+    return new ApiCall(method, path, query, other, author, groups, browser, tokenRole);
   }
 
   /** The author without the node name. */

@@ -21,6 +21,7 @@ final class MetricCounters {
   private static final Map<Class<?>, String> KINDS =
       Arrays.stream(LedgerEntry.class.getPermittedSubclasses())
           .filter(kind -> !kind.equals(LedgerEntry.AttributeChanged.class))
+          .filter(kind -> !kind.equals(LedgerEntry.ConsoleChanged.class))
           .filter(kind -> !kind.equals(LedgerEntry.ServicesChanged.class))
           .filter(kind -> !kind.equals(LedgerEntry.JobChanged.class))
           .filter(kind -> !kind.equals(LedgerEntry.VolumeChanged.class))

@@ -31,6 +31,7 @@ import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.json.JsonText;
 import ha.model.ledger.ClusterRecord;
+import ha.model.ledger.ConsoleAccess;
 import ha.model.ledger.EntryLimits;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.RestoredStorage;
@@ -149,6 +150,15 @@ public final class NodeCore {
   /** The lease expiry, which other threads compare with the clock. */
   public MonoTime leaseUntil() {
     return agreement.leaseUntil();
+  }
+
+  /** Includes uncommitted entries, because a node that is alone never learns of their commit. */
+  public ConsoleAccess consoleAccess() {
+    ConsoleAccess access = controller.record().consoleAccess();
+    for (LedgerEntry entry : agreement.uncommittedEntries()) {
+      access = access.after(entry);
+    }
+    return access;
   }
 
   /** The agreement, for tests and status. */

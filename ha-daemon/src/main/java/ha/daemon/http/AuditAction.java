@@ -1,6 +1,10 @@
 package ha.daemon.http;
 
 import ha.api.ApplyRequest;
+import ha.api.ConsoleEndpoints;
+import ha.api.ConsoleMessages.ConsoleSwitch;
+import ha.api.ConsoleMessages.TokenCreation;
+import ha.api.ConsoleMessages.TokenRevocation;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.FencePasswordChange;
@@ -10,6 +14,7 @@ import ha.api.NodeNeeds;
 import ha.api.NodeNeeds.Need;
 import ha.api.Order;
 import ha.api.OrderRequest;
+import ha.api.TokenSecret;
 import ha.api.job.JobMessages;
 import ha.daemon.call.ApiCall;
 import ha.model.json.Json;
@@ -65,6 +70,18 @@ record AuditAction(String what, String reason, Effect effect) {
       return apply.dryRun()
           ? new AuditAction("dry run of " + what, apply.reason(), Effect.VALIDATION)
           : new AuditAction(what, apply.reason(), effect);
+    }
+    if (call.isTo(ConsoleEndpoints.CREATE_TOKEN)) {
+      TokenCreation token = call.read(TokenCreation.class);
+      String what = " name=" + token.name() + " role=" + token.role() + " until=" + token.until();
+      return new AuditAction(name + what, token.reason(), effect);
+    } else if (call.isTo(ConsoleEndpoints.REVOKE_TOKEN)) {
+      TokenRevocation token = call.read(TokenRevocation.class);
+      String shown = TokenSecret.of(token.name()).isPresent() ? "<masked>" : token.name();
+      return new AuditAction(name + " name=" + shown, token.reason(), effect);
+    } else if (call.isTo(ConsoleEndpoints.ENABLE_CONSOLE)) {
+      ConsoleSwitch setting = call.read(ConsoleSwitch.class);
+      return new AuditAction(name + " enabled=" + setting.enabled(), setting.reason(), effect);
     }
     if (call.isTo(Endpoints.START_JOB)) {
       JobMessages.JobRequest job = call.read(JobMessages.JobRequest.class);

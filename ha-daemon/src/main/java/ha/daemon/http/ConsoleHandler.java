@@ -4,21 +4,26 @@ import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.ApiJson;
 import ha.api.ConsoleLogin;
+import ha.api.ConsoleRoute;
 import ha.api.ConsoleSession;
 import ha.api.Endpoints;
 import ha.api.Here;
+import ha.api.Refusal;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.call.DaemonError;
 import ha.daemon.http.SerialConsoles.SerialCaller;
 import ha.daemon.http.Sessions.Pass;
 import ha.model.key.Spelling;
+import ha.model.ledger.ApiToken;
 import ha.model.message.Fix;
 import ha.storage.host.ImageFiles;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -34,23 +39,26 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Handles browser requests. It authenticates the caller and rejects cross-site requests, but leaves
- * authorization to the API.
+ * Handles the requests of browsers and scripts. It authenticates the caller and rejects cross-site
+ * requests, but leaves authorization to the API.
  */
 final class ConsoleHandler extends Handler.Abstract {
   /** Cross-origin pages cannot send this header, because no response grants CORS permission. */
   static final String HEADER = "X-Ha-Console";
 
-  private static final String SESSION = "/v1/session";
-  private static final String EVENTS = "/v1/events";
-  private static final String SERIAL = "/v1/vms/serial";
+  private static final String BEARER = "Bearer ";
+
+  /** The routes that need no {@link #HEADER}. */
+  private static final Set<ConsoleRoute> UNMARKED =
+      Set.of(ConsoleRoute.LOG_IN, ConsoleRoute.SESSION, ConsoleRoute.LOG_OUT, ConsoleRoute.EVENTS);
+
   private static final int LONGEST_LOGIN_BYTES = 1024;
 
   /** The total limit on concurrent requests, so that clients cannot exhaust the memory. */
   private static final int MOST_UNDER_WAY = 800;
 
   private static final Fix NEW_LINK =
-      Fix.hactl("console").after("to get a new link, run this command on this node");
+      Fix.hactl("console").after("use a token, or get a login link with this command on this node");
 
   /** Omits Strict-Transport-Security, which would apply to all other ports of the host too. */
   private static final HttpFields GUARDS =
@@ -69,6 +77,7 @@ final class ConsoleHandler extends Handler.Abstract {
 
   private final ListenerBackend backend;
   private final Sessions sessions;
+  private final TokenVerifier tokens;
   private final EventStreams streams;
   private final SerialConsoles serial;
   private final Executor threads;
@@ -90,6 +99,7 @@ final class ConsoleHandler extends Handler.Abstract {
       Executor threads) {
     this.backend = backend;
     this.sessions = sessions;
+    this.tokens = new TokenVerifier(backend, sessions.clock());
     this.streams = streams;
     this.serial = serial;
     this.threads = threads;
@@ -114,42 +124,55 @@ final class ConsoleHandler extends Handler.Abstract {
       pages.serve(request, response, callback);
       return true;
     }
-    String route = request.getMethod() + " " + path;
+    Optional<ConsoleRoute> route = ConsoleRoute.find(request.getMethod(), path);
     String browser = Request.getRemoteAddr(request);
     Optional<Pass> session = session(request);
-    if (isForeign(request, path)) {
-      answer(foreign(browser, route, session), response, callback);
-    } else if (route.equals("POST " + SESSION)) {
+    // A session takes precedence, because a proxy may add an Authorization header of its own.
+    Optional<String> bearer = bearer(request).filter(_ -> session.isEmpty());
+    if (isForeign(request, route, bearer.isPresent())) {
+      answer(foreign(browser, request.getMethod() + " " + path, session), response, callback);
+    } else if (route.equals(Optional.of(ConsoleRoute.LOG_IN))) {
       answer(logIn(request, browser, response), response, callback);
-    } else if (session.isEmpty()) {
-      String message = "you are not logged in, or your session has ended";
-      ApiHttpHandler.send(
-          ApiReply.failed(Kind.NO_SESSION, DaemonError.CONSOLE_LOGIN_REQUIRED, message, NEW_LINK),
-          response,
-          callback);
-    } else if (route.equals("GET " + SESSION)) {
-      answer(looking(browser, session.get()).thenApply(this::who), response, callback);
-    } else if (route.equals("DELETE " + SESSION)) {
-      answer(logOut(browser, session.get(), response), response, callback);
-    } else if (route.equals("GET " + EVENTS)) {
-      stream(browser, session.get(), response, callback);
-    } else if (route.equals("POST " + ImageUploads.PATH)) {
-      uploads.take(request, caller(browser, session.get()), response, callback);
-    } else if (route.equals("POST " + SERIAL)) {
-      sendFailure(
-          serialCaller(browser, session.get())
-              .thenAccept(caller -> serial.open(caller, request, response, callback)),
-          response,
-          callback);
-    } else if (route.equals("POST " + SERIAL + "/input")) {
-      answer(
-          serialCaller(browser, session.get()).thenCompose(caller -> serial.input(caller, request)),
-          response,
-          callback);
     } else {
-      api.take(request, caller(browser, session.get()), response, callback);
+      try {
+        Pass pass = session.isPresent() ? session.get() : authenticate(bearer, browser);
+        route.ifPresentOrElse(
+            own -> serve(own, browser, pass, request, response, callback),
+            () -> api.take(request, caller(browser, pass), response, callback));
+      } catch (Refusal e) {
+        api.take(
+            request, CompletableFuture.failedFuture(challenge(e, response)), response, callback);
+      }
     }
     return true;
+  }
+
+  private void serve(
+      ConsoleRoute route,
+      String browser,
+      Pass session,
+      Request request,
+      Response response,
+      Callback callback) {
+    switch (route) {
+      case LOG_IN -> throw new IllegalStateException("a login needs no session");
+      case SESSION ->
+          answer(
+              looking(browser, session).thenApply(call -> who(call, session)), response, callback);
+      case LOG_OUT -> answer(logOut(browser, session, response), response, callback);
+      case EVENTS -> stream(browser, session, response, callback);
+      case SERIAL ->
+          sendFailure(
+              serialCaller(browser, session)
+                  .thenAccept(caller -> serial.open(caller, request, response, callback)),
+              response,
+              callback);
+      case SERIAL_INPUT ->
+          answer(
+              serialCaller(browser, session).thenCompose(caller -> serial.input(caller, request)),
+              response,
+              callback);
+    }
   }
 
   private static void answer(
@@ -179,7 +202,59 @@ final class ConsoleHandler extends Handler.Abstract {
         .findFirst();
   }
 
+  private static Optional<String> bearer(Request request) {
+    return Optional.ofNullable(request.getHeaders().get(HttpHeader.AUTHORIZATION))
+        .filter(value -> value.regionMatches(true, 0, BEARER, 0, BEARER.length()))
+        .map(value -> value.substring(BEARER.length()));
+  }
+
+  /** Authenticates a request that has no session. */
+  private Pass authenticate(Optional<String> bearer, String browser) throws Refusal {
+    if (bearer.isEmpty()) {
+      String message = "you are not logged in, or your session has ended";
+      throw new Refusal(Kind.NO_SESSION, DaemonError.CONSOLE_LOGIN_REQUIRED, message, NEW_LINK);
+    }
+    ApiToken token = verify(bearer.get(), browser, "use token");
+    Pass pass = Pass.bearing(token);
+    if (tokens.isNewUse(token, browser)) {
+      ApiCall call = tokenCaller(browser, pass).call(Endpoints.STATUS);
+      backend.audit().atTheDoor(call, "use token", Optional.empty());
+    }
+    return pass;
+  }
+
+  private ApiToken verify(String secret, String browser, String action) throws Refusal {
+    try {
+      return tokens.verify(secret, browser);
+    } catch (Refusal e) {
+      backend.audit().atTheDoor(ofNobody(browser), action, Optional.of(e.error().message()));
+      throw e;
+    }
+  }
+
+  /** Adds the header that HTTP defines for the refusal's status. */
+  private static Refusal challenge(Refusal refusal, Response response) {
+    if (refusal.error().kind() == Kind.TOO_MANY_ATTEMPTS) {
+      response.getHeaders().put(HttpHeader.RETRY_AFTER, TokenVerifier.WINDOW.toSeconds());
+    } else {
+      response.getHeaders().put(HttpHeader.WWW_AUTHENTICATE, "Bearer realm=\"ha\"");
+    }
+    return refusal;
+  }
+
+  /** Without a valid token, this caller has no groups and therefore no role. */
+  private HttpCaller tokenCaller(String browser, Pass session) {
+    return new HttpCaller(
+        session.user() + "@" + backend.node(),
+        Optional.of(List.of()),
+        Optional.of(browser),
+        sessions.token(session).map(ApiToken::role));
+  }
+
   private CompletableFuture<HttpCaller> caller(String browser, Pass session) {
+    if (session.tokenId().isPresent()) {
+      return CompletableFuture.completedFuture(tokenCaller(browser, session));
+    }
     return backend
         .callers()
         .groups(session.user(), session.root())
@@ -212,10 +287,12 @@ final class ConsoleHandler extends Handler.Abstract {
   }
 
   /** SameSite cookies are not enough, because other ports of this host are the same site. */
-  private static boolean isForeign(Request request, String path) {
+  private static boolean isForeign(Request request, Optional<ConsoleRoute> route, boolean bearer) {
     String site = Objects.requireNonNullElse(request.getHeaders().get("Sec-Fetch-Site"), "none");
     boolean marked =
-        "1".equals(request.getHeaders().get(HEADER)) || path.equals(EVENTS) || path.equals(SESSION);
+        bearer
+            || "1".equals(request.getHeaders().get(HEADER))
+            || route.filter(UNMARKED::contains).isPresent();
     return !marked || !(site.equals("same-origin") || site.equals("none"));
   }
 
@@ -241,32 +318,41 @@ final class ConsoleHandler extends Handler.Abstract {
     return ApiHttpHandler.body(request, LONGEST_LOGIN_BYTES)
         .thenComposeAsync(
             body -> {
-              Optional<Sessions.Granted> granted = token(body).flatMap(sessions::logIn);
-              if (granted.isEmpty()) {
-                String message =
-                    "this link has already been used, has expired, or belongs to another node";
-                backend.audit().atTheDoor(ofNobody(browser), "log in", Optional.of(message));
-                return CompletableFuture.completedFuture(
-                    ApiReply.failed(
-                        Kind.NO_SESSION, DaemonError.CONSOLE_LOGIN_REQUIRED, message, NEW_LINK));
+              Pass session;
+              try {
+                session = startSession(login(body), browser, response);
+              } catch (Refusal e) {
+                return CompletableFuture.failedFuture(challenge(e, response));
               }
-              setCookie(response, granted.get().secret(), Sessions.SESSION_LIFE);
-              return looking(browser, granted.get().pass())
+              return looking(browser, session)
                   .thenApply(call -> {
                     backend
                         .audit()
                         .atTheDoor(call, "log in", backend.refusal(call).map(ApiError::message));
-                    return who(call);
+                    return who(call, session);
                   });
             },
             threads);
   }
 
-  private static Optional<String> token(byte[] body) {
+  private Pass startSession(ConsoleLogin login, String browser, Response response) throws Refusal {
+    Optional<Sessions.Granted> ofLink = sessions.logIn(login.token());
+    boolean remember = ofLink.isEmpty() && login.remember().orElse(false);
+    Duration life = remember ? Sessions.REMEMBERED_LIFE : Sessions.SESSION_LIFE;
+    Sessions.Granted granted =
+        ofLink.isPresent()
+            ? ofLink.get()
+            : sessions.logIn(verify(login.token(), browser, "log in"), life);
+    setCookie(response, granted.secret(), life);
+    return granted.pass();
+  }
+
+  /** The parser's message is discarded, because it could quote the secret. */
+  private static ConsoleLogin login(byte[] body) {
     try {
-      return Optional.of(ApiJson.read(body, ConsoleLogin.class).token());
+      return ApiJson.read(body, ConsoleLogin.class);
     } catch (IllegalArgumentException e) {
-      return Optional.empty();
+      return new ConsoleLogin("");
     }
   }
 
@@ -292,14 +378,15 @@ final class ConsoleHandler extends Handler.Abstract {
             .build());
   }
 
-  private ApiReply who(ApiCall call) {
+  private ApiReply who(ApiCall call, Pass session) {
+    Optional<Instant> expires = sessions.token(session).map(ApiToken::expires);
     String cluster = backend.definitions().get().cluster().name();
     String role = backend.role(call).map(Spelling::of).orElse("");
     return backend
         .refusal(call)
         .map(ApiReply::failed)
-        .orElseGet(
-            () -> ApiReply.ok(new ConsoleSession(call.user(), role, backend.node(), cluster)));
+        .orElseGet(() ->
+            ApiReply.ok(new ConsoleSession(call.user(), role, backend.node(), cluster, expires)));
   }
 
   private void stream(String browser, Pass session, Response response, Callback callback) {

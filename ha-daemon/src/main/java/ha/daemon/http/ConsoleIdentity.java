@@ -9,6 +9,8 @@ import ha.model.yaml.HostName;
 import ha.model.yaml.NodeConfig;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -17,6 +19,7 @@ import java.security.cert.CertificateParsingException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -98,6 +101,30 @@ record ConsoleIdentity(NodeName node, NodeConfig.Console config, Path own) {
         .orElseGet(() ->
             Stream.concat(Stream.of(machine()), links.stream().map(ConsoleIdentity::inLink))
                 .toList());
+  }
+
+  /** All hosts under which a browser may reach the console: a name first, then the addresses. */
+  List<String> allHosts(ServerCertificate shown) {
+    InetAddress bound = config.address().getAddress();
+    Optional<String> name =
+        name(shown).or(() -> Optional.of(machine()).filter(_ -> bound.isAnyLocalAddress()));
+    List<InetAddress> addresses = bound.isAnyLocalAddress() ? ownAddresses() : List.of(bound);
+    // The zone of an IPv6 address, after "%", has a meaning only on this host.
+    Stream<String> literals =
+        addresses.stream().map(address -> inLink(address.getHostAddress().replaceFirst("%.*", "")));
+    return Stream.concat(name.stream(), literals).distinct().toList();
+  }
+
+  private static List<InetAddress> ownAddresses() {
+    try {
+      return NetworkInterface.networkInterfaces()
+          .flatMap(NetworkInterface::inetAddresses)
+          .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
+          .sorted(Comparator.comparingInt(address -> address.getAddress().length))
+          .toList();
+    } catch (SocketException e) {
+      return List.of();
+    }
   }
 
   private static Optional<String> name(ServerCertificate shown) {

@@ -8,6 +8,7 @@ import ha.daemon.call.ApiReply;
 import ha.model.NodeName;
 import ha.model.definition.AccessRole;
 import ha.model.definition.Definitions;
+import ha.model.ledger.ConsoleAccess;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -18,11 +19,13 @@ import java.util.function.Supplier;
  *
  * @param loop answers a call
  * @param definitions the active configuration
+ * @param access the tokens that this node accepts, and whether its console stays open
  */
 public record ListenerBackend(
     NodeName node,
     Function<ApiCall, CompletableFuture<ApiReply>> loop,
     Supplier<Definitions> definitions,
+    Supplier<ConsoleAccess> access,
     Callers callers,
     Audit audit) {
   /** Submits a call and audits it. */

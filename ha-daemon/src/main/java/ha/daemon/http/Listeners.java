@@ -1,11 +1,15 @@
 package ha.daemon.http;
 
+import ha.api.ConsoleEndpoints;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
+import ha.api.OpenApi;
 import ha.daemon.api.AccessControl;
+import ha.daemon.api.ApiHandler;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.model.definition.Definitions;
+import ha.model.ledger.ConsoleAccess;
 import ha.model.yaml.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,12 +24,22 @@ import org.jspecify.annotations.Nullable;
 /** The daemon's API socket, web console and audit log. Thread-safe. */
 public final class Listeners implements AutoCloseable {
   private static final List<Endpoint<?, ?>> OWN =
-      List.of(Endpoints.AUDIT, Endpoints.CONSOLE, Endpoints.CLOSE_CONSOLE);
+      List.of(
+          Endpoints.AUDIT,
+          Endpoints.CONSOLE,
+          Endpoints.CLOSE_CONSOLE,
+          ConsoleEndpoints.NODE_CONSOLE,
+          ConsoleEndpoints.OPENAPI);
 
   private final NodeConfig config;
   private final ListenerBackend backend;
   private final ApiServer socket;
   private volatile Definitions definitions;
+
+  /** Empty until the loop has read the replicated log. */
+  private volatile Optional<ConsoleAccess> access = Optional.empty();
+
+  private boolean closed;
 
   /** Created lazily, so that an unused console loads no classes. */
   private @Nullable WebConsole console;
@@ -46,7 +60,9 @@ public final class Listeners implements AutoCloseable {
             config.node(),
             call -> AccessControl.role(call, Optional.of(definitions)),
             InstantSource.system());
-    backend = new ListenerBackend(config.node(), loop, () -> definitions, new Callers(), audit);
+    backend =
+        new ListenerBackend(
+            config.node(), loop, () -> definitions, this::access, new Callers(), audit);
     socket =
         ApiServer.start(
             config.socket(),
@@ -55,10 +71,6 @@ public final class Listeners implements AutoCloseable {
                 new ApiHttpHandler(
                     backend::ask, backend::role, ApiHttpHandler.Timeouts.SOCKET, threads));
     admit();
-    if (config.console().opening() == NodeConfig.Opening.ALWAYS
-        || Files.exists(config.stateDirectory().resolve(WebConsole.SESSIONS))) {
-      var _ = console();
-    }
   }
 
   /** Sets the active configuration. Does not block. */
@@ -66,23 +78,59 @@ public final class Listeners implements AutoCloseable {
     definitions = next;
   }
 
+  /** Sets the tokens, and opens or closes the console if necessary. Does not block. */
+  public void know(ConsoleAccess next) {
+    if (access.isEmpty() || !access.get().equals(next)) {
+      access = Optional.of(next);
+      Thread.ofPlatform().daemon().name("console-start").start(this::adaptConsole);
+    }
+  }
+
+  /** A witness is not trusted, so users must never send it a token. */
+  private ConsoleAccess access() {
+    return access
+        .filter(_ -> !definitions.witnesses().contains(config.node()))
+        .orElse(ConsoleAccess.NONE);
+  }
+
+  private synchronized void adaptConsole() {
+    boolean needed =
+        console != null
+            || access().enabled()
+            || config.console().opening() == NodeConfig.Opening.ALWAYS
+            || Files.exists(config.stateDirectory().resolve(WebConsole.SESSIONS));
+    if (needed && !closed) {
+      console().adapt();
+    }
+  }
+
   /** Opens the socket to non-root users if any roles are configured. */
   public void admit() throws IOException {
     socket.admit(!definitions.access().isEmpty());
   }
 
-  /** Whether the call is for the audit log or the console. */
+  /** Whether the call is for the audit log, the console or the OpenAPI description. */
   public static boolean takes(ApiCall call) {
     return call.endpoint().filter(OWN::contains).isPresent();
   }
 
   /** Answers such a call after the core has authorized it. Does not block. */
   public void answer(ApiCall call, Consumer<ApiReply> core) {
-    CompletableFuture<ApiReply> answer =
-        call.isTo(Endpoints.AUDIT)
-            ? backend.audit().answer(call)
-            : CompletableFuture.supplyAsync(this::console).thenCompose(c -> c.answer(call));
-    var _ = answer.exceptionally(ApiHttpHandler::failed).thenAccept(core);
+    var _ = answer(call).exceptionally(ApiHttpHandler::failed).thenAccept(core);
+  }
+
+  private CompletableFuture<ApiReply> answer(ApiCall call) {
+    if (call.isTo(Endpoints.AUDIT)) {
+      return backend.audit().answer(call);
+    } else if (call.isTo(ConsoleEndpoints.OPENAPI)) {
+      return CompletableFuture.supplyAsync(() -> LazyOpenApi.REPLY);
+    }
+    return CompletableFuture.supplyAsync(this::console).thenCompose(c -> c.answer(call));
+  }
+
+  /** Generates the description at the first request. */
+  private static final class LazyOpenApi {
+    static final ApiReply REPLY = ApiReply.ok(OpenApi.generate(ApiHandler.ONE_NODES_OWN));
   }
 
   private synchronized WebConsole console() {
@@ -96,6 +144,7 @@ public final class Listeners implements AutoCloseable {
 
   @Override
   public synchronized void close() {
+    closed = true;
     if (console != null) {
       console.close();
     }

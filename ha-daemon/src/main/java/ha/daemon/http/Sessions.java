@@ -2,6 +2,8 @@ package ha.daemon.http;
 
 import ha.model.Sha256;
 import ha.model.json.Json;
+import ha.model.ledger.ApiToken;
+import ha.model.ledger.ConsoleAccess;
 import ha.model.system.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +36,9 @@ final class Sessions {
   /** The length of a work shift. */
   static final Duration SESSION_LIFE = Duration.ofHours(12);
 
+  /** For a user who logs in with a token and chooses to stay logged in. */
+  static final Duration REMEMBERED_LIFE = Duration.ofDays(30);
+
   /** The maximum number of links, and of sessions, per user. A new one evicts the oldest. */
   static final int MOST = 64;
 
@@ -41,6 +47,7 @@ final class Sessions {
 
   private final Path file;
   private final InstantSource clock;
+  private final Supplier<ConsoleAccess> access;
   private final SecureRandom random = new SecureRandom();
   private final Map<String, Pass> links = new ConcurrentHashMap<>();
   private final Map<String, Pass> sessions = new ConcurrentHashMap<>();
@@ -48,17 +55,25 @@ final class Sessions {
   /**
    * The access that a secret grants.
    *
+   * @param hash of the link's or cookie's secret; empty if the request itself carries the token
    * @param user the user part of an author
-   * @param root true for full privileges; otherwise the configured role applies
+   * @param root true for full privileges; otherwise the configured role or the token's role applies
    * @param until the expiry time
+   * @param tokenId present if the access depends on a token
    */
-  record Pass(String hash, String user, boolean root, Instant until) {}
+  record Pass(String hash, String user, boolean root, Instant until, Optional<String> tokenId) {
+    /** The access of a request that carries a token. No Unix user has a colon in the name. */
+    static Pass bearing(ApiToken token) {
+      return new Pass("", "token:" + token.name(), false, token.expires(), Optional.of(token.id()));
+    }
+  }
 
   /** A pass, with the secret that is handed out for it. */
   record Granted(String secret, Pass pass) {}
 
   /** Loads the sessions from {@code file}, which exists only while there are sessions. */
-  Sessions(Path file, InstantSource clock) {
+  Sessions(Path file, InstantSource clock, Supplier<ConsoleAccess> access) {
+    this.access = access;
     this.file = file;
     this.clock = clock;
     try {
@@ -73,9 +88,18 @@ final class Sessions {
     }
   }
 
+  InstantSource clock() {
+    return clock;
+  }
+
   /** The token of a link. */
   synchronized Granted link(String user, boolean root) {
-    return grant(links, user, root, LINK_LIFE);
+    return grant(links, user, root, Optional.empty(), LINK_LIFE);
+  }
+
+  /** Whether the text has the form of a link's secret. */
+  static boolean couldBeLink(String text) {
+    return text.matches("[\\w-]{" + Math.ceilDiv(SECRET_BYTES * 8, 6) + "}");
   }
 
   /** Exchanges a link's single-use token for a session. */
@@ -83,12 +107,25 @@ final class Sessions {
     Optional<Granted> session =
         Optional.ofNullable(links.remove(hash(token)))
             .filter(this::isGood)
-            .map(link -> grant(sessions, link.user(), link.root(), SESSION_LIFE));
+            .map(link -> grant(sessions, link.user(), link.root(), link.tokenId(), SESSION_LIFE));
     session.ifPresent(_ -> keep());
     return session;
   }
 
-  private Granted grant(Map<String, Pass> passes, String user, boolean root, Duration life) {
+  /** Starts a session for a token whose secret was verified. */
+  synchronized Granted logIn(ApiToken token, Duration life) {
+    Pass bearer = Pass.bearing(token);
+    Granted session = grant(sessions, bearer.user(), false, bearer.tokenId(), life);
+    keep();
+    return session;
+  }
+
+  private Granted grant(
+      Map<String, Pass> passes,
+      String user,
+      boolean root,
+      Optional<String> tokenId,
+      Duration life) {
     passes.values().stream()
         .filter(pass -> pass.user().equals(user))
         .sorted(Comparator.comparing(Pass::until).reversed())
@@ -97,7 +134,7 @@ final class Sessions {
     byte[] bytes = new byte[SECRET_BYTES];
     random.nextBytes(bytes);
     String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-    Pass pass = new Pass(hash(secret), user, root, clock.instant().plus(life));
+    Pass pass = new Pass(hash(secret), user, root, clock.instant().plus(life), tokenId);
     passes.put(pass.hash(), pass);
     return new Granted(secret, pass);
   }
@@ -108,7 +145,14 @@ final class Sessions {
   }
 
   boolean goesOn(Pass session) {
-    return sessions.containsKey(session.hash()) && isGood(session);
+    return session.hash().isEmpty()
+        ? token(session).isPresent()
+        : sessions.containsKey(session.hash()) && isGood(session);
+  }
+
+  /** The token behind a pass. Empty if there is none, or if it has expired or was revoked. */
+  Optional<ApiToken> token(Pass pass) {
+    return pass.tokenId().flatMap(access.get()::withId).filter(t -> !t.hasExpired(clock.instant()));
   }
 
   synchronized void logOut(Pass session) {
@@ -116,13 +160,16 @@ final class Sessions {
     keep();
   }
 
-  /** Removes expired links and sessions, and returns whether any remain. */
+  /**
+   * Removes expired links and sessions, and returns whether a link or its session remains. The
+   * session of a token does not keep the port open.
+   */
   synchronized boolean anyLeft() {
     links.values().removeIf(pass -> !isGood(pass));
     if (sessions.values().removeIf(pass -> !isGood(pass))) {
       keep();
     }
-    return !links.isEmpty() || !sessions.isEmpty();
+    return !links.isEmpty() || sessions.values().stream().anyMatch(s -> s.tokenId().isEmpty());
   }
 
   /** Ends all links and sessions, and returns the number of sessions. */
@@ -135,8 +182,12 @@ final class Sessions {
   }
 
   private boolean isGood(Pass pass) {
+    if (pass.tokenId().isPresent() && token(pass).isEmpty()) {
+      return false;
+    }
     // Setting the clock back must not prolong a link or a session beyond its lifetime.
-    Duration life = sessions.containsKey(pass.hash()) ? SESSION_LIFE : LINK_LIFE;
+    Duration ofLink = sessions.containsKey(pass.hash()) ? SESSION_LIFE : LINK_LIFE;
+    Duration life = pass.tokenId().isPresent() ? REMEMBERED_LIFE : ofLink;
     Duration left = Duration.between(clock.instant(), pass.until());
     return left.isPositive() && left.compareTo(life.plus(CLOCK_TOLERANCE)) <= 0;
   }

@@ -44,15 +44,7 @@ record ValidatedApply(Function<ApiCall, CompletableFuture<ApiReply>> loop, Defin
                 request.base(),
                 request.reason(),
                 request.removeVms()));
-    return loop.apply(
-            new ApiCall(
-                call.method(),
-                call.path(),
-                call.query(),
-                dryRun,
-                call.author(),
-                call.groups(),
-                call.browser()))
+    return loop.apply(call.withBody(dryRun))
         .thenComposeAsync(
             reply ->
                 reply.succeeded() && reply.read(ApplyAnswer.class).valid()

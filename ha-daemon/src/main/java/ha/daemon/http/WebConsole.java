@@ -2,7 +2,9 @@ package ha.daemon.http;
 
 import ha.api.ApiError.Kind;
 import ha.api.ConsoleClosed;
+import ha.api.ConsoleEndpoints;
 import ha.api.ConsoleLink;
+import ha.api.ConsoleMessages.NodeConsole;
 import ha.api.ConsoleRequest;
 import ha.api.Endpoints;
 import ha.api.ServerCertificate;
@@ -26,8 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens and closes a node's console. Its port is open while a link or a session is valid, or always
- * if the node's configuration says so. It needs no other node, and no quorum. Thread-safe.
+ * Opens and closes a node's console. Its port is open while a link or the session of a link is
+ * valid, or always if the console is enabled for the cluster or for this node. It needs no other
+ * node, and no quorum. Thread-safe.
  */
 public final class WebConsole implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("console");
@@ -36,6 +39,7 @@ public final class WebConsole implements AutoCloseable {
   public static final String SESSIONS = "console-sessions";
 
   private static final String CERTIFICATE = "console-certificate.pem";
+  private static final String NEVER = "its had.yaml sets 'console: never'";
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(15);
   private static final Duration FAREWELL = Duration.ofSeconds(2);
 
@@ -83,7 +87,7 @@ public final class WebConsole implements AutoCloseable {
     this.beat = beat;
     this.config = config;
     this.backend = backend;
-    this.sessions = new Sessions(stateDirectory.resolve(SESSIONS), clock);
+    this.sessions = new Sessions(stateDirectory.resolve(SESSIONS), clock, backend.access());
     this.identity =
         new ConsoleIdentity(backend.node(), config, stateDirectory.resolve(CERTIFICATE));
     var _ =
@@ -91,10 +95,35 @@ public final class WebConsole implements AutoCloseable {
             this::look, 0, BETWEEN_LOOKS.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Answers an authorized {@link Endpoints#CONSOLE} or {@link Endpoints#CLOSE_CONSOLE} call. */
+  /** Answers an authorized call for a login link, for the console's state, or to close it. */
   public CompletableFuture<ApiReply> answer(ApiCall call) {
     return CompletableFuture.supplyAsync(
-        () -> call.isTo(Endpoints.CONSOLE) ? link(call) : endAll(), thread);
+        () -> {
+          if (call.isTo(ConsoleEndpoints.NODE_CONSOLE)) {
+            return describe();
+          }
+          return call.isTo(Endpoints.CONSOLE) ? link(call) : endAll();
+        },
+        thread);
+  }
+
+  /** Opens or closes the port asynchronously, after the cluster's setting has changed. */
+  void adapt() {
+    thread.execute(this::look);
+  }
+
+  private ApiReply describe() {
+    boolean enabled = backend.access().get().enabled();
+    look();
+    List<String> urls =
+        open.stream()
+            .flatMap(now ->
+                identity.allHosts(now.certificate()).stream()
+                    .map(host -> "https://" + host + ":" + now.server().port() + "/"))
+            .toList();
+    String fingerprint = open.map(now -> ConsoleIdentity.fingerprint(now.certificate())).orElse("");
+    String problem = config.opening() == NodeConfig.Opening.NEVER ? NEVER : lastTrouble;
+    return ApiReply.ok(new NodeConsole(backend.node(), enabled, urls, fingerprint, problem));
   }
 
   private ApiReply link(ApiCall call) {
@@ -102,7 +131,7 @@ public final class WebConsole implements AutoCloseable {
       return ApiReply.failed(
           Kind.REFUSED,
           DaemonError.CONSOLE_UNAVAILABLE,
-          backend.node() + " has no console: its had.yaml sets 'console: never'",
+          backend.node() + " has no console: " + NEVER,
           Fix.advice("use another node, or remove that line and restart the daemon"));
     }
     try {
@@ -141,11 +170,18 @@ public final class WebConsole implements AutoCloseable {
 
   /** Runs periodically, because the address may appear later and the certificate may be renewed. */
   private void look() {
-    if (config.opening() == NodeConfig.Opening.NEVER) {
-      sessions.endAll();
-    }
-    if (!sessions.anyLeft() && config.opening() != NodeConfig.Opening.ALWAYS) {
+    boolean permanent =
+        switch (config.opening()) {
+          case ALWAYS -> true;
+          case ON_REQUEST -> backend.access().get().enabled();
+          case NEVER -> {
+            sessions.endAll();
+            yield false;
+          }
+        };
+    if (!sessions.anyLeft() && !permanent) {
       shut();
+      lastTrouble = "";
       return;
     }
     try {

@@ -188,6 +188,7 @@ public final class Daemon implements AutoCloseable {
     systemd.loopIsAlive(now);
     blackBox.beat(core.life());
     host.tick(core.agreement().format(), now);
+    doors.know(core.consoleAccess());
     alerts.loopIsAlive(core);
     jobs.loopIsAlive(core, now);
     failover.loopIsAlive(core, now);

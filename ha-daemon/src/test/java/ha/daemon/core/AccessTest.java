@@ -56,12 +56,13 @@ final class AccessTest {
       "node-lacks restart-daemon node-secrets key/renew key/accept fence-password fence-peer audit"
           + " apply ShutdownOrder TicketOrder ReplicaCurrentOrder FenceClearOrder FenceConfirmOrder"
           + " LeadAloneOrder node-alerts/share node-alerts/relay jobs/start jobs/cancel jobs/submit"
-          + " jobs/report node-storage vms/plan-resize backups/setup node-backup-credentials";
+          + " jobs/report node-storage vms/plan-resize backups/setup node-backup-credentials"
+          + " console/enable tokens tokens/create tokens/revoke";
 
   private static final String NOT_IN_A_BROWSER =
       "node-lacks node-secrets key/renew key/accept fence-password fence-peer console console/close"
           + " node-alerts/share node-alerts/relay jobs/submit jobs/report node-storage"
-          + " backups/setup node-backup-credentials";
+          + " backups/setup node-backup-credentials console/enable tokens/create";
 
   /** These name unknown nodes and resources, so none is executed. */
   private static final List<Order> ORDERS = orders(new NodeName("zoe"), new ResourceId("none"));

@@ -3,6 +3,8 @@ package ha.daemon.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ApiError;
+import ha.api.ConsoleEndpoints;
+import ha.api.ConsoleMessages;
 import ha.api.Endpoint;
 import ha.api.Endpoints;
 import ha.api.FencePeerRequest;
@@ -23,6 +25,7 @@ import ha.membership.ledger.MemoryDisk;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
+import ha.model.definition.AccessRole;
 import ha.model.job.Job;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;
@@ -130,6 +133,7 @@ final class GeneratedRequestsTest {
       bus.pass(Duration.ofSeconds(5));
       assertThat(bus.core(ALICE).situation().leader()).isPresent();
       startAndCancelJob();
+      createAndRevokeToken();
       for (int i = 0; i < PER_CLUSTER; i++) {
         send(any(random.nextBoolean() ? WRITING : Endpoints.ALL));
         if (i == PER_CLUSTER * 9 / 10) {
@@ -199,6 +203,16 @@ final class GeneratedRequestsTest {
       sendValid(
           Endpoints.REPORT_STEP,
           new JobMessages.StepReport(job.stepId(), new JobMessages.StepOutcome.StepReady()));
+    }
+
+    /** A random text is no valid hash. */
+    private void createAndRevokeToken() {
+      Instant until = Instant.parse("2030-01-01T00:00:00Z");
+      sendValid(
+          ConsoleEndpoints.CREATE_TOKEN,
+          new ConsoleMessages.TokenCreation(
+              "t", AccessRole.VIEWER, "a".repeat(8), "0".repeat(64), until, ""));
+      sendValid(ConsoleEndpoints.REVOKE_TOKEN, new ConsoleMessages.TokenRevocation("t", ""));
     }
 
     /** Random requests rarely name a peer, and are rarely sent by root. */

@@ -13,6 +13,7 @@ import ha.daemon.call.ApiReply;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
+import ha.model.ledger.ConsoleAccess;
 import ha.model.system.PrivateFiles;
 import ha.model.yaml.NodeConfig;
 import ha.model.yaml.YamlReader;
@@ -56,6 +57,7 @@ abstract class ConsoleScene {
   final AtomicInteger statuses = new AtomicInteger();
   volatile Instant now = Instant.now();
   volatile Definitions definitions = definitions("viewer");
+  volatile ConsoleAccess access = ConsoleAccess.NONE;
   volatile String status = "well";
   String user = "daemon";
   ListenerBackend backend;
@@ -87,7 +89,9 @@ abstract class ConsoleScene {
             ALICE,
             call -> AccessControl.role(call, Optional.of(definitions)),
             () -> now);
-    backend = new ListenerBackend(ALICE, this::answer, () -> definitions, new Callers(), audit);
+    backend =
+        new ListenerBackend(
+            ALICE, this::answer, () -> definitions, () -> access, new Callers(), audit);
     console = console(NodeConfig.Opening.ON_REQUEST, Optional.empty());
     KeyStore trusted = KeyStore.getInstance("PKCS12");
     trusted.load(null, null);

@@ -2,6 +2,7 @@ package ha.daemon.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.model.ledger.ConsoleAccess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,7 +14,8 @@ class SessionLifetimeTest {
 
   @Test
   void settingTheClockBackProlongsNeitherLinksNorSessions(@TempDir Path directory) {
-    Sessions sessions = new Sessions(directory.resolve("sessions"), () -> now);
+    Sessions sessions =
+        new Sessions(directory.resolve("sessions"), () -> now, () -> ConsoleAccess.NONE);
     String session = sessions.logIn(sessions.link("ann", false).secret()).orElseThrow().secret();
     String link = sessions.link("ann", false).secret();
 

@@ -234,7 +234,7 @@ final class WebConsoleTest extends ConsoleScene {
   }
 
   /** Waits until the stream ends, either cleanly or in the middle of a write. */
-  private static void awaitEnd(Iterator<String> lines) {
+  static void awaitEnd(Iterator<String> lines) {
     try {
       lines.forEachRemaining(_ -> {});
     } catch (UncheckedIOException e) {

@@ -133,13 +133,16 @@ public final class Agreement {
     return state.grace.awaited();
   }
 
-  /** Enables the takeover window. */
   public void takeoverFrom(TakeoverPolicy policy) {
     state.takeover.use(policy);
   }
 
   public Optional<TakeoverView> takeover() {
     return state.takeover.view();
+  }
+
+  public List<LedgerEntry> uncommittedEntries() {
+    return state.journal.pending().stream().map(entry -> entry.entry()).toList();
   }
 
   /** The cluster's format (protocol version). */

@@ -79,6 +79,9 @@ public record Build(String version, int needs, int knows) {
   /** From this format on, the cluster may use the rules that keep one server running alone. */
   public static final int SINGLE_FAILURES = 8;
 
+  /** From this format on, the log may contain tokens and the web console's setting. */
+  public static final int TOKENS = 8;
+
   private static final int OLDEST = 0;
 
   /** The build that is assumed for a daemon that predates formats and advertises none. */

@@ -84,6 +84,7 @@ public record MembershipRecord(
       case LedgerEntry.OverrideLifted ignored -> this;
       case LedgerEntry.DetectionReviewed ignored -> this;
       case LedgerEntry.Noted _,
+          LedgerEntry.ConsoleChanged _,
           LedgerEntry.ServicesChanged _,
           LedgerEntry.JobChanged _,
           LedgerEntry.VmOperationChanged _,

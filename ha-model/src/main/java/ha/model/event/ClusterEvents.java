@@ -40,6 +40,35 @@ public interface ClusterEvents {
     }
   }
 
+  record TokenCreated(String name, String role, Instant expires, String reason)
+      implements Described {
+    @Override
+    public String text() {
+      return "token "
+          + name
+          + " was created with the "
+          + role
+          + " role"
+          + EventText.because(reason);
+    }
+  }
+
+  record TokenRevoked(String name, String reason) implements Described {
+    @Override
+    public String text() {
+      return "token " + name + " was revoked" + EventText.because(reason);
+    }
+  }
+
+  record ConsoleSwitched(boolean enabled, String reason) implements Described {
+    @Override
+    public String text() {
+      return "the web console was "
+          + (enabled ? "enabled" : "disabled")
+          + EventText.because(reason);
+    }
+  }
+
   record FormatRaised(int format) implements Described {
     @Override
     public String text() {

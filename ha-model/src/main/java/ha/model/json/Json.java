@@ -21,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
  * read, so no document chooses a class.
  */
 public final class Json {
-  private static final JsonMapper MAPPER =
+  static final JsonMapper MAPPER =
       JsonMapper.builder()
           .addModule(PlainValues.module())
           .withConfigOverride(List.class, Json::emptyIfAbsent)

@@ -58,12 +58,12 @@ final class SealedTypes extends JacksonAnnotationIntrospector {
         : super.findTypeName(config, type);
   }
 
-  private static String nameOf(Class<?> type) {
+  static String nameOf(Class<?> type) {
     JsonTypeName given = type.getAnnotation(JsonTypeName.class);
     return given == null ? type.getSimpleName() : given.value();
   }
 
-  private static @Nullable Class<?> sealedRoot(Class<?> type) {
+  static @Nullable Class<?> sealedRoot(Class<?> type) {
     if (type.isInterface()) {
       return type.isSealed() ? type : null;
     }

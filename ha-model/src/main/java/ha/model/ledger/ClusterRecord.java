@@ -47,6 +47,7 @@ import java.util.stream.Stream;
  * @param outageLog absent until the cluster records outages, which needs format 5
  * @param legacyHistory whether the cluster is in format 4 or older; absent, which means true, in a
  *     state that an older version stored
+ * @param console absent if there are no tokens and the web console is not enabled
  * @param jobs the active ones and the latest finished ones, oldest first
  * @param volumes those that jobs have created
  * @param operations on VMs, including those that wait for a lock
@@ -72,6 +73,7 @@ public record ClusterRecord(
     List<LedgerEntry.NodeLost> losses,
     Optional<OutageLog> outageLog,
     Optional<Boolean> legacyHistory,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<ConsoleAccess> console,
     List<Job> jobs,
     List<ManagedVolume> volumes,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VmOperation> operations,
@@ -100,6 +102,7 @@ public record ClusterRecord(
           List.of(),
           Optional.empty(),
           Optional.of(false),
+          Optional.empty(),
           List.of(),
           List.of(),
           List.of(),
@@ -167,6 +170,10 @@ public record ClusterRecord(
   /** Includes a removed image whose copies are not all deleted yet. */
   public Optional<LibraryImage> image(String name) {
     return images.stream().filter(image -> image.name().equals(name)).findFirst();
+  }
+
+  public ConsoleAccess consoleAccess() {
+    return console.orElse(ConsoleAccess.NONE);
   }
 
   public OutageLog outages() {

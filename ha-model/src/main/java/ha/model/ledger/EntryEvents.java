@@ -97,6 +97,7 @@ final class EntryEvents implements OutageUpdate.Listener {
       case LedgerEntry.DetectionReviewed e when !e.from().equals(e.to()) ->
           ofCluster(
               Gravity.CHANGE, new ClusterEvents.DetectionChanged(e.from(), e.to(), e.reason()));
+      case LedgerEntry.ConsoleChanged e -> ofCluster(Gravity.CHANGE, e.change().event(e.reason()));
       case LedgerEntry.Noted e -> noted(e);
       case LedgerEntry.JobChanged e -> jobChanged(e.job(), e.reason());
       case LedgerEntry.DetectionReviewed _,
@@ -347,6 +348,7 @@ final class EntryEvents implements OutageUpdate.Listener {
       case LedgerEntry.FailuresCleared e -> e.author();
       case LedgerEntry.OverrideSet e -> e.author();
       case LedgerEntry.OverrideLifted e -> e.author();
+      case LedgerEntry.ConsoleChanged e -> e.author();
       case LedgerEntry.JobChanged e -> e.job().author();
       case LedgerEntry _ -> LedgerEntry.CLUSTER;
     };

@@ -300,6 +300,10 @@ public sealed interface LedgerEntry {
     }
   }
 
+  /** A token or the web console's setting has changed. From format 8 on. */
+  record ConsoleChanged(Instant at, ConsoleChange change, String author, String reason)
+      implements LedgerEntry {}
+
   /** The cluster switches to this format, which all its daemons support. */
   record FormatRaised(Instant at, int format) implements LedgerEntry {}
 

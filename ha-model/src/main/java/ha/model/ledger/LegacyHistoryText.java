@@ -45,6 +45,7 @@ final class LegacyHistoryText {
           "detection is %s, not %s%s"
               .formatted(Durations.text(e.to()), Durations.text(e.from()), because(e.reason()));
       case LedgerEntry.AttributeChanged _,
+          LedgerEntry.ConsoleChanged _,
           LedgerEntry.FailureCausedFence _,
           LedgerEntry.Noted _,
           LedgerEntry.JobChanged _,

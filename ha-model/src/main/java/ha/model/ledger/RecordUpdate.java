@@ -109,9 +109,10 @@ final class RecordUpdate {
           LedgerEntry.VmOperationChanged _,
           LedgerEntry.VmOperationEnded _,
           LedgerEntry.FormatRaised _,
+          LedgerEntry.ConsoleChanged _,
           LedgerEntry.Noted _,
           LedgerEntry.ServicesChanged _ -> {
-        // These change only the backups, the operations, the history and the outages.
+        // These change only the parts that result() computes.
       }
     }
     return result(at, entry);
@@ -142,6 +143,7 @@ final class RecordUpdate {
         losses,
         outages,
         Optional.of(legacy),
+        Optional.of(former.consoleAccess().after(entry)).filter(c -> !c.equals(ConsoleAccess.NONE)),
         jobs,
         volumes,
         EntryOperations.after(former, entry),

@@ -1,9 +1,13 @@
 package ha.cli.command.inspect;
 
+import ha.api.ApiError;
 import ha.api.ConsoleClosed;
 import ha.api.ConsoleLink;
+import ha.api.ConsoleMessages.ConsoleSwitch;
 import ha.api.ConsoleRequest;
 import ha.api.Endpoints;
+import ha.api.RequestError;
+import ha.cli.CommandFailure;
 import ha.cli.Context;
 import ha.cli.ExitCode;
 import ha.cli.Session;
@@ -13,9 +17,11 @@ import ha.cli.text.Times;
 import ha.cli.text.Tone;
 import ha.model.Phrases;
 import ha.model.key.Spelling;
+import ha.model.message.Fix;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -25,7 +31,7 @@ import picocli.CommandLine.Option;
     description = {
       "Start this node's web console and print a one-time login link.",
       "The browser session gets your permissions. The port closes automatically when the last"
-          + " session ends."
+          + " session ends, unless you use --enable."
     })
 public final class ConsoleCommand implements Callable<Integer> {
   private final Context context;
@@ -35,6 +41,24 @@ public final class ConsoleCommand implements Callable<Integer> {
       description = "Revoke all login links, end all sessions on this node, and close the port.")
   private boolean close;
 
+  @Option(
+      names = "--enable",
+      description =
+          "Keep the console open on all servers, and print their addresses. Users log in with a"
+              + " token; see 'hactl token create'.")
+  private boolean enable;
+
+  @Option(
+      names = "--disable",
+      description = "Undo --enable. The console then opens only for a login link.")
+  private boolean disable;
+
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description = "The reason for --enable or --disable, for the history.")
+  private String reason = "";
+
   public ConsoleCommand(Context context) {
     this.context = context;
   }
@@ -42,7 +66,15 @@ public final class ConsoleCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Session session = new Session(context);
-    if (close) {
+    if (Stream.of(close, enable, disable).filter(given -> given).count() > 1) {
+      throw new CommandFailure(
+          ApiError.Kind.USAGE,
+          RequestError.INVALID_ARGUMENT,
+          "--close, --enable and --disable cannot be combined",
+          Fix.advice("use one option at a time"));
+    } else if (enable || disable) {
+      return new PermanentConsole(context, session).set(new ConsoleSwitch(enable, reason));
+    } else if (close) {
       show(session.ask(Endpoints.CLOSE_CONSOLE));
     } else {
       show(session.ask(Endpoints.CONSOLE, new ConsoleRequest(reachedAt())));
@@ -88,7 +120,7 @@ public final class ConsoleCommand implements Callable<Integer> {
     String ended = Phrases.counted(closed.sessions(), "session");
     String port =
         closed.listening()
-            ? " stays open, because 'console: always' is set in had.yaml on that node"
+            ? " stays open, because of 'hactl console --enable' or 'console: always' in had.yaml"
             : " is closed";
     Page page = context.page();
     page.add(Line.GOOD, "the console of " + closed.node() + port + "; " + ended + " ended");

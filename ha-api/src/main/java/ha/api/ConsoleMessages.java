@@ -1,0 +1,80 @@
+package ha.api;
+
+import ha.model.NodeName;
+import ha.model.definition.AccessRole;
+import ha.model.ledger.ApiToken;
+import java.time.Instant;
+import java.util.List;
+
+/** The requests and answers about tokens and about the web console's listeners. */
+public final class ConsoleMessages {
+  private ConsoleMessages() {}
+
+  /**
+   * Creates a token. The client generates the {@link TokenSecret}, so no daemon sees it before its
+   * first use.
+   *
+   * @param id see {@link TokenSecret#id}
+   * @param hash see {@link TokenSecret#hash}
+   * @param until the expiry time
+   */
+  public record TokenCreation(
+      String name, AccessRole role, String id, String hash, Instant until, String reason) {}
+
+  /** Revokes a token. */
+  public record TokenRevocation(String name, String reason) {}
+
+  /**
+   * A token, without its ID and hash.
+   *
+   * @param author the user who created it
+   */
+  public record TokenInfo(
+      String name,
+      AccessRole role,
+      Instant created,
+      Instant expires,
+      String author,
+      String reason) {
+    public static TokenInfo of(ApiToken t) {
+      return new TokenInfo(t.name(), t.role(), t.created(), t.expires(), t.author(), t.reason());
+    }
+  }
+
+  /**
+   * All tokens, including expired ones.
+   *
+   * @param consoleEnabled whether every server keeps the console's port open
+   * @param provisional true if the answering node has no leader, and may have missed changes
+   */
+  public record TokenList(List<TokenInfo> tokens, boolean consoleEnabled, boolean provisional) {
+    public TokenList {
+      tokens = List.copyOf(tokens);
+    }
+  }
+
+  /** Keeps the console's port open on every server, or opens it only on request. */
+  public record ConsoleSwitch(boolean enabled, String reason) {}
+
+  /**
+   * The result of a {@link ConsoleSwitch}.
+   *
+   * @param changed false if the console already had this setting
+   */
+  public record ConsoleSetting(boolean enabled, boolean changed) {}
+
+  /**
+   * The state of one node's console.
+   *
+   * @param enabled whether the node knows that the console is enabled for the cluster
+   * @param urls the addresses of the start page, host names first; empty if the port is closed
+   * @param fingerprint the SHA-256 hash of the certificate; empty if the port is closed
+   * @param problem why the port cannot be opened, or empty
+   */
+  public record NodeConsole(
+      NodeName node, boolean enabled, List<String> urls, String fingerprint, String problem) {
+    public NodeConsole {
+      urls = List.copyOf(urls);
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package ha.api;
+
+import static ha.api.ConsoleRoute.RouteBody.BYTES;
+import static ha.api.ConsoleRoute.RouteBody.EVENT_STREAM;
+import static ha.api.ConsoleRoute.RouteBody.NOTHING;
+import static ha.api.ConsoleRoute.RouteBody.json;
+import static ha.model.definition.AccessRole.ADMIN;
+import static ha.model.definition.AccessRole.VIEWER;
+
+import ha.model.ResourceId;
+import ha.model.definition.AccessRole;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The routes that exist only on the web console's port. They are not {@link Endpoints}, because
+ * they manage the session or carry a stream.
+ */
+@SuppressWarnings("ImmutableEnumChecker") // RouteBody is immutable, but has no annotation for that.
+public enum ConsoleRoute {
+  LOG_IN(
+      "POST",
+      "/v1/session",
+      VIEWER,
+      Queries.All.class,
+      json(ConsoleLogin.class),
+      json(ConsoleSession.class),
+      "log in with a token or a login link, and set the session cookie"),
+  SESSION(
+      "GET",
+      "/v1/session",
+      VIEWER,
+      Queries.All.class,
+      NOTHING,
+      json(ConsoleSession.class),
+      "the caller's name and role"),
+  LOG_OUT(
+      "DELETE",
+      "/v1/session",
+      VIEWER,
+      Queries.All.class,
+      NOTHING,
+      json(Here.class),
+      "end the session"),
+  EVENTS(
+      "GET",
+      "/v1/events",
+      VIEWER,
+      Queries.All.class,
+      NOTHING,
+      EVENT_STREAM,
+      "the cluster's status after each change"),
+  SERIAL(
+      "POST",
+      "/v1/vms/serial",
+      ADMIN,
+      GuestQuery.class,
+      NOTHING,
+      EVENT_STREAM,
+      "connect to the serial console of a VM"),
+  SERIAL_INPUT(
+      "POST",
+      "/v1/vms/serial/input",
+      ADMIN,
+      StreamQuery.class,
+      BYTES,
+      json(InputAccepted.class),
+      "send input to a serial console that the caller has opened");
+
+  /**
+   * The body of a request or response.
+   *
+   * @param mediaType empty if there is no body
+   * @param record the type of a JSON body
+   */
+  public record RouteBody(String mediaType, Optional<Class<?>> record) {
+    public static final RouteBody NOTHING = new RouteBody("", Optional.empty());
+    static final RouteBody BYTES = new RouteBody("application/octet-stream", Optional.empty());
+    static final RouteBody EVENT_STREAM = new RouteBody("text/event-stream", Optional.empty());
+
+    public static RouteBody json(Class<?> record) {
+      return new RouteBody("application/json", Optional.of(record));
+    }
+  }
+
+  /** Names a VM. */
+  public record GuestQuery(ResourceId vm) {}
+
+  /** Names a stream by the ID in its first event. */
+  public record StreamQuery(String id) {}
+
+  /** The number of bytes that a stream has accepted. The caller sends the rest again. */
+  public record InputAccepted(int accepted) {}
+
+  public final String method;
+  public final String path;
+
+  /** For the documentation only. The route's handler checks the role. */
+  final AccessRole role;
+
+  final Class<? extends Record> query;
+  final RouteBody request;
+  final RouteBody answer;
+  final String purpose;
+
+  ConsoleRoute(
+      String method,
+      String path,
+      AccessRole role,
+      Class<? extends Record> query,
+      RouteBody request,
+      RouteBody answer,
+      String purpose) {
+    this.method = method;
+    this.path = path;
+    this.role = role;
+    this.query = query;
+    this.request = request;
+    this.answer = answer;
+    this.purpose = purpose;
+  }
+
+  /** The route of a request line. */
+  public static Optional<ConsoleRoute> find(String method, String path) {
+    return Stream.of(values())
+        .filter(route -> route.method.equals(method) && route.path.equals(path))
+        .findFirst();
+  }
+}

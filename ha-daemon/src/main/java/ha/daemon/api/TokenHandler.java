@@ -1,0 +1,139 @@
+package ha.daemon.api;
+
+import ha.api.ApiError.Kind;
+import ha.api.ConsoleEndpoints;
+import ha.api.ConsoleMessages.ConsoleSetting;
+import ha.api.ConsoleMessages.ConsoleSwitch;
+import ha.api.ConsoleMessages.TokenCreation;
+import ha.api.ConsoleMessages.TokenInfo;
+import ha.api.ConsoleMessages.TokenList;
+import ha.api.ConsoleMessages.TokenRevocation;
+import ha.api.Endpoint;
+import ha.api.Refusal;
+import ha.api.RequestError;
+import ha.api.TokenSecret;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.call.ApiCall;
+import ha.daemon.call.Considered;
+import ha.daemon.call.DaemonError;
+import ha.membership.agreement.Build;
+import ha.model.definition.Definitions;
+import ha.model.ledger.ApiToken;
+import ha.model.ledger.ConsoleAccess;
+import ha.model.ledger.ConsoleChange;
+import ha.model.ledger.LedgerEntry;
+import ha.model.message.Fix;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Answers the requests that list or change the tokens, or enable the web console. */
+record TokenHandler(ApiView view) {
+  static final List<Endpoint<?, ?>> ENDPOINTS =
+      List.of(
+          ConsoleEndpoints.TOKENS,
+          ConsoleEndpoints.CREATE_TOKEN,
+          ConsoleEndpoints.REVOKE_TOKEN,
+          ConsoleEndpoints.ENABLE_CONSOLE);
+
+  static final int MAX_TOKENS = 200;
+  private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9._-]{0,62}");
+  private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
+  private static final Fix LIST = Fix.hactl("token", "list");
+
+  Considered take(ApiCall call) throws Refusal {
+    ConsoleAccess access = view.record().consoleAccess();
+    if (call.isTo(ConsoleEndpoints.TOKENS)) {
+      List<TokenInfo> tokens = access.tokens().stream().map(TokenInfo::of).toList();
+      return Considered.answered(new TokenList(tokens, access.enabled(), view.leader().isEmpty()));
+    }
+    Definitions _ = view.whileLeading();
+    if (view.format() < Build.TOKENS) {
+      throw new Refusal(
+          Kind.REFUSED,
+          RequestError.UPGRADE_REQUIRED,
+          "tokens and a permanent console are not supported until every node runs a newer version"
+              + " of the daemon",
+          Fix.hactl("upgrade"));
+    }
+    if (call.isTo(ConsoleEndpoints.CREATE_TOKEN)) {
+      return create(call.read(TokenCreation.class), access, call.author());
+    } else if (call.isTo(ConsoleEndpoints.REVOKE_TOKEN)) {
+      return revoke(call.read(TokenRevocation.class), access, call.author());
+    }
+    ConsoleSwitch request = call.read(ConsoleSwitch.class);
+    ConsoleSetting answer =
+        new ConsoleSetting(request.enabled(), request.enabled() != access.enabled());
+    ConsoleChange change = new ConsoleChange.SetEnabled(request.enabled());
+    return answer.changed()
+        ? commit(change, call.author(), request.reason(), answer)
+        : Considered.answered(answer);
+  }
+
+  private Considered create(TokenCreation request, ConsoleAccess access, String author)
+      throws Refusal {
+    String name = request.name();
+    require(
+        NAME.matcher(name).matches(),
+        "a token's name must have 1 to 63 letters, digits, '.', '_' or '-', and start with a letter"
+            + " or digit");
+    require(
+        TokenSecret.isId(request.id()) && HASH.matcher(request.hash()).matches(),
+        "'id' must be the 8 characters after the secret's prefix, and 'hash' must be the secret's"
+            + " SHA-256 hash in lowercase hexadecimal");
+    require(request.until().isAfter(view.at()), "the token's expiry time must be in the future");
+    Optional<ApiToken> former = access.named(name);
+    if (former.filter(token -> !token.hasExpired(view.at())).isPresent()) {
+      throw new Refusal(
+          Kind.CONFLICT,
+          DaemonError.TOKEN_EXISTS,
+          "a token named '" + name + "' already exists",
+          Fix.advice("choose another name"),
+          Fix.hactl("token", "revoke", name));
+    }
+    require(access.withId(request.id()).isEmpty(), "another token has this ID; use a new secret");
+    if (former.isEmpty() && access.tokens().size() >= MAX_TOKENS) {
+      throw new Refusal(
+          Kind.REFUSED,
+          DaemonError.TOO_MANY_TOKENS,
+          "the cluster already has the maximum of " + MAX_TOKENS + " tokens",
+          LIST.after("revoke an expired or unused token; to find one, run"));
+    }
+    ApiToken token =
+        new ApiToken(
+            name,
+            request.role(),
+            request.id(),
+            request.hash(),
+            view.at(),
+            request.until(),
+            author,
+            request.reason());
+    return commit(new ConsoleChange.AddToken(token), author, request.reason(), TokenInfo.of(token));
+  }
+
+  private Considered revoke(TokenRevocation request, ConsoleAccess access, String author)
+      throws Refusal {
+    // The message does not repeat the name, because a user may have pasted the secret.
+    ApiToken token =
+        access
+            .named(request.name())
+            .orElseThrow(() ->
+                new Refusal(
+                    Kind.NOT_FOUND, DaemonError.NO_SUCH_TOKEN, "no token has this name", LIST));
+    return commit(
+        new ConsoleChange.RemoveToken(token.name()), author, request.reason(), TokenInfo.of(token));
+  }
+
+  private Considered commit(ConsoleChange change, String author, String reason, Record answer) {
+    return new Considered.ToRecord(
+        List.of(new LedgerEntry.ConsoleChanged(view.at(), change, author, reason)), answer);
+  }
+
+  private static void require(boolean valid, String message) throws Refusal {
+    if (!valid) {
+      throw new Refusal(
+          Kind.USAGE, RequestError.INVALID_ARGUMENT, message, Fix.hactl("help", "token", "create"));
+    }
+  }
+}
