@@ -7,6 +7,8 @@ import static ha.api.ConsoleRoute.RouteBody.json;
 import static ha.model.definition.AccessRole.ADMIN;
 import static ha.model.definition.AccessRole.VIEWER;
 
+import ha.api.job.ImageList;
+import ha.api.job.JobMessages;
 import ha.model.ResourceId;
 import ha.model.definition.AccessRole;
 import java.util.Optional;
@@ -50,6 +52,14 @@ public enum ConsoleRoute {
       NOTHING,
       EVENT_STREAM,
       "the cluster's status after each change"),
+  UPLOAD_IMAGE(
+      "POST",
+      "/v1/images/upload",
+      ADMIN,
+      ImageList.UploadQuery.class,
+      BYTES,
+      json(JobMessages.JobAnswer.class),
+      "upload a file, and start the job that adds it to the image library"),
   SERIAL(
       "POST",
       "/v1/vms/serial",

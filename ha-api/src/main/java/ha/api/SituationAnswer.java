@@ -1,5 +1,6 @@
 package ha.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.definition.AgentRef;
@@ -9,6 +10,7 @@ import ha.model.snapshot.NodeState.FailureCount;
 import ha.model.snapshot.OperationRecord.Status;
 import ha.model.snapshot.Standing;
 import ha.model.snapshot.TicketState;
+import ha.model.vm.VmOperation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,7 +25,11 @@ public record SituationAnswer(
     Instant at, long revision, Definitions definitions, Cluster snapshot) {
   /** The cluster at that moment. */
   public record Cluster(
-      boolean quorate, SortedMap<NodeName, Node> nodes, SortedMap<String, TicketState> tickets) {}
+      boolean quorate,
+      SortedMap<NodeName, Node> nodes,
+      SortedMap<String, TicketState> tickets,
+      List<Definitions> formerConfigurations,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VmOperation> operations) {}
 
   /** The state of a node. */
   public record Node(

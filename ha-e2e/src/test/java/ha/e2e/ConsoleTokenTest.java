@@ -153,7 +153,7 @@ class ConsoleTokenTest {
     awaitAccepted(cluster, "bob", revoked);
     revoke(cluster, "alice", "revoked");
     TestCluster.await("bob knows", () -> status(cluster, "bob", revoked) == 401);
-    // With the witness's vote, the leader may have answered before bob has written the entry.
+    // Without the witness, the next term begins only when bob has the entry on its disk.
     cluster.node("carol").killDaemon();
     cluster.await("bob", "two go on", s -> TestCluster.standing(s, "carol") != Standing.MEMBER);
 

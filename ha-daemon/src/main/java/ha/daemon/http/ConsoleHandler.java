@@ -161,6 +161,7 @@ final class ConsoleHandler extends Handler.Abstract {
               looking(browser, session).thenApply(call -> who(call, session)), response, callback);
       case LOG_OUT -> answer(logOut(browser, session, response), response, callback);
       case EVENTS -> stream(browser, session, response, callback);
+      case UPLOAD_IMAGE -> uploads.take(request, caller(browser, session), response, callback);
       case SERIAL ->
           sendFailure(
               serialCaller(browser, session)

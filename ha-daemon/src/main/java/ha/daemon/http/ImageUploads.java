@@ -37,8 +37,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ImageUploads {
 
-  static final String PATH = "/v1/images/upload";
-
   private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final int MAX_UPLOADS = 2;
 

@@ -78,6 +78,7 @@ final class GeneratedRequestsTest {
       }
     }
     new Cluster(FIRST_SEED).askAboutALostPeer();
+    new Cluster(FIRST_SEED).reachRemainingEndpoints();
     if (REQUESTS > PER_CLUSTER) {
       assertThat(succeeded)
           .as("endpoints whose handler was reached with a valid request")
@@ -221,6 +222,16 @@ final class GeneratedRequestsTest {
       sendValid(
           Endpoints.FENCE_PEER,
           new FencePeerRequest(Optional.empty(), NODES.get(1), Optional.empty(), Optional.empty()));
+    }
+
+    /** With a fixed number of requests, each new route would make the others harder to reach. */
+    void reachRemainingEndpoints() {
+      bus.pass(Duration.ofSeconds(5));
+      for (Endpoint<?, ?> endpoint : Endpoints.ALL) {
+        for (int i = 0; i < PER_CLUSTER && !succeeded.contains(endpoint.path()); i++) {
+          send(endpoint);
+        }
+      }
     }
 
     private ApiReply sendValid(Endpoint<?, ?> endpoint, Record request) {
