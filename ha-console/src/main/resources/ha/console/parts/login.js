@@ -7,7 +7,9 @@ import { refused } from "./panel.js";
 
 /** @param {{ why: Error }} props the reason that there is no session */
 export function LoginForm({ why }) {
-  const [refusal, setRefusal] = useState(/** @type {import("../base/api.js").Refusal | undefined} */ (undefined));
+  const [refusal, setRefusal] = useState(
+    /** @type {import("../base/api.js").Refusal | undefined} */ (undefined),
+  );
   const [busy, setBusy] = useState(false);
   const [shown, setShown] = useState(false);
   const submit = (/** @type {SubmitEvent} */ event) => {
@@ -26,7 +28,12 @@ export function LoginForm({ why }) {
       "form.login",
       { method: "post", onSubmit: submit },
       // Password managers save a password under a user name.
-      el("input", { name: "username", autocomplete: "username", defaultValue: "token", hidden: true }),
+      el("input", {
+        name: "username",
+        autocomplete: "username",
+        defaultValue: "token",
+        hidden: true,
+      }),
       el(
         "label.field",
         "Token",
