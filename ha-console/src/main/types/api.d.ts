@@ -42,7 +42,8 @@ type ClusterStatus = {
   backups?: BackupHealth[];
 };
 
-type BackupSubject = { kind: "VM" | "VOLUME" | "CLUSTER"; name: string };
+type BackupSubject = { kind: "VM" | "VOLUME" | "CLUSTER"; name: string; source: string };
+type StoredBackup = { id: string; subject: BackupSubject; at: Instant; bytes: number };
 
 type BackupHealth = {
   subject: BackupSubject;
@@ -280,8 +281,62 @@ type Finding = {
   code?: string | null;
 };
 
+type VolumeSnapshot = {
+  spec: { id: string; name: string; nodes: string[] };
+  created: Instant;
+  consistency: "FROZEN" | "CRASH_CONSISTENT" | "STOPPED";
+};
+
+type DiskDetails = {
+  name: string | null;
+  target: string | null;
+  source: string;
+  bytes: number | null;
+  detached: boolean;
+};
+type SettingDetails = {
+  key: string;
+  value: string | null;
+  standard: string;
+  choices: string[];
+  meaning: string;
+};
+
+type VmDetails = {
+  typed: boolean;
+  applied: boolean;
+  file: string | null;
+  memoryBytes: number | null;
+  cpus: number | null;
+  disks: DiskDetails[];
+  networks: { name: string | null; mac: string; bridge: string | null }[];
+  volumes: string[];
+  settings: SettingDetails[];
+  pending: string[];
+};
+
+type GuestReport = {
+  at: Instant;
+  addresses: string[];
+  fromAgent: boolean;
+  counters: Record<
+    "cpus" | "cpuMillis" | `${"memory" | "read" | "written" | "received" | "sent"}Bytes`,
+    number | null
+  >;
+};
+
+type ServerChoices = {
+  node: string;
+  hypervisor: string | null;
+  bridges: string[];
+  volumeGroups: { name: string; freeBytes: number }[];
+  problem: string | null;
+};
+
 type ManagedVolume = {
   name: string;
+  id: string;
+  snapshots?: VolumeSnapshot[];
   bytes: number;
   extraDisks?: { bytes: number }[];
   oldReplicaOf?: string;
@@ -290,7 +345,7 @@ type ManagedVolume = {
   verify: { last: { at: Instant; differentBytes: number } | null };
 };
 
-type JobStep = { action: string; nodes: string[] };
+type JobStep = { action: string; volume: string; nodes: string[]; disk?: number };
 
 type Job = {
   id: number;
@@ -309,6 +364,7 @@ type Job = {
   position: number;
   percent: number | null;
   canceledBy: string | null;
+  result?: { pending?: string[] };
   failures: { node: string | null; cause: string }[];
 };
 
@@ -349,7 +405,16 @@ type Answers = {
     vms?: { name: string; changes: string[]; edited: boolean }[];
     omittedVms?: string[];
   };
-  "managed-volumes": { volumes: ManagedVolume[] };
+  "managed-volumes": {
+    volumes: ManagedVolume[];
+    vms?: { name: string; spec: { values: Record<string, string> } }[];
+  };
+  "vms/details": VmDetails;
+  "vms/choices": { servers: ServerChoices[] };
+  "node-guest": GuestReport;
+  backups: { backups: StoredBackup[] };
+  "backups/manifest": { manifest: object };
+  "jobs/actions": { actions: { action: string; text: string; onOneNode: boolean }[] };
   "vms/plan-resize": { base: number; yaml: string; memoryBytes: number; cpus: number };
   "node-alerts": {
     recipients: {

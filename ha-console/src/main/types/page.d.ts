@@ -4,6 +4,29 @@ declare const preactHooks: typeof import("preact/hooks");
 // Defined by the script of xterm.js.
 declare const Terminal: typeof import("xterm").Terminal;
 
+/** The members of noVNC's class RFB that the pages use. Its package has no types. */
+type VncClient = EventTarget & {
+  disconnect(): void;
+  focus(options?: FocusOptions): void;
+  sendCredentials(credentials: { password: string }): void;
+  sendCtrlAltDel(): void;
+  sendKey(keysym: number, code: string | null, down?: boolean): void;
+};
+type VncClientClass = new (parent: HTMLElement, socket: object) => VncClient;
+
+/** The answers that the page of a VM shows. */
+type VmFacts = {
+  name: string;
+  details: VmDetails;
+  /** Those that contain its disks. */
+  volumes: ManagedVolume[];
+  replicated: Volume[];
+  jobs: Job[];
+  clusterJobs: Job[];
+  /** The one that cloud-init has set. */
+  address?: string;
+};
+
 /** Whatever can stand in a page. */
 type Content = import("preact").ComponentChildren;
 

@@ -60,6 +60,8 @@ public enum ConsoleRoute {
       BYTES,
       json(JobMessages.JobAnswer.class),
       "upload a file, and start the job that adds it to the image library"),
+  SCREEN("POST", "/v1/vms/screen", ADMIN, GuestQuery.class, NOTHING, EVENT_STREAM, "connect to the VNC server of a VM"),
+  SCREEN_INPUT("POST", "/v1/vms/screen/input", ADMIN, StreamQuery.class, BYTES, json(InputAccepted.class), "send input to a screen that the caller has opened"),
   SERIAL(
       "POST",
       "/v1/vms/serial",

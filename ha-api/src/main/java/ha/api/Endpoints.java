@@ -427,6 +427,7 @@ public final class Endpoints {
 
   static {
     DECLARED.addAll(ConsoleEndpoints.ALL);
+    DECLARED.addAll(VmEndpoints.ALL);
   }
 
   /** All endpoints in documentation order. Must be declared last, because it copies the list. */

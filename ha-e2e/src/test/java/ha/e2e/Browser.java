@@ -19,6 +19,7 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
@@ -123,12 +124,39 @@ final class Browser implements AutoCloseable {
         "a button " + button,
         () -> {
           try {
-            driver.findElement(named).click();
+            WebElement found = driver.findElement(named);
+            if (!found.isEnabled()) {
+              return false;
+            }
+            found.click();
             return true;
           } catch (NoSuchElementException | StaleElementReferenceException e) {
             return false; // Not drawn yet, or drawn again since it was found.
           }
         });
+  }
+
+  /** Replaces the text of the dialog's field whose label starts with this text. */
+  void fill(String label, String text) {
+    WebElement input = find(labeled(label) + "/*[self::input or self::textarea]");
+    input.sendKeys(Keys.chord(Keys.CONTROL, "a"), text);
+  }
+
+  void choose(String label, String option) {
+    find(labeled(label) + "//option[starts-with(., '" + option + "')]").click();
+  }
+
+  private static String labeled(String label) {
+    return "//dialog//label[starts-with(normalize-space(), '" + label + "')]";
+  }
+
+  private WebElement find(String xpath) {
+    try {
+      TestCluster.await(xpath, () -> !driver.findElements(By.xpath(xpath)).isEmpty());
+    } catch (AssertionError e) {
+      throw new AssertionError(e.getMessage() + "; the page says " + texts("body"), e);
+    }
+    return driver.findElement(By.xpath(xpath));
   }
 
   void size(int width, int height) {
@@ -260,6 +288,29 @@ final class Browser implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Saves the whole page as on a desktop and on a phone, and checks that it fits the phone. */
+  void photographAtBothWidths(String name) {
+    for (int width : List.of(390, 1280)) {
+      size(width, 800);
+      Object height =
+          run(
+              """
+              await new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn)));
+              const dialog = document.querySelector("dialog");
+              return dialog ? dialog.scrollHeight + 100 : document.documentElement.scrollHeight;
+              """);
+      size(width, Math.max(800, ((Number) height).intValue()));
+      photograph(name + "-" + width);
+      assertThat(
+              holds(
+                  "[...document.querySelectorAll('html, dialog')].every((e) => e.scrollWidth <="
+                      + " e.clientWidth)"))
+          .as("%s fits %d pixels", name, width)
+          .isTrue();
+    }
+    size(1280, 800);
   }
 
   @Override

@@ -252,14 +252,16 @@ class ConsolePagesTest {
     Browser browser = loggedIn(cluster, "alice");
     browser.go("vms");
     browser.click("Create");
-    browser.tabTo("Name");
-    browser.press("web", Keys.TAB, "/var/tmp/noble.img", Keys.ENTER);
+    browser.fill("Name", "web");
+    browser.choose("Image or ISO", "A file on a node");
+    browser.fill("Path", "/var/tmp/noble.img" + Keys.ENTER);
     browser.awaitText("dialog .refusal", "format");
-    browser.tabTo("Image format");
-    browser.press("qcow2", Keys.ENTER);
+    browser.choose("Format", "qcow2");
+    browser.fill("Blank disk", "/dev/ha-test-missing");
+    browser.fill("Public SSH keys", "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI" + "A".repeat(43));
+    browser.click("Preview");
     browser.awaitText("dialog .refusal", "vm-exists");
     assertThat(browser.barriers()).isEmpty();
-    browser.photograph("console-vm-form");
   }
 
   @Test

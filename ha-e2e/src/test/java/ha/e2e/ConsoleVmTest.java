@@ -8,6 +8,7 @@ import ha.api.ResourceStatus.State;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import java.io.IOException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -25,10 +26,11 @@ class ConsoleVmTest {
   @BeforeAll
   static void requireTools() {
     LibvirtNodes.requireTools();
+    GuestScreen.requireTools();
   }
 
   @Test
-  void serialConsoleFollowsTheVmAndResizeRestartsIt(TestCluster cluster) throws IOException {
+  void vmIsAdministeredThroughItsPageAndItsConsoles(TestCluster cluster) throws IOException {
     LibvirtNodes nodes = new LibvirtNodes(cluster.site());
     TestCluster.await("libvirtd answers", nodes::areReady);
     cluster.apply("alice", nodes.createGuest());
@@ -42,14 +44,12 @@ class ConsoleVmTest {
       browser.go("serial/guest");
       awaitGuest(browser, source, "q");
 
-      cluster.order(
-          source,
-          new Order.MigrateOrder(
-              new ResourceId("guest"), Optional.of(new NodeName(target)), Optional.empty(), ""));
+      migrate(cluster, target);
       awaitGuest(browser, target, "z");
       // By default, ssh would disconnect here.
       browser.press(Keys.ENTER, "~. over ssh");
-      browser.await("the guest answers", "shows('^. OVER SSH')");
+      browser.await("the guest answers", shows("^. OVER SSH"));
+      hugeRepeatCountsAreIgnored(browser);
       browser.pressWithControl("]");
       browser.awaitText(":focus", "Reconnect");
       assertThat(browser.barriers()).isEmpty();
@@ -62,14 +62,17 @@ class ConsoleVmTest {
       assertThat(browser.texts("tbody tr")).hasSize(1);
       browser.photograph("console-vms");
 
+      screenFollowsTheVm(browser, cluster, target, source);
       resize(browser, cluster);
       browser.go("serial/guest");
-      awaitGuest(browser, target, "x");
+      awaitGuest(browser, source, "x");
       cluster.hactl(source, "vm", "resize", "guest", "--cpus=3", "--yes");
       assertThat(runs(cluster, "qemu.* -smp 3,")).isTrue();
-      awaitGuest(browser, target, "y");
+      awaitGuest(browser, source, "y");
+      new TypedVmPage(browser).check();
+      powerOffAndRemove(browser, cluster);
       browser.checkRequests();
-      // Chromium logs a performance hint about the canvas of xterm.js.
+      // Chromium logs a performance hint about reading from a canvas.
       assertThat(browser.complaints()).allMatch(line -> line.contains("willReadFrequently"));
     }
   }
@@ -81,8 +84,12 @@ class ConsoleVmTest {
         "the guest answers on " + node,
         () -> {
           browser.press(key);
-          return browser.holds("shows('" + key.toUpperCase(Locale.ROOT) + "')");
+          return browser.holds(shows(key.toUpperCase(Locale.ROOT)));
         });
+  }
+
+  private static String shows(String text) {
+    return "shows('" + text + "')";
   }
 
   /** A canvas has no text, so the test reads the terminal's buffer. */
@@ -97,6 +104,63 @@ class ConsoleVmTest {
           open.call(this, parent);
         };
         """);
+  }
+
+  /** The guest swaps the case, and returns ESC [ for ESC {. */
+  private static void hugeRepeatCountsAreIgnored(Browser browser) {
+    for (String action : List.of("l", "m", "s", "t", "i", "z", "B")) {
+      browser.press("a", Keys.ESCAPE, "{999999999" + action);
+    }
+    browser.press(Keys.ENTER, "a", Keys.ESCAPE, "{3B", "-still here");
+    browser.await("the terminal works", shows("AAAA-STILL HERE"));
+  }
+
+  /** Starts with the VM on another node than the page's. */
+  private static void screenFollowsTheVm(
+      Browser browser, TestCluster cluster, String from, String to) {
+    GuestScreen screen = new GuestScreen(browser);
+    browser.go("screen/guest");
+    screen.awaitAnswer(from, 'h');
+    migrate(cluster, to);
+    screen.awaitAnswer(to, 'k');
+    browser.pressWithControl("]");
+    browser.awaitText(":focus", "Reconnect");
+    browser.run("document.querySelector('.vnc input').focus()");
+    browser.press("Typed!", Keys.ENTER);
+    TestCluster.await("the guest has received the line", () -> screen.shows('\r'));
+    assertThat(browser.barriers()).isEmpty();
+    browser.photographAtBothWidths("console-screen");
+
+    assertThat(runs(cluster, "socat - UNIX-CONNECT")).isTrue();
+    browser.go("resource/guest");
+    TestCluster.await("both relays have exited", () -> !runs(cluster, "socat - UNIX-CONNECT"));
+  }
+
+  private static void powerOffAndRemove(Browser browser, TestCluster cluster) {
+    browser.go("resource/guest");
+    browser.awaitText("dd", "128 MiB memory · 3 CPUs");
+    browser.awaitText("dd", "%");
+    assertThat(browser.barriers()).isEmpty();
+    browser.photographAtBothWidths("console-vm");
+    browser.click("Power off");
+    browser.awaitText("dialog", "hactl stop guest --force");
+    browser.click("Power guest off");
+    TestCluster.await("QEMU has exited", () -> !runs(cluster, "qemu.* -smp 3,"));
+    browser.awaitText(".heading", "stopped");
+    browser.press(Keys.ESCAPE);
+
+    browser.click("Remove");
+    browser.click("Preview");
+    browser.awaitText("dialog li", "Request the shutdown of guest");
+    browser.click("Remove guest");
+    browser.awaitText("main", "The cluster has no VMs");
+  }
+
+  private static void migrate(TestCluster cluster, String to) {
+    cluster.order(
+        to,
+        new Order.MigrateOrder(
+            new ResourceId("guest"), Optional.of(new NodeName(to)), Optional.empty(), ""));
   }
 
   private static void resize(Browser browser, TestCluster cluster) {

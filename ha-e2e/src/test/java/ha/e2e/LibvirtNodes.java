@@ -12,14 +12,28 @@ import java.util.UUID;
 
 /** Gives each node a real libvirtd and sshd in its own namespaces, and provides a tiny guest. */
 record LibvirtNodes(Site site) {
-  /** A boot sector that returns its serial input with swapped case, unlike a terminal's echo. */
+  /**
+   * A boot sector that returns its serial input with swapped case, unlike a terminal's echo. It
+   * prints its keyboard input, and makes each character's code the red part of the background.
+   */
   private static final String GUEST =
       "ba0206b80001ef" // enable the ACPI power button
-          + "ba0006edf6c4017519" // loop: if the button was pressed, jump to off
-          + "bafd03eca8017504" // if COM1 has input, jump to echo
-          + "fbf4ebeb" // sti; hlt; jump to loop
-          + "baf803ec3c4172023420eeebde" // echo: read; from 'A' up, flip 0x20; write; jump to loop
+          + "ba0006edf6c401753b" // loop: if the button was pressed, jump to off
+          + "bafd03eca801750a" // if COM1 has input, jump to echo
+          + "b401cd167511" // if a key was pressed, jump to key
+          + "fbf4ebe5" // sti; hlt; jump to loop
+          + "baf803ec3c4172023420eeebd8" // echo: read; from 'A' up, flip 0x20; write; jump to loop
+          + "b400cd1650b40e31dbcd105a" // key: read; print
+          + "88d680e63f31c931dbb81010cd10ebbc" // set color 0; jump to loop
           + "ba0406b80020eff4"; // off: power off
+
+  /** The guest's code, padded to this size. */
+  private static byte[] bootCode(int bytes) {
+    byte[] code = Arrays.copyOf(HexFormat.of().parseHex(GUEST), bytes);
+    code[510] = 0x55;
+    code[511] = (byte) 0xaa;
+    return code;
+  }
 
   static void requireTools() {
     Needs.root();
@@ -81,9 +95,6 @@ record LibvirtNodes(Site site) {
 
   /** Returns the resource. Its disk bypasses libvirt, which would not migrate a local file. */
   String createGuest() throws IOException {
-    byte[] disk = Arrays.copyOf(HexFormat.of().parseHex(GUEST), 1 << 20);
-    disk[510] = 0x55;
-    disk[511] = (byte) 0xaa;
     return """
     guest:
       agent: libvirt
@@ -99,6 +110,8 @@ record LibvirtNodes(Site site) {
             <features><acpi/></features>
             <devices>
               <console type='pty'><target type='serial'/></console>
+              <graphics type='vnc'><listen type='socket'/></graphics>
+              <video><model type='vga' vram='4096'/></video>
               <controller type='usb' model='none'/>
               <memballoon model='none'/>
             </devices>
@@ -107,7 +120,7 @@ record LibvirtNodes(Site site) {
             </commandline>
           </domain>
     """
-        .formatted(UUID.randomUUID(), Files.write(file("guest.img"), disk))
+        .formatted(UUID.randomUUID(), Files.write(file("guest.img"), bootCode(1 << 20)))
         .indent(2);
   }
 }

@@ -54,8 +54,12 @@ public record ConfiguredVm(Primitive resource) {
   }
 
   /** The hypervisor's name for the VM. */
-  String domainName() {
+  public String domainName() {
     return parameter("name").orElse(name().value());
+  }
+
+  public String libvirtUri() {
+    return parameter("connection").orElse("qemu:///system");
   }
 
   /** Empty if the definition is in the cluster configuration. */
@@ -105,16 +109,31 @@ public record ConfiguredVm(Primitive resource) {
    * node}. Its exit ends the SSH connection, so the terminal never reaches a shell.
    */
   public List<String> consoleCommand(NodeName here, NodeName node, List<String> sshOptions) {
-    String uri = parameter("connection").orElse("qemu:///system");
+    String uri = libvirtUri();
     List<String> local =
         isXen()
             ? List.of("xl", "console", "--", domainName())
             : List.of("virsh", "--quiet", "--connect=" + uri, "console", "--", domainName());
-    if (node.equals(here)) {
-      return local;
-    }
+    return node.equals(here) ? local : overSsh(node, "-t", sshOptions, local);
+  }
+
+  /**
+   * The command that connects a terminal on {@code here} to the VM's VNC server on {@code node}. It
+   * first makes the terminal pass every byte unchanged.
+   */
+  public List<String> screenCommand(NodeName here, NodeName node, List<String> sshOptions) {
+    List<String> local =
+        isXen() ? ScreenRelay.xen(domainName()) : ScreenRelay.libvirt(libvirtUri(), domainName());
+    List<String> command =
+        new ArrayList<>(List.of("sh", "-c", "stty raw -echo -iexten && exec \"$@\"", "sh"));
+    command.addAll(node.equals(here) ? local : overSsh(node, "-T", sshOptions, local));
+    return command;
+  }
+
+  private List<String> overSsh(
+      NodeName node, String terminalOption, List<String> sshOptions, List<String> local) {
     String host = VmParameters.host(parameter(VmParameters.HOSTS), node).orElse(node.value());
-    List<String> remote = new ArrayList<>(List.of("ssh", "-t"));
+    List<String> remote = new ArrayList<>(List.of("ssh", terminalOption));
     remote.addAll(sshOptions);
     remote.add("root@" + host);
     remote.add(local.stream().map(Shell::word).collect(Collectors.joining(" ")));

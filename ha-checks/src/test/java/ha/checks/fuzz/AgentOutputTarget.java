@@ -88,6 +88,15 @@ final class AgentOutputTarget implements FuzzTarget {
         "<domain type='kvm'><name>web</name><memory unit='GiB'>4</memory></domain>",
         Optional.of(XMLStreamException.class));
     add("ha.agents.libvirt.ManagedDomain", "ofLine", "web - 4096 2", Optional.empty());
+    String guest = "ha.storage.host.GuestInspector";
+    add(
+        guest,
+        "agentAddresses",
+        "{\"return\":[{\"ip-addresses\":[{\"ip-address\":\"::1\"}]}]}",
+        Optional.empty());
+    add(guest, "neighbors", "10.0.0.9 0x1 0x2 52:54:00:ab:00:02 * br0\n", Optional.empty());
+    add(guest, "libvirtCounters", "  cpu.time=25\n  block.0.rd.bytes=1\n", Optional.empty());
+    add(guest, "xlCounters", "web 3 512 1 -b---- 1.0\n", Optional.empty());
     add("ha.agents.ups.UpsReading", "parse", UPS_VARIABLES, Optional.empty());
     add("ha.agents.filesystem.DiskHead", "parse", " 4f 43 46\n 53 00\n", Optional.empty());
     add(

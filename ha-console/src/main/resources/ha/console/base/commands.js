@@ -43,6 +43,17 @@ export const stop = (resource) => ({
   expires: true,
 });
 
+/** @type {(vm: string) => Command} */
+export const powerOff = (vm) => ({
+  label: "Power off",
+  title: `Power ${vm} off`,
+  meaning:
+    "The VM is powered off immediately, without a shutdown. The guest loses what it has not yet written to its disks. It stays off until you start it again.",
+  line: ["stop", vm, "--force"],
+  order: { type: "TargetRoleOrder", resource: vm, role: "STOPPED", force: true },
+  role: "OPERATOR",
+});
+
 /** @type {(resource: string) => Command} */
 export const restart = (resource) => ({
   label: "Restart",

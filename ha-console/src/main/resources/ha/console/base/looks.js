@@ -135,6 +135,16 @@ export const nodesOf = (resource) => [
   ...new Set(withParts(resource).flatMap((r) => r.instances.flatMap((i) => i.node ?? []))),
 ];
 
+/** @param {ClusterStatus} status @param {string} name */
+export const vmNamed = (status, name) =>
+  allResources(status).find((resource) => resource.vm && nameOf(resource) === name);
+
+/** Undefined while the VM is stopped, starts, stops or migrates. @param {ResourceStatus} vm */
+export const settledNode = ({ instances }) =>
+  instances.every((one) => one.state === "STARTED" && !one.running)
+    ? instances[0]?.node
+    : undefined;
+
 /** Its worst part says how it is, and where. @param {ResourceStatus} resource @returns {Look} */
 export function resourceLook(resource) {
   const parts = withParts(resource);

@@ -8,6 +8,7 @@ import { NodePage } from "./node.js";
 import { Orders } from "./orders.js";
 import { Overview } from "./overview.js";
 import { ResourcePage } from "./resource.js";
+import { ScreenPage } from "./screen.js";
 import { SerialPage } from "./serial.js";
 import { Timeline } from "./timeline.js";
 import { Vms } from "./vms.js";
@@ -34,5 +35,6 @@ export const PAGES = [
   { path: "images", view: Images, label: "Images" },
   { path: "node", view: NodePage },
   { path: "resource", view: ResourcePage },
+  { path: "screen", view: ScreenPage, role: "ADMIN" },
   { path: "serial", view: SerialPage, role: "ADMIN" },
 ];

@@ -6,11 +6,12 @@ import { el, h, table, useState } from "../base/dom.js";
 import { may } from "../base/live.js";
 import { allResources, nameOf } from "../base/looks.js";
 import { resourceLink } from "../base/route.js";
+import { gibBytes } from "../base/sizes.js";
 import { ago } from "../base/time.js";
 import { field } from "../parts/command-dialog.js";
 import { dialogButton } from "../parts/config-editor.js";
-import { gibBytes, JobForm } from "../parts/job-form.js";
-import { Jobs } from "../parts/jobs.js";
+import { JobForm } from "../parts/job-form.js";
+import { isActive, jobInterval, Jobs, jobTitle } from "../parts/jobs.js";
 import { Modal } from "../parts/modal.js";
 import { answered, heading, nothing, panel } from "../parts/panel.js";
 import { signed } from "../parts/signs.js";
@@ -23,7 +24,11 @@ const GIB = 2 ** 30;
 export function Volumes({ status }) {
   const [task, open] = useState(/** @type {VolumeTask | undefined} */ (undefined));
   const [started, setStarted] = useState(0);
-  const asked = useAnswer(() => get("jobs"), String(started));
+  const asked = useAnswer(
+    () => get("jobs"),
+    String(started),
+    ({ jobs }) => jobInterval(jobs),
+  );
   const onClose = () => open(undefined);
   const onStarted = () => {
     setStarted(started + 1);
@@ -48,9 +53,13 @@ export function Volumes({ status }) {
 
 /** @param {{ status: ClusterStatus, open: (task: VolumeTask) => void }} props */
 function VolumeTable({ status, open }) {
-  const asked = useAnswer(() => Promise.all([get("managed-volumes"), get("volumes")]));
+  const asked = useAnswer(
+    () => Promise.all([get("managed-volumes"), get("volumes"), get("jobs")]),
+    "",
+    ([, , { jobs }]) => jobInterval(jobs),
+  );
   const admin = may("ADMIN");
-  return answered(asked, ([managed, replicated]) => {
+  return answered(asked, ([managed, replicated, { jobs }]) => {
     if (!managed.volumes.length) return nothing("The cluster has created no volumes.");
     const rows = managed.volumes.map((volume) => {
       const { name, complete, replicas, extraDisks = [] } = volume;
@@ -64,6 +73,9 @@ function VolumeTable({ status, open }) {
       const unknown =
         !status.leader ||
         instances.some((i) => i.state === "UNKNOWN" || i.caveat === "NOT_MONITORED");
+      const job = jobs.find(
+        (one) => isActive(one) && one.plan.volumes.some((v) => v.name === name),
+      );
       const buttons = ["Grow", "Verify", "Remove"].map((verb) =>
         dialogButton(verb, () => open({ verb, volume: name, severalDisks: sizes.length > 1 })),
       );
@@ -71,7 +83,9 @@ function VolumeTable({ status, open }) {
         resourceLink(name),
         `${sizes.join(" + ")} GiB`,
         !complete
-          ? signed("doubtful", volume.oldReplicaOf ? "old replica" : "incomplete")
+          ? job
+            ? signed("busy", jobTitle(job))
+            : signed("doubtful", volume.oldReplicaOf ? "old replica" : "incomplete")
           : instances.some((i) => i.caveat === "FROZEN")
             ? signed("bad", "writes frozen")
             : behind.length || !inSync

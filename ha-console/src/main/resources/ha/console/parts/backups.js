@@ -7,11 +7,12 @@ import { signed } from "./signs.js";
 
 const KINDS = { VM: "VM", VOLUME: "volume", CLUSTER: "cluster files" };
 
+export const noBackups = () =>
+  nothing("No backups are set up. Run ", el("code", "hactl vm backup setup"), ".");
+
 /** @param {{ backups: BackupHealth[] }} props */
 export function Backups({ backups }) {
-  if (!backups.length) {
-    return nothing("No backups are set up. Run ", el("code", "hactl vm backup setup"), ".");
-  }
+  if (!backups.length) return noBackups();
   return table(
     ["Name", "Kind", "Last complete backup", "Last restore test"],
     backups.map((backup) => [
@@ -24,7 +25,7 @@ export function Backups({ backups }) {
 }
 
 /** @param {BackupHealth} backup */
-function backupAge({ state, lastBackup }) {
+export function backupAge({ state, lastBackup }) {
   const age = lastBackup ? ago(lastBackup) : "never";
   if (state === "FAILED") return signed("bad", age, " (last try failed)");
   if (state === "MISSED") return signed("doubtful", age, " (overdue)");
@@ -33,7 +34,7 @@ function backupAge({ state, lastBackup }) {
 }
 
 /** @param {BackupHealth} backup */
-function testAge({ lastTest }) {
+export function testAge({ lastTest }) {
   if (!lastTest) return signed("off", "never");
   const age = ago(lastTest.at);
   if (lastTest.outcome === "FAILED") return signed("bad", age, " (failed)");

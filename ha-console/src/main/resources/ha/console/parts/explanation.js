@@ -20,6 +20,14 @@ const VERDICTS = {
   NO: { sign: "bad", words: "no" },
 };
 
+/** A move removes each of these obstacles, so "no" would be misleading. @param {Place} place @returns {Look} */
+const verdictOf = ({ verdict, causes }) =>
+  verdict === "NO" &&
+  causes.length > 0 &&
+  causes.every(({ remedies }) => remedies.some(({ fix }) => fix?.command[1] === "migrate"))
+    ? { sign: "off", words: "after a move" }
+    : VERDICTS[verdict];
+
 const REMEDIES = { COMMAND: "To change it", ACT: "To change it", EDIT: "Edit", WAIT: "Wait" };
 
 /** @param {{ name: string, ofNode?: boolean, movable?: boolean }} props */
@@ -29,7 +37,7 @@ export function Explanation({ name, ofNode, movable }) {
   const places = (same) =>
     el(
       "li",
-      state(VERDICTS[same[0].verdict]),
+      state(verdictOf(same[0])),
       el(
         "div",
         el(

@@ -1,21 +1,27 @@
 // A form that starts a job. It shows the result of a dry run first.
 
 import { post } from "../base/api.js";
-import { el, useEffect, useRef, useState } from "../base/dom.js";
+import { el, h, useEffect, useRef, useState } from "../base/dom.js";
 import { silentSince } from "../base/live.js";
 import { field, uncertain } from "./command-dialog.js";
 import { diff } from "./config-editor.js";
-import { stepText } from "./jobs.js";
+import { Steps } from "./jobs.js";
 import { closeButton } from "./modal.js";
-import { refused } from "./panel.js";
+import { nothing, refused } from "./panel.js";
 import { signed } from "./signs.js";
 
-/** A size in GiB as bytes, rounded up to whole MiB. @param {string} text */
-export const gibBytes = (text) => Math.ceil(Number(text) * 1024) * 2 ** 20;
+/** A request with the keys of `hactl vm set`. @param {string} name @param {Record<string, string | undefined>} set @param {string[]} unset */
+export const changeVm = (name, set, unset = []) => ({
+  type: "ChangeVm",
+  name,
+  set,
+  unset,
+  restart: false,
+});
 
 /**
  * @param {object} props
- * @param {Content} props.fields
+ * @param {Content} [props.fields]
  * @param {object} props.request
  * @param {string | false} [props.problem] why the input is invalid
  * @param {string} props.action the label of the button after the preview
@@ -61,10 +67,9 @@ export function JobForm({ fields, request, problem, action, confirm, onStarted }
         "div.preview",
         { tabIndex: 0, role: "group", "aria-label": "Effect" },
         previewed.warnings.map((warning) => el("p", signed("doubtful", warning))),
-        el(
-          "ol",
-          previewed.job?.plan.steps.map((step) => el("li", stepText(step))),
-        ),
+        previewed.job
+          ? h(Steps, { steps: previewed.job.plan.steps })
+          : nothing("Nothing needs to change."),
         previewed.diff && diff(previewed.diff),
       ),
     field("Reason, for the history (optional)", reason, setReason),

@@ -1,6 +1,7 @@
-// Jobs with their steps. Kinds and actions are shown by name, so new ones need no change here.
+// Jobs with their steps. The daemon has the sentences, so a new action needs no change here.
 
-import { post } from "../base/api.js";
+import { useOnce } from "../base/answer.js";
+import { get, post } from "../base/api.js";
 import { capital, el, h, useState } from "../base/dom.js";
 import { may, silentSince } from "../base/live.js";
 import { ago } from "../base/time.js";
@@ -18,11 +19,49 @@ const words = (constant) =>
     .replace(/\b(vm|ssh)\b/, (word) => word.toUpperCase());
 
 /** @param {Job} job */
-const isActive = ({ state }) => state === "RUNNING" || state === "ROLLING_BACK";
+export const isActive = ({ state }) => state === "RUNNING" || state === "ROLLING_BACK";
 
-/** @param {JobStep} step */
-export const stepText = ({ action, nodes }) =>
-  capital(words(action)) + (nodes.length ? ` (${nodes.join(", ")})` : "");
+/** The status does not show a job's progress. @param {Job[]} jobs */
+export const jobInterval = (jobs) => (jobs.some(isActive) ? 1000 : undefined);
+
+/** The name of the job's VM, or of what it backs up or restores. @param {Job} job */
+export const subjectOf = ({ plan }) => (plan.target ?? plan.vm ?? plan.detail?.subject)?.name;
+
+/** @param {Job} job */
+export function jobTitle(job) {
+  const name = subjectOf(job) ?? job.plan.volumes.map((v) => v.name).join(", ");
+  return `Job ${job.id}: ${words(job.plan.kind)} ${name}`.trimEnd();
+}
+
+/** @type {Promise<Answers["jobs/actions"]> | undefined} */
+let sentences;
+
+const loadSentences = () =>
+  (sentences ??= get("jobs/actions").catch((refusal) => {
+    sentences = undefined;
+    throw refusal;
+  }));
+
+/** Returns a function that describes a step as hactl does. A newer leader may know more actions. */
+function useStepText() {
+  const actions = useOnce(loadSentences).answer?.actions;
+  return (/** @type {JobStep} */ { action, volume, nodes, disk }) => {
+    const known = actions?.find((one) => one.action === action);
+    const subject = disk == null ? volume : `disk ${disk} of ${volume}`;
+    const where = nodes.join(known?.onOneNode ? " or " : " and ");
+    const text = known?.text.replaceAll("%s", subject) ?? words(action);
+    return capital(text) + (where && ` (${where})`);
+  };
+}
+
+/** @param {{ steps: JobStep[], mark?: (index: number) => Content }} props */
+export function Steps({ steps, mark }) {
+  const stepText = useStepText();
+  return el(
+    "ol",
+    steps.map((step, i) => el("li", stepText(step), mark?.(i))),
+  );
+}
 
 /** @param {{ asked: import("../base/answer.js").Asked<Answers["jobs"]> }} props */
 export function Jobs({ asked }) {
@@ -39,9 +78,7 @@ function JobItem({ job }) {
   const { id, plan, state, position, percent } = job;
   const active = isActive(job);
   const steps = state === "ROLLING_BACK" ? plan.rollback : plan.steps;
-  const subject = plan.target ?? plan.vm ?? plan.detail?.subject;
-  const name = subject?.name ?? plan.volumes.map((v) => v.name).join(", ");
-  const title = `Job ${id}: ${words(plan.kind)} ${name}`.trimEnd();
+  const stepText = useStepText();
   const progress = active
     ? `, step ${position + 1} of ${steps.length}${percent == null ? "" : `, ${percent}%`}`
     : "";
@@ -53,7 +90,7 @@ function JobItem({ job }) {
     "li",
     signed(
       active ? "busy" : state === "DONE" ? "ok" : "bad",
-      el("strong", title),
+      el("strong", jobTitle(job)),
       ` · ${words(state)}${progress}`,
     ),
     el(
@@ -62,15 +99,10 @@ function JobItem({ job }) {
       ago(job.started),
       job.canceledBy && ` · canceled by ${job.canceledBy}`,
     ),
+    active && steps[position] && el("p", stepText(steps[position])),
+    job.result?.pending?.map((reason) => el("p", signed("doubtful", capital(reason)))),
     job.failures.map(({ node, cause }) => el("p", node && `On ${node}: `, cause)),
-    el(
-      "details",
-      el("summary", "Steps"),
-      el(
-        "ol",
-        steps.map((step, i) => el("li", stepText(step), mark(i))),
-      ),
-    ),
+    el("details", el("summary", "Steps"), h(Steps, { steps, mark })),
     may("ADMIN") &&
       state === "RUNNING" &&
       !job.canceledBy &&

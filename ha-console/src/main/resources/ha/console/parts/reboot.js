@@ -6,12 +6,18 @@ import { standby, unstandby } from "../base/commands.js";
 import { counted, el, some, spoken } from "../base/dom.js";
 import { silentSince } from "../base/live.js";
 import { allResources, nameOf } from "../base/looks.js";
+import { isActive, jobInterval, jobTitle } from "./jobs.js";
 import { offer } from "./offer.js";
 import { answered, nothing } from "./panel.js";
 import { signed } from "./signs.js";
 
 /** @type {(met: boolean, yes: string, no: string) => { met: boolean, text: string }} */
 const condition = (met, yes, no) => ({ met, text: met ? yes : no });
+
+/** @param {Job} job @param {string} node */
+const uses = ({ plan }, node) =>
+  plan.steps.some(({ nodes }) => nodes.includes(node)) ||
+  plan.volumes.some(({ replicas }) => replicas.some((replica) => replica.node === node));
 
 /** What no standby can mend. @param {string} name @param {ClusterStatus} status @param {WhatIf} whatIf @param {Volume[]} volumes */
 function conditions(name, status, whatIf, volumes) {
@@ -44,7 +50,11 @@ function conditions(name, status, whatIf, volumes) {
 
 /** @param {{ node: NodeStatus, status: ClusterStatus, whatIf: import("../base/answer.js").Asked<WhatIf | null> }} props */
 export function MayReboot({ node, status, whatIf }) {
-  const volumes = useAnswer(() => get("volumes"));
+  const volumes = useAnswer(
+    () => Promise.all([get("volumes"), get("jobs")]),
+    "",
+    ([, { jobs }]) => jobInterval(jobs),
+  );
   const here = allResources(status)
     .filter((r) => r.instances.some((i) => i.node === node.name))
     .map(nameOf);
@@ -61,7 +71,8 @@ export function MayReboot({ node, status, whatIf }) {
     whatIf,
     (ifLost) =>
       ifLost &&
-      answered(volumes, ({ volumes }) => {
+      answered(volumes, ([{ volumes }, { jobs }]) => {
+        const busy = jobs.filter((job) => isActive(job) && uses(job, node.name));
         const hard = conditions(node.name, status, ifLost, volumes);
         const down = ifLost.resources
           .filter((fate) => fate.outcome === "DOWN")
@@ -87,6 +98,11 @@ export function MayReboot({ node, status, whatIf }) {
             "No cluster actions are in progress",
             "Cluster actions are still in progress",
           ),
+          condition(
+            !busy.length,
+            "No job needs this node",
+            `Still running: ${some(busy.map(jobTitle))}`,
+          ),
         ];
         return [
           el(
@@ -96,9 +112,11 @@ export function MayReboot({ node, status, whatIf }) {
               ? signed("bad", "Do not reboot this node.")
               : soon.every((c) => c.met)
                 ? signed("ok", `You can reboot or power off ${node.name} now.`)
-                : node.standby || witness
-                  ? signed("busy", "Wait until the cluster has finished.")
-                  : withoutStandby(!down.length && status.settled && allManaged),
+                : busy.length
+                  ? signed("busy", `Wait until job ${busy[0].id} has finished.`)
+                  : node.standby || witness
+                    ? signed("busy", "Wait until the cluster has finished.")
+                    : withoutStandby(!down.length && status.settled && allManaged),
           ),
           el(
             "ul.plain",

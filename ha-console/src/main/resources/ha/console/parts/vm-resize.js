@@ -1,35 +1,35 @@
 // Changing the memory and the CPUs of a VM. The daemon edits the configuration text.
 
+import { useOnce } from "../base/answer.js";
 import { post } from "../base/api.js";
-import { el, h, useEffect, useState } from "../base/dom.js";
+import { el, h, useState } from "../base/dom.js";
+import { nameOf, nodesOf } from "../base/looks.js";
+import { gibBytes } from "../base/sizes.js";
 import { field } from "./command-dialog.js";
 import { Review } from "./config-editor.js";
-import { gibBytes } from "./job-form.js";
-import { closeButton, Modal } from "./modal.js";
-import { answered, refused } from "./panel.js";
+import { jobButton } from "./job-dialog.js";
+import { closeButton } from "./modal.js";
+import { refused } from "./panel.js";
+import { whenListed } from "./vm-choices.js";
 
 /** @typedef {Answers["vms/plan-resize"]} Plan */
 
-/** @param {{ vm: string, restarts: boolean, onClose: () => void }} props */
-export function VmResize({ vm, restarts, onClose }) {
-  const [asked, setAsked] = useState(/** @type {import("../base/answer.js").Asked<Plan>} */ ({}));
+/** @param {ResourceStatus} resource */
+export const resizeButton = (resource) =>
+  jobButton("Resize", `Resize ${nameOf(resource)}`, VmResize, {
+    vm: nameOf(resource),
+    restarts: resource.managed && nodesOf(resource).length > 0,
+  });
+
+/** @param {{ vm: string, restarts: boolean, onStarted: () => void }} props */
+function VmResize({ vm, restarts, onStarted }) {
+  const asked = useOnce(() => post("vms/plan-resize", { vm }));
   const [plan, onPlan] = useState(/** @type {Plan | undefined} */ (undefined));
-  useEffect(() => {
-    post("vms/plan-resize", { vm }).then(
-      (answer) => setAsked({ answer }),
-      (refusal) => setAsked({ refusal }),
-    );
-  }, []);
   const title = restarts ? `Resize and restart ${vm}` : `Resize ${vm}`;
   const change = plan && { ...plan, title, file: "<edited>", reason: `resized resource ${vm}` };
-  return h(
-    Modal,
-    { title: `Resize ${vm}`, onClose },
-    change
-      ? h(Review, { change, onApplied: onClose })
-      : answered(asked, (current) => h(Sizes, { vm, current, onPlan })),
-    !asked.answer && el("div.buttons", closeButton("Cancel")),
-  );
+  return change
+    ? h(Review, { change, onApplied: onStarted })
+    : whenListed(asked, (current) => h(Sizes, { vm, current, onPlan }));
 }
 
 /** @param {{ vm: string, current: Plan, onPlan: (plan: Plan) => void }} props */
@@ -55,7 +55,7 @@ function Sizes({ vm, current, onPlan }) {
   return el(
     "form",
     { onSubmit },
-    el("p", "A running VM restarts to get its new size. To grow its disk, use the Volumes page."),
+    el("p", "A running VM restarts to get its new size."),
     field("Memory in GiB", memory, setMemory),
     field("CPUs", cpus, setCpus),
     el("div", { role: "alert" }, sent instanceof Error && refused(sent)),

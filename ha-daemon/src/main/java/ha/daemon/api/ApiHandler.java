@@ -11,6 +11,8 @@ import ha.api.ProgressPage.ProgressEvent;
 import ha.api.Queries;
 import ha.api.QueryString;
 import ha.api.RequestError;
+import ha.api.VmEndpoints;
+import ha.api.job.VmMessages.OfGuest;
 import ha.daemon.api.CallQueue.Queued;
 import ha.daemon.api.CallQueue.Running;
 import ha.daemon.api.config.ApplyHandler;
@@ -60,6 +62,7 @@ public final class ApiHandler {
           Endpoints.NODE_CHECKUP,
           Endpoints.NODE_LACKS,
           Endpoints.NODE_STORAGE,
+          VmEndpoints.NODE_GUEST,
           Endpoints.RESTART_DAEMON,
           Endpoints.NODE_SECRETS,
           Endpoints.NODE_BACKUP_CREDENTIALS,
@@ -75,6 +78,9 @@ public final class ApiHandler {
       List.of(
           Endpoints.START_JOB,
           Endpoints.PLAN_VM_RESIZE,
+          VmEndpoints.DETAILS,
+          VmEndpoints.CHOICES,
+          VmEndpoints.JOB_ACTIONS,
           Endpoints.BACKUPS,
           Endpoints.BACKUP_MANIFEST,
           Endpoints.SET_UP_BACKUP,
@@ -142,6 +148,9 @@ public final class ApiHandler {
 
   /** The target node of a call to one of {@link #ONE_NODES_OWN}. */
   static NodeName nodeNamed(Endpoint<?, ?> endpoint, String query) {
+    if (endpoint.equals(VmEndpoints.NODE_GUEST)) {
+      return QueryString.read(query, OfGuest.class).node();
+    }
     return endpoint.equals(Endpoints.AUDIT)
         ? QueryString.read(query, Queries.OfAudit.class).node()
         : QueryString.read(query, Queries.OfNode.class).node();

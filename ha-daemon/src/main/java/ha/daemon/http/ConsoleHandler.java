@@ -12,6 +12,7 @@ import ha.api.Refusal;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
 import ha.daemon.call.DaemonError;
+import ha.daemon.http.SerialConsoles.ConsoleKind;
 import ha.daemon.http.SerialConsoles.SerialCaller;
 import ha.daemon.http.Sessions.Pass;
 import ha.model.key.Spelling;
@@ -66,7 +67,9 @@ final class ConsoleHandler extends Handler.Abstract {
           .put(
               "Content-Security-Policy",
               "default-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self';"
-                  + " frame-ancestors 'none'")
+                  + " frame-ancestors 'none';"
+                  // noVNC draws the cursor from a data URL.
+                  + " img-src 'self' data:")
           .put("X-Content-Type-Options", "nosniff")
           .put("X-Frame-Options", "DENY")
           .put("Referrer-Policy", "no-referrer")
@@ -162,13 +165,13 @@ final class ConsoleHandler extends Handler.Abstract {
       case LOG_OUT -> answer(logOut(browser, session, response), response, callback);
       case EVENTS -> stream(browser, session, response, callback);
       case UPLOAD_IMAGE -> uploads.take(request, caller(browser, session), response, callback);
-      case SERIAL ->
+      case SERIAL, SCREEN ->
           sendFailure(
               serialCaller(browser, session)
-                  .thenAccept(caller -> serial.open(caller, request, response, callback)),
+                  .thenAccept(caller -> serial.open(ConsoleKind.of(route), caller, request, response, callback)),
               response,
               callback);
-      case SERIAL_INPUT ->
+      case SERIAL_INPUT, SCREEN_INPUT ->
           answer(
               serialCaller(browser, session).thenCompose(caller -> serial.input(caller, request)),
               response,

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
@@ -24,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 /** Serves the console's static files, which contain no cluster data. Thread-safe. */
 final class Pages {
   private static final String ROOT = "/ha/console";
+
+  /** The files of the distribution's package novnc. */
+  private static final Pattern NOVNC = Pattern.compile("/novnc/(core|vendor)/.*\\.js");
 
   /** No segment may start with a dot, which prevents path traversal. */
   private static final Pattern PATH =
@@ -50,8 +55,7 @@ final class Pages {
     String path = Request.getPathInContext(request);
     boolean reads =
         HttpMethod.GET.is(request.getMethod()) || HttpMethod.HEAD.is(request.getMethod());
-    Served file =
-        reads ? found.computeIfAbsent(path.equals("/") ? "/index.html" : path, Pages::read) : null;
+    Served file = reads ? find(path.equals("/") ? "/index.html" : path) : null;
     if (file == null) {
       ApiHttpHandler.send(
           ApiReply.failed(
@@ -78,13 +82,26 @@ final class Pages {
     response.write(true, file.content().slice(), callback);
   }
 
+  /** A package's files are not kept in memory, because an update can replace them. */
+  private @Nullable Served find(String path) {
+    return NOVNC.matcher(path).matches() ? read(path) : found.computeIfAbsent(path, Pages::read);
+  }
+
+  private static @Nullable InputStream open(String path) throws IOException {
+    if (!NOVNC.matcher(path).matches()) {
+      return Pages.class.getResourceAsStream(ROOT + path);
+    }
+    Path file = Path.of("/usr/share" + path);
+    return Files.isRegularFile(file) ? Files.newInputStream(file) : null;
+  }
+
   private static @Nullable Served read(String path) {
     Matcher parts = PATH.matcher(path);
     String type = parts.matches() ? TYPES.get(parts.group("type")) : null;
     if (type == null) {
       return null;
     }
-    try (InputStream in = Pages.class.getResourceAsStream(ROOT + path)) {
+    try (InputStream in = open(path)) {
       if (in == null) {
         return null;
       }

@@ -4,6 +4,7 @@ import ha.agents.Tools;
 import ha.agents.guest.ConfiguredVm;
 import ha.api.ApiError;
 import ha.api.ClusterStatus;
+import ha.api.ConsoleRoute;
 import ha.api.Endpoints;
 import ha.api.Refusal;
 import ha.api.RequestError;
@@ -36,8 +37,9 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * The serial consoles of VMs that browsers have opened through this node. Each one has a process
- * and a thread. The core only provides the status, and never sees input or output. Thread-safe.
+ * The serial consoles and screens of VMs that browsers have opened through this node. Each one has
+ * a process and a thread. The core only provides the status, and never sees input or output.
+ * Thread-safe.
  */
 final class SerialConsoles {
   static final int MAX_CONSOLES = 16;
@@ -67,13 +69,30 @@ final class SerialConsoles {
    */
   record SerialCaller(Sessions.Pass session, ApiCall call, BooleanSupplier stillAdmin) {}
 
-  private record InputAnswer(int accepted) {}
+  /** The two ways into a guest. Both are byte streams, and a screen's bytes are VNC's. */
+  enum ConsoleKind {
+    SERIAL("serial console"),
+    SCREEN("screen");
+
+    private final String text;
+
+    ConsoleKind(String text) {
+      this.text = text;
+    }
+
+    static ConsoleKind of(ConsoleRoute route) {
+      return route == ConsoleRoute.SCREEN ? SCREEN : SERIAL;
+    }
+  }
+
+  private record ConsoleKey(ResourceId vm, ConsoleKind kind) {}
+
 
   private final ListenerBackend backend;
   private final Duration heartbeat;
   private final PtyLauncher launcher;
   private final Semaphore capacity = new Semaphore(MAX_CONSOLES);
-  private final Map<ResourceId, SerialStream> streams = new ConcurrentHashMap<>();
+  private final Map<ConsoleKey, SerialStream> streams = new ConcurrentHashMap<>();
 
   SerialConsoles(ListenerBackend backend, Duration heartbeat, PtyLauncher launcher) {
     this.backend = backend;
@@ -82,11 +101,16 @@ final class SerialConsoles {
   }
 
   /** Answers with the output of the VM that the query names. It does not block. */
-  void open(SerialCaller caller, Request request, Response response, Callback callback) {
+  void open(
+      ConsoleKind kind,
+      SerialCaller caller,
+      Request request,
+      Response response,
+      Callback callback) {
     String vm = parameter(request, "vm");
     Consumer<ApiReply> fail =
         reply -> {
-          backend.audit().recordFailure(caller.call(), "open serial console vm=" + vm, reply);
+          backend.audit().recordFailure(caller.call(), "open " + kind.text + " vm=" + vm, reply);
           ApiHttpHandler.send(reply, response, callback);
         };
     Optional<ApiError> refusal = backend.adminRefusal(caller.call());
@@ -99,7 +123,7 @@ final class SerialConsoles {
         .name("serial-console")
         .start(() -> {
           try {
-            serve(new ResourceId(vm), caller, response, callback);
+            serve(new ConsoleKey(new ResourceId(vm), kind), caller, response, callback);
           } catch (IllegalArgumentException e) {
             fail.accept(ApiReply.malformed(e));
           } catch (Refusal | RuntimeException e) {
@@ -110,20 +134,26 @@ final class SerialConsoles {
         });
   }
 
-  private void serve(ResourceId name, SerialCaller caller, Response response, Callback callback)
+  private void serve(ConsoleKey key, SerialCaller caller, Response response, Callback callback)
       throws Refusal {
+    ResourceId name = key.vm();
     ConfiguredVm vm =
         ConfiguredVm.named(definitions(caller.call()), name)
             .orElseThrow(() -> new Refusal(VmErrors.notFound(name)));
     NodeName node = nodeOf(name, caller.call());
-    SerialStream stream = replace(vm, node, caller.session(), response);
-    String subject = "serial console vm=" + name + " node=" + node;
+    List<String> command =
+        switch (key.kind()) {
+          case SERIAL -> vm.consoleCommand(backend.node(), node, SSH_OPTIONS);
+          case SCREEN -> vm.screenCommand(backend.node(), node, SSH_OPTIONS);
+        };
+    SerialStream stream = replace(key, command, caller.session(), response);
+    String subject = key.kind().text + " vm=" + name + " node=" + node;
     backend.audit().recordChange(caller.call(), "open " + subject, "");
     try {
       SerialEnd end = stream.run(node, heartbeat, caller.stillAdmin(), callback);
       backend.audit().recordChange(caller.call(), "close " + subject, end.text);
     } finally {
-      streams.remove(name, stream);
+      streams.remove(key, stream);
     }
   }
 
@@ -155,19 +185,20 @@ final class SerialConsoles {
 
   /** A hypervisor allows one client per console, and a forgotten tab must not block it. */
   private synchronized SerialStream replace(
-      ConfiguredVm vm, NodeName node, Sessions.Pass session, Response response) throws Refusal {
-    Optional.ofNullable(streams.get(vm.name())).ifPresent(old -> old.stop(SerialEnd.REPLACED));
+      ConsoleKey key, List<String> command, Sessions.Pass session, Response response)
+      throws Refusal {
+    Optional.ofNullable(streams.get(key)).ifPresent(old -> old.stop(SerialEnd.REPLACED));
     try {
-      PtyProcess terminal = launcher.start(vm.consoleCommand(backend.node(), node, SSH_OPTIONS));
+      PtyProcess terminal = launcher.start(command);
       SerialStream stream = new SerialStream(session, terminal, response);
-      streams.put(vm.name(), stream);
+      streams.put(key, stream);
       return stream;
     } catch (IOException e) {
       throw new Refusal(
           ApiError.Kind.INTERNAL,
           RequestError.INTERNAL_ERROR,
-          "cannot open the serial console: " + e.getMessage(),
-          Fix.hactl("vm", "console", vm.name()));
+          "cannot open the " + key.kind().text + ": " + e.getMessage(),
+          Fix.hactl("vm", "console", key.vm()));
     }
   }
 
@@ -180,19 +211,19 @@ final class SerialConsoles {
   private ApiReply write(SerialCaller caller, String id, byte[] keys) {
     Optional<ApiReply> refusal = backend.adminRefusal(caller.call()).map(ApiReply::failed);
     if (refusal.isPresent()) {
-      backend.audit().recordFailure(caller.call(), "serial console input", refusal.get());
+      backend.audit().recordFailure(caller.call(), "VM console input", refusal.get());
       return refusal.get();
     }
     return streams.values().stream()
         .filter(stream -> stream.accepts(caller.session(), id))
         .findFirst()
-        .map(stream -> ApiReply.ok(new InputAnswer(stream.write(keys))))
+        .map(stream -> ApiReply.ok(new ConsoleRoute.InputAccepted(stream.write(keys))))
         .orElseGet(() ->
             ApiReply.failed(
                 ApiError.Kind.NOT_FOUND,
                 RequestError.INVALID_ARGUMENT,
-                "this session has no open serial console with that ID",
-                Fix.advice("open the serial console again")));
+                "this session has no open serial console or screen with that ID",
+                Fix.advice("open it again")));
   }
 
   private static String parameter(Request request, String name) {
@@ -203,8 +234,8 @@ final class SerialConsoles {
     return ApiError.of(
         ApiError.Kind.REFUSED,
         RequestError.DAEMON_BUSY,
-        backend.node() + " already serves the maximum of " + MAX_CONSOLES + " serial consoles",
-        Fix.advice("close another serial console"));
+        backend.node() + " already serves the maximum of " + MAX_CONSOLES + " VM consoles",
+        Fix.advice("close another serial console or screen"));
   }
 
   void stopAll() {

@@ -17,8 +17,8 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Sends the output of one serial console to a browser, as server-sent events. It reads more output
- * only after the previous output was sent, so a slow browser needs no buffer.
+ * Sends the output of one serial console or screen to a browser, as server-sent events. It reads
+ * more output only after the previous output was sent, so a slow browser needs no buffer.
  */
 final class SerialStream {
   private static final Duration SEND_TIMEOUT = Duration.ofSeconds(10);
@@ -26,7 +26,7 @@ final class SerialStream {
   /** The reason why a stream ended. */
   enum SerialEnd {
     EXITED("the connection to the VM has ended"),
-    REPLACED("the serial console was opened in another tab or by another user"),
+    REPLACED("this console was opened in another tab or by another user"),
     UNAUTHORIZED("the session has ended, or no longer has the admin role"),
     SHUTDOWN("the web console was closed"),
     DISCONNECTED("the browser has disconnected");

@@ -50,14 +50,14 @@ final class AccessTest {
   private static final String OF_OPERATORS =
       "situation node-facts node-checkup config console/close dry-run MigrateOrder StandbyOrder"
           + " MaintenanceOrder TargetRoleOrder RestartOrder CleanupOrder FenceOrder FenceTestOrder"
-          + " CancelOrder HardwareAcceptOrder node-alerts/test backups backups/manifest";
+          + " CancelOrder HardwareAcceptOrder node-alerts/test backups backups/manifest node-guest";
 
   private static final String OF_ADMINS =
       "node-lacks restart-daemon node-secrets key/renew key/accept fence-password fence-peer audit"
           + " apply ShutdownOrder TicketOrder ReplicaCurrentOrder FenceClearOrder FenceConfirmOrder"
           + " LeadAloneOrder node-alerts/share node-alerts/relay jobs/start jobs/cancel jobs/submit"
           + " jobs/report node-storage vms/plan-resize backups/setup node-backup-credentials"
-          + " console/enable tokens tokens/create tokens/revoke";
+          + " console/enable tokens tokens/create tokens/revoke vms/choices";
 
   private static final String NOT_IN_A_BROWSER =
       "node-lacks node-secrets key/renew key/accept fence-password fence-peer console console/close"

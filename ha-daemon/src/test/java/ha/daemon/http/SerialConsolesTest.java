@@ -87,8 +87,13 @@ final class SerialConsolesTest extends ConsoleScene {
     final long pid;
 
     SerialTab(Browser browser, String vm) {
+      this(browser, "serial", vm);
+    }
+
+    SerialTab(Browser browser, String kind, String vm) {
       this.browser = browser;
-      HttpRequest request = post(browser, "?vm=" + vm).header(ConsoleHandler.HEADER, "1").build();
+      HttpRequest request =
+          post(browser, kind + "?vm=" + vm).header(ConsoleHandler.HEADER, "1").build();
       body = client.sendAsync(request, HttpResponse.BodyHandlers.ofInputStream()).join().body();
       data =
           new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8))
@@ -96,7 +101,7 @@ final class SerialConsolesTest extends ConsoleScene {
               .filter(line -> line.startsWith("data: "))
               .map(line -> line.substring("data: ".length()))
               .iterator();
-      input = "/v1/vms/serial/input?id=" + Json.read(data.next(), Map.class).get("id");
+      input = "/v1/vms/" + kind + "/input?id=" + Json.read(data.next(), Map.class).get("id");
       pid = Long.parseLong(readUntil(":").split(":", 2)[0]);
     }
 
@@ -125,7 +130,7 @@ final class SerialConsolesTest extends ConsoleScene {
   }
 
   private static HttpRequest.Builder post(Browser browser, String rest) {
-    return browser.bare("/v1/vms/serial" + rest).POST(HttpRequest.BodyPublishers.noBody());
+    return browser.bare("/v1/vms/" + rest).POST(HttpRequest.BodyPublishers.noBody());
   }
 
   private static String refusal(Browser browser, String vm) {
@@ -162,11 +167,29 @@ final class SerialConsolesTest extends ConsoleScene {
   }
 
   @Test
+  void screenIsASecondConsoleForAdmins() {
+    node = "bob";
+    Browser browser = loggedIn();
+    SerialTab serial = new SerialTab(browser, "vm0");
+    SerialTab screen = new SerialTab(browser, "screen", "vm0");
+    screen.type("v");
+    serial.type("s");
+    assertThat(screen.readUntil("v")).isEqualTo("v");
+    assertThat(serial.readUntil("s")).isEqualTo("s");
+    assertThat(commands.getLast()).containsSubsequence("ssh", "-T", "-oBatchMode=yes", "root@bob");
+    assertThat(audit()).contains("ALLOWED daemon 127.0.0.1 open screen vm=vm0 node=bob");
+
+    definitions = definitions("operator");
+    screen.awaitEnd("UNAUTHORIZED");
+    assertThat(browser.send("POST", "/v1/vms/screen?vm=vm0", "").statusCode()).isEqualTo(403);
+  }
+
+  @Test
   void invalidRequestsStartNoProcess() {
     Browser browser = loggedIn();
     assertThat(refusal(browser(), "vm0")).contains("console-login-required");
-    assertThat(browser.send(post(browser, "?vm=vm0")).statusCode()).isEqualTo(403);
-    assertThat(browser.send(post(browser, "/input")).statusCode()).isEqualTo(403);
+    assertThat(browser.send(post(browser, "serial?vm=vm0")).statusCode()).isEqualTo(403);
+    assertThat(browser.send(post(browser, "serial/input")).statusCode()).isEqualTo(403);
     assertThat(refusal(browser, "other")).contains("no-such-vm");
     assertThat(refusal(browser, "stopped")).contains("vm-not-running");
     assertThat(refusal(browser, "")).contains("malformed-request");

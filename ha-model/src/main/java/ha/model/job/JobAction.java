@@ -144,7 +144,8 @@ public enum JobAction {
     this.trait = trait;
   }
 
-  String text(String subject) {
+  /** The sentence for a step that concerns this volume or VM. */
+  public String text(String subject) {
     return text.replace("%s", subject);
   }
 

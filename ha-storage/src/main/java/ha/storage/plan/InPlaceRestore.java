@@ -28,7 +28,7 @@ import java.util.Optional;
 
 /** Plans the job that overwrites an existing VM or volume with a backup (safety rule S14). */
 record InPlaceRestore(Preflight preflight, JobDraft draft, RestoreInPlace request) {
-  private static final Fix AS_NEW = Fix.advice("restore the backup under a new name with --as");
+  private static final Fix AS_NEW = Fix.advice("restore the backup under a new name (--as)");
 
   JobPlan plan() throws Refusal {
     return request.manifest().vm().isPresent() ? vm(request.manifest().vm().get()) : fileSystem();

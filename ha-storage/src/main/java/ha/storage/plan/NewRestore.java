@@ -146,8 +146,8 @@ final class NewRestore {
           Kind.CONFLICT,
           error,
           "'" + id + "' already exists",
-          Fix.advice("to restore a copy, add --as NEW-NAME"),
-          Fix.advice("to overwrite the existing disks, add --in-place"));
+          Fix.advice("to restore a copy, choose another name (--as NEW-NAME)"),
+          Fix.advice("to overwrite the existing disks, restore in place (--in-place)"));
     }
   }
 

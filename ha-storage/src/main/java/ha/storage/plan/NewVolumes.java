@@ -106,7 +106,7 @@ final class NewVolumes {
               + Sizes.rounded(MAX_BYTES)
               + ", but is "
               + Sizes.rounded(bytes),
-          "choose a size in this range, such as --size 50G");
+          "choose a size in this range, such as 50G");
     }
   }
 

@@ -37,7 +37,9 @@ record SavedHardware(JobContext context, JobDraft draft, ManagedVolume volume) {
       return Optional.of(planner.result(volume, current.platform(), others))
           .filter(vm -> !vm.equals(current));
     } catch (InvalidVmException e) {
-      throw new Refusal(VmErrors.invalidChange(name, e.getMessage() + ", or add --keep-settings"));
+      throw new Refusal(
+          VmErrors.invalidChange(
+              name, e.getMessage() + ", or keep the current settings (--keep-settings)"));
     }
   }
 

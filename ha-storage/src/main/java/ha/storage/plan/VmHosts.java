@@ -282,7 +282,7 @@ final class VmHosts {
       throw unusable(
           "%s on %s cannot be used as a %s image, because %s"
               .formatted(image.path(), image.node(), image.format().text(), found.obstacle().get()),
-          "check the path and --format, and stop what uses the image; if the image consists of"
+          "check the path and the format, and stop what uses the image; if the image consists of"
               + " several files and you trust it, merge them with qemu-img convert");
     }
     if (wanted.filter(bytes -> bytes < found.bytes()).isPresent()) {

@@ -79,14 +79,14 @@ final class VmOptions {
     require(
         guest.sshKeys().stream().allMatch(CloudInitSettings::isPublicKey),
         "an SSH key is not a public key in the format of OpenSSH",
-        "use a file such as ~/.ssh/id_ed25519.pub");
+        "use the key in a file such as ~/.ssh/id_ed25519.pub");
     require(
         guest.address().stream().allMatch(VmOptions::isAddressWithPrefix),
         "'" + guest.address().orElse("") + "' is not an IP address with a prefix length",
-        "use a value such as --address 10.0.0.50/24");
+        "use a value such as 10.0.0.50/24");
     require(
         guest.gateway().isEmpty() || guest.address().isPresent(),
-        "--gateway needs --address",
+        "a gateway needs a static address",
         "add an address, or omit both to use DHCP");
     for (String address :
         Stream.concat(guest.gateway().stream(), guest.nameServers().stream()).toList()) {

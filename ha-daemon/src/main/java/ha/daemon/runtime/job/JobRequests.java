@@ -68,6 +68,7 @@ public final class JobRequests {
   private final StorageHost host;
   private final BackupCalls backups;
   private final Function<ApiCall, CompletableFuture<ApiReply>> api;
+  private final VmQueries vms;
   private volatile Optional<Definitions> definitions = Optional.empty();
 
   JobRequests(
@@ -79,6 +80,7 @@ public final class JobRequests {
     this.host = host;
     this.backups = backups;
     this.api = api;
+    this.vms = new VmQueries(host, () -> definitions, api);
   }
 
   void use(Definitions current) {
@@ -88,6 +90,7 @@ public final class JobRequests {
   public static boolean takes(ApiCall call) {
     return call.isTo(Endpoints.START_JOB)
         || BackupCalls.takes(call)
+        || VmQueries.takes(call)
         || call.isTo(Endpoints.NODE_STORAGE)
         || call.isTo(Endpoints.PLAN_VM_RESIZE);
   }
@@ -96,6 +99,9 @@ public final class JobRequests {
     try {
       if (BackupCalls.takes(call)) {
         return ApiReply.ok(backups.answer(call));
+      }
+      if (VmQueries.takes(call)) {
+        return ApiReply.ok(vms.answer(call));
       }
       if (call.isTo(Endpoints.PLAN_VM_RESIZE)) {
         return ApiReply.ok(
@@ -173,7 +179,7 @@ public final class JobRequests {
           new InventoryQuery(
               Optional.empty(), Optional.empty(), Optional.of(VmQuery.validationOf(vm))));
     }
-    for (CompletableFuture<ApiReply> reply : inventories(queries, author).values()) {
+    for (CompletableFuture<ApiReply> reply : inventories(api, queries, author).values()) {
       HostInventory node = reply.join().orThrow(HostInventory.class);
       Optional<String> problem = node.vm().flatMap(VmHost::problem);
       if (problem.isPresent()) {
@@ -194,7 +200,7 @@ public final class JobRequests {
       JobRequest request, Map<NodeName, InventoryQuery> queries, String author) {
     List<HostInventory> hosts = new ArrayList<>();
     SortedMap<NodeName, String> unanswered = new TreeMap<>();
-    inventories(queries, author)
+    inventories(api, queries, author)
         .forEach((node, future) -> {
           ApiReply reply = future.join();
           if (reply.succeeded()) {
@@ -272,8 +278,10 @@ public final class JobRequests {
             node);
   }
 
-  private Map<NodeName, CompletableFuture<ApiReply>> inventories(
-      Map<NodeName, InventoryQuery> queries, String author) {
+  static Map<NodeName, CompletableFuture<ApiReply>> inventories(
+      Function<ApiCall, CompletableFuture<ApiReply>> api,
+      Map<NodeName, InventoryQuery> queries,
+      String author) {
     Map<NodeName, CompletableFuture<ApiReply>> asked = new TreeMap<>();
     queries.forEach((node, query) ->
         asked.put(

@@ -1,4 +1,4 @@
-// One connection to the serial console of a VM.
+// One connection to the serial console or the screen of a VM.
 
 import { request } from "./api.js";
 import { readEventStream } from "./event-stream.js";
@@ -10,7 +10,7 @@ const MAX_REQUEST_BYTES = 4096;
 const MAX_PENDING_BYTES = 64 * 1024;
 const RETRY_MS = 100;
 
-export class SerialConnection {
+export class GuestConnection {
   /** The node that runs the VM; empty until the connection is open. */
   node = "";
   /** Why the connection has ended. @type {Error | undefined} */
@@ -22,10 +22,15 @@ export class SerialConnection {
   #id = "";
   #pending = new Uint8Array();
   #abort = new AbortController();
+  #kind;
   #onChange;
 
-  /** @param {string} vm @param {(output: Uint8Array) => Promise<void>} show @param {() => void} onChange */
-  constructor(vm, show, onChange) {
+  /**
+   * @param {"serial" | "screen"} kind @param {string} vm
+   * @param {(output: Uint8Array) => Promise<unknown>} show @param {() => void} onChange
+   */
+  constructor(kind, vm, show, onChange) {
+    this.#kind = kind;
     this.#onChange = onChange;
     this.#read(vm, show).then(
       () => this.close(),
@@ -33,9 +38,9 @@ export class SerialConnection {
     );
   }
 
-  /** @param {string} vm @param {(output: Uint8Array) => Promise<void>} show */
+  /** @param {string} vm @param {(output: Uint8Array) => Promise<unknown>} show */
   async #read(vm, show) {
-    const path = `vms/serial?vm=${encodeURIComponent(vm)}`;
+    const path = `vms/${this.#kind}?vm=${encodeURIComponent(vm)}`;
     const response = await request(path, { method: "POST", signal: this.#abort.signal });
     await readEventStream(response, SILENCE_MS, async (name, json) => {
       const data = JSON.parse(json);
@@ -52,24 +57,27 @@ export class SerialConnection {
     });
   }
 
-  /** Input is never kept for a later connection, where another prompt could receive it. @param {string} text */
-  type(text) {
+  /** Input is never kept for a later connection, where another prompt could receive it. @param {Uint8Array} bytes */
+  send(bytes) {
     if (!this.#id || this.ended) return;
-    const bytes = new TextEncoder().encode(text);
     const waiting = this.#pending.length;
-    this.overflow = waiting + bytes.length > MAX_PENDING_BYTES;
-    this.#onChange();
-    if (this.overflow) return;
+    const overflow = waiting + bytes.length > MAX_PENDING_BYTES;
+    if (overflow !== this.overflow) {
+      this.overflow = overflow;
+      this.#onChange();
+    }
+    if (overflow) return;
     this.#pending = Uint8Array.from([...this.#pending, ...bytes]);
     // After a 404, the stream itself reports why it has ended.
-    if (!waiting) this.#send().catch((refusal) => refusal.status === 404 || this.close(refusal));
+    if (!waiting) this.#flush().catch((refusal) => refusal.status === 404 || this.close(refusal));
   }
 
   /** Sends one request at a time, which keeps the keystrokes in order. */
-  async #send() {
+  async #flush() {
     while (this.#pending.length && !this.ended) {
       const body = this.#pending.slice(0, MAX_REQUEST_BYTES);
-      const response = await request(`vms/serial/input?id=${this.#id}`, { method: "POST", body });
+      const path = `vms/${this.#kind}/input?id=${this.#id}`;
+      const response = await request(path, { method: "POST", body });
       const { accepted } = await response.json();
       this.#pending = this.#pending.slice(accepted);
       if (accepted < body.length) await pause(RETRY_MS);

@@ -1,0 +1,95 @@
+package ha.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.openqa.selenium.Keys;
+
+/**
+ * The page of a VM from the section {@code vms}. The cluster has no DRBD, so the browser gets
+ * prepared facts about the VM "guest". Only the refusals of its requests come from a daemon.
+ */
+record TypedVmPage(Browser browser) {
+  private static final String FACTS =
+      """
+      window.realFetch = fetch;
+      const at = new Date();
+      const subject = { kind: "VM", name: "guest", source: "0123456789abcdef" };
+      const disk = (name, target, minor, gib) =>
+        ({ name, target, source: `/dev/drbd${minor}`, bytes: gib * 2 ** 30, detached: false });
+      const setting = (key, value, standard, meaning, choices = []) => ({ key, value, standard, meaning, choices });
+      const server = (node) => ({ node, hypervisor: "KVM", bridges: ["br0", "br1"],
+        volumeGroups: [{ name: "vg0", freeBytes: 2 ** 39 }] });
+      const answers = {
+        "vms/details": { typed: true, applied: true, memoryBytes: 2 ** 32, cpus: 2, volumes: ["guest-disk"],
+          disks: [disk("root", "vda", 100, 40), disk("data", "vdb", 101, 200)],
+          networks: [{ name: "lan", mac: "52:54:00:12:34:56", bridge: "br0" }],
+          settings: [setting("memory", "4G", "2GiB", "memory of the guest"), setting("cpus", null, "2", "CPUs"),
+            setting("discard", null, "false", "pass TRIM", ["true", "false"]), setting("iso", "debian.iso", "", "")],
+          pending: ["memory: 2G -> 4G"] },
+        "vms/choices": { servers: [server("alice"), server("bob")] },
+        "managed-volumes": { vms: [{ name: "guest", spec: { values: { "cloud-init.address": "192.0.2.50/24" } } }],
+          volumes: [{ name: "guest-disk", id: subject.source, replicas: [{ node: "alice" }, { node: "bob" }],
+            snapshots: [{ spec: { id: "1", name: "before-upgrade", nodes: ["alice", "bob"] }, created: at, consistency: "FROZEN" }] }] },
+        volumes: { volumes: [{ resource: "guest-disk", nodes: ["alice", "bob"], current: ["alice", "bob"] }] },
+        images: { maxBytes: 2 ** 36, images: [{ name: "debian.iso", format: "iso", bytes: 2 ** 29 },
+          { name: "debian.qcow2", format: "qcow2", bytes: 2 ** 28 }] },
+      };
+      window.fetch = async (path, how) => {
+        const answer = answers[path.replace("/v1/", "").split("?")[0]];
+        return answer ? Response.json(answer) : realFetch(path, how);
+      };
+      """;
+
+  void check() {
+    browser.go("vms");
+    browser.run(FACTS);
+    browser.click("Create");
+    browser.fill("Name", "guest");
+    browser.choose("Image or ISO", "debian.qcow2");
+    browser.fill("Public SSH keys", "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI" + "A".repeat(43));
+    browser.fill("IP address", "192.0.2.50");
+    browser.awaitText("dialog select", "vg0 (512 GiB free)");
+    assertThat(browser.barriers()).isEmpty();
+    browser.photographAtBothWidths("console-vm-create");
+    expectRefusal();
+
+    browser.go("resource/guest");
+    browser.awaitText("dd", "4 GiB memory · 2 CPUs · 240 GiB disk");
+    browser.awaitText("dd", "192.0.2.50/24");
+    browser.awaitText("main li", "memory: 2G -> 4G");
+    browser.awaitText("dd", "%");
+    assertThat(browser.barriers()).isEmpty();
+    browser.photographAtBothWidths("console-vm-typed");
+
+    submit("Settings", "cpus", "4");
+    submit("Add disk", "Name", "logs", "Size", "10");
+    submit("Grow", "New total size", "50");
+    submit("Detach");
+    submit("Delete");
+    submit("Eject");
+    submit("Add network", "Name", "backup");
+    submit("Take snapshot", "Name", "second");
+    submit("Roll back");
+    submit("Set up SSH");
+    browser.run("window.fetch = realFetch");
+    browser.go("vms");
+  }
+
+  private void submit(String button, String... labelsAndTexts) {
+    browser.click(button);
+    for (int i = 0; i < labelsAndTexts.length; i += 2) {
+      browser.fill(labelsAndTexts[i], labelsAndTexts[i + 1]);
+    }
+    expectRefusal();
+  }
+
+  /** Only a daemon's refusal has a code. */
+  private void expectRefusal() {
+    browser.click("Preview");
+    browser.awaitText("dialog .refusal", "[");
+    assertThat(browser.texts("dialog .refusal").getFirst())
+        .doesNotContain("malformed-request", "internal-error", " --");
+    browser.press(Keys.ESCAPE);
+    browser.await("the dialog is closed", "!document.querySelector('dialog')");
+  }
+}
