@@ -173,9 +173,10 @@ final class LiveMigration {
     words.addAll(nativeTransport.map(NativeTransport::options).orElse(List.of("--tunnelled")));
     words.addAll(List.of(uuid, target.uri()));
     AgentResult result = source.runUntil(deadline, words.toArray(String[]::new)).result("virsh");
-    // A firewall that rejects connections passes the port test. The text only selects the advice.
-    return nativeTransport.isPresent() && result.reason().contains("unable to connect to server")
-        ? AgentResult.failed(result.reason() + "; " + NativeTransport.FIREWALL_FIX)
+    // A firewall that rejects connections passes the port test.
+    return nativeTransport.isPresent() && result instanceof AgentResult.Failed
+        ? AgentResult.failed(
+            result.reason() + "; if the connection was refused, " + NativeTransport.FIREWALL_FIX)
         : result;
   }
 

@@ -168,7 +168,8 @@ final class ConsoleHandler extends Handler.Abstract {
       case SERIAL, SCREEN ->
           sendFailure(
               serialCaller(browser, session)
-                  .thenAccept(caller -> serial.open(ConsoleKind.of(route), caller, request, response, callback)),
+                  .thenAccept(caller ->
+                      serial.open(ConsoleKind.of(route), caller, request, response, callback)),
               response,
               callback);
       case SERIAL_INPUT, SCREEN_INPUT ->

@@ -87,7 +87,6 @@ final class SerialConsoles {
 
   private record ConsoleKey(ResourceId vm, ConsoleKind kind) {}
 
-
   private final ListenerBackend backend;
   private final Duration heartbeat;
   private final PtyLauncher launcher;

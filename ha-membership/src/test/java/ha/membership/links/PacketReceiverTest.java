@@ -1,12 +1,12 @@
 package ha.membership.links;
 
+import static ha.membership.links.TestPackets.encrypt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.membership.links.PacketReceiver.Verdict;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -17,9 +17,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import javax.crypto.Cipher;
-import javax.crypto.SecretKey;
-import javax.crypto.spec.GCMParameterSpec;
 import org.jgroups.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -271,20 +268,11 @@ class PacketReceiverTest implements WireEvents {
     // The key ID is public, so the holder of the old key can put the new ID in the header.
     Salt salt = session.salt();
     Datagram.putHeader(sealed, Datagram.FOR_PAIR, next.sealing().id, peerB().tag, salt, 1000);
-    take(sealed, encrypt(pairOf("b").sealing(keys.sealing(), salt), Datagram.BEAT, new byte[5]));
+    take(
+        sealed,
+        encrypt(sealed, pairOf("b").sealing(keys.sealing(), salt), Datagram.BEAT, new byte[5]));
     assertThat(delivered).hasValue(1);
     assertThat(peerB().session()).isNull();
-  }
-
-  /** Completes the packet whose header is in {@link #sealed}, and returns its length. */
-  private int encrypt(SecretKey key, byte type, byte[] body) throws Exception {
-    byte[] nonce = new byte[12];
-    BigEndian.putLong(nonce, 4, BigEndian.longAt(sealed, Datagram.COUNTER));
-    Cipher cipher = Sender.newCipher();
-    cipher.init(Cipher.ENCRYPT_MODE, key, new GCMParameterSpec(128, nonce));
-    cipher.updateAAD(sealed, 0, Datagram.HEADER);
-    byte[] plain = ByteBuffer.allocate(1 + body.length).put(type).put(body).array();
-    return Datagram.HEADER + cipher.doFinal(plain, 0, plain.length, sealed, Datagram.HEADER);
   }
 
   @Test
@@ -364,7 +352,7 @@ class PacketReceiverTest implements WireEvents {
             .encode();
     Salt salt = Salt.draw();
     Datagram.putHeader(sealed, (byte) 0, keys.sealing().id, Datagram.clusterTag("test"), salt, 0);
-    take(sealed, encrypt(keys.sealing().session(salt), Datagram.HELLO, hello));
+    take(sealed, encrypt(sealed, keys.sealing().session(salt), Datagram.HELLO, hello));
   }
 
   @Test
