@@ -105,6 +105,7 @@ nav:
       - docs/reference/commands.md
       - docs/reference/configuration.md
       - config-examples/README.md
+      - config-examples/ansible/README.md
       - docs/reference/agents.md
       - docs/reference/agent-parameters.md
       - docs/reference/api.md
