@@ -375,11 +375,11 @@ public final class Restic {
     return output;
   }
 
-  /** restic sometimes exits before it has passed on the error message of ssh. */
+  /** restic sometimes exits before it has passed on the whole error message of ssh. */
   private ResticException withSshError(ResticException failure, String errors)
       throws InterruptedException {
     Optional<Command> test = lines.sshTest();
-    if (test.isEmpty() || !errors.contains("sftp session") || errors.contains("subprocess ssh")) {
+    if (test.isEmpty() || !errors.contains("sftp session")) {
       return failure;
     }
     String ssh = commands.run(test.get(), MonoClock.SYSTEM.now().plus(EXIT_TIMEOUT)).output();
