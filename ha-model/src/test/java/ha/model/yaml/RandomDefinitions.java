@@ -455,6 +455,7 @@ final class RandomDefinitions {
       case Kind.Limit _ -> dice.of("INFINITY", "3", "0");
       case Kind.Preference _ -> dice.of("INFINITY", "-INFINITY", "0", "-7", "100");
       case Kind.Word word -> dice.pick(word.words());
+      case Kind.Form form -> form.example();
       case Kind _ -> dice.pick(TEXTS);
     };
   }
