@@ -17,7 +17,6 @@ import ha.agents.WrongParameter;
 import ha.agents.command.Command;
 import ha.agents.command.Following;
 import ha.agents.drbd.Drbd.Found;
-import ha.model.plan.PlannedAction;
 import ha.model.snapshot.Standing;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,10 +72,7 @@ public final class DrbdAgent implements ResourceAgent {
     if (resource.isEmpty()) {
       return AgentResult.invalid(DrbdParameters.problem(call).orElse("parameter 'resource'"));
     }
-    return monitor(call, drbd(call, resource.get()));
-  }
-
-  private AgentResult monitor(AgentCall call, Drbd drbd) throws InterruptedException {
+    Drbd drbd = drbd(call, resource.get());
     ReplicaMarks marks = marks(call, drbd);
     Facts facts = settings.cluster().facts();
     return switch (drbd.look()) {
@@ -266,8 +262,10 @@ public final class DrbdAgent implements ResourceAgent {
           return said;
         }
         // Check even after the deadline: drbdadm waits for the fence-peer handler.
-        if (said instanceof Ok && monitor(call, drbd) instanceof Promoted) {
-          return AgentResult.OK;
+        if (said instanceof Ok
+            && drbd.look() instanceof Found.There(DrbdState after)
+            && after.isPrimary()) {
+          return done(call);
         }
         rule = said instanceof Ok ? Optional.empty() : Optional.of(said.reason());
       }
@@ -307,16 +305,10 @@ public final class DrbdAgent implements ResourceAgent {
     }
   }
 
-  /**
-   * A start, stop or demotion of another replica can make this one promotable. Other notifications
-   * would only delay a failover or a migration, because a promotion checks the state itself.
-   */
+  /** A change of another replica can change this replica's promotion score. */
   @Override
   public AgentResult notify(AgentCall call) throws InterruptedException {
-    boolean unneeded =
-        "pre".equals(call.environment().get(PlannedAction.Operation.NOTIFY_TYPE))
-            || "promote".equals(call.environment().get("OCF_RESKEY_CRM_meta_notify_operation"));
-    return unneeded ? AgentResult.OK : done(call);
+    return done(call);
   }
 
   /** Publishes the replica's current state, and returns success. */
