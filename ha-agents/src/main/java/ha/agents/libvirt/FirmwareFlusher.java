@@ -1,5 +1,6 @@
 package ha.agents.libvirt;
 
+import ha.agents.command.Pause;
 import ha.model.vm.FirmwareVolume;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -49,7 +50,7 @@ final class FirmwareFlusher implements Runnable {
           }
           failing = true;
         }
-        Thread.sleep(INTERVAL);
+        Pause.of(INTERVAL);
       }
     } catch (InterruptedException e) {
       // The domain has stopped or migrated.

@@ -1,6 +1,7 @@
 package ha.agents.libvirt;
 
 import ha.model.definition.MigrationSettings;
+import ha.model.vm.PrivateNetwork;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.DatagramSocket;
@@ -33,9 +34,12 @@ public record NativeTransport(InetAddress target) {
    * its address, the default route would otherwise send the memory through the LAN.
    */
   public static Optional<NativeTransport> to(String host, MigrationSettings settings) {
-    return settings
+    return new PrivateNetwork(settings.privateNetwork())
         .privateAddress(host)
-        .filter(target -> sourceAddress(target).filter(settings::isPrivate).isPresent())
+        .filter(target ->
+            sourceAddress(target)
+                .filter(new PrivateNetwork(settings.privateNetwork())::isPrivate)
+                .isPresent())
         .map(NativeTransport::new);
   }
 

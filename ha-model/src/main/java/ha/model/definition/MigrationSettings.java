@@ -1,9 +1,7 @@
 package ha.model.definition;
 
 import ha.model.definition.OptionNames.Cluster;
-import java.net.InetAddress;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -31,26 +29,5 @@ public record MigrationSettings(Optional<String> privateNetwork, Optional<Intege
   public static boolean areSetIn(Definitions definitions) {
     return Stream.of(Cluster.PRIVATE_MIGRATION_NETWORK, Cluster.MIGRATION_BANDWIDTH)
         .anyMatch(option -> definitions.clusterOption(option).isPresent());
-  }
-
-  /** The address, if it is in the private network. A name never is, because DNS could change it. */
-  public Optional<InetAddress> privateAddress(String host) {
-    try {
-      return Optional.of(InetAddress.ofLiteral(host)).filter(this::isPrivate);
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
-    }
-  }
-
-  public boolean isPrivate(InetAddress address) {
-    if (privateNetwork.isEmpty()) {
-      return false;
-    }
-    String[] parts = privateNetwork.get().split("/", -1);
-    byte[] network = InetAddress.ofLiteral(parts[0]).getAddress();
-    byte[] other = address.getAddress();
-    return network.length == other.length
-        && IntStream.range(0, Math.min(Integer.parseInt(parts[1]), 8 * network.length))
-            .allMatch(bit -> ((network[bit / 8] ^ other[bit / 8]) & (0x80 >> (bit % 8))) == 0);
   }
 }

@@ -2,6 +2,7 @@ package ha.model.definition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.model.vm.PrivateNetwork;
 import ha.model.yaml.ReadResult;
 import ha.model.yaml.YamlReader;
 import org.junit.jupiter.api.Test;
@@ -40,13 +41,15 @@ class MigrationSettingsTest {
   })
   void onlyAnAddressInTheNetworkIsPrivate(String network, String host, boolean expected) {
     MigrationSettings settings = settings("private-migration-network: '" + network + "'");
-    assertThat(settings.privateAddress(host).isPresent()).isEqualTo(expected);
+    assertThat(new PrivateNetwork(settings.privateNetwork()).privateAddress(host).isPresent())
+        .isEqualTo(expected);
   }
 
   @Test
   void nothingIsPrivateOrLimitedByDefault() {
     assertThat(settings("")).isEqualTo(MigrationSettings.DEFAULT);
-    assertThat(settings("").privateAddress("192.168.9.2")).isEmpty();
+    assertThat(new PrivateNetwork(settings("").privateNetwork()).privateAddress("192.168.9.2"))
+        .isEmpty();
     assertThat(settings("migration-bandwidth: 500").bandwidth()).contains(500);
   }
 

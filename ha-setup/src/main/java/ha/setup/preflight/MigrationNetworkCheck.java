@@ -5,6 +5,7 @@ import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.MigrationSettings;
 import ha.model.definition.NodeDefinition;
+import ha.model.vm.PrivateNetwork;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +31,9 @@ record MigrationNetworkCheck(
     if (settings.privateNetwork().isEmpty()) {
       return List.of();
     }
-    if (ownAddresses.stream().allMatch(own -> settings.privateAddress(own).isEmpty())) {
+    if (ownAddresses.stream()
+        .allMatch(
+            own -> new PrivateNetwork(settings.privateNetwork()).privateAddress(own).isEmpty())) {
       return List.of(
           PreflightIssue.warns(
               SetupCode.MIGRATION_NETWORK_UNUSABLE,
@@ -45,7 +48,8 @@ record MigrationNetworkCheck(
             .filter(node -> !node.name().equals(self) && node.kind() != NodeDefinition.Kind.WITNESS)
             .flatMap(node ->
                 node.links().stream()
-                    .flatMap(link -> settings.privateAddress(link).stream())
+                    .flatMap(link ->
+                        new PrivateNetwork(settings.privateNetwork()).privateAddress(link).stream())
                     .map(address ->
                         CompletableFuture.supplyAsync(
                             () -> blocked(node.name(), address), Thread::startVirtualThread)))
