@@ -33,6 +33,7 @@ import ha.model.job.RestoreTestDetail.BootSkipped;
 import ha.model.ledger.BackupCoverage;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ownership.VolumeOwnership;
+import ha.model.vm.LibraryImage;
 import ha.model.vm.VmDevice;
 import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmRecord;
@@ -191,6 +192,36 @@ final class RestorePlansTest {
         .map(disk -> disk.bytes() >> 30)
         .containsExactly(8L, 1L, 1L);
     assertOwnsItsVolume(cluster, WEB);
+  }
+
+  @Test
+  void anIsoIsRestoredOnlyWhileTheLibraryHasIt() throws Refusal {
+    LibraryImage iso =
+        new LibraryImage("a.iso", 1, ID, leader.now, "root", List.of(ALICE, BOB), true, false);
+    leader.commit(List.of(LedgerEntry.ImageChanged.to(leader.now, iso)));
+    cluster.isoBytes = Optional.of(1L);
+    cluster.submit(ChangeVm.of(WEB, Map.of("iso", "a.iso"), List.of()));
+    cluster.finish();
+    BackupManifest backup = cluster.backUp(WEB);
+    ChangeVm eject = ChangeVm.of(WEB, Map.of(), List.of("iso"));
+    cluster.submit(eject);
+    cluster.finish();
+
+    cluster.submit(inPlace(backup));
+    cluster.finish();
+    assertThat(cluster.vm(WEB).spec().value("iso")).contains("a.iso");
+
+    cluster.submit(eject);
+    cluster.finish();
+    // The nodes still have the file, because its deletion has only begun.
+    leader.commit(List.of(LedgerEntry.ImageChanged.to(leader.now, iso.asRemoved())));
+    for (VolumeRequest restore : List.of(inPlace(backup), asNew("copy", backup))) {
+      assertThat(cluster.submit(restore).warnings())
+          .contains("The ISO a.iso is missing, so the CD drive is empty.");
+      assertThat(cluster.finish().state()).isEqualTo(JobState.DONE);
+    }
+    assertThat(leader.yaml()).doesNotContain("a.iso");
+    assertThat(leader.record.vms()).hasSize(2).allMatch(vm -> vm.spec().iso().isEmpty());
   }
 
   @Test

@@ -83,7 +83,7 @@ final class NewRestore {
     ManagedVolume blank =
         new DiskChanges(context, preflight).create(volumeName, request.target(), sizes, one -> one);
 
-    RestoreHosts place = new RestoreHosts(hosts, draft.warnings);
+    RestoreHosts place = new RestoreHosts(hosts, context.record(), draft.warnings);
     VmSpec spec = written(place.adapted(requested(restored.spec(blank), nodes), request.bridge()));
     hosts.requireMemory(spec.memoryBytes());
     hosts.requireFirmware(spec);

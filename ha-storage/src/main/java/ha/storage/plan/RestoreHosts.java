@@ -1,6 +1,7 @@
 package ha.storage.plan;
 
 import ha.api.Refusal;
+import ha.model.ledger.ClusterRecord;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.VmPlatform;
 import ha.model.vm.VmSpec;
@@ -11,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Adapts a saved VM to hosts that may differ from its former ones. Each change is a warning. */
-record RestoreHosts(VmHosts hosts, List<String> warnings) {
+record RestoreHosts(VmHosts hosts, ClusterRecord record, List<String> warnings) {
   /** {@code bridge} replaces the bridges that the hosts lack. */
   VmSpec adapted(VmSpec spec, Optional<String> bridge) throws Refusal {
     SortedMap<String, String> values = new TreeMap<>(spec.values());
@@ -29,11 +30,8 @@ record RestoreHosts(VmHosts hosts, List<String> warnings) {
         }
       }
     }
-    if (spec.iso().isPresent() && !hosts.hasIso()) {
-      values.remove("iso");
-      warnings.add("The ISO " + spec.iso().get() + " is missing, so the CD drive is empty.");
-    }
-    return new VmSpec(spec.disks(), spec.networks(), spec.cloudInit(), values);
+    VmSpec bridged = new VmSpec(spec.disks(), spec.networks(), spec.cloudInit(), values);
+    return new SavedIso(record, warnings).removedIfMissing(bridged, !hosts.hasIso());
   }
 
   /** The saved virtual hardware, as far as the hosts support it. */

@@ -23,7 +23,8 @@ record SavedHardware(JobContext context, JobDraft draft, ManagedVolume volume) {
   Optional<VmRecord> restore(VmRecord current, VmSpec saved) throws Refusal {
     ResourceId name = current.name();
     VmEntry entry = new VmEntry(context, name);
-    VmSpec spec = entry.specIn(entry.with(merged(current.spec(), saved)));
+    VmSpec usable = new SavedIso(context.record(), draft.warnings).removedIfMissing(saved, false);
+    VmSpec spec = entry.specIn(entry.with(merged(current.spec(), usable)));
     draft.check(entry.with(spec));
     current.spec().disks().stream()
         .filter(disk -> !saved.disks().contains(disk))
