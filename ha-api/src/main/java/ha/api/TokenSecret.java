@@ -15,6 +15,9 @@ import java.util.regex.Pattern;
  * on a phone.
  */
 public final class TokenSecret {
+  /** The form of a secret, for messages. */
+  public static final String FORM = "'ha_' and 40 lowercase letters or digits from 2 to 7";
+
   private static final String PREFIX = "ha_";
   private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyz234567";
   private static final int ID_LENGTH = 8;
@@ -39,6 +42,11 @@ public final class TokenSecret {
   /** Empty if the text does not have the form of a secret. */
   public static Optional<TokenSecret> of(String text) {
     return WHOLE.matcher(text).matches() ? Optional.of(new TokenSecret(text)) : Optional.empty();
+  }
+
+  /** Whether the text starts like a secret, even if it is mistyped. */
+  public static boolean hasPrefix(String text) {
+    return text.regionMatches(true, 0, PREFIX, 0, PREFIX.length());
   }
 
   public static boolean isId(String text) {

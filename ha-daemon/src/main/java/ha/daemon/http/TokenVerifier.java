@@ -80,7 +80,7 @@ final class TokenVerifier {
     }
     if (token.isEmpty()) {
       throw new Refusal(
-          Kind.NO_SESSION, DaemonError.CONSOLE_LOGIN_REQUIRED, whyInvalid(text), NEW_LOGIN);
+          Kind.NO_SESSION, DaemonError.CONSOLE_LOGIN_REQUIRED, whyInvalid(text.strip()), NEW_LOGIN);
     }
     if (token.get().hasExpired(now)) {
       throw new Refusal(
@@ -94,11 +94,14 @@ final class TokenVerifier {
   }
 
   private String whyInvalid(String text) {
-    if (Sessions.couldBeLink(text) && TokenSecret.of(text).isEmpty()) {
+    boolean meantAsToken = TokenSecret.hasPrefix(text);
+    if (!meantAsToken && Sessions.couldBeLink(text)) {
       return "this link has already been used, has expired, or belongs to another node";
+    } else if (backend.definitions().get().witnesses().contains(backend.node())) {
+      return backend.node() + " is a witness, which accepts no tokens";
     }
-    return backend.definitions().get().witnesses().contains(backend.node())
-        ? backend.node() + " is a witness, which accepts no tokens"
+    return meantAsToken && TokenSecret.of(text).isEmpty()
+        ? "this token is wrong; a token consists of " + TokenSecret.FORM
         : "this token is wrong, or has been revoked";
   }
 

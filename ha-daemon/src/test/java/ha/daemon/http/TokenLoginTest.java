@@ -214,6 +214,16 @@ final class TokenLoginTest extends ConsoleScene {
   }
 
   @Test
+  void tokenWithAnImpossibleCharacterIsNotTakenForALink() {
+    String token = create("anna", AccessRole.VIEWER);
+
+    for (String typed : List.of(token.substring(0, 42) + "0", "H" + token.substring(1))) {
+      assertThat(typing(typed).logIn().body()).contains("this token is wrong; a token consists of");
+    }
+    assertThat(typing("x".repeat(43)).logIn().body()).contains("this link has already been used");
+  }
+
+  @Test
   void storedHashIsNoCredential() {
     String _ = create("anna", AccessRole.ADMIN);
     ApiToken stored = access.tokens().getFirst();
