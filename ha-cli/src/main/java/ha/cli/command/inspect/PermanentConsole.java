@@ -77,11 +77,15 @@ record PermanentConsole(Context context, Session session) {
   }
 
   private static void describe(ConsoleReport report, Page page) {
-    page.add(
-        Line.GOOD,
-        report.enabled()
-            ? "the web console is enabled, and stays open on every server"
-            : "the web console opens only for a login link");
+    if (!report.enabled()) {
+      page.add(Line.GOOD, "the web console opens only for a login link");
+    } else if (report.missing().isEmpty()
+        && report.nodes().stream().noneMatch(node -> node.urls().isEmpty())) {
+      page.add(Line.GOOD, "the web console is enabled, and stays open on every server");
+    } else {
+      page.add(
+          Line.WARNING, "the web console is enabled, but is not known to be open on every server");
+    }
     for (NodeConsole node : report.nodes()) {
       if (report.enabled() && node.urls().isEmpty()) {
         String why =
