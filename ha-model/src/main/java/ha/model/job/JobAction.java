@@ -19,7 +19,7 @@ public enum JobAction {
 
   CREATE_SSH_KEY(
       "create an SSH key for live migration, unless root can already log in", Trait.INTERRUPTIBLE),
-  TRUST_SSH_KEY("add the other node's keys to ~root/.ssh, if necessary", Trait.PLAIN),
+  TRUST_SSH_KEY("allow the other node to log in as root with SSH, if necessary", Trait.PLAIN),
   CHECK_SSH("check that root can log in to the other node", Trait.INTERRUPTIBLE),
   COPY_IMAGE("copy the image to %s", Trait.INTERRUPTIBLE),
   CREATE_FIRMWARE("write new firmware state to %s", Trait.INTERRUPTIBLE),
