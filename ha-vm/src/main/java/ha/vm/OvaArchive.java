@@ -111,7 +111,9 @@ public final class OvaArchive {
     switch (type) {
       case '0', '\0' -> {
         requireInside(name);
-        if (members.put(name.replaceFirst("^\\./", ""), member) != null) {
+        // The tar of macOS stores the attributes of each file in a further file.
+        boolean attributes = name.startsWith("._", name.lastIndexOf('/') + 1);
+        if (!attributes && members.put(name.replaceFirst("^\\./", ""), member) != null) {
           throw new InvalidVmException("it contains " + name + " twice");
         }
       }
@@ -180,6 +182,12 @@ public final class OvaArchive {
     return List.copyOf(members.keySet());
   }
 
+  /** The name of the file to which a descriptor or a manifest refers. */
+  static String beside(String referrer, String reference) {
+    return referrer.substring(0, referrer.lastIndexOf('/') + 1)
+        + reference.replaceFirst("^\\./", "");
+  }
+
   public OvaMember member(String name) throws InvalidVmException {
     OvaMember member = members.get(name);
     if (member == null) {
@@ -212,16 +220,15 @@ public final class OvaArchive {
    * @return false if the archive has no checksums
    */
   public boolean verify() throws IOException, InvalidVmException {
-    String manifest =
-        names().stream().filter(name -> name.endsWith(".mf")).findFirst().orElse(null);
+    String manifest = names().stream().filter(name -> name.endsWith(".mf")).findFirst().orElse("");
     List<MatchResult> lines =
-        manifest == null ? List.of() : CHECKSUM.matcher(text(manifest)).results().toList();
+        manifest.isEmpty() ? List.of() : CHECKSUM.matcher(text(manifest)).results().toList();
     if (lines.size() > members.size()) {
       throw new InvalidVmException(
           "it has fewer files than its manifest, so it is incomplete or truncated");
     }
     for (MatchResult line : lines) {
-      if (!checksum("SHA-" + line.group(1), member(line.group(2)))
+      if (!checksum("SHA-" + line.group(1), member(beside(manifest, line.group(2))))
           .equalsIgnoreCase(line.group(3))) {
         throw new InvalidVmException(
             "it is damaged: the checksum of " + line.group(2) + " differs from the manifest");

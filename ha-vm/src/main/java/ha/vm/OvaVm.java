@@ -57,7 +57,7 @@ public record OvaVm(
     } catch (IllegalArgumentException e) {
       throw new InvalidVmException("it has invalid XML in " + descriptor + ": " + e.getMessage());
     }
-    return new OvfReader(archive, new OvfElement(envelope)).read();
+    return new OvfReader(archive, descriptor, new OvfElement(envelope)).read();
   }
 
   /**

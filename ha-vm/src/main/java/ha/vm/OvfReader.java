@@ -34,9 +34,16 @@ final class OvfReader {
   private static final List<String> SECURE_BOOT_KEYS =
       List.of("bootOptions.efiSecureBootEnabled", "uefi.secureBoot.enabled");
   private static final List<String> READ_SECTIONS =
-      List.of("Info", "Name", "VirtualHardwareSection", "OperatingSystemSection", "Machine");
+      List.of(
+          "Info",
+          "Name",
+          "VirtualHardwareSection",
+          "OperatingSystemSection",
+          "BootOrderSection",
+          "Machine");
 
   private final OvaArchive archive;
+  private final String descriptor;
   private final OvfElement envelope;
   private final List<String> unused = new ArrayList<>();
   private final Set<String> usedFiles = new HashSet<>();
@@ -46,8 +53,9 @@ final class OvfReader {
   private long cpus;
   private long memoryBytes;
 
-  OvfReader(OvaArchive archive, OvfElement envelope) {
+  OvfReader(OvaArchive archive, String descriptor, OvfElement envelope) {
     this.archive = archive;
+    this.descriptor = descriptor;
     this.envelope = envelope;
   }
 
@@ -68,9 +76,11 @@ final class OvfReader {
     for (OvfElement item : items) {
       readItem(item, items, system);
     }
-    moveBootDiskFirst();
-    if (cpus < 1 || cpus > 255 || memoryBytes == 0) {
-      throw new InvalidVmException("it states no valid number of CPUs or no memory size");
+    moveBootDiskFirst(items, system);
+    if (cpus < 1 || cpus > 255) {
+      throw new InvalidVmException("it states " + cpus + " CPUs, but a VM can have 1 to 255");
+    } else if (memoryBytes == 0) {
+      throw new InvalidVmException("it states no memory size");
     }
     Map<String, String> settings = new TreeMap<>();
     Stream.concat(hardware.all("Config").stream(), hardware.all("ExtraConfig").stream())
@@ -174,6 +184,11 @@ final class OvfReader {
     if (!unicast && !address.isEmpty()) {
       unused.add("the invalid MAC address " + address);
     }
+    if (item.text("AutomaticAllocation").equals("false")) {
+      unused.add(
+          "the setting that disconnects the network interface on '%s'"
+              .formatted(item.text("Connection")));
+    }
     return new OvaVm.OvaNetwork(
         item.text("Connection"),
         unicast
@@ -235,9 +250,8 @@ final class OvfReader {
     if (!file.attribute("chunkSize").isEmpty()) {
       throw new InvalidVmException("it has " + href + " in several chunks");
     }
-    String name =
-        (archive.names().contains(href) ? href : href.replace("%20", " "))
-            .replaceFirst("^\\./", "");
+    String literal = OvaArchive.beside(descriptor, href);
+    String name = archive.names().contains(literal) ? literal : literal.replace("%20", " ");
     long bytes = archive.member(name).bytes();
     if (!file.attribute("size").isEmpty()
         && bytes < number(file.attribute("size"), "the size of " + name)) {
@@ -248,9 +262,21 @@ final class OvfReader {
     return name;
   }
 
-  private void moveBootDiskFirst() throws InvalidVmException {
+  /** The boot disk is the first one with an image, in VMware's boot order if there is one. */
+  private void moveBootDiskFirst(List<OvfElement> items, OvfElement system)
+      throws InvalidVmException {
+    List<String> ids =
+        items.stream()
+            .filter(item -> item.text("ResourceType").equals(DISK))
+            .map(item -> item.text("InstanceID"))
+            .toList();
+    Stream<OvaVm.OvaDisk> preferred =
+        system.all("BootOrderSection").stream()
+            .map(entry -> entry.attribute("instanceId"))
+            .filter(id -> !id.isEmpty() && ids.contains(id))
+            .map(id -> disks.get(ids.indexOf(id)));
     OvaVm.OvaDisk boot =
-        disks.stream()
+        Stream.concat(preferred, disks.stream())
             .filter(OvaVm.OvaImage.class::isInstance)
             .findFirst()
             .orElseThrow(() -> new InvalidVmException("it contains no disk image"));

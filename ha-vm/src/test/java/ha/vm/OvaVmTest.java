@@ -75,6 +75,44 @@ final class OvaVmTest {
         .hasToString("{disk-bus=sata, firmware=uefi, network-model=virtio}");
   }
 
+  @Test
+  void readsAFolderThatWasPackedOnMacOs() throws Exception {
+    shell("sha256sum --tag disk1.vmdk >shop.mf; echo attributes | tee ._shop.ovf >._shop.mf");
+    Path ova = pack("--transform=s,^,./export/,", "._shop.ovf", "._shop.mf", "shop.mf");
+
+    assertThat(read(ova).disks())
+        .startsWith(new OvaVm.OvaImage("export/disk1.vmdk", DiskImage.ImageFormat.VMDK));
+    assertThat(read(ova).unused()).noneMatch(part -> part.contains("disk1") || part.contains("._"));
+    assertThat(verify(ova)).isTrue();
+  }
+
+  @Test
+  void followsTheBootOrderOfVmware() throws Exception {
+    String disk2 = "<rasd:HostResource>ovf:/disk/vmdisk2";
+    describe(
+        sample("vmware")
+            .replace("shop.nvram", "disk2.vmdk")
+            .replace("ovf:diskId=\"vmdisk2\"", "ovf:diskId=\"vmdisk2\" ovf:fileRef=\"file2\"")
+            .replace(disk2, "<rasd:InstanceID>8</rasd:InstanceID>" + disk2)
+            .replace(
+                "<ProductSection/>",
+                "<vmw:BootOrderSection vmw:type='cdrom'/>"
+                    + "<vmw:BootOrderSection vmw:instanceId='8' vmw:type='disk'/>"));
+
+    assertThat(read(pack("--transform=s,shop.nvram,disk2.vmdk,")).disks())
+        .containsExactly(new OvaVm.OvaImage("disk2.vmdk", DiskImage.ImageFormat.VMDK), BOOT);
+  }
+
+  @Test
+  void reportsThatADisconnectedInterfaceWillBeConnected() throws Exception {
+    String dmz = "<rasd:Connection>DMZ";
+    String off = "<rasd:AutomaticAllocation>false</rasd:AutomaticAllocation>";
+    describe(sample("vmware").replace(dmz, off + dmz));
+
+    assertThat(read(pack()).unused())
+        .containsOnlyOnce("the setting that disconnects the network interface on 'DMZ'");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"ustar", "gnu", "pax"})
   void readsLongNames(String format) throws Exception {
@@ -115,6 +153,8 @@ final class OvaVmTest {
           ovf:fileRef     | ovf:other                           | no disk image
           >8192<          | >999999999999999999<                | as the memory
           >8192<          | >-1<                                | has '-1' as the memory
+          >4</rasd:Virt   | >256</rasd:Virt                     | 256 CPUs, but a VM can have 1 to 255
+          Type>4<         | Type>1<                             | no memory size
           VirtualSystem   | VirtualSystemCollection             | exactly one VM
           </Envelope>     | ''                                  | invalid XML in shop.ovf
           <Envelope       | <!DOCTYPE a [<!ENTITY b "c">]><Envelope | DOCTYPE
