@@ -20,6 +20,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -99,6 +102,29 @@ class ImageCommandsTest extends CommandTest {
   }
 
   @Test
+  void tenInterfacesKeepTheirOrder() throws Exception {
+    String nic =
+        "<Item><ResourceType>10</ResourceType><Address>02:00:00:00:00:%02d</Address></Item>";
+    String more =
+        IntStream.rangeClosed(3, 10).mapToObj(nic::formatted).collect(Collectors.joining());
+    Path ova = ova(xml -> xml.replace("</VirtualHardware", more + "</VirtualHardware"));
+
+    hactl("vm import " + ova + " --bridge br0");
+
+    // The leader adds the interfaces in the order of the keys.
+    assertThat(((VolumeRequest.CreateVm) started().getFirst()).settings().values())
+        .containsSubsequence("00:50:56:8a:12:34", "02:00:00:00:00:09", "02:00:00:00:00:10");
+  }
+
+  @Test
+  void aDescriptorAloneGetsTheCommandThatPacksIt() throws Exception {
+    Path descriptor = ova().resolveSibling("shop.ovf");
+
+    assertThat(hactl("vm import " + descriptor).err())
+        .containsIgnoringWhitespaces("tar -cf shop.ova -C " + directory());
+  }
+
+  @Test
   void aDamagedOvaStartsNoJob() throws Exception {
     Files.writeString(directory().resolve("shop.mf"), "SHA256(disk1.vmdk)= " + "0".repeat(64));
     Path ova = ova();
@@ -113,8 +139,12 @@ class ImageCommandsTest extends CommandTest {
   }
 
   private Path ova() throws Exception {
-    Files.copy(
-        Path.of("../ha-vm/src/test/resources/ova/vmware.ovf"), directory().resolve("shop.ovf"));
+    return ova(UnaryOperator.identity());
+  }
+
+  private Path ova(UnaryOperator<String> edit) throws Exception {
+    String descriptor = Files.readString(Path.of("../ha-vm/src/test/resources/ova/vmware.ovf"));
+    Files.writeString(directory().resolve("shop.ovf"), edit.apply(descriptor));
     Files.write(directory().resolve("disk1.vmdk"), new byte[700]);
     Files.write(directory().resolve("shop.nvram"), new byte[1]);
     Process tar =

@@ -68,6 +68,11 @@ public final class VmReadiness {
     return lines;
   }
 
+  /** Whether this server is a Xen dom0. */
+  public static boolean isXenHost() {
+    return isXenHost(FactSource.here());
+  }
+
   static boolean isXenHost(FactSource source) {
     return source.text("/proc/xen/capabilities").orElse("").contains("control_d");
   }

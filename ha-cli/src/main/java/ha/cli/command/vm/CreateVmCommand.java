@@ -1,16 +1,13 @@
 package ha.cli.command.vm;
 
 import ha.agents.guest.ConfiguredVm;
-import ha.api.job.JobMessages.JobAnswer;
 import ha.api.job.VolumeRequest;
 import ha.cli.Context;
-import ha.cli.ExitCode;
 import ha.cli.Session;
 import ha.cli.command.volume.JobOptions;
 import ha.cli.command.volume.JobStarter;
 import ha.cli.command.volume.StorageOptions;
 import ha.cli.command.volume.StorageOptions.NodePairOptions;
-import ha.cli.text.Line;
 import ha.model.ResourceId;
 import ha.model.vm.DiskImage;
 import ha.model.vm.DiskImage.ImageFormat;
@@ -150,10 +147,7 @@ final class CreateVmCommand implements Callable<Integer> {
       throw StorageOptions.usage("--disk has more than one size", "give one size, such as 40G");
     }
     if (ifMissing && ConfiguredVm.named(new Session(context).definitions(), name).isPresent()) {
-      context.show(
-          new JobAnswer(Optional.empty(), "", List.of()),
-          page -> page.add(Line.GOOD, "no changes: " + name + " already exists"));
-      return ExitCode.OK;
+      return JobStarter.unchanged(context, "no changes: " + name + " already exists");
     }
     return new JobStarter(context, options)
         .run(

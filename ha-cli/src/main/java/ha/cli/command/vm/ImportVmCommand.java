@@ -12,6 +12,7 @@ import ha.cli.command.volume.StorageOptions;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.model.NodeName;
+import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Sizes;
 import ha.model.message.Fix;
@@ -19,6 +20,7 @@ import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
 import ha.model.vm.VmSizes;
 import ha.model.vm.VmSpec;
+import ha.setup.preflight.VmReadiness;
 import ha.vm.InlineVms;
 import ha.vm.InvalidVmException;
 import ha.vm.OvaArchive;
@@ -129,12 +131,30 @@ final class ImportVmCommand implements Callable<Integer> {
           Kind.INVALID,
           VolumeError.OVA_INVALID,
           file + " cannot be imported, because " + e.getMessage(),
-          Fix.advice("copy the file again, or export a single VM again without compression"));
+          remedy());
     } catch (IOException e) {
       throw new CommandFailure(
-          Kind.REFUSED, VolumeError.VM_SOURCE_UNUSABLE, file + " cannot be read: " + e);
+          Kind.REFUSED,
+          VolumeError.VM_SOURCE_UNUSABLE,
+          file + " cannot be read: " + e,
+          Fix.advice("check the file's permissions and its disk, and repeat the command"));
     }
     return starter.run(request);
+  }
+
+  /** VMware ESXi exports a descriptor and its disks as separate files. */
+  private Fix remedy() {
+    String base = String.valueOf(file.getFileName());
+    return base.endsWith(".ovf")
+        ? Fix.run(
+                "tar",
+                "-cf",
+                base.replaceFirst("ovf$", "ova"),
+                "-C",
+                file.toAbsolutePath().resolveSibling(""),
+                ".")
+            .after("if its directory contains only this export, pack the files with")
+        : Fix.advice("copy the file again, or export a single VM again without compression");
   }
 
   /** With JSON output, the standard output has only the job. */
@@ -154,11 +174,11 @@ final class ImportVmCommand implements Callable<Integer> {
             .formatted(
                 file,
                 vm.name(),
-                counted(vm.cpus(), "CPU"),
+                Phrases.counted(vm.cpus(), "CPU"),
                 Sizes.rounded(vm.memoryBytes()),
                 vm.uefi() ? (vm.secureBoot() ? "UEFI with Secure Boot" : "UEFI") : "BIOS",
-                counted(vm.disks().size(), "disk"),
-                counted(vm.networks().size(), "network interface")));
+                Phrases.counted(vm.disks().size(), "disk"),
+                Phrases.counted(vm.networks().size(), "network interface")));
     if (vm.networks().isEmpty()) {
       page.add(Line.WARNING, "The VM gets a network interface, although the file has none.");
     } else if (!newMacs && vm.networks().stream().anyMatch(network -> network.mac().isEmpty())) {
@@ -171,19 +191,15 @@ final class ImportVmCommand implements Callable<Integer> {
     }
   }
 
-  private static String counted(int count, String noun) {
-    return count + " " + noun + (count == 1 ? "" : "s");
-  }
-
   private VolumeRequest.CreateVm request(OvaVm vm) {
     NodeName here = new Session(context).here();
     String path = file.toAbsolutePath().normalize().toString();
     Optional<HypervisorType> type =
         Optional.ofNullable(hypervisor).map(CreateVmCommand::hypervisor);
     SortedMap<String, String> values =
-        vm.hardware(type.map(HypervisorType.XEN::equals).orElseGet(ImportVmCommand::isDom0));
+        vm.hardware(type.map(HypervisorType.XEN::equals).orElseGet(VmReadiness::isXenHost));
     for (int i = 1; i < vm.disks().size(); i++) {
-      String disk = "disks.disk" + (i + 1) + ".";
+      String disk = "disks.disk" + number(i, vm.disks()) + ".";
       switch (vm.disks().get(i)) {
         case OvaVm.OvaEmptyDisk empty -> values.put(disk + "size", VmSizes.text(empty.bytes()));
         case OvaVm.OvaImage image -> {
@@ -217,6 +233,12 @@ final class ImportVmCommand implements Callable<Integer> {
         values);
   }
 
+  /** The leader adds the devices in the order of their names, so 02 must come before 10. */
+  private static String number(int index, List<?> devices) {
+    String digits = String.valueOf(index + 1);
+    return "0".repeat(String.valueOf(devices.size()).length() - digits.length()) + digits;
+  }
+
   /** Separate networks are joined on one bridge only on request. */
   private void addNetworks(OvaVm vm, Map<String, String> values) {
     List<String> names = vm.networks().stream().map(OvaVm.OvaNetwork::name).distinct().toList();
@@ -233,7 +255,8 @@ final class ImportVmCommand implements Callable<Integer> {
     }
     for (int i = 0; i < vm.networks().size(); i++) {
       OvaVm.OvaNetwork network = vm.networks().get(i);
-      String prefix = "networks." + InlineVms.NETWORK + (i == 0 ? "" : i + 1) + ".";
+      String prefix =
+          "networks." + InlineVms.NETWORK + (i == 0 ? "" : number(i, vm.networks())) + ".";
       if (vm.networks().size() > 1) {
         values.put(
             prefix + "bridge",
@@ -262,13 +285,5 @@ final class ImportVmCommand implements Callable<Integer> {
           "'" + vm.name() + "' cannot be used as the name of a VM", "add --name NAME");
     }
     return new ResourceId(plain);
-  }
-
-  private static boolean isDom0() {
-    try {
-      return Files.readString(Path.of("/proc/xen/capabilities")).contains("control_d");
-    } catch (IOException e) {
-      return false;
-    }
   }
 }
