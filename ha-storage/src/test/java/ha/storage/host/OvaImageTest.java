@@ -9,6 +9,8 @@ import ha.api.job.VmHost;
 import ha.model.NodeName;
 import ha.model.vm.DiskImage;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -59,6 +61,24 @@ final class OvaImageTest {
         .isEqualTo(new VmHost.InspectedImage(content.length, Optional.empty()));
     image.copy(target.toString(), 0, MIB);
     image.copy(target.toString(), MIB, 2 * MIB);
+
+    assertThat(Arrays.mismatch(Files.readAllBytes(target), content)).isEqualTo(-1);
+  }
+
+  /** Unlike qemu-img, VMware writes the valid header at the end, between two marker sectors. */
+  @Test
+  void findsTheFooterOfADiskInsideTheArchive() throws Exception {
+    byte[] disk = Files.readAllBytes(directory.resolve("disk"));
+    int end = Math.ceilDiv(disk.length, 512) * 512;
+    ByteBuffer export = ByteBuffer.allocate(end + 3 * 512).order(ByteOrder.LITTLE_ENDIAN);
+    export.put(disk).putLong(56, -1); // The offset of the grain directory.
+    export.putLong(end, 1).putInt(end + 12, 3).put(end + 512, disk, 0, 512);
+    Files.write(directory.resolve("disk"), export.array());
+    ImageTools image = packed(DiskImage.ImageFormat.VMDK);
+    Path target = Files.write(directory.resolve("target"), new byte[content.length]);
+
+    assertThat(image.inspect().obstacle()).isEmpty();
+    image.copy(target.toString(), 0, content.length);
 
     assertThat(Arrays.mismatch(Files.readAllBytes(target), content)).isEqualTo(-1);
   }
