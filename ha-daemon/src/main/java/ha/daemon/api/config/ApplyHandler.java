@@ -128,6 +128,7 @@ public final class ApplyHandler {
   private Considered commit(
       ApplyRequest request, Definitions next, ApplyAnswer answer, String author, ApiView s) {
     List<LedgerEntry> entries = entries(request.yaml(), next, author, request.reason(), s);
+    entries.addAll(RemovedOverrides.lift(next, author, s));
     return new Considered.ToRecord(
         entries, true, (cursor, record) -> recorded(answer, request.yaml(), cursor, record));
   }

@@ -9,10 +9,13 @@ import ha.api.Endpoints;
 import ha.api.PlanSummary;
 import ha.daemon.api.Ended;
 import ha.daemon.api.HandlerScene;
+import ha.daemon.call.ApiEffect;
 import ha.model.Incarnation;
 import ha.model.ResourceId;
+import ha.model.Role;
 import ha.model.json.Json;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.Revision;
 import ha.model.message.Code;
 import ha.model.plan.Plan;
@@ -137,5 +140,33 @@ final class RemovalPreviewTest extends HandlerScene {
         .map(PlannedAction.Operation.class::cast)
         .extracting(o -> o.operation() + " " + o.base(), o -> o.timeout().toSeconds())
         .contains(tuple("stop vm", 333L), tuple("demote disk", 77L));
+  }
+
+  @Test
+  void removalLiftsTheOverridesOfTheResource() {
+    ResourceId vm = new ResourceId("vm");
+    for (ResourceId id : List.of(vm, WEB)) {
+      commit(new LedgerEntry.OverrideSet(AT, stop(id), "root", ""));
+    }
+    commit(
+        new LedgerEntry.OverrideSet(
+            AT, new OperatorOverride.Unmanaged(vm, Optional.empty()), "root", ""));
+    commit(
+        new LedgerEntry.OverrideSet(AT, stop(new ResourceId("disk")), "root", "", Optional.of(7L)));
+
+    String body = Json.text(new ApplyRequest("f.yaml", YAML, false, Optional.empty(), ""));
+    for (ApiEffect effect : call(Endpoints.APPLY, "", body, leading())) {
+      if (effect instanceof ApiEffect.Commit appended) {
+        appended.entries().forEach(this::commit);
+      }
+    }
+
+    assertThat(record.overrides())
+        .extracting(fact -> fact.override().key())
+        .containsExactlyInAnyOrder("target-role/web", "target-role/disk");
+  }
+
+  private static OperatorOverride stop(ResourceId id) {
+    return new OperatorOverride.TargetRole(id, Role.STOPPED, Optional.empty());
   }
 }
