@@ -11,6 +11,7 @@ import ha.model.ledger.ClusterRecord.OverrideFact;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.StaysOff;
+import ha.model.message.Fix;
 import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.vm.MigrationProgress;
 import ha.policy.Scheduler;
@@ -149,5 +150,13 @@ class CancelTest extends HandlerScene {
 
   private void submit(Order order) {
     entries(order).forEach(this::commit);
+  }
+
+  @Test
+  void aNameWithoutItsRequestSuggestsThePendingRequests() {
+    submit(new Order.RestartOrder(WEB, ""));
+    submit(new Order.TargetRoleOrder(WEB, Role.STOPPED, Optional.empty(), ""));
+    assertThat(error(order(new Order.CancelOrder("web", ""), leading())).fixes())
+        .containsExactly(Fix.hactl("cancel", "restart/web"));
   }
 }

@@ -41,12 +41,7 @@ record CancelHandler(ApiView situation, Definitions definitions, String author) 
             .override(key)
             .map(OverrideFact::override)
             .filter(Order.CancelOrder::appliesTo)
-            .orElseThrow(() ->
-                new Refusal(
-                    Kind.NOT_FOUND,
-                    RequestError.NO_SUCH_REQUEST,
-                    "there is no pending request '" + key + "'",
-                    Fix.hactl("cancel").after("list the pending requests")));
+            .orElseThrow(() -> notFound(key));
     List<LedgerEntry> entries = new ArrayList<>();
     entries.add(new LedgerEntry.OverrideLifted(situation.at(), key, author, order.reason()));
     if (request instanceof OperatorOverride.FenceWanted fence) {
@@ -57,6 +52,23 @@ record CancelHandler(ApiView situation, Definitions definitions, String author) 
       }
     }
     return accepted(entries, "canceling the request " + key);
+  }
+
+  /** Suggests the requests for a resource or node, if only its name was given. */
+  private Refusal notFound(String key) {
+    Fix[] meant =
+        situation.record().overrides().stream()
+            .map(OverrideFact::override)
+            .filter(one -> Order.CancelOrder.appliesTo(one) && one.key().endsWith("/" + key))
+            .map(one -> Fix.hactl("cancel", one.key()))
+            .toArray(Fix[]::new);
+    return new Refusal(
+        Kind.NOT_FOUND,
+        RequestError.NO_SUCH_REQUEST,
+        "there is no pending request '" + key + "'",
+        meant.length > 0
+            ? meant
+            : new Fix[] {Fix.hactl("cancel").after("list the pending requests")});
   }
 
   /**
