@@ -298,7 +298,8 @@ final class EventAlerts {
         Spelling.of(kind) + " " + node,
         false,
         at,
-        at,
+        // The survivor of two nodes can record a loss only after the fence.
+        told.entry() instanceof LedgerEntry.NodeLost lost ? lost.began() : at,
         Optional.of(node),
         Optional.empty(),
         event.text(),

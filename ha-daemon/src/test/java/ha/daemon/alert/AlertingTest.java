@@ -17,6 +17,7 @@ import ha.model.definition.AgentRef;
 import ha.model.definition.AlertKind;
 import ha.model.json.Json;
 import ha.model.ledger.LedgerEntry;
+import ha.model.ledger.NodeLoss;
 import ha.model.message.Fix;
 import ha.model.message.ProblemKind;
 import ha.model.plan.Problem;
@@ -364,5 +365,21 @@ class AlertingTest {
 
     assertThat(box.pending()).hasSize(Mailbox.MOST).startsWith(alerts.get(0), alerts.get(6));
     assertThat(box.dropped()).isEqualTo(5);
+  }
+
+  @Test
+  void aLossThatIsRecordedLateHasItsOwnTime() throws InterruptedException {
+    try (AlertScene scene = mail()) {
+      Instant lost = scene.wall();
+      scene.pass(600);
+      NodeLoss loss =
+          new NodeLoss(NodeLoss.Cause.NO_HEARTBEAT, Optional.of(lost), lost.plusSeconds(1));
+      scene.commit(
+          new LedgerEntry.NodeLost(
+              scene.wall(), BOB, new Incarnation(1), "no heartbeat", Optional.of(loss)));
+      scene.pass(60);
+
+      assertThat(scene.taken.getFirst().alerts().getFirst().since()).isEqualTo(lost);
+    }
   }
 }
