@@ -10,6 +10,7 @@ import ha.api.OrderAccepted;
 import ha.api.OrderRequest;
 import ha.api.Queries;
 import ha.api.Reply;
+import ha.api.RequestError;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.ledger.Revision;
@@ -56,9 +57,20 @@ public final class Session {
     boolean takesLong = LONG_ONES.stream().anyMatch(one -> one.path().equals(endpoint.path()));
     Reply<A> reply = client.call(endpoint, request, takesLong ? grace : Duration.ZERO);
     if (reply instanceof Reply.Failed<A> failed) {
-      throw new CommandFailure(failed.error());
+      throw failed.error().is(RequestError.NO_SUCH_ENDPOINT)
+          ? olderDaemon(failed.error())
+          : new CommandFailure(failed.error());
     }
     return ((Reply.Done<A>) reply).answer();
+  }
+
+  /** Explains the error of a daemon that does not know an endpoint. */
+  public static CommandFailure olderDaemon(ApiError error) {
+    return new CommandFailure(
+        error.kind(),
+        RequestError.NO_SUCH_ENDPOINT,
+        error.message() + "; this node or the leader runs an older version of the daemon",
+        Fix.hactl("upgrade"));
   }
 
   /** As {@link #ask(Endpoint, Record)}, without parameters. */
