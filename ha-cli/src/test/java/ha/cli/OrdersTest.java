@@ -374,7 +374,9 @@ class OrdersTest extends CommandTest {
 
     Run run = run().terminal().typing("bob\nburnt down\ny\n").hactl("quorum", "lead-alone");
 
-    assertThat(run.out()).contains("✖ no quorum: just started; waiting for bob");
+    assertThat(run.out())
+        .contains("The status reports: just started; waiting for bob")
+        .contains("✖ no quorum: just started; waiting for bob");
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
     assertThat(orders())
         .containsExactly(new Order.LeadAloneOrder(List.of(Samples.BOB), "burnt down"));

@@ -105,6 +105,7 @@ public record QuorumCommands(Context context) {
               .orElse("");
       runner.confirm(
           List.of(
+              "The status reports: " + status.quorum().reason() + ".",
               status.answeredBy()
                   + " will become the leader and start every resource that it can run.",
               "Newer configuration or data that exists only on "
