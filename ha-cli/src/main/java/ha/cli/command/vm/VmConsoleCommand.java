@@ -1,5 +1,6 @@
 package ha.cli.command.vm;
 
+import ha.api.ClusterStatus;
 import ha.api.VmErrors;
 import ha.cli.CommandFailure;
 import ha.cli.Context;
@@ -36,35 +37,43 @@ final class VmConsoleCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Session session = new Session(context);
-    ClusterVm vm = settled(session);
+    awaitSettled(session, false);
+    ClusterVm vm = ClusterVm.named(session, name);
     NodeName node = vm.node().orElseThrow(() -> new CommandFailure(VmErrors.notRunning(name)));
     while (true) {
       context.err().println("Connecting to " + name + " on " + node + ". Press Ctrl+] to leave.");
       List<String> command = vm.config().consoleCommand(session.here(), node, List.of());
       int code = new LocalTools(context).interactive(command);
       // A migration ends the connection.
-      NodeName next = settled(session).node().orElse(node);
-      if (next.equals(node)) {
+      boolean interrupted = awaitSettled(session, true);
+      vm = ClusterVm.named(session, name);
+      if (vm.node().isEmpty() || (!interrupted && vm.node().get().equals(node))) {
         return code == 0 ? ExitCode.OK : ExitCode.FAILED;
       }
-      node = next;
+      node = vm.node().get();
     }
   }
 
-  private ClusterVm settled(Session session) {
-    ClusterVm vm = ClusterVm.named(session, name);
-    if (vm.isChanging()) {
-      context
-          .err()
-          .println(
-              "Waiting until "
-                  + name
-                  + " has started, stopped or migrated. Press Ctrl+C to leave.");
+  /** Waits until the VM has started, stopped or migrated, and returns whether it had to wait. */
+  private boolean awaitSettled(Session session, boolean wasRunning) {
+    if (!isChanging(session, wasRunning)) {
+      return false;
     }
-    while (vm.isChanging()) {
+    context
+        .err()
+        .println(
+            "Waiting until " + name + " has started, stopped or migrated. Press Ctrl+C to leave.");
+    do {
       LockSupport.parkNanos(POLL.toNanos());
-      vm = ClusterVm.named(session, name);
-    }
-    return vm;
+    } while (isChanging(session, wasRunning));
+    return true;
+  }
+
+  /** No operation of the VM runs between the stop and the start of a restart. */
+  private boolean isChanging(Session session, boolean wasRunning) {
+    ClusterStatus status = session.status();
+    ClusterVm vm = ClusterVm.named(session, status, name);
+    return vm.isChanging()
+        || (wasRunning && !vm.state().runs() && status.leader().isPresent() && !status.settled());
   }
 }
