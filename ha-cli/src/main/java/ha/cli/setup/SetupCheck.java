@@ -15,20 +15,26 @@ import ha.setup.preflight.SetupCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
 
 /** Verifies that the new cluster is healthy, and that its nodes can fence each other. */
 record SetupCheck(Context context, SetupQuestions questions) {
+  private static final int MAX_ATTEMPTS = 3;
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
 
   /** Tests the fence devices of both nodes, and offers a real power cycle. */
   int of(String here, String joined) throws SetupFailure {
-    int proven =
-        Math.max(
-            NestedCommand.run(context, List.of("fence", "test", joined)),
-            NestedCommand.run(context, List.of("fence", "test", here)));
-    int whole = NestedCommand.run(context, List.of("status"));
+    int proven = Math.max(run("fence", "test", joined), run("fence", "test", here));
+    int whole = run("status");
     if (proven != ExitCode.OK || whole != ExitCode.OK) {
+      questions
+          .dialogue()
+          .say(
+              "The setup is complete, but a check has failed. Fix the cause, and then run: hactl"
+                  + " fence test "
+                  + joined
+                  + " --power-cycle");
       return ExitCode.FAILED;
     }
     limit(new Session(context).definitions(), joined).forEach(questions.dialogue()::say);
@@ -37,6 +43,25 @@ record SetupCheck(Context context, SetupQuestions questions) {
     return really
         ? NestedCommand.run(context, List.of("fence", "test", joined, "--power-cycle", "--yes"))
         : ExitCode.OK;
+  }
+
+  private int run(String... words) throws SetupFailure {
+    return retried(() -> NestedCommand.run(context, List.of(words)), this::awaitWhole);
+  }
+
+  /** Waits until the cluster is healthy. */
+  interface HealthWait {
+    void await() throws SetupFailure;
+  }
+
+  /** Repeats a command that found no leader. On a busy server, a late heartbeat is enough. */
+  static int retried(IntSupplier command, HealthWait health) throws SetupFailure {
+    int code = command.getAsInt();
+    for (int attempt = 1; attempt < MAX_ATTEMPTS && code == ExitCode.NO_QUORUM; attempt++) {
+      health.await();
+      code = command.getAsInt();
+    }
+    return code;
   }
 
   /** The warning for a cluster whose fence devices all lose power with their servers. */

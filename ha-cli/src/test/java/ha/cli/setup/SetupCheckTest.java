@@ -2,8 +2,12 @@ package ha.cli.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ha.cli.ExitCode;
 import ha.model.definition.Definitions;
 import ha.model.yaml.YamlReader;
+import ha.setup.SetupFailure;
+import java.util.Iterator;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SetupCheckTest {
@@ -24,6 +28,28 @@ class SetupCheckTest {
                 + more)
         .definitions()
         .orElseThrow();
+  }
+
+  @Test
+  void aCheckIsRepeatedOnlyAfterALostLeaderHasBeenReplaced() throws SetupFailure {
+    assertThat(steps(ExitCode.NO_QUORUM, ExitCode.OK)).isEqualTo("run wait run 0");
+    assertThat(steps(ExitCode.FAILED)).isEqualTo("run " + ExitCode.FAILED);
+    assertThat(steps(ExitCode.NO_QUORUM, ExitCode.NO_QUORUM, ExitCode.NO_QUORUM))
+        .isEqualTo("run wait run wait run " + ExitCode.NO_QUORUM);
+  }
+
+  /** The steps for a command with these exit codes, and then the result. */
+  private static String steps(Integer... codes) throws SetupFailure {
+    Iterator<Integer> next = List.of(codes).iterator();
+    StringBuilder steps = new StringBuilder();
+    int code =
+        SetupCheck.retried(
+            () -> {
+              steps.append("run ");
+              return next.next();
+            },
+            () -> steps.append("wait "));
+    return steps.append(code).toString();
   }
 
   @Test
