@@ -62,6 +62,7 @@ final class CreateVmTest {
   private HypervisorType hypervisor = HypervisorType.KVM;
   private Optional<String> imageObstacle = Optional.empty();
   private List<String> missingOnBob = List.of();
+  private Optional<String> problemOfBob = Optional.empty();
   private List<String> bridgesOfBob = List.of("br0", "virbr0");
   private List<String> domainsOfBob = List.of();
   private Optional<Long> isoOnBob = Optional.of(GIB);
@@ -188,6 +189,14 @@ final class CreateVmTest {
     assertRefused("bob already has a VM named 'web'");
     missingOnBob = List.of("qemu-utils");
     assertRefused("bob lacks qemu-utils");
+  }
+
+  @Test
+  void suggestsEmulationWithoutKvm() {
+    problemOfBob = Optional.of("/dev/kvm does not exist");
+    assertThatThrownBy(() -> submit(false))
+        .isInstanceOfSatisfying(
+            Refusal.class, e -> assertThat(e.error().remedy()).contains("--hypervisor qemu"));
   }
 
   @Test
@@ -367,8 +376,8 @@ final class CreateVmTest {
                 new VmHost(
                     hypervisor,
                     missingOnBob,
-                    Optional.empty(),
-                    Optional.of(bob),
+                    problemOfBob,
+                    Optional.of(bob).filter(_ -> problemOfBob.isEmpty()),
                     bridgesOfBob,
                     Optional.of(new InspectedImage(3 * GIB, imageObstacle)),
                     isoOnBob))));

@@ -167,16 +167,14 @@ public final class LiveHost {
   private void watchdog() {
     if (config.watchdog().isEmpty()
         && AutomaticWatchdogs.timeout(definitions, config.node()).isEmpty()) {
-      String configure = "set 'watchdog' in had.yaml and restart the daemon";
       issues.add(
           Watchdogs.concerns(source, Watchdogs.of(source)).stream()
               .findFirst()
-              .map(issue -> issue.withRemedy(issue.remedy() + "; then " + configure))
               .orElse(
                   PreflightIssue.warns(
                       SetupCode.WATCHDOG_UNAVAILABLE,
                       "the server has a watchdog, but the daemon does not use it",
-                      configure)));
+                      Watchdogs.CONFIGURE)));
     }
   }
 

@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 
 /** Finds the host's watchdog devices and the programs that use them. */
 final class Watchdogs {
+  static final String CONFIGURE = "set 'watchdog' in had.yaml and restart the daemon";
+
   /** The identity of softdog, which needs no hardware but fails if the kernel hangs. */
   private static final String SOFTWARE = "Software Watchdog";
 
@@ -68,7 +70,7 @@ final class Watchdogs {
               SetupCode.WATCHDOG_UNAVAILABLE,
               "there is no watchdog to reset this server if its daemon hangs; a watchdog is"
                   + " recommended but optional",
-              "modprobe softdog && " + atEachBoot(source)));
+              "modprobe softdog && " + atEachBoot(source) + "; then " + CONFIGURE));
     }
     WatchdogFound best = watchdogs.getFirst();
     return best.user().filter(user -> !OURS.contains(user)).stream()
@@ -76,7 +78,7 @@ final class Watchdogs {
             PreflightIssue.warns(
                 SetupCode.WATCHDOG_UNAVAILABLE,
                 best.device() + " is in use by " + user + ", so the cluster cannot use it",
-                release(user)))
+                release(user) + "; then " + CONFIGURE))
         .toList();
   }
 

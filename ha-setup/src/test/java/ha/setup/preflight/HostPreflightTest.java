@@ -153,7 +153,9 @@ class HostPreflightTest {
     Files.delete(machine.root().resolve("sys/class/watchdog/watchdog0"));
     assertThat(look().concerns())
         .extracting(PreflightIssue::remedy)
-        .containsExactly("modprobe softdog && echo softdog > /etc/modules-load.d/softdog.conf");
+        .containsExactly(
+            "modprobe softdog && echo softdog > /etc/modules-load.d/softdog.conf; then set"
+                + " 'watchdog' in had.yaml and restart the daemon");
     assertThat(look().concernsWithAutomaticWatchdog()).isEmpty();
 
     machine.file(

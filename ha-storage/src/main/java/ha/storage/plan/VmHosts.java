@@ -77,12 +77,17 @@ final class VmHosts {
         host.hypervisor() == HypervisorType.XEN
             ? "boot the node with Xen, and check that the command xl info works"
             : "enable virtualization in the firmware, and check that libvirtd is running";
+    List<Fix> fixes = new ArrayList<>(List.of(Fix.advice(advice)));
+    if (host.hypervisor() == HypervisorType.KVM) {
+      fixes.add(
+          Fix.advice("for a slow test VM without KVM, use hactl vm create --hypervisor qemu"));
+    }
     return host.facts()
         .orElseThrow(() ->
             unsuitable(
                 "%s cannot run %s guests: %s"
                     .formatted(node, host.hypervisor().text(), host.problem().orElse("")),
-                Fix.advice(advice)));
+                fixes.toArray(Fix[]::new)));
   }
 
   void requireFreeName(ResourceId name) throws Refusal {
