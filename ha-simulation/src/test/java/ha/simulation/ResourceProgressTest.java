@@ -40,6 +40,22 @@ final class ResourceProgressTest {
             e -> e.kind() == ProgressPage.Kind.FAILED && e.resource().equals(Optional.of(vm)));
   }
 
+  @Test
+  void omitsSuccessfulNotifications() {
+    String cursor =
+        cluster
+            .ask(
+                Endpoints.ORDER,
+                new OrderRequest(new Order.RestartOrder(new ResourceId("disk"), "")))
+            .read(OrderAccepted.class)
+            .cursor();
+
+    assertThat(progressAfter(20, cursor).events())
+        .extracting(ProgressPage.ProgressEvent::text)
+        .anyMatch(text -> text.startsWith("demote disk"))
+        .noneMatch(text -> text.startsWith("notify"));
+  }
+
   private ProgressPage progressAfter(int seconds, String cursor) {
     cluster.pacer.advance(Duration.ofSeconds(seconds));
     List<ProgressPage> pages = new ArrayList<>();

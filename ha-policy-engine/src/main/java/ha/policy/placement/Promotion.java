@@ -1,5 +1,6 @@
 package ha.policy.placement;
 
+import ha.model.Phrases;
 import ha.model.Role;
 import ha.model.Score;
 import ha.model.ledger.OperatorOverride.Move;
@@ -228,13 +229,12 @@ final class Promotion {
       return Optional.empty(); // A migrating VM needs its volume on both nodes.
     }
     if (promoted >= clone.limits.promoted()) {
+      List<Node> others = places.facts.nodes.stream().filter(n -> promotedOn[n.index] > 0).toList();
+      String where =
+          others.isEmpty() ? " is not promoted" : " is promoted on " + Phrases.few(others, 3, ", ");
       return Optional.of(
           Reason.of(
-              "promoted-max",
-              clone
-                  + " already has the maximum number of promoted instances ("
-                  + clone.limits.promoted()
-                  + ")"));
+              "promoted-max", clone + where + ", and promoted-max is " + clone.limits.promoted()));
     }
     Node node = places.placeOf(instance);
     boolean incomplete = instance.primitives().stream().anyMatch(p -> places.assigned(p) == null);

@@ -329,7 +329,7 @@ final class Execution {
     }
     transition.running(index);
     member.run(action, step);
-    if (!action.operation().equals("monitor")) {
+    if (!action.operation().equals("monitor") && !action.operation().equals("notify")) {
       step.progress(
           Kind.BEGAN,
           Optional.of(action.resource()),
