@@ -192,7 +192,7 @@ public record FirstServer(SetupQuestions questions, FutureNode machine, HostFact
     return here.addresses().stream()
         .filter(address -> address.unfit().isEmpty())
         .map(OwnAddress::address)
-        .limit(LinksConfig.MOST_LINKS)
+        .limit(LinksConfig.MAX_LINKS)
         .collect(joining(", "));
   }
 
@@ -207,8 +207,8 @@ public record FirstServer(SetupQuestions questions, FutureNode machine, HostFact
   }
 
   private String linksObjection(String answer) {
-    if (words(answer).size() > LinksConfig.MOST_LINKS) {
-      return "a node can have at most " + LinksConfig.MOST_LINKS + " links";
+    if (words(answer).size() > LinksConfig.MAX_LINKS) {
+      return "a node can have at most " + LinksConfig.MAX_LINKS + " links";
     }
     List<String> own = here.addresses().stream().map(OwnAddress::address).toList();
     Optional<String> foreign = words(answer).stream().filter(a -> !own.contains(a)).findFirst();

@@ -28,15 +28,15 @@ public final class LinkTarget implements FuzzTarget, WireEvents {
   private static final InetSocketAddress ANY_PORT =
       new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
-  private final KeyRing keys = KeyRing.of(Datagram.digest(CLUSTER));
-  private final PrivateNodeKey ownKey = PrivateNodeKey.of(Datagram.digest("a"));
-  private final PrivateNodeKey peerKey = PrivateNodeKey.of(Datagram.digest("b"));
+  private final KeyRing keys = KeyRing.of(PacketFormat.digest(CLUSTER));
+  private final PrivateNodeKey ownKey = PrivateNodeKey.of(PacketFormat.digest("a"));
+  private final PrivateNodeKey peerKey = PrivateNodeKey.of(PacketFormat.digest("b"));
   private final PairSecret pair = PairSecret.of(peerKey, ownKey.shown()).orElseThrow();
   private final DatagramChannel sink = DatagramChannel.open().bind(ANY_PORT);
   private final InetSocketAddress source = (InetSocketAddress) sink.getLocalAddress();
   private final OutgoingSession proven = session();
   private final OutgoingSession unproven = session();
-  private final byte[] sealed = new byte[Datagram.LONGEST];
+  private final byte[] sealed = new byte[PacketFormat.MAX_LENGTH];
   private final Wire wire;
   private long nowNanos = System.nanoTime();
 
@@ -63,14 +63,14 @@ public final class LinkTarget implements FuzzTarget, WireEvents {
             config, PeerIdentity.draw(SELF, incarnation), Thread.ofPlatform().factory(), this);
     Salt challenge = Objects.requireNonNull(wire.peers().get(PEER.name())).challenge(nowNanos);
     byte[] hello = hello(challenge, wire.sender().salt()).encode();
-    take(sealed, proven.seal(pair, Datagram.HELLO, hello, 0, hello.length, sealed));
+    take(sealed, proven.seal(pair, PacketFormat.HELLO, hello, 0, hello.length, sealed));
   }
 
   private OutgoingSession session() {
     return new OutgoingSession(
         keys.sealing(),
-        Datagram.clusterTag(CLUSTER),
-        Datagram.nodeTag(PEER.name()),
+        PacketFormat.clusterTag(CLUSTER),
+        PacketFormat.nodeTag(PEER.name()),
         Sender.newCipher());
   }
 
@@ -86,46 +86,46 @@ public final class LinkTarget implements FuzzTarget, WireEvents {
   public List<byte[]> seeds() {
     Hello hello = hello(Salt.NONE, Salt.NONE);
     byte[] piece = new byte[PacketFragments.HEADER + 5];
-    PacketFragments.cut(0, Datagram.BEAT, ByteBuffer.allocate(4), 0, piece.length, piece);
-    byte[] raw = new byte[Datagram.SHORTEST + 8];
-    int keyId = BigEndian.intAt(sealed, Datagram.KEY_ID);
-    Datagram.putHeader(
-        raw, Datagram.FOR_ALL, keyId, Datagram.clusterTag(CLUSTER), new Salt(3, 4), 1);
+    PacketFragments.cut(0, PacketFormat.BEAT, ByteBuffer.allocate(4), 0, piece.length, piece);
+    byte[] raw = new byte[PacketFormat.MIN_LENGTH + 8];
+    int keyId = BigEndian.intAt(sealed, PacketFormat.KEY_ID);
+    PacketFormat.putHeader(
+        raw, PacketFormat.FOR_ALL, keyId, PacketFormat.clusterTag(CLUSTER), new Salt(3, 4), 1);
     return List.of(
         Tagged.of(0, raw),
-        seed(1, Datagram.BEAT, new byte[4]),
-        seed(1, Datagram.PING, new byte[Long.BYTES]),
-        seed(1, Datagram.RECEIPT, new LinkReport(List.of(new LinkReport.Entry(5, 1400))).encode(0)),
-        seed(1, Datagram.STACK, StreamFrame.part(1, 0, 4, new byte[4], 0, 4)),
-        seed(1, Datagram.PIECE, piece),
-        seed(1, Datagram.DUPLICATE, hello.encode()),
-        seed(2, Datagram.HELLO, hello.encode()),
+        seed(1, PacketFormat.BEAT, new byte[4]),
+        seed(1, PacketFormat.PING, new byte[Long.BYTES]),
+        seed(1, PacketFormat.LINK_REPORT, new LinkReport(List.of(new LinkReport.Entry(5, 1400))).encode(0)),
+        seed(1, PacketFormat.STACK, StreamFrame.part(1, 0, 4, new byte[4], 0, 4)),
+        seed(1, PacketFormat.FRAGMENT, piece),
+        seed(1, PacketFormat.DUPLICATE, hello.encode()),
+        seed(2, PacketFormat.HELLO, hello.encode()),
         seed(
             3,
-            Datagram.CARD,
+            PacketFormat.KEY_ANNOUNCEMENT,
             new KeyAnnouncement(peerKey.shown(), Optional.empty(), hello).encode()));
   }
 
   @Override
   public boolean accepts(byte[] input) {
     byte[] body = Tagged.body(input);
-    body = Arrays.copyOf(body, Math.min(body.length, Datagram.LONGEST_BODY));
+    body = Arrays.copyOf(body, Math.min(body.length, PacketFormat.MAX_BODY));
     int tag = Tagged.tag(input, 4);
     if (tag == 0 || body.length == 0) {
       return take(body, body.length);
     }
     OutgoingSession session = tag == 1 ? proven : unproven;
-    long unknown = wire.reception().count(PacketReceiver.Verdict.UNPROVEN);
+    long unknown = wire.receiver().count(PacketReceiver.Verdict.UNPROVEN);
     int length = session.seal(tag == 3 ? null : pair, body[0], body, 1, body.length - 1, sealed);
     return take(sealed, length)
-        && (tag != 1 || wire.reception().count(PacketReceiver.Verdict.UNPROVEN) == unknown);
+        && (tag != 1 || wire.receiver().count(PacketReceiver.Verdict.UNPROVEN) == unknown);
   }
 
   /** Delivers a packet, and returns whether it was well-formed. */
   private boolean take(byte[] packet, int length) {
     // Slow enough that the rate limit for new sessions drops nothing.
     nowNanos += 20_000_000;
-    PacketReceiver reception = wire.reception();
+    PacketReceiver reception = wire.receiver();
     long malformed = reception.count(PacketReceiver.Verdict.MALFORMED);
     reception.take(
         new PacketReceiver.Origin(new LocalLink(0, source), source, false),

@@ -282,7 +282,7 @@ public final class Controller {
     }
   }
 
-  private void agreed(AgreementEffect.News news, Step step) {
+  private void agreed(AgreementEffect.Notification news, Step step) {
     switch (news) {
       case AgreementEffect.Leading e -> leading(e, step);
       case AgreementEffect.Following e -> following(e, step);
@@ -290,8 +290,8 @@ public final class Controller {
       case AgreementEffect.Committed e ->
           committed(new Position(e.term(), e.index()), e.entry(), step);
       case AgreementEffect.Restored e -> restored(e, step);
-      case AgreementEffect.Reborn e -> local.reborn(e.incarnation());
-      case AgreementEffect.Disowned ignored -> {
+      case AgreementEffect.NewIncarnation e -> local.reborn(e.incarnation());
+      case AgreementEffect.Evicted ignored -> {
         withoutLeader.disowned();
         local.leave(step);
       }

@@ -198,7 +198,7 @@ final class Fencings {
     return Optional.empty();
   }
 
-  void breakOff(AgreementEffect.BreakOffFence e, List<CoreEffect> out) {
+  void breakOff(AgreementEffect.AbortFence e, List<CoreEffect> out) {
     open.replaceAll((request, under) -> {
       boolean same = !isOfLeader(request) && under.wanted() && under.node().equals(e.node());
       if (same) {

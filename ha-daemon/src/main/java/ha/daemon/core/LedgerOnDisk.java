@@ -1,6 +1,6 @@
 package ha.daemon.core;
 
-import ha.membership.ledger.Durable;
+import ha.membership.ledger.PersistentState;
 import ha.membership.ledger.LogEntry;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
@@ -15,17 +15,17 @@ import java.util.function.Function;
  * then, the cluster would appear unconfigured.
  */
 record LedgerOnDisk(ClusterRecord record, Definitions definitions) {
-  static ClusterRecord snapshot(Durable durable) {
-    String state = durable.snapshot().state();
+  static ClusterRecord snapshot(PersistentState stored) {
+    String state = stored.snapshot().state();
     return state.isEmpty()
         ? ClusterRecord.EMPTY
         : EntryLimits.FIELDS.clamp(Json.read(state, ClusterRecord.class));
   }
 
   /** The cluster state after applying all entries that follow {@code snapshot}. */
-  static ClusterRecord all(ClusterRecord snapshot, Durable durable) {
+  static ClusterRecord all(ClusterRecord snapshot, PersistentState stored) {
     ClusterRecord record = snapshot;
-    for (LogEntry entry : durable.entries()) {
+    for (LogEntry entry : stored.entries()) {
       record = record.apply(entry.position(), entry.entry());
     }
     return record;

@@ -24,7 +24,7 @@ import ha.membership.agreement.Agreement;
 import ha.membership.agreement.AgreementConfig;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
-import ha.membership.ledger.Durable;
+import ha.membership.ledger.PersistentState;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -93,7 +93,7 @@ public final class NodeCore {
   public NodeCore(
       AgreementConfig config,
       Incarnation incarnation,
-      Durable durable,
+      PersistentState stored,
       Decider decider,
       Function<String, Optional<Definitions>> reader,
       ApiHandler handler,
@@ -112,14 +112,14 @@ public final class NodeCore {
     this.suspendedSince = wall;
     this.counters = new MetricCounters(wall);
     this.began = now;
-    ClusterRecord snapshot = LedgerOnDisk.snapshot(durable);
-    ClusterRecord all = LedgerOnDisk.all(snapshot, durable);
+    ClusterRecord snapshot = LedgerOnDisk.snapshot(stored);
+    ClusterRecord all = LedgerOnDisk.all(snapshot, stored);
     this.onDisk = LedgerOnDisk.beyond(snapshot, all, reader);
     this.controller =
         new Controller(self, incarnation, snapshot, reader, new Now(now, wall, false, false));
     controller.startsWith(all);
     this.agreement =
-        new Agreement(config, incarnation, durable, () -> JsonText.of(controller.report()), now);
+        new Agreement(config, incarnation, stored, () -> JsonText.of(controller.report()), now);
     agreement.annotateWith(losses::annotate);
     agreement.takeoverFrom(new TakeoverVolumes(self, controller, reader));
     agreement.awaitRestarts(new VmRestartPolicy(controller));
@@ -250,7 +250,7 @@ public final class NodeCore {
 
   private void carryOut(AgreementEffect effect) {
     switch (effect) {
-      case AgreementEffect.Outward e -> out.add(new CoreEffect.OfAgreement(e));
+      case AgreementEffect.Io e -> out.add(new CoreEffect.OfAgreement(e));
       case AgreementEffect.FencePeer e ->
           fencings
               .begin(e, peerFencing(), out)
@@ -258,8 +258,8 @@ public final class NodeCore {
       case AgreementEffect.RestorePeer e ->
           fencings.restore(e, peerFencing(), out).ifPresent(this::agreement);
       case AgreementEffect.CancelFence e -> fencings.cancel(e, controller.record(), out);
-      case AgreementEffect.BreakOffFence e -> fencings.breakOff(e, out);
-      case AgreementEffect.News e -> {
+      case AgreementEffect.AbortFence e -> fencings.breakOff(e, out);
+      case AgreementEffect.Notification e -> {
         agreed(e);
         controller(new ControllerEvent.Agreed(e));
         detectionReview.retimed(controller).ifPresent(this::agreement);
@@ -267,7 +267,7 @@ public final class NodeCore {
       }
       case AgreementEffect.AppendDone e -> appended(e.token(), true, "");
       case AgreementEffect.AppendFailed e -> appended(e.token(), false, e.why());
-      case AgreementEffect.SilencesEnded e -> detectionReview.ended(e.silences());
+      case AgreementEffect.GapsMeasured e -> detectionReview.ended(e.silences());
       case AgreementEffect.PeerLost e -> {
         say(e.node() + " is lost: " + e.how());
         losses.lost(agreement.loss(e.node(), e.incarnation()));
@@ -276,12 +276,12 @@ public final class NodeCore {
     }
   }
 
-  private void agreed(AgreementEffect.News news) {
+  private void agreed(AgreementEffect.Notification news) {
     switch (news) {
       case AgreementEffect.Leading e -> leading(e);
       case AgreementEffect.Following e -> following(e);
       case AgreementEffect.Suspended e -> suspended(e);
-      case AgreementEffect.Reborn e -> {
+      case AgreementEffect.NewIncarnation e -> {
         say(
             "this daemon continues with the new incarnation (run ID) "
                 + e.incarnation()
@@ -290,7 +290,7 @@ public final class NodeCore {
         life = e.incarnation();
         fencings.wasExcluded();
       }
-      case AgreementEffect.Disowned e -> out.add(new CoreEffect.EndEverything(e.reason()));
+      case AgreementEffect.Evicted e -> out.add(new CoreEffect.EndEverything(e.reason()));
       case AgreementEffect.Committed e -> counters.committed(e.entry());
       case AgreementEffect.Restored ignored -> {}
     }
@@ -383,7 +383,7 @@ public final class NodeCore {
   }
 
   private Now moment() {
-    return new Now(now, wall, agreement.mayAct(now), agreement.isPledged(), agreement.restarting());
+    return new Now(now, wall, agreement.mayAct(now), agreement.hasPromised(), agreement.restarting());
   }
 
   private void controller(ControllerEvent event) {
@@ -419,7 +419,7 @@ public final class NodeCore {
   /** Rechecks the fence, because the node may have become reachable since the plan was made. */
   private void fence(CoreEffect.Fence e) {
     Optional<String> needless =
-        agreement.isComing(e.node())
+        agreement.isJoining(e.node())
             ? Optional.of(e.node() + " is reachable again, so it will not be fenced")
             : fencings.isFulfilling(e);
     List<FenceProgress> known =

@@ -40,7 +40,7 @@ final class WitnessRights {
   static Optional<CoreEvent> admitted(CoreEvent event, Agreement agreement) {
     if (event instanceof CoreEvent.ForAgreement(AgreementEvent.PeerSaid said)
         && agreement.isWitness(said.from())) {
-      return admitted(said.message(), agreement.isPledged())
+      return admitted(said.message(), agreement.hasPromised())
           .map(message ->
               new CoreEvent.ForAgreement(
                   new AgreementEvent.PeerSaid(said.from(), said.incarnation(), message)));

@@ -6,7 +6,7 @@ import ha.daemon.core.NodeCore;
 import ha.daemon.runtime.config.ConfigLoader;
 import ha.membership.agreement.AgreementConfig;
 import ha.membership.agreement.Build;
-import ha.membership.ledger.Durable;
+import ha.membership.ledger.PersistentState;
 import ha.membership.ledger.Electorate;
 import ha.membership.ledger.LedgerStore;
 import ha.model.MonoTime;
@@ -45,8 +45,8 @@ public record Bootstrap(
    *
    * @throws CannotStart if it is missing or invalid
    */
-  static Bootstrap read(NodeConfig config, Durable durable) throws CannotStart {
-    Optional<String> recorded = durable.definitions();
+  static Bootstrap read(NodeConfig config, PersistentState stored) throws CannotStart {
+    Optional<String> recorded = stored.definitions();
     if (recorded.isPresent()) {
       return of(recorded.get(), "stored configuration", false, RestoredStorage.NONE);
     }
@@ -105,7 +105,7 @@ public record Bootstrap(
   public static AgreementConfig agreement(NodeName node, Definitions definitions) {
     return AgreementConfig.of(
         node,
-        Build.of(Product.version()).heldAt(Integer.getInteger(FORMAT, Build.NEWEST)),
+        Build.of(Product.version()).limitedTo(Integer.getInteger(FORMAT, Build.NEWEST)),
         definitions.cluster(),
         Electorate.of(definitions),
         ConfigLoader::electorate,

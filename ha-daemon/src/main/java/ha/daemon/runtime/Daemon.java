@@ -165,7 +165,7 @@ public final class Daemon implements AutoCloseable {
     WarmUp.beforeLinksOpen(selfFence.hasWatchdog());
     // Open the links last, because the other nodes rely on this one as soon as it is reachable.
     messages = new MessageAdapter(links, nodeKeys, loop::post, this::duplicate, this::failed);
-    fences.hearBy(messages.links()::speaks);
+    fences.hearBy(messages.links()::awaitPacket);
   }
 
   /** Adapts the watchdogs, systemd's and the node's own, to the configuration. */
@@ -396,7 +396,7 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.GiveUp ignored ->
           leave(false, "waiting to be fenced: some resources could not be stopped");
       case CoreEffect.Noted e -> blackBox.note(e.kind(), e.text());
-      case CoreEffect.OfAgreement(AgreementEffect.Say e) -> LOG.info(e.sentence());
+      case CoreEffect.OfAgreement(AgreementEffect.Log e) -> LOG.info(e.sentence());
       case CoreEffect.Say e -> LOG.info(e.sentence());
     }
   }

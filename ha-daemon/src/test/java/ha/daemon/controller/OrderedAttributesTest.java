@@ -121,7 +121,7 @@ final class OrderedAttributesTest {
   void whatTheRecordHeldOfTheFormerLifeIsNotSaidOfTheNext() {
     Stage bob = new Stage(BOB, Samples.yaml(List.of(ALICE, BOB), RESOURCES));
     Incarnation former = new Incarnation(1);
-    bob.step(new AgreementEffect.Reborn(new Incarnation(2), "lost"));
+    bob.step(new AgreementEffect.NewIncarnation(new Incarnation(2), "lost"));
     bob.commit(
         new LedgerEntry.TermBegan(
             Samples.EPOCH, new Term(1), ALICE, new TreeMap<>(Map.of(BOB, former))));

@@ -92,7 +92,7 @@ final class Scenario {
       case "reborn" ->
           step(
               words[1],
-              new AgreementEffect.Reborn(cluster.incarnation(new NodeName(words[1])), "lost"));
+              new AgreementEffect.NewIncarnation(cluster.incarnation(new NodeName(words[1])), "lost"));
       case "leave" -> leave(words[1]);
       case "run" -> cluster.pass(time(rest));
       case "clock" -> cluster.setClock(time(rest)); // clock -1h
@@ -239,7 +239,7 @@ final class Scenario {
 
   /** {@code disowned alice}: the other nodes treat alice as confirmed off. */
   private void disowned(String node) {
-    step(node, new AgreementEffect.Disowned("confirmed off"));
+    step(node, new AgreementEffect.Evicted("confirmed off"));
     step(node, new AgreementEffect.Suspended("this life is confirmed off"));
   }
 
@@ -385,7 +385,7 @@ final class Scenario {
         + "\n";
   }
 
-  private void step(String node, AgreementEffect.News news) {
+  private void step(String node, AgreementEffect.Notification news) {
     step(node, new ControllerEvent.Agreed(news));
   }
 

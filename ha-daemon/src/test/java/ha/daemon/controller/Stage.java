@@ -102,7 +102,7 @@ public final class Stage {
     return effects;
   }
 
-  public List<ControllerEffect> step(AgreementEffect.News news) {
+  public List<ControllerEffect> step(AgreementEffect.Notification news) {
     return step(new ControllerEvent.Agreed(news));
   }
 

@@ -158,7 +158,7 @@ public final class Together {
     node(name).step(event, now()).forEach(effect -> carryOut(name, effect));
   }
 
-  public void step(NodeName name, AgreementEffect.News news) {
+  public void step(NodeName name, AgreementEffect.Notification news) {
     step(name, new ControllerEvent.Agreed(news));
   }
 

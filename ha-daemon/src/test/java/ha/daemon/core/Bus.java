@@ -16,7 +16,7 @@ import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.Build;
 import ha.membership.agreement.PeerMessage;
 import ha.membership.ledger.DiskWrite;
-import ha.membership.ledger.Durable;
+import ha.membership.ledger.PersistentState;
 import ha.membership.ledger.Electorate;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
@@ -83,11 +83,11 @@ final class Bus {
   Bus(String yaml, List<NodeName> names) {
     definitions = known(yaml).orElseThrow();
     this.yaml = yaml;
-    names.forEach(name -> boot(name, new Incarnation(1), Durable.fresh(new Incarnation(1))));
+    names.forEach(name -> boot(name, new Incarnation(1), PersistentState.fresh(new Incarnation(1))));
   }
 
   /** Starts a daemon, replacing the previous one. */
-  void boot(NodeName name, Incarnation life, Durable durable) {
+  void boot(NodeName name, Incarnation life, PersistentState stored) {
     cores.put(
         name,
         new NodeCore(
@@ -99,7 +99,7 @@ final class Bus {
                 text -> known(text).map(Electorate::of),
                 text -> known(text).map(d -> d.cluster().lease())),
             life,
-            durable,
+            stored,
             (d, snapshot, at) -> decider.decide(d, snapshot, at),
             this::known,
             new ApiHandler(

@@ -18,7 +18,7 @@ import ha.membership.agreement.AgreementConfig;
 import ha.membership.agreement.AgreementEffect;
 import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.Build;
-import ha.membership.ledger.Durable;
+import ha.membership.ledger.PersistentState;
 import ha.membership.ledger.Electorate;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
@@ -97,7 +97,7 @@ final class CallBudgetTest {
                 text -> known(text).map(Electorate::of),
                 text -> known(text).map(d -> d.cluster().lease())),
             new Incarnation(1),
-            Durable.fresh(new Incarnation(1)),
+            PersistentState.fresh(new Incarnation(1)),
             (d, snapshot, at) -> Plan.EMPTY,
             this::known,
             new ApiHandler(

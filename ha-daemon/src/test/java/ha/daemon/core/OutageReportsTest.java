@@ -19,7 +19,7 @@ import ha.daemon.controller.event.ControllerEvent.FenceProgress;
 import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.controller.state.FenceCheckResult;
-import ha.membership.ledger.Durable;
+import ha.membership.ledger.PersistentState;
 import ha.model.DeviceId;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -229,7 +229,7 @@ final class OutageReportsTest {
         .containsExactly(Optional.of("root@alice"));
 
     report(new FenceProgress.Withdrawn("the node is back"));
-    bus.boot(BOB, new Incarnation(2), Durable.fresh(new Incarnation(2)));
+    bus.boot(BOB, new Incarnation(2), PersistentState.fresh(new Incarnation(2)));
     bus.pass(A_WHILE);
 
     assertThat(ask(Endpoints.FENCE_HISTORY, "").fencings())

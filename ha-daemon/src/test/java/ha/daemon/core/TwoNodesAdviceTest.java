@@ -16,7 +16,7 @@ import ha.daemon.api.view.QuorumProblems.FencingPeer;
 import ha.daemon.controller.event.ControllerEvent.FenceProgress;
 import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.controller.state.FenceCheckResult;
-import ha.membership.ledger.Durable;
+import ha.membership.ledger.PersistentState;
 import ha.membership.ledger.LogEntry;
 import ha.model.DeviceId;
 import ha.model.Incarnation;
@@ -81,10 +81,10 @@ final class TwoNodesAdviceTest {
   void definitionsOnTheDiskAreShownFromTheFirstMoment(long commit) {
     Bus bus = running(ALICE);
     Incarnation life = new Incarnation(2);
-    Durable empty = Durable.fresh(life);
+    PersistentState empty = PersistentState.fresh(life);
     LedgerEntry applied = new LedgerEntry.DefinitionsApplied(Instant.EPOCH, YAML, "root", "");
     List<LogEntry> log = List.of(new LogEntry(1, new Term(1), applied));
-    bus.boot(ALICE, life, new Durable(empty.meta(), empty.snapshot(), log, commit));
+    bus.boot(ALICE, life, new PersistentState(empty.meta(), empty.snapshot(), log, commit));
 
     ClusterStatus beforeAnyTick = status(bus);
     bus.pass(Duration.ofSeconds(1));

@@ -55,7 +55,7 @@ class CalmLoopTest {
       case CoreEffect.OfAgreement(AgreementEffect.Persist e) ->
           loop.post(new CoreEvent.ForAgreement(new AgreementEvent.Persisted(e.ticket())));
       case CoreEffect.OfAgreement(AgreementEffect.Beat e) -> beats.add(e.message());
-      case CoreEffect.OfAgreement(AgreementEffect.Say e) -> said.add(e.sentence());
+      case CoreEffect.OfAgreement(AgreementEffect.Log e) -> said.add(e.sentence());
       case CoreEffect.Elsewhere e -> loop.post(e.work().get());
       case CoreEffect ignored -> {}
     }

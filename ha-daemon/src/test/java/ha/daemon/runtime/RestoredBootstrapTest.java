@@ -3,7 +3,7 @@ package ha.daemon.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ha.membership.ledger.Durable;
+import ha.membership.ledger.PersistentState;
 import ha.model.Incarnation;
 import ha.model.ResourceId;
 import ha.model.json.Json;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RestoredBootstrapTest {
   @Test
   void neverStartsWithoutTheRestoredMarks(@TempDir Path directory) throws Exception {
-    Durable empty = Durable.fresh(new Incarnation(1));
+    PersistentState empty = PersistentState.fresh(new Incarnation(1));
     Files.writeString(
         directory.resolve("cluster.yaml"),
         "cluster: {name: test, fencing: false}\nnodes: {alice: {links: [127.0.0.1]}}\n");

@@ -1,6 +1,6 @@
 package ha.membership.agreement;
 
-import ha.membership.ledger.Durable;
+import ha.membership.ledger.PersistentState;
 import ha.membership.ledger.MembershipRecord;
 import ha.model.Durations;
 import ha.model.Incarnation;
@@ -26,15 +26,15 @@ import java.util.function.UnaryOperator;
  * It uses no clock, thread, file or random number, and one thread owns it.
  *
  * <p>The caller must send a {@code Tick} every half heartbeat interval, except until {@link
- * #calmUntil}. If more than a lease passes between two steps, the node loses its right to act.
+ * #idleUntil}. If more than a lease passes between two steps, the node loses its right to act.
  */
 public final class Agreement {
   private final AgreementState state;
-  private final Authority authority;
-  private final EarlyReading earlyReading;
+  private final RoleAnnouncer announcer;
+  private final EarlyPowerCheck earlyPowerCheck;
   private boolean replayed;
 
-  /** True if only heartbeats have arrived since a tick at which {@link #calmUntil} was present. */
+  /** True if only heartbeats have arrived since a tick at which {@link #idleUntil} was present. */
   private boolean calm;
 
   /**
@@ -47,18 +47,18 @@ public final class Agreement {
    * Creates the state machine when the daemon starts.
    *
    * @param incarnation must already be on disk, and greater than all earlier incarnations
-   * @param durable the state loaded from disk
+   * @param stored the state loaded from disk
    * @param report supplies the local resource state for a promise; called during a step
    */
   public Agreement(
       AgreementConfig config,
       Incarnation incarnation,
-      Durable durable,
+      PersistentState stored,
       Supplier<JsonText> report,
       MonoTime now) {
-    this.state = new AgreementState(config, incarnation, durable, report, now);
-    this.authority = new Authority(state);
-    this.earlyReading = new EarlyReading(state);
+    this.state = new AgreementState(config, incarnation, stored, report, now);
+    this.announcer = new RoleAnnouncer(state);
+    this.earlyPowerCheck = new EarlyPowerCheck(state);
     this.leaseUntil = now;
   }
 
@@ -69,21 +69,21 @@ public final class Agreement {
 
   /** Whether this node may act at {@code now}: in an open term, with a valid lease. */
   public boolean mayAct(MonoTime now) {
-    return state.role.authority(now, leaseUntil);
+    return state.role.mayAct(now, leaseUntil);
   }
 
   /**
    * Whether this node is in an open term, or has promised to join another node's term. Such a term
    * may open at any moment, and its leader acts on the resource state reported in the promises.
    */
-  public boolean isPledged() {
+  public boolean hasPromised() {
     TermRole role = state.role;
-    return role.open() || !(role.free() || role.leads());
+    return role.open() || !(role.isFree() || role.leads());
   }
 
   /** Whether a node is reachable and about to join, so that it does not need to be fenced. */
-  public boolean isComing(NodeName node) {
-    return state.election.isComing(node);
+  public boolean isJoining(NodeName node) {
+    return state.election.isJoining(node);
   }
 
   /** Whether a node is a witness in the latest configuration that this node has. */
@@ -103,13 +103,13 @@ public final class Agreement {
    * <p>The node can be idle if neither its lease nor any member can time out before that heartbeat.
    * It can also be idle if it is only waiting for another node to propose a term.
    */
-  public Optional<MonoTime> calmUntil() {
-    MonoTime due = state.beats.dueAt();
+  public Optional<MonoTime> idleUntil() {
+    MonoTime due = state.heartbeats.dueAt();
     boolean calm =
-        authority.isAnnounced()
+        announcer.isAnnounced()
             ? mayAct(due.plus(state.tick()))
-                && state.peers.allLast(state.role.members().keySet(), due)
-            : state.role.free() && !state.hubs.includeSelf();
+                && state.detector.allAliveUntil(state.role.members().keySet(), due)
+            : state.role.isFree() && !state.hubs.includeSelf();
     return calm ? Optional.of(due) : Optional.empty();
   }
 
@@ -142,7 +142,7 @@ public final class Agreement {
   }
 
   public List<LedgerEntry> uncommittedEntries() {
-    return state.journal.pending().stream().map(entry -> entry.entry()).toList();
+    return state.log.pending().stream().map(entry -> entry.entry()).toList();
   }
 
   /** The cluster's format (protocol version). */
@@ -167,20 +167,20 @@ public final class Agreement {
     state.wall = wall;
     if (!replayed) {
       replayed = true;
-      state.journal.replay();
+      state.log.replay();
     }
     notePause(now);
     state.lastStep = now;
     state.awaitingFence.upkeep();
     state.takeover.beforeEvent(mayAct(now));
     boolean routine = isRoutine(event);
-    take(event);
+    handle(event);
     if (routine) {
-      state.beats.send();
+      state.heartbeats.send();
     } else {
-      settle();
+      advance();
       leaseUntil = state.role.leaseUntil();
-      calm = event instanceof AgreementEvent.Tick && calmUntil().isPresent();
+      calm = event instanceof AgreementEvent.Tick && idleUntil().isPresent();
     }
     return List.copyOf(state.out);
   }
@@ -191,35 +191,35 @@ public final class Agreement {
    */
   private boolean isRoutine(AgreementEvent event) {
     return event instanceof AgreementEvent.PeerSaid(var from, var life, PeerMessage.Beat _)
-        && (!authority.isAnnounced() || mayAct(state.now))
+        && (!announcer.isAnnounced() || mayAct(state.now))
         && (calm || (!state.hubs.areAll() && !state.role.ledBy(from, life)));
   }
 
   private void notePause(MonoTime now) {
     Duration gap = now.since(state.lastStep);
-    state.silences.stepsAfter(gap);
+    state.gaps.stepsAfter(gap);
     if (gap.compareTo(state.settings.lease()) > 0) {
-      state.say(
+      state.logMessage(
           "The daemon was paused for %s, which is longer than its membership lease. This node must rejoin the cluster."
               .formatted(Durations.text(gap)));
       state.role.leave("the daemon was paused for " + Durations.text(gap));
-      state.listenAnew();
-      state.two.skipRound();
+      state.resetFailureDetection();
+      state.twoNodes.skipRound();
     }
   }
 
-  private void take(AgreementEvent event) {
+  private void handle(AgreementEvent event) {
     switch (event) {
       case AgreementEvent.Tick ignored -> {
         state.detectionChange.upkeep();
         state.hubs.upkeep();
-        state.peers.upkeep();
-        earlyReading.upkeep();
+        state.detector.upkeep();
+        earlyPowerCheck.upkeep();
       }
       case AgreementEvent.PeerSaid said -> received(said);
       case AgreementEvent.ProcessGone gone -> state.grace.portClosed(gone.node());
       case AgreementEvent.ProcessStarted started -> state.grace.processStarted(started.node());
-      case AgreementEvent.PowerIsOff off -> earlyReading.answered(off);
+      case AgreementEvent.PowerIsOff off -> earlyPowerCheck.answered(off);
       case AgreementEvent.PeerPowerChecked checked -> {
         state.lastManCheck.answered(checked);
         state.takeover.powerChecked(checked);
@@ -233,25 +233,25 @@ public final class Agreement {
       case AgreementEvent.PersistFailed failed ->
           state.disk.failed(failed.ticket(), failed.cause());
       case AgreementEvent.Append append -> append(append);
-      case AgreementEvent.FenceConfirmed confirmed -> state.two.fenceConfirmed(confirmed);
-      case AgreementEvent.FenceFailed failed -> state.two.fenceFailed(failed);
+      case AgreementEvent.FenceConfirmed confirmed -> state.twoNodes.fenceConfirmed(confirmed);
+      case AgreementEvent.FenceFailed failed -> state.twoNodes.fenceFailed(failed);
       case AgreementEvent.PowerRestored restored -> {
         state.power.restored(restored);
         state.takeover.powerRestored(restored);
       }
       case AgreementEvent.FencesUnderWay under -> {
-        state.peers.fenced(under.nodes());
+        state.detector.fenced(under.nodes());
         state.power.underWay(under.nodes());
       }
-      case AgreementEvent.ClaimChanged changed -> state.claim = changed.claim();
-      case AgreementEvent.SettingsChanged changed -> state.detectionChange.take(changed.settings());
+      case AgreementEvent.ClaimChanged changed -> state.fencingPriority = changed.claim();
+      case AgreementEvent.SettingsChanged changed -> state.detectionChange.apply(changed.settings());
       case AgreementEvent.RecordWritten written ->
-          state.journal.compact(written.index(), written.term(), written.state());
-      case AgreementEvent.LeaveRequested ignored -> state.departure.request();
-      case AgreementEvent.Condemned condemned -> state.awaitingFence.condemned(condemned.reason());
+          state.log.compact(written.index(), written.term(), written.state());
+      case AgreementEvent.LeaveRequested ignored -> state.shutdown.request();
+      case AgreementEvent.Condemned condemned -> state.awaitingFence.begin(condemned.reason());
       case AgreementEvent.LeadAloneOrdered ordered -> {
         if (!state.survivor.force(ordered)) {
-          state.two.leadAloneOrdered(ordered);
+          state.twoNodes.quorumForced(ordered);
         }
       }
     }
@@ -259,7 +259,7 @@ public final class Agreement {
 
   private void append(AgreementEvent.Append append) {
     LeaderTerm leaderTerm = state.leaderTerm;
-    if (leaderTerm == null || !leaderTerm.open() || !state.role.authority(state.now)) {
+    if (leaderTerm == null || !leaderTerm.open() || !state.role.mayAct(state.now)) {
       String leader = state.role.leader().map(node -> "; the leader is " + node).orElse("");
       state.out.add(
           new AgreementEffect.AppendFailed(
@@ -276,51 +276,51 @@ public final class Agreement {
   private void received(AgreementEvent.PeerSaid said) {
     NodeName from = said.from();
     Incarnation life = said.incarnation();
-    Peers.Peer peer = state.peers.of(from);
+    FailureDetector.Peer peer = state.detector.of(from);
     if (state.awaitingFence.isSilent()
         || from.equals(state.self)
         || state.grace.excludes(from, life)) {
       return;
     }
-    Incarnation newest = state.newestLife(from);
+    Incarnation newest = state.latestIncarnation(from);
     if (newest.newerThan(life)) {
       // The message is delayed, or the sender lost its incarnation number when its disk was
       // replaced.
       state.send(from, new PeerMessage.Outcast(life, Standing.LOST, newest));
       return;
     }
-    if (over(from, life)) {
-      state.silences.heardTooLate(from, life);
+    if (hasEnded(from, life)) {
+      state.gaps.heardTooLate(from, life);
       return;
     }
     if (life.newerThan(peer.incarnation)) {
-      state.peers.began(peer, life);
+      state.detector.began(peer, life);
     }
     message(from, life, peer, said.message());
   }
 
   /** Rejects an incarnation that has ended according to the log or a local fence result. */
-  private boolean over(NodeName from, Incarnation life) {
-    if (state.two.confirmedOff(from, life) && !state.unsafe(Unsafe.WELCOME_THE_DEAD)) {
-      state.send(from, new PeerMessage.Outcast(life, Standing.FENCED, state.newestLife(from)));
+  private boolean hasEnded(NodeName from, Incarnation life) {
+    if (state.twoNodes.confirmedOff(from, life) && !state.unsafe(Unsafe.WELCOME_THE_DEAD)) {
+      state.send(from, new PeerMessage.Outcast(life, Standing.FENCED, state.latestIncarnation(from)));
       return true;
     }
-    return over(from, life, state.journal.committedMembership());
+    return hasEnded(from, life, state.log.committedMembership());
   }
 
   /** If the incarnation is recorded as lost or fenced, notifies the sender and returns true. */
-  private boolean over(NodeName from, Incarnation life, MembershipRecord membership) {
-    MembershipRecord.Life known = membership.lives().get(from);
+  private boolean hasEnded(NodeName from, Incarnation life, MembershipRecord membership) {
+    MembershipRecord.MemberStatus known = membership.lives().get(from);
     if (known == null
         || !membership.isOneOf(from, life, Standing.LOST, Standing.FENCED)
         || state.unsafe(Unsafe.WELCOME_THE_DEAD)) {
       return false;
     }
-    state.send(from, new PeerMessage.Outcast(life, known.standing(), state.newestLife(from)));
+    state.send(from, new PeerMessage.Outcast(life, known.standing(), state.latestIncarnation(from)));
     return true;
   }
 
-  private void message(NodeName from, Incarnation life, Peers.Peer peer, PeerMessage message) {
+  private void message(NodeName from, Incarnation life, FailureDetector.Peer peer, PeerMessage message) {
     switch (message) {
       case PeerMessage.Beat beat -> beat(from, life, peer, beat);
       case PeerMessage.Propose propose -> state.role.proposed(from, life, propose);
@@ -328,8 +328,8 @@ public final class Agreement {
       case PeerMessage.Install install -> state.role.install(from, life, install);
       case PeerMessage.Fetch fetch -> CatchUp.answer(state, from, life, fetch);
       case PeerMessage.Outcast outcast -> outcast(from, outcast);
-      case PeerMessage.Farewell farewell -> state.departure.farewell(farewell);
-      case PeerMessage.Noticed noticed -> state.silences.told(noticed);
+      case PeerMessage.Farewell farewell -> state.shutdown.farewell(farewell);
+      case PeerMessage.Noticed noticed -> state.gaps.reported(noticed);
       case PeerMessage.TakeOver takeOver -> state.election.nominated(takeOver);
       case PeerMessage.Refuse refuse -> {
         state.noteTerm(refuse.promised());
@@ -351,20 +351,20 @@ public final class Agreement {
     }
   }
 
-  private void beat(NodeName from, Incarnation life, Peers.Peer peer, PeerMessage.Beat beat) {
-    if (!state.peers.heard(peer, beat)) {
+  private void beat(NodeName from, Incarnation life, FailureDetector.Peer peer, PeerMessage.Beat beat) {
+    if (!state.detector.heard(peer, beat)) {
       return;
     }
-    state.silences.heard(peer, beat);
+    state.gaps.heard(peer, beat);
     state.noteTerm(beat.term());
-    state.two.beat(from, life, beat);
-    tellOfLogsEnd(from, life, beat);
-    yieldTo(from, beat);
+    state.twoNodes.beat(from, life, beat);
+    notifyIfEnded(from, life, beat);
+    stepDownFor(from, beat);
     if (state.role.ledBy(from, life) && beat.term().equals(state.role.term())) {
       state.role.committed(beat.commit());
     }
     if (beat.leaving()) {
-      state.departure.goodbye(from, life);
+      state.shutdown.acknowledge(from, life);
     }
   }
 
@@ -373,9 +373,9 @@ public final class Agreement {
    * an incarnation is never invited, and the remaining nodes may not know whether the entry was
    * committed. If neither node has a leader, both would otherwise wait forever.
    */
-  private void tellOfLogsEnd(NodeName from, Incarnation life, PeerMessage.Beat beat) {
-    if (state.role.free() && beat.leader().isEmpty()) {
-      over(from, life, state.journal.tailMembership());
+  private void notifyIfEnded(NodeName from, Incarnation life, PeerMessage.Beat beat) {
+    if (state.role.isFree() && beat.leader().isEmpty()) {
+      hasEnded(from, life, state.log.tailMembership());
     }
   }
 
@@ -383,7 +383,7 @@ public final class Agreement {
    * Steps down if another node leads a newer term. Two leaders exist only if an administrator
    * confirmed a node as off that was still running, or that restarted while disconnected.
    */
-  private void yieldTo(NodeName from, PeerMessage.Beat beat) {
+  private void stepDownFor(NodeName from, PeerMessage.Beat beat) {
     LeaderTerm leaderTerm = state.leaderTerm;
     boolean newer = beat.leadsWithAuthority() && beat.term().newerThan(state.role.term());
     if (newer && leaderTerm != null && leaderTerm.open() && state.configured(from)) {
@@ -392,7 +392,7 @@ public final class Agreement {
   }
 
   private void outcast(NodeName from, PeerMessage.Outcast outcast) {
-    if (!outcast.incarnation().equals(state.incarnation) || state.rebirth) {
+    if (!outcast.incarnation().equals(state.incarnation) || state.needsNewIncarnation) {
       return;
     }
     String reason =
@@ -402,29 +402,29 @@ public final class Agreement {
             + ") was "
             + (outcast.standing() == Standing.FENCED ? "confirmed off" : "declared lost");
     if (outcast.standing() == Standing.FENCED) {
-      state.out.add(new AgreementEffect.Disowned(reason));
+      state.out.add(new AgreementEffect.Evicted(reason));
     }
     state.role.leave(reason);
-    state.rebirth = true;
+    state.needsNewIncarnation = true;
     long known = Math.max(state.incarnation.number(), outcast.newest().number());
     Incarnation next = new Incarnation(Math.max(known + 1, state.wall.toEpochMilli()));
     state.saveMeta(
         state.meta.withIncarnation(next),
         () -> {
-          state.rebirth = false;
+          state.needsNewIncarnation = false;
           state.incarnation = next;
-          state.bornAt = state.now;
-          state.beats.reborn();
-          state.listenAnew();
-          state.two.reborn();
+          state.incarnationStart = state.now;
+          state.heartbeats.reset();
+          state.resetFailureDetection();
+          state.twoNodes.reset();
           state.beatSoon = true;
-          state.out.add(new AgreementEffect.Reborn(next, reason));
+          state.out.add(new AgreementEffect.NewIncarnation(next, reason));
         });
   }
 
   /** Performs the state transitions that are due, regardless of the event. */
-  private void settle() {
-    authority.endLapsed();
+  private void advance() {
+    announcer.endExpiredTerm();
     state.role.upkeep();
     if (state.leaderTerm != null) {
       state.leaderTerm.upkeep();
@@ -432,27 +432,27 @@ public final class Agreement {
     state.lastManCheck.upkeep();
     state.survivor.upkeep();
     state.grace.upkeep();
-    state.two.upkeep();
+    state.twoNodes.upkeep();
     state.power.upkeep();
-    state.departure.upkeep();
-    state.election.consider();
+    state.shutdown.upkeep();
+    state.election.proposeIfDue();
     noteLost();
-    state.silences.upkeep();
+    state.gaps.upkeep();
     state.disk.pump();
-    authority.announce();
-    state.beats.send();
+    announcer.announce();
+    state.heartbeats.send();
   }
 
   private void noteLost() {
-    for (var life : state.journal.tailMembership().lives().entrySet()) {
+    for (var life : state.log.tailMembership().lives().entrySet()) {
       NodeName node = life.getKey();
-      Peers.Peer peer = state.peers.of(node);
+      FailureDetector.Peer peer = state.detector.of(node);
       boolean member =
           life.getValue().standing() == Standing.MEMBER
               && life.getValue().incarnation().equals(peer.incarnation);
-      if (member && !node.equals(state.self) && !peer.saidLost && state.peers.lost(node)) {
+      if (member && !node.equals(state.self) && !peer.saidLost && state.detector.lost(node)) {
         peer.saidLost = true;
-        String how = state.peers.howLost(node);
+        String how = state.detector.lossReason(node);
         state.out.add(new AgreementEffect.PeerLost(node, peer.incarnation, how));
       }
     }
@@ -463,15 +463,15 @@ public final class Agreement {
     TermRole role = state.role;
     List<AgreementView.PeerView> peers = new ArrayList<>();
     for (NodeName node : state.others()) {
-      Peers.Peer peer = state.peers.of(node);
-      boolean heard = state.peers.isHeard(node);
+      FailureDetector.Peer peer = state.detector.of(node);
+      boolean heard = state.detector.isHeard(node);
       PeerMessage.Role theirs = peer.beat == null ? PeerMessage.Role.FREE : peer.beat.role();
       peers.add(
           new AgreementView.PeerView(
               node,
               peer.incarnation,
               heard,
-              state.peers.alive(node),
+              state.detector.alive(node),
               theirs,
               state.formats.of(node),
               heard ? state.formats.incompatibility(node) : Optional.empty()));
@@ -481,20 +481,20 @@ public final class Agreement {
         state.self,
         state.incarnation,
         state.formats.own(),
-        role.inBeats(),
+        role.advertisedRole(),
         state.meta.promised(),
         role.leader(),
         role.open() ? role.members() : Collections.emptySortedMap(),
         acts,
         leaseUntil(),
-        acts ? "" : authority.waitsFor(),
-        acts ? Optional.empty() : Optional.of(authority.waitReason()),
+        acts ? "" : announcer.waitsFor(),
+        acts ? Optional.empty() : Optional.of(announcer.waitReason()),
         peers,
         state.electorate(),
-        state.journal.last(),
-        state.journal.commit(),
-        state.journal.commit() - state.journal.base().position().index(),
+        state.log.last(),
+        state.log.commit(),
+        state.log.commit() - state.log.base().position().index(),
         state.meta.lastMan(),
-        state.disk.trouble());
+        state.disk.problem());
   }
 }

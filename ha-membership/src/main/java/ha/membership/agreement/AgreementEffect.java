@@ -19,10 +19,10 @@ import java.util.SortedMap;
 /** An output of the {@link Agreement}. The caller carries out the effects of a step in order. */
 public sealed interface AgreementEffect {
   /** Network, disk, device or logging I/O that the caller performs. */
-  sealed interface Outward extends AgreementEffect {}
+  sealed interface Io extends AgreementEffect {}
 
   /** A change of membership or cluster state, for the local controller. */
-  sealed interface News extends AgreementEffect {}
+  sealed interface Notification extends AgreementEffect {}
 
   /**
    * Send a heartbeat immediately. Dropping it is better than delaying it.
@@ -31,7 +31,7 @@ public sealed interface AgreementEffect {
    * @param life the sender's incarnation
    */
   record Beat(Optional<NodeName> to, Incarnation life, PeerMessage.Beat message)
-      implements Outward {
+      implements Io {
     /** Whether {@code node}, which must not be the sender, is a recipient. */
     public boolean isFor(NodeName node) {
       return to.map(node::equals).orElse(true);
@@ -39,23 +39,23 @@ public sealed interface AgreementEffect {
   }
 
   /** Send a message to one node. The protocol tolerates its loss. */
-  record Send(NodeName to, Incarnation life, PeerMessage message) implements Outward {}
+  record Send(NodeName to, Incarnation life, PeerMessage message) implements Io {}
 
   /**
    * Write to disk and reply with {@code Persisted} or {@code PersistFailed}. At most one write is
    * outstanding.
    */
-  record Persist(long ticket, DiskWrite write) implements Outward {}
+  record Persist(long ticket, DiskWrite write) implements Io {}
 
   /**
    * Query the power state of a node that misses heartbeats, for at most {@code within}. Reply with
    * {@code PowerIsOff} only if several readings over {@code sustained} report off.
    */
   record ReadPower(NodeName node, Incarnation incarnation, Duration sustained, Duration within)
-      implements Outward {}
+      implements Io {}
 
   /** Query the peer's power state, and always reply with {@code PeerPowerChecked}. */
-  record CheckPeerPower(NodeName node) implements Outward {}
+  record CheckPeerPower(NodeName node) implements Io {}
 
   /**
    * In a two-node cluster, power off the peer after {@code delay}, in one of this node's {@code
@@ -84,14 +84,14 @@ public sealed interface AgreementEffect {
   record CancelFence(NodeName node, Incarnation back, String reason) implements AgreementEffect {}
 
   /** Abort even a running fence attempt, because an administrator confirmed the peer off. */
-  record BreakOffFence(NodeName node, String reason) implements AgreementEffect {}
+  record AbortFence(NodeName node, String reason) implements AgreementEffect {}
 
   /**
    * This node leads the term and may act.
    *
    * @param format the cluster's format, which all members support
    */
-  record Leading(Term term, SortedMap<NodeName, Member> members, int format) implements News {
+  record Leading(Term term, SortedMap<NodeName, Member> members, int format) implements Notification {
     public Leading {
       members = FixedMap.copyOf(members);
     }
@@ -106,20 +106,20 @@ public sealed interface AgreementEffect {
 
   /** This node is a member of the term and may execute the leader's commands. */
   record Following(Term term, NodeName leader, SortedMap<NodeName, Incarnation> members)
-      implements News {
+      implements Notification {
     public Following {
       members = FixedMap.copyOf(members);
     }
   }
 
   /** This node may no longer act. */
-  record Suspended(String reason) implements News {}
+  record Suspended(String reason) implements Notification {}
 
   /** The next committed entry. Entries are delivered in order, once per run of the daemon. */
-  record Committed(long index, Term term, LedgerEntry entry) implements News {}
+  record Committed(long index, Term term, LedgerEntry entry) implements Notification {}
 
   /** Replace the cluster state with a snapshot. Later entries follow as {@link Committed}. */
-  record Restored(Position position, String state) implements News {}
+  record Restored(Position position, String state) implements Notification {}
 
   /** The entries of that token are committed. */
   record AppendDone(long token) implements AgreementEffect {}
@@ -135,20 +135,20 @@ public sealed interface AgreementEffect {
   record PeerLost(NodeName node, Incarnation incarnation, String how) implements AgreementEffect {}
 
   /** Heartbeat gaps measured by this leader or a member. Each gap is reported several times. */
-  record SilencesEnded(List<Silence> silences) implements AgreementEffect {
-    public SilencesEnded {
+  record GapsMeasured(List<Silence> silences) implements AgreementEffect {
+    public GapsMeasured {
       silences = List.copyOf(silences);
     }
   }
 
   /** The daemon continues as a new incarnation, because the cluster rejected the previous one. */
-  record Reborn(Incarnation incarnation, String reason) implements News {}
+  record NewIncarnation(Incarnation incarnation, String reason) implements Notification {}
 
   /**
    * Stop all local resources immediately. The cluster considers this incarnation powered off and
    * may start them elsewhere.
    */
-  record Disowned(String reason) implements News {}
+  record Evicted(String reason) implements Notification {}
 
   /**
    * The daemon may exit.
@@ -158,5 +158,5 @@ public sealed interface AgreementEffect {
   record Left(boolean recorded, String detail) implements AgreementEffect {}
 
   /** Write a message to the daemon's log. */
-  record Say(String sentence) implements Outward {}
+  record Log(String sentence) implements Io {}
 }

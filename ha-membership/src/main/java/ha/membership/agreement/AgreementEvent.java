@@ -12,7 +12,7 @@ import java.util.TreeSet;
 
 /** An input of the {@link Agreement}: a message, a timer tick, a result or a request. */
 public sealed interface AgreementEvent {
-  /** Sent every half heartbeat interval, except until {@link Agreement#calmUntil}. */
+  /** Sent every half heartbeat interval, except until {@link Agreement#idleUntil}. */
   record Tick() implements AgreementEvent {}
 
   /** A message from a peer, authenticated by the link layer. */

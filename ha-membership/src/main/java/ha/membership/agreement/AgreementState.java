@@ -1,6 +1,6 @@
 package ha.membership.agreement;
 
-import ha.membership.ledger.Durable;
+import ha.membership.ledger.PersistentState;
 import ha.membership.ledger.Electorate;
 import ha.membership.ledger.LogEntry;
 import ha.membership.ledger.MembershipRecord;
@@ -27,23 +27,23 @@ import org.jspecify.annotations.Nullable;
 final class AgreementState {
   final AgreementConfig config;
   final NodeName self;
-  final Journal journal;
+  final ReplicatedLog log;
   final DiskQueue disk;
-  final Peers peers;
+  final FailureDetector detector;
   final Hubs hubs;
-  final Beats beats;
+  final HeartbeatSender heartbeats;
   final TermRole role;
   final Election election;
-  final TwoNodes two;
+  final TwoNodeQuorum twoNodes;
   final TakeoverRight takeover;
   final PeerPower power;
   final RestartGrace grace;
   final LastManCheck lastManCheck;
   final SurvivorQuorum survivor;
-  final Departure departure;
+  final CleanShutdown shutdown;
   final AwaitingFence awaitingFence;
-  final Formats formats;
-  final Silences silences;
+  final FormatNegotiation formats;
+  final HeartbeatGaps gaps;
   final DetectionChange detectionChange;
   final Supplier<JsonText> report;
   final List<AgreementEffect> out = new ArrayList<>();
@@ -58,7 +58,7 @@ final class AgreementState {
   MonoTime resumedAt;
 
   /** When this incarnation started. */
-  MonoTime bornAt;
+  MonoTime incarnationStart;
 
   /** The metadata, including changes that are not yet on disk. */
   Meta meta;
@@ -66,15 +66,15 @@ final class AgreementState {
   @Nullable LeaderTerm leaderTerm;
   UnaryOperator<LedgerEntry> annotation = UnaryOperator.identity();
   Term highestTerm;
-  long claim;
+  long fencingPriority;
   boolean beatSoon = true;
-  boolean rebirth;
+  boolean needsNewIncarnation;
   private @Nullable SortedSet<NodeName> others;
 
   AgreementState(
       AgreementConfig config,
       Incarnation incarnation,
-      Durable durable,
+      PersistentState stored,
       Supplier<JsonText> report,
       MonoTime now) {
     this.report = report;
@@ -85,27 +85,27 @@ final class AgreementState {
     this.now = now;
     this.lastStep = now;
     this.resumedAt = now;
-    this.bornAt = now;
-    this.meta = durable.meta().withIncarnation(incarnation);
+    this.incarnationStart = now;
+    this.meta = stored.meta().withIncarnation(incarnation);
     this.disk = new DiskQueue(this, meta);
-    this.journal = new Journal(this, durable);
+    this.log = new ReplicatedLog(this, stored);
     this.highestTerm = meta.promised();
-    noteTerm(journal.last().term());
-    this.peers = new Peers(this);
+    noteTerm(log.last().term());
+    this.detector = new FailureDetector(this);
     this.hubs = new Hubs(this);
-    this.beats = new Beats(this);
+    this.heartbeats = new HeartbeatSender(this);
     this.role = new TermRole(this);
     this.election = new Election(this);
-    this.two = new TwoNodes(this);
+    this.twoNodes = new TwoNodeQuorum(this);
     this.takeover = new TakeoverRight(this);
     this.power = new PeerPower(this);
     this.grace = new RestartGrace(this);
     this.lastManCheck = new LastManCheck(this);
     this.survivor = new SurvivorQuorum(this);
-    this.departure = new Departure(this);
+    this.shutdown = new CleanShutdown(this);
     this.awaitingFence = new AwaitingFence(this);
-    this.formats = new Formats(this);
-    this.silences = new Silences(this);
+    this.formats = new FormatNegotiation(this);
+    this.gaps = new HeartbeatGaps(this);
     this.detectionChange = new DetectionChange(this);
   }
 
@@ -113,8 +113,8 @@ final class AgreementState {
     return config.unsafe().contains(rule);
   }
 
-  void say(String sentence) {
-    out.add(new AgreementEffect.Say(sentence));
+  void logMessage(String sentence) {
+    out.add(new AgreementEffect.Log(sentence));
   }
 
   void send(NodeName to, PeerMessage message) {
@@ -135,8 +135,8 @@ final class AgreementState {
   }
 
   /** Discards all heartbeat acknowledgments and restarts failure detection. */
-  void listenAnew() {
-    peers.forgetAll();
+  void resetFailureDetection() {
+    detector.resetAll();
     resumedAt = now;
   }
 
@@ -148,7 +148,7 @@ final class AgreementState {
 
   /** Whether two-node fencing uses the timing of format 4, for compatibility with older peers. */
   boolean fencesAsInFormat4() {
-    return journal.committedMembership().format() < Build.SAFE_FENCE_DELAY
+    return log.committedMembership().format() < Build.SAFE_FENCE_DELAY
         || unsafe(Unsafe.SHORT_FENCE_DELAY);
   }
 
@@ -157,23 +157,23 @@ final class AgreementState {
   }
 
   /** The leader's retry interval. It grows with the cluster, because replies queue up. */
-  Duration answerTime() {
+  Duration retryInterval() {
     Duration all = settings.heartbeat().multipliedBy(Math.max(1, electorate().nodes().size() / 3));
     return Collections.min(List.of(all, settings.detection().dividedBy(2)));
   }
 
-  boolean past(MonoTime start, Duration duration) {
+  boolean hasElapsed(MonoTime start, Duration duration) {
     return now.since(start).compareTo(duration) >= 0;
   }
 
   /** The committed electorate and all pending ones. A quorum must satisfy each of them. */
   List<Electorate> electorates() {
-    return journal.electorates();
+    return log.electorates();
   }
 
   /** The electorate that comes last in the log. */
   Electorate electorate() {
-    return journal.electorates().getLast();
+    return log.electorates().getLast();
   }
 
   /**
@@ -182,7 +182,7 @@ final class AgreementState {
    */
   SortedSet<NodeName> others() {
     if (others == null) {
-      SortedSet<NodeName> all = peers.heardOf();
+      SortedSet<NodeName> all = detector.knownSenders();
       electorates().forEach(electorate -> all.addAll(electorate.nodes().keySet()));
       all.remove(self);
       others = Collections.unmodifiableSortedSet(all);
@@ -213,7 +213,7 @@ final class AgreementState {
       return true;
     }
     for (Electorate electorate : electorates()) {
-      if (!electorate.hasQuorum(present, node -> node.equals(self) && two.mayBeAlone(electorate))) {
+      if (!electorate.hasQuorum(present, node -> node.equals(self) && twoNodes.mayBeAlone(electorate))) {
         return false;
       }
     }
@@ -221,27 +221,27 @@ final class AgreementState {
   }
 
   /** Whether this node can currently be a member. */
-  boolean fit() {
-    return disk.able()
-        && !departure.leaving()
-        && !rebirth
+  boolean canBeMember() {
+    return disk.isHealthy()
+        && !shutdown.leaving()
+        && !needsNewIncarnation
         && !awaitingFence.isSilent()
-        && welcomes(journal.tailMembership(), self, incarnation);
+        && admits(log.tailMembership(), self, incarnation);
   }
 
-  /** Why {@link #fit} is false. */
-  String whyUnfit() {
-    return disk.trouble().orElse("it is shutting down, is being fenced, or was declared lost");
+  /** Why {@link #canBeMember} is false. */
+  String whyNotMember() {
+    return disk.problem().orElse("it is shutting down, is being fenced, or was declared lost");
   }
 
-  boolean welcomes(MembershipRecord membership, NodeName node, Incarnation life) {
-    return unsafe(Unsafe.WELCOME_THE_DEAD) || membership.welcomes(node, life);
+  boolean admits(MembershipRecord membership, NodeName node, Incarnation incarnation) {
+    return unsafe(Unsafe.WELCOME_THE_DEAD) || membership.admits(node, incarnation);
   }
 
   /** The latest incarnation of a node, from either its messages or the log. */
-  Incarnation newestLife(NodeName node) {
-    Incarnation heard = peers.of(node).incarnation;
-    Incarnation written = journal.tailMembership().newest(node);
+  Incarnation latestIncarnation(NodeName node) {
+    Incarnation heard = detector.of(node).incarnation;
+    Incarnation written = log.tailMembership().newest(node);
     return heard.newerThan(written) ? heard : written;
   }
 
@@ -250,9 +250,9 @@ final class AgreementState {
     out.add(new AgreementEffect.Committed(entry.index(), entry.term(), entry.entry()));
     switch (entry.entry()) {
       case LedgerEntry.TermBegan began -> role.termCommitted(began);
-      case LedgerEntry.NodeLeft left -> two.leftCommitted(left, before);
+      case LedgerEntry.NodeLeft left -> twoNodes.leftCommitted(left, before);
       case LedgerEntry.FormatRaised _ -> detectionChange.formatRaised(entry.index());
-      case LedgerEntry.FenceOrdered fence when fence.node().equals(self) -> two.skipRound();
+      case LedgerEntry.FenceOrdered fence when fence.node().equals(self) -> twoNodes.skipRound();
       default -> {}
     }
   }

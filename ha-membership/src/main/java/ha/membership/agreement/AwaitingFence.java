@@ -32,7 +32,7 @@ final class AwaitingFence {
   }
 
   /** Stops sending heartbeats if the other members have quorum without this node. */
-  void condemned(String reason) {
+  void begin(String reason) {
     LeaderTerm leaderTerm = state.leaderTerm;
     if (leaderTerm == null || !leaderTerm.open()) {
       return;
@@ -41,13 +41,13 @@ final class AwaitingFence {
     rest.remove(state.self);
     if (state.electorates().stream().allMatch(e -> e.hasQuorum(rest, n -> mayBeLast(e, n)))) {
       since = state.now;
-      state.say(
+      state.logMessage(
           "This node must be fenced. It stops sending heartbeats so that the other nodes fence it: "
               + reason);
       state.role.leave("waiting to be fenced by the other nodes: " + reason);
     } else if (!saidIn.equals(leaderTerm.term())) {
       saidIn = leaderTerm.term();
-      state.say(
+      state.logMessage(
           "This node must be fenced, but the remaining members (%s) would have no quorum. Fencing waits until more nodes are online: %s"
               .formatted(rest.isEmpty() ? "none" : Phrases.list(rest), reason));
     }
@@ -64,10 +64,10 @@ final class AwaitingFence {
 
   /** Rejoins after the timeout. Failure detection restarts, because heartbeats were ignored. */
   void upkeep() {
-    if (since != null && state.past(since, LONGEST)) {
+    if (since != null && state.hasElapsed(since, LONGEST)) {
       since = null;
-      state.listenAnew();
-      state.say("No other node has fenced this node, so it rejoins the cluster.");
+      state.resetFailureDetection();
+      state.logMessage("No other node has fenced this node, so it rejoins the cluster.");
     }
   }
 }

@@ -93,7 +93,7 @@ public record Build(String version, int needs, int knows) {
   }
 
   /** Returns a copy that is limited to this format, so that a downgrade remains possible. */
-  public Build heldAt(int format) {
+  public Build limitedTo(int format) {
     return new Build(version, needs, Math.clamp(format, needs, knows));
   }
 

@@ -26,7 +26,7 @@ final class CatchUp {
   /** Selects the member with the latest log as the source, or this node if no log is newer. */
   CatchUp(AgreementState state, Term term, Map<NodeName, PeerMessage.Promise> promises) {
     NodeName best = state.self;
-    Position last = state.journal.last();
+    Position last = state.log.last();
     for (var entry : promises.entrySet()) {
       if (entry.getValue().last().compareTo(last) > 0) {
         last = entry.getValue().last();
@@ -42,19 +42,19 @@ final class CatchUp {
 
   /** Answers the proposer's fetch request. Runs on a member. */
   static void answer(
-      AgreementState state, NodeName from, Incarnation life, PeerMessage.Fetch fetch) {
-    if (!state.role.isBoundTo(from, life, fetch.term())) {
+      AgreementState state, NodeName from, Incarnation incarnation, PeerMessage.Fetch fetch) {
+    if (!state.role.isBoundTo(from, incarnation, fetch.term())) {
       return;
     }
-    Journal journal = state.journal;
-    boolean known = journal.has(fetch.after());
+    ReplicatedLog log = state.log;
+    boolean known = log.has(fetch.after());
     state.send(
         from,
         new PeerMessage.Fetched(
             fetch.term(),
-            known ? Optional.empty() : Optional.of(journal.base()),
-            known ? fetch.after() : journal.base().position(),
-            known ? journal.batchAfter(fetch.after().index()) : List.of()));
+            known ? Optional.empty() : Optional.of(log.base()),
+            known ? fetch.after() : log.base().position(),
+            known ? log.batchAfter(fetch.after().index()) : List.of()));
   }
 
   NodeName source() {
@@ -62,22 +62,22 @@ final class CatchUp {
   }
 
   boolean isDone() {
-    return state.journal.last().equals(newest);
+    return state.log.last().equals(newest);
   }
 
-  void ask() {
-    ask(state.journal.commitPosition());
+  void fetch() {
+    fetch(state.log.commitPosition());
   }
 
-  private void ask(Position after) {
+  private void fetch(Position after) {
     askedAt = state.now;
     state.send(source, new PeerMessage.Fetch(term, after));
   }
 
   /** Retries an unanswered request. */
   void upkeep() {
-    if (state.past(askedAt, state.settings.heartbeat().multipliedBy(2))) {
-      ask();
+    if (state.hasElapsed(askedAt, state.settings.heartbeat().multipliedBy(2))) {
+      fetch();
     }
   }
 
@@ -85,49 +85,49 @@ final class CatchUp {
    * Accepts entries from a witness only if a leader authenticated them or this node already has
    * them. A witness can never replace locally committed entries.
    */
-  private boolean believes(PeerMessage.Fetched answer) {
-    Journal journal = state.journal;
+  private boolean isTrusted(PeerMessage.Fetched answer) {
+    ReplicatedLog log = state.log;
     boolean back =
         !taken
-            && answer.snapshot().filter(s -> s.position().index() <= journal.commit()).isPresent();
+            && answer.snapshot().filter(s -> s.position().index() <= log.commit()).isPresent();
     return !(back && state.electorate().isWitness(source))
-        && answer.doubted().stream().allMatch(journal::has);
+        && answer.doubted().stream().allMatch(log::has);
   }
 
   /** Stores the fetched entries and requests more. Returns the reason if they are rejected. */
-  Optional<String> take(PeerMessage.Fetched answer) {
-    if (!believes(answer)) {
-      state.election.shun(source);
+  Optional<String> store(PeerMessage.Fetched answer) {
+    if (!isTrusted(answer)) {
+      state.election.exclude(source);
       state.election.retryLater();
       String misfit =
           "the witness "
               + source
               + " has newer log entries that this node cannot authenticate; start the node that was"
               + " most recently the leader";
-      state.say("Could not start leader term " + term + ": " + misfit + ".");
+      state.logMessage("Could not start leader term " + term + ": " + misfit + ".");
       return Optional.of(misfit);
     }
-    answer.snapshot().ifPresent(this::take);
-    if (answer.snapshot().isEmpty() && !state.journal.put(answer.after(), answer.entries())) {
+    answer.snapshot().ifPresent(this::store);
+    if (answer.snapshot().isEmpty() && !state.log.put(answer.after(), answer.entries())) {
       return Optional.of(
           "the replicated log of " + source + " does not match the log of this node");
     }
     if (!isDone()) {
       boolean partial = answer.snapshot().isEmpty() && !answer.entries().isEmpty();
-      ask(partial ? answer.entries().getLast().position() : state.journal.commitPosition());
+      fetch(partial ? answer.entries().getLast().position() : state.log.commitPosition());
     }
     return Optional.empty();
   }
 
   /** The source sends a snapshot if its log lacks this node's last committed entry. */
-  private void take(LedgerSnapshot snapshot) {
-    if (snapshot.position().index() > state.journal.commit()) {
-      state.journal.takeSnapshot(snapshot, () -> {});
+  private void store(LedgerSnapshot snapshot) {
+    if (snapshot.position().index() > state.log.commit()) {
+      state.log.takeSnapshot(snapshot, () -> {});
     } else if (!taken) { // A later snapshot may be a delayed reply.
-      state.say(
+      state.logMessage(
           "Discarding committed log entries (up to %s) that are missing from the newer log of %s. The logs differ because an administrator let one node continue without the other."
-              .formatted(state.journal.commitPosition(), source));
-      state.journal.install(snapshot, () -> {});
+              .formatted(state.log.commitPosition(), source));
+      state.log.install(snapshot, () -> {});
     }
     taken = true;
   }

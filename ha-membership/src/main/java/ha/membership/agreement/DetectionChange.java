@@ -38,7 +38,7 @@ final class DetectionChange {
   }
 
   private ClusterSettings active() {
-    return state.journal.committedMembership().format() < Build.AUTOMATIC_LEASE
+    return state.log.committedMembership().format() < Build.AUTOMATIC_LEASE
         ? configured.withLeaseOfFormat4()
         : configured;
   }
@@ -46,11 +46,11 @@ final class DetectionChange {
   /** Follows a change of the format, whether it came with a log entry or with a snapshot. */
   void upkeep() {
     if (!active().lease().equals(state.settings.lease())) {
-      take(configured);
+      apply(configured);
     }
   }
 
-  void take(ClusterSettings next) {
+  void apply(ClusterSettings next) {
     configured = next;
     ClusterSettings settings = active();
     boolean otherDetection = !settings.detection().equals(state.settings.detection());
@@ -58,13 +58,13 @@ final class DetectionChange {
         !settings.fenceDelay().equals(state.settings.fenceDelay())
             || !settings.fenceDelayInFormat4().equals(state.settings.fenceDelayInFormat4());
     if (otherDetection || otherDelay) {
-      changedAt = state.journal.commit();
+      changedAt = state.log.commit();
       formerTurnsEnd = turnsEnd();
       // A split delays fencing until the peer learns that this node has applied the change.
       state.beatSoon = true;
     }
     if (otherDetection || !settings.lease().equals(state.settings.lease())) {
-      state.say(
+      state.logMessage(
           "The failure detection timeout is now %s, and the membership lease is %s."
               .formatted(Durations.text(settings.detection()), Durations.text(settings.lease())));
     }
@@ -91,8 +91,8 @@ final class DetectionChange {
    * Detection timeouts in pending entries, which other nodes may already use. Every committed entry
    * is also in this node's log.
    */
-  private Stream<Duration> coming() {
-    return state.journal.pending().stream()
+  private Stream<Duration> pendingTimeouts() {
+    return state.log.pending().stream()
         .flatMap(one ->
             one.entry() instanceof LedgerEntry.DetectionReviewed review
                 ? Stream.of(review.to())
@@ -106,12 +106,12 @@ final class DetectionChange {
    */
   Duration formerLease() {
     Stream<Duration> applied =
-        state.journal.pending().stream()
+        state.log.pending().stream()
             .flatMap(one ->
                 one.entry() instanceof LedgerEntry.DefinitionsApplied next
                     ? state.config.leases().apply(next.yaml()).stream()
                     : Stream.empty());
-    return Stream.of(Stream.of(configured.lease()), coming().map(DetectionBounds::leaseOf), applied)
+    return Stream.of(Stream.of(configured.lease()), pendingTimeouts().map(DetectionBounds::leaseOf), applied)
         .flatMap(leases -> leases)
         .max(Comparator.naturalOrder())
         .orElseThrow();
@@ -123,12 +123,12 @@ final class DetectionChange {
    * timeouts therefore waits for the maximum detection timeout plus all of the peer's turns. If the
    * timeouts do differ, the node that has applied the change is always unsure.
    */
-  Duration doubt(NodeName other) {
-    boolean behind = state.peers.says(other, beat -> beat.commit() < changedAt);
+  Duration extraFenceDelay(NodeName other) {
+    boolean behind = state.detector.reports(other, beat -> beat.commit() < changedAt);
     ClusterSettings settings = state.settings;
     // The leader is the first to know of a commit, so its own pending entries leave no doubt.
-    boolean led = state.journal.tailMembership().leader().equals(Optional.of(state.self));
-    boolean expects = !led && settings.range().leaveChoice() && coming().findAny().isPresent();
+    boolean led = state.log.tailMembership().leader().equals(Optional.of(state.self));
+    boolean expects = !led && settings.range().leaveChoice() && pendingTimeouts().findAny().isPresent();
     if (!behind && !expects) {
       return Duration.ZERO;
     }

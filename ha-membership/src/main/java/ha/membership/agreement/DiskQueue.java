@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DiskQueue {
   private static final Duration RETRY = Duration.ofSeconds(1);
-  private static final int PATIENCE = 5;
+  private static final int TIMEOUT_FACTOR = 5;
 
   private final AgreementState state;
   private final Deque<Job> jobs = new ArrayDeque<>();
@@ -105,7 +105,7 @@ final class DiskQueue {
     }
     current = null;
     if (trouble != null) {
-      state.say("The state disk is writable again.");
+      state.logMessage("The state disk is writable again.");
       trouble = null;
     }
     job.then.forEach(Runnable::run);
@@ -116,7 +116,7 @@ final class DiskQueue {
       return;
     }
     if (trouble == null) {
-      state.say("Cannot write to the state disk: " + cause + ". Retrying every second.");
+      state.logMessage("Cannot write to the state disk: " + cause + ". Retrying every second.");
     }
     trouble = cause;
     asked = false;
@@ -124,14 +124,14 @@ final class DiskQueue {
   }
 
   /** False if the current write has taken longer than the other nodes can wait. */
-  boolean able() {
+  boolean isHealthy() {
     return current == null
-        || !state.past(currentSince, state.settings.detection().multipliedBy(PATIENCE));
+        || !state.hasElapsed(currentSince, state.settings.detection().multipliedBy(TIMEOUT_FACTOR));
   }
 
   /** Why writes fail or hang; empty if the disk works. */
-  Optional<String> trouble() {
-    if (trouble == null && !able()) {
+  Optional<String> problem() {
+    if (trouble == null && !isHealthy()) {
       return Optional.of(
           "a write has been hanging for "
               + Durations.text(state.now.since(currentSince).truncatedTo(ChronoUnit.SECONDS)));

@@ -51,12 +51,12 @@ final class Election {
   }
 
   /** Why this node is waiting to propose a term, if it is. */
-  Optional<WaitReason> waits() {
+  Optional<WaitReason> waitReason() {
     return waits;
   }
 
   /** Temporarily excludes a node from proposals. */
-  void shun(NodeName node) {
+  void exclude(NodeName node) {
     shunned.put(node, state.now.plus(state.settings.detection().multipliedBy(2)));
   }
 
@@ -89,14 +89,14 @@ final class Election {
   }
 
   /** Proposes a term if one is needed and it is this node's turn. */
-  void consider() {
+  void proposeIfDue() {
     waits = Optional.empty();
     LeaderTerm leaderTerm = state.leaderTerm;
-    boolean bound = leaderTerm == null ? !state.role.free() : !leaderTerm.open();
+    boolean bound = leaderTerm == null ? !state.role.isFree() : !leaderTerm.open();
     if (leaderTerm == null || bound) {
       invitation = null;
     }
-    if (bound || state.departure.leaving()) {
+    if (bound || state.shutdown.leaving()) {
       return;
     }
     Optional<WaitReason> unable = cannotPropose();
@@ -138,9 +138,9 @@ final class Election {
     if (!state.configured(state.self)) {
       return because(state.self + " is not listed as a node in its own copy of the configuration");
     }
-    if (!state.fit()) {
+    if (!state.canBeMember()) {
       return because(
-          state.disk.trouble().orElse("the cluster has removed " + state.self + " as a member"));
+          state.disk.problem().orElse("the cluster has removed " + state.self + " as a member"));
     }
     if (state.electorate().isWitness(state.self)) {
       return because("a witness cannot be the leader");
@@ -150,7 +150,7 @@ final class Election {
       return outdated.flatMap(Election::because);
     }
     return incompatibility()
-        .or(() -> lacksQuorum(state.peers.hearsWithSelf()))
+        .or(() -> lacksQuorum(state.detector.hearsWithSelf()))
         .or(() -> because(NOT_ITS_TURN));
   }
 
@@ -206,7 +206,7 @@ final class Election {
     }
     Optional<String> vain = present.stillInviting();
     if (vain.isPresent()) {
-      state.say(
+      state.logMessage(
           "Could not start leader term %s with %s: %s."
               .formatted(present.term(), Phrases.list(newcomers), vain.get()));
       invitation = null;
@@ -216,21 +216,21 @@ final class Election {
   }
 
   /** Passes a reply to the pending invitation. */
-  void answered(NodeName from, Incarnation life, PeerMessage answer) {
+  void answered(NodeName from, Incarnation incarnation, PeerMessage answer) {
     if (invitation != null) {
-      invitation.answered(from, life, answer);
+      invitation.answered(from, incarnation, answer);
     }
   }
 
   /** Whether a node is joining, or has just become reachable and may join soon. */
-  boolean isComing(NodeName node) {
-    return !isMember(node) && (desired.containsKey(node) || state.peers.isBackLately(node));
+  boolean isJoining(NodeName node) {
+    return !isMember(node) && (desired.containsKey(node) || state.detector.recentlyReturned(node));
   }
 
   /** Whether the node's current incarnation is a member of the term that this node leads. */
   private boolean isMember(NodeName node) {
     LeaderTerm led = state.leaderTerm;
-    return led != null && state.peers.of(node).incarnation.equals(led.members().get(node));
+    return led != null && state.detector.of(node).incarnation.equals(led.members().get(node));
   }
 
   private Optional<WaitReason> reasonToWait(
@@ -253,24 +253,24 @@ final class Election {
     // A new term cannot include a node that is being fenced. It would have to wait for the end of
     // that node's lease, and meanwhile no member could act or feed its watchdog.
     Optional<NodeName> fenced =
-        desired.keySet().stream().filter(state.peers::isBeingFenced).findFirst();
+        desired.keySet().stream().filter(state.detector::isBeingFenced).findFirst();
     if (leaderTerm != null && fenced.isPresent()) {
       return Optional.of("waiting until the fencing of " + fenced.get() + " has finished");
     }
     if (leaderTerm == null) {
       for (NodeName node : candidates) {
-        if (state.peers.says(node, this::busy)) {
+        if (state.detector.reports(node, this::busy)) {
           return Optional.of(node + " follows another leader");
         }
       }
-      Optional<NodeName> leader = state.others().stream().filter(state.peers::leads).findFirst();
+      Optional<NodeName> leader = state.others().stream().filter(state.detector::leads).findFirst();
       if (leader.isPresent()) {
         return Optional.of(
             leader.get() + " is the leader, but does not receive this node's heartbeats yet");
       }
       int rank = isNominated() ? 0 : rank();
       MonoTime from = state.role.freeSince().max(desiredSince);
-      if (!state.past(from, state.settings.detection().dividedBy(2).multipliedBy(rank))) {
+      if (!state.hasElapsed(from, state.settings.detection().dividedBy(2).multipliedBy(rank))) {
         return Optional.of(NOT_ITS_TURN);
       }
     }
@@ -278,10 +278,10 @@ final class Election {
     boolean waitedEnough =
         leaderTerm == null
             && desired.size() > 1
-            && state.past(
+            && state.hasElapsed(
                 quorateSince.max(state.role.freeSince()),
                 state.settings.detection().multipliedBy(2));
-    return waitedEnough || state.past(desiredSince, settle())
+    return waitedEnough || state.hasElapsed(desiredSince, settle())
         ? Optional.empty()
         : Optional.of("waiting briefly for more nodes to join");
   }
@@ -290,13 +290,13 @@ final class Election {
   private SortedSet<NodeName> candidates() {
     SortedSet<NodeName> all = new TreeSet<>();
     for (NodeName node : state.others()) {
-      Peers.Peer peer = state.peers.of(node);
+      FailureDetector.Peer peer = state.detector.of(node);
       PeerMessage.Beat beat = peer.beat;
       if (beat != null
           && state.configured(node)
-          && state.peers.usable(node)
-          && state.welcomes(state.journal.tailMembership(), node, peer.incarnation)
-          && state.formats.suits(node)
+          && state.detector.usable(node)
+          && state.admits(state.log.tailMembership(), node, peer.incarnation)
+          && state.formats.isCompatible(node)
           && (isMember(node) || mayJoin(node, beat))) {
         all.add(node);
       }
@@ -326,8 +326,8 @@ final class Election {
     boolean missed =
         beat.term().equals(state.role.term())
             && beat.personal().filter(said -> said.misses().contains(leader)).isPresent();
-    return state.peers.of(leader).incarnation.equals(beat.leaderIncarnation())
-        && (state.peers.gone(leader) == Peers.Gone.POWER || (missed && state.peers.lost(leader)));
+    return state.detector.of(leader).incarnation.equals(beat.leaderIncarnation())
+        && (state.detector.gone(leader) == FailureDetector.DownEvidence.POWER || (missed && state.detector.lost(leader)));
   }
 
   /**
@@ -336,14 +336,14 @@ final class Election {
    * requires them.
    */
   private SortedMap<NodeName, Incarnation> clique(SortedSet<NodeName> candidates) {
-    if (state.peers.hearEachOther(candidates)) {
+    if (state.detector.hearEachOther(candidates)) {
       return withSelf(candidates);
     }
-    MembershipRecord membership = state.journal.tailMembership();
+    MembershipRecord membership = state.log.tailMembership();
     SortedMap<NodeName, Incarnation> sparing =
         clique(
             candidates,
-            node -> !membership.isOneOf(node, state.peers.of(node).incarnation, Standing.MEMBER));
+            node -> !membership.isOneOf(node, state.detector.of(node).incarnation, Standing.MEMBER));
     return state.hasQuorum(sparing.keySet()) ? sparing : clique(candidates, _ -> false);
   }
 
@@ -363,7 +363,7 @@ final class Election {
         NodeName one = rest.get(i);
         long missing =
             rest.stream()
-                .filter(two -> !two.equals(one) && !state.peers.hearEachOther(one, two))
+                .filter(two -> !two.equals(one) && !state.detector.hearEachOther(one, two))
                 .count();
         long weight = missing + (givesWay.test(one) ? rest.size() : 0);
         if (missing > 0 && weight >= most) {
@@ -383,7 +383,7 @@ final class Election {
     SortedMap<NodeName, Incarnation> members = new TreeMap<>();
     members.put(state.self, state.incarnation);
     for (NodeName node : others) {
-      members.put(node, state.peers.of(node).incarnation);
+      members.put(node, state.detector.of(node).incarnation);
     }
     return members;
   }
@@ -391,7 +391,7 @@ final class Election {
   /** Orders nodes by their suitability as leader, best first. */
   private Comparator<NodeName> byRank() {
     Electorate electorate = state.electorate();
-    MembershipRecord membership = state.journal.tailMembership();
+    MembershipRecord membership = state.log.tailMembership();
     return Comparator.<NodeName, Boolean>comparing(node -> !lastMan(node))
         .thenComparing(electorate::isWitness)
         .thenComparing(this::position, Comparator.reverseOrder())
@@ -403,13 +403,13 @@ final class Election {
   private boolean lastMan(NodeName node) {
     return node.equals(state.self)
         ? state.meta.lastMan().isPresent()
-        : state.peers.says(node, PeerMessage.Beat::lastMan);
+        : state.detector.reports(node, PeerMessage.Beat::lastMan);
   }
 
   private Position position(NodeName node) {
-    PeerMessage.Beat beat = state.peers.of(node).beat;
+    PeerMessage.Beat beat = state.detector.of(node).beat;
     return node.equals(state.self)
-        ? state.journal.last()
+        ? state.log.last()
         : beat == null ? Position.START : beat.position();
   }
 
@@ -422,17 +422,17 @@ final class Election {
 
   /** A reason to wait if a member of the last term is neither included nor known to be gone. */
   private Optional<String> missing(SortedSet<NodeName> candidates) {
-    for (var member : state.journal.tailMembership().members().entrySet()) {
+    for (var member : state.log.tailMembership().members().entrySet()) {
       NodeName node = member.getKey();
       boolean gone =
           node.equals(state.self)
               || desired.containsKey(node)
-              || (candidates.contains(node) && state.peers.canJudge() && isLasting())
+              || (candidates.contains(node) && state.detector.canJudge() && isSplitStable())
               || shunned.containsKey(node)
               || !state.configured(node)
-              || state.peers.of(node).incarnation.newerThan(member.getValue())
-              || state.two.certainlyOver(node)
-              || state.peers.lost(node);
+              || state.detector.of(node).incarnation.newerThan(member.getValue())
+              || state.twoNodes.isKnownEnded(node)
+              || state.detector.lost(node);
       if (!gone) {
         return Optional.of("waiting until " + node + " responds or is declared lost");
       }
@@ -444,15 +444,15 @@ final class Election {
    * Whether two nodes have been disconnected long enough to exclude one. A daemon that resumes from
    * a pause reconnects to its peers one by one, and briefly reports some as unreachable.
    */
-  private boolean isLasting() {
-    return state.past(desiredSince, state.settings.detection().dividedBy(2));
+  private boolean isSplitStable() {
+    return state.hasElapsed(desiredSince, state.settings.detection().dividedBy(2));
   }
 
   private Duration settle() {
     if (desired.keySet().equals(state.electorate().nodes().keySet())) {
       return Duration.ZERO;
     }
-    if (state.journal.tailMembership().members().entrySet().containsAll(desired.entrySet())) {
+    if (state.log.tailMembership().members().entrySet().containsAll(desired.entrySet())) {
       return Duration.ZERO;
     }
     boolean alone = desired.size() == 1;
@@ -464,9 +464,9 @@ final class Election {
     if (!state.hasQuorum(present)) {
       return Optional.of(
           state
-              .two
+              .twoNodes
               .other()
-              .map(state.two::waitsFor)
+              .map(state.twoNodes::waitsFor)
               .or(() -> state.survivor.waitsFor(present))
               .orElseGet(() -> needs(present)));
     }

@@ -1,7 +1,7 @@
 package ha.membership.agreement;
 
 import ha.membership.ledger.Electorate;
-import ha.membership.ledger.Meta.NodeLife;
+import ha.membership.ledger.Meta.NodeIncarnation;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 
@@ -33,11 +33,11 @@ final class FenceRace {
 
   /** This node's rank against the peer's latest incarnation; -1 for none. */
   int rank(NodeName peer) {
-    return pairedWith.equals(state.newestLife(peer)) ? rank : -1;
+    return pairedWith.equals(state.latestIncarnation(peer)) ? rank : -1;
   }
 
-  boolean pairedWith(Incarnation life) {
-    return pairedWith.equals(life);
+  boolean pairedWith(Incarnation incarnation) {
+    return pairedWith.equals(incarnation);
   }
 
   void reset() {
@@ -47,7 +47,7 @@ final class FenceRace {
   }
 
   /** Takes rank 1, because the peer may open the term and take rank 0 without this node knowing. */
-  void promised(NodeLife leader) {
+  void promised(NodeIncarnation leader) {
     if (!pairedWith.equals(leader.incarnation())) {
       pairedWith = leader.incarnation();
       rank = 1;
@@ -56,26 +56,26 @@ final class FenceRace {
   }
 
   /** Assigns a rank when a term with the peer opens. */
-  void opened(NodeName peer, Incarnation life) {
-    boolean paired = pairedWith.equals(life);
+  void opened(NodeName peer, Incarnation incarnation) {
+    boolean paired = pairedWith.equals(incarnation);
     if (state.role.leads() && state.leaderTerm != null) {
-      int said = state.leaderTerm.rankSaid(peer);
+      int said = state.leaderTerm.reportedRank(peer);
       if (!paired || !opened || rank == said) {
         rank = said == 0 ? 1 : 0;
       }
     } else if (!paired) {
-      boolean peerLeads = state.role.ledBy(peer, life);
+      boolean peerLeads = state.role.ledBy(peer, incarnation);
       rank = peerLeads || state.self.compareTo(peer) > 0 ? 1 : 0;
     }
-    pairedWith = life;
+    pairedWith = incarnation;
     opened = true;
   }
 
-  void beat(NodeName peer, Incarnation life, PeerMessage.Beat beat) {
+  void beat(NodeName peer, Incarnation incarnation, PeerMessage.Beat beat) {
     // Outside a common term a power-off may be pending, which the present ranks account for.
     if (!opened
-        || !state.role.isOpenWith(peer, life)
-        || !pairedWith.equals(life)
+        || !state.role.isOpenWith(peer, incarnation)
+        || !pairedWith.equals(incarnation)
         || beat.rank() < 0) {
       return;
     }
@@ -91,8 +91,8 @@ final class FenceRace {
   }
 
   private boolean stronger(NodeName peer, long claim) {
-    if (state.claim != claim) {
-      return state.claim > claim;
+    if (state.fencingPriority != claim) {
+      return state.fencingPriority > claim;
     }
     Electorate electorate = state.electorate();
     int mine = electorate.preference(state.self);

@@ -31,7 +31,7 @@ final class Hubs {
   private static final int BEATS_PER_LEASE = 8;
 
   /** The interval is capped because heartbeats also announce commits and shutdowns. */
-  private static final Duration LONGEST_INTERVAL = Duration.ofMillis(500);
+  private static final Duration MAX_INTERVAL = Duration.ofMillis(500);
 
   private final AgreementState state;
   private boolean all = true;
@@ -51,41 +51,41 @@ final class Hubs {
   void upkeep() {
     all =
         state.electorate().nodes().size() <= ClusterSettings.FEW_NODES
-            || state.two.other().isPresent();
+            || state.twoNodes.other().isPresent();
     if (all) {
       return;
     }
-    List<PeerMessage.Beat> beats = state.peers.beatsOfHeard();
+    List<PeerMessage.Beat> beats = state.detector.latestHeartbeats();
     all = anyIsOld(beats);
     if (all) {
       return;
     }
     stretched = stretched(beats);
-    SortedSet<NodeName> heard = state.peers.hearsWithSelf();
+    SortedSet<NodeName> heard = state.detector.hearsWithSelf();
     List<NodeName> inLine = heard.stream().filter(this::couldLead).toList();
     deputies = inLine.subList(0, Math.min(DEPUTIES, inLine.size()));
     // If load is delaying a proposal, more hubs would make it worse.
-    if (!state.role.free()
+    if (!state.role.isFree()
         || heard.stream().anyMatch(this::proposes)
         || state.election.lacksQuorum(heard).isPresent()) {
       contentAt = state.now;
     }
     int place = inLine.indexOf(state.self);
-    overdue = place > 0 && state.past(contentAt, state.settings.detection().multipliedBy(place));
+    overdue = place > 0 && state.hasElapsed(contentAt, state.settings.detection().multipliedBy(place));
   }
 
   private boolean proposes(NodeName node) {
-    return state.peers.says(node, beat -> beat.role() == PeerMessage.Role.PROPOSING);
+    return state.detector.reports(node, beat -> beat.role() == PeerMessage.Role.PROPOSING);
   }
 
   private boolean anyIsOld(List<PeerMessage.Beat> beats) {
     return state.formats.own().knows() < Build.HUBS
-        || beats.stream().anyMatch(beat -> Formats.of(beat).knows() < Build.HUBS);
+        || beats.stream().anyMatch(beat -> FormatNegotiation.of(beat).knows() < Build.HUBS);
   }
 
   private boolean couldLead(NodeName node) {
-    PeerMessage.Beat beat = state.peers.of(node).beat;
-    boolean willing = beat == null ? state.fit() : beat.able() && !beat.leaving();
+    PeerMessage.Beat beat = state.detector.of(node).beat;
+    boolean willing = beat == null ? state.canBeMember() : beat.able() && !beat.leaving();
     return willing && state.configured(node) && !state.electorate().isWitness(node);
   }
 
@@ -117,7 +117,7 @@ final class Hubs {
     for (PeerMessage.Beat beat : beats) {
       shortest = Math.min(shortest, beat.lease().toNanos());
     }
-    long room = Math.min(shortest / BEATS_PER_LEASE, LONGEST_INTERVAL.toNanos());
+    long room = Math.min(shortest / BEATS_PER_LEASE, MAX_INTERVAL.toNanos());
     return Duration.ofNanos(Math.max(settings.heartbeat().toNanos(), room));
   }
 
@@ -127,7 +127,7 @@ final class Hubs {
         || state.election.isNominated()
         || state.role.leads()
         || deputies.contains(state.self)
-        || state.journal.tailMembership().leader().equals(Optional.of(state.self));
+        || state.log.tailMembership().leader().equals(Optional.of(state.self));
   }
 
   /** Whether the node reports that it is a hub. */
@@ -135,7 +135,7 @@ final class Hubs {
     if (node.equals(state.self)) {
       return includeSelf();
     }
-    PeerMessage.Beat beat = state.peers.of(node).beat;
+    PeerMessage.Beat beat = state.detector.of(node).beat;
     return beat != null && beat.personal().map(PeerMessage.Personal::hub).orElse(true);
   }
 
@@ -145,7 +145,7 @@ final class Hubs {
   }
 
   /** How long heartbeats to the node pause after it has acknowledged one. */
-  Duration rest(NodeName node) {
+  Duration idleInterval(NodeName node) {
     if (watch(node)) {
       return Duration.ZERO;
     }

@@ -21,11 +21,11 @@ final class LastContact {
   }
 
   void upkeep(NodeName peer) {
-    MonoTime anchor = state.peers.of(peer).lastAnchor;
-    if (!state.disk.able()) {
+    MonoTime anchor = state.detector.of(peer).lastAnchor;
+    if (!state.disk.isHealthy()) {
       ownDiskLastFailing = state.now;
     }
-    if (!state.disk.able() || state.peers.hasBadDisk(peer)) {
+    if (!state.disk.isHealthy() || state.detector.hasBadDisk(peer)) {
       beforeDiskFailure = beforeDiskFailure == null ? anchor : beforeDiskFailure;
     } else if (anchor != null && ownDiskLastFailing.before(anchor)) {
       // The peer has acknowledged a heartbeat that reported a working disk.
@@ -36,6 +36,6 @@ final class LastContact {
   /** Empty if the peer has never acknowledged a heartbeat. */
   Optional<MonoTime> with(NodeName peer) {
     return Optional.ofNullable(beforeDiskFailure)
-        .or(() -> Optional.ofNullable(state.peers.of(peer).lastAnchor));
+        .or(() -> Optional.ofNullable(state.detector.of(peer).lastAnchor));
   }
 }

@@ -64,8 +64,8 @@ final class LastManCheck {
     switch (answer.power()) {
       case OFF -> verified();
       case ON -> {
-        if (isPending() && !seenOn && !state.peers.isHeard(answer.node())) {
-          state.say(
+        if (isPending() && !seenOn && !state.detector.isHeard(answer.node())) {
+          state.logMessage(
               "This node does not continue alone: "
                   + answer.node()
                   + " is powered on but unreachable.");

@@ -1,7 +1,7 @@
 package ha.membership.agreement;
 
 import ha.membership.ledger.MembershipRecord;
-import ha.membership.ledger.Meta.NodeLife;
+import ha.membership.ledger.Meta.NodeIncarnation;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -55,7 +55,7 @@ final class LeaderTerm {
   }
 
   /** A proposal is dropped after this many detection timeouts without progress. */
-  private static final int PATIENCE = 5;
+  private static final int TIMEOUT_FACTOR = 5;
 
   private final AgreementState state;
   private final Term term;
@@ -79,7 +79,7 @@ final class LeaderTerm {
     this.term = term;
     this.members = members;
     this.replication = new Replication(state, term);
-    this.firstBeat = state.beats.seq();
+    this.firstBeat = state.heartbeats.seq();
     this.progressAt = state.now;
     this.saidAt = state.now;
     this.openAt = state.now;
@@ -90,8 +90,8 @@ final class LeaderTerm {
     stage = Stage.INVITING;
     asked = newcomers;
     state.noteTerm(term);
-    state.say("Inviting " + Phrases.list(newcomers) + " to join leader term " + term + ".");
-    ask();
+    state.logMessage("Inviting " + Phrases.list(newcomers) + " to join leader term " + term + ".");
+    sendProposal();
   }
 
   /** Whether all that were invited have promised. */
@@ -101,17 +101,17 @@ final class LeaderTerm {
 
   /** Resends the invitation when due. Returns a reason if the invitation has failed. */
   Optional<String> stillInviting() {
-    Optional<String> broken = broken();
+    Optional<String> broken = memberProblem();
     if (broken.isPresent()) {
       return broken;
     }
     if (!isAccepted()
-        && state.past(progressAt, state.settings.detection().multipliedBy(PATIENCE))) {
-      unanswered().forEach(state.election::shun);
+        && state.hasElapsed(progressAt, state.settings.detection().multipliedBy(TIMEOUT_FACTOR))) {
+      unanswered().forEach(state.election::exclude);
       return Optional.of(waitsFor());
     }
-    if (state.past(saidAt, state.answerTime())) {
-      ask();
+    if (state.hasElapsed(saidAt, state.retryInterval())) {
+      sendProposal();
     }
     return Optional.empty();
   }
@@ -121,11 +121,11 @@ final class LeaderTerm {
     stage = Stage.ASKING;
     asked = new TreeSet<>(members.keySet());
     progressAt = state.now;
-    state.say("Proposing term " + term + " with " + Phrases.list(members.keySet()) + ".");
-    NodeLife self = new NodeLife(state.self, state.incarnation);
+    state.logMessage("Proposing term " + term + " with " + Phrases.list(members.keySet()) + ".");
+    NodeIncarnation self = new NodeIncarnation(state.self, state.incarnation);
     state.role.promise(
         term, self, members, firstBeat, () -> accept(state.self, state.role.promiseMessage()));
-    ask();
+    sendProposal();
   }
 
   boolean open() {
@@ -151,16 +151,16 @@ final class LeaderTerm {
     return asked.stream().filter(node -> !node.equals(state.self) && !promises.containsKey(node));
   }
 
-  private void ask() {
+  private void sendProposal() {
     saidAt = state.now;
     boolean lastMan = state.meta.lastMan().isPresent();
-    var propose = new PeerMessage.Propose(term, members, firstBeat, lastMan, state.journal.last());
+    var propose = new PeerMessage.Propose(term, members, firstBeat, lastMan, state.log.last());
     unanswered().forEach(node -> state.send(node, propose));
   }
 
   /** Handles a reply to a proposal, fetch or append. */
-  void answered(NodeName from, Incarnation life, PeerMessage answer) {
-    boolean member = life.equals(members.get(from));
+  void answered(NodeName from, Incarnation incarnation, PeerMessage answer) {
+    boolean member = incarnation.equals(members.get(from));
     boolean replicates = member && beginning > 0;
     switch (answer) {
       case PeerMessage.Promise promise when member && promise.term().equals(term) ->
@@ -192,14 +192,14 @@ final class LeaderTerm {
     } else {
       stage = Stage.FETCHING;
       catchUp = begun;
-      begun.ask();
+      begun.fetch();
     }
     upkeep();
   }
 
   private void refused(NodeName from, PeerMessage.Refuse refuse) {
     if (stage == Stage.INVITING) {
-      state.election.shun(from);
+      state.election.exclude(from);
     } else if (stage == Stage.ASKING) {
       state.election.retryLater();
       drop(from + " rejected the proposal: " + refuse.why());
@@ -210,7 +210,7 @@ final class LeaderTerm {
     if (stage != Stage.FETCHING || catchUp == null || !from.equals(catchUp.source())) {
       return;
     }
-    Optional<String> misfit = catchUp.take(answer);
+    Optional<String> misfit = catchUp.store(answer);
     if (misfit.isPresent()) {
       drop(misfit.get());
       return;
@@ -232,8 +232,8 @@ final class LeaderTerm {
     switch (stage) {
       case INVITING -> {}
       case ASKING -> {
-        if (state.past(saidAt, state.answerTime())) {
-          ask();
+        if (state.hasElapsed(saidAt, state.retryInterval())) {
+          sendProposal();
         }
       }
       case FETCHING -> {
@@ -249,41 +249,41 @@ final class LeaderTerm {
       }
       case BEGINNING, CLEARING, OPEN -> {
         replication.upkeep();
-        advance();
+        advanceCommit();
       }
     }
   }
 
   private Optional<String> reasonToDrop() {
-    if (!state.fit() && !(open() && state.departure.leaving() && state.disk.able())) {
-      return Optional.of("this node cannot be a member: " + state.whyUnfit());
+    if (!state.canBeMember() && !(open() && state.shutdown.leaving() && state.disk.isHealthy())) {
+      return Optional.of("this node cannot be a member: " + state.whyNotMember());
     }
     if (!state.configured(state.self)) {
       return Optional.of("this node was removed from the configuration");
     }
-    Optional<String> broken = broken();
-    if (broken.isEmpty() && !open() && state.past(progressAt, patience())) {
+    Optional<String> broken = memberProblem();
+    if (broken.isEmpty() && !open() && state.hasElapsed(progressAt, proposalTimeout())) {
       state.election.retryLater();
-      unanswered().forEach(state.election::shun);
+      unanswered().forEach(state.election::exclude);
       return Optional.of("term " + term + " timed out before it started: " + waitsFor());
     }
     return broken;
   }
 
   /** Returns a reason if a node that was asked has restarted, is unusable or has left the term. */
-  private Optional<String> broken() {
+  private Optional<String> memberProblem() {
     for (NodeName node : asked) {
       if (node.equals(state.self)) {
         continue;
       }
-      Peers.Peer peer = state.peers.of(node);
+      FailureDetector.Peer peer = state.detector.of(node);
       if (!peer.incarnation.equals(members.get(node))) {
         return Optional.of(node + " was restarted");
       }
-      if (!state.peers.usable(node)) {
+      if (!state.detector.usable(node)) {
         return Optional.of("lost contact with " + node);
       }
-      if (turnedAway(node, peer)) {
+      if (hasLeftTerm(node, peer)) {
         return Optional.of(node + " left term " + term);
       }
     }
@@ -291,17 +291,17 @@ final class LeaderTerm {
   }
 
   /** The proposal timeout. Existing members get longer than joining nodes, for slow disks. */
-  private Duration patience() {
-    var known = state.journal.tailMembership().members().entrySet();
+  private Duration proposalTimeout() {
+    var known = state.log.tailMembership().members().entrySet();
     boolean newcomers =
         stage == Stage.ASKING
             && members.entrySet().stream()
                 .filter(known::contains)
                 .allMatch(member -> promises.containsKey(member.getKey()));
-    return state.settings.detection().multipliedBy(newcomers ? 2 : PATIENCE);
+    return state.settings.detection().multipliedBy(newcomers ? 2 : TIMEOUT_FACTOR);
   }
 
-  private boolean turnedAway(NodeName node, Peers.Peer peer) {
+  private boolean hasLeftTerm(NodeName node, FailureDetector.Peer peer) {
     PeerMessage.Promise promise = promises.get(node);
     PeerMessage.Beat beat = peer.beat;
     if (promise == null || beat == null || beat.seq() <= promise.beat()) {
@@ -316,10 +316,10 @@ final class LeaderTerm {
 
   /** Validates the members against the latest log, then appends the term's first entries. */
   private void write() {
-    MembershipRecord membership = state.journal.tailMembership();
+    MembershipRecord membership = state.log.tailMembership();
     for (var member : members.entrySet()) {
-      if (!state.welcomes(membership, member.getKey(), member.getValue())) {
-        state.election.shun(member.getKey());
+      if (!state.admits(membership, member.getKey(), member.getValue())) {
+        state.election.exclude(member.getKey());
         state.election.retryLater();
         drop(
             "incarnation %s of %s has ended according to the replicated log"
@@ -342,9 +342,9 @@ final class LeaderTerm {
     entries.replaceAll(state.annotation);
     List<LedgerEntry> marks = state.takeover.marks(promises);
     entries.addAll(marks);
-    state.journal.append(term, entries);
+    state.log.append(term, entries);
     // The term renews the right to take over, so it must not open without the marks.
-    beginning = state.journal.last().index() - (marks.isEmpty() ? entries.size() - 1 : 0);
+    beginning = state.log.last().index() - (marks.isEmpty() ? entries.size() - 1 : 0);
     promises.forEach(replication::begin);
     progressAt = state.now;
   }
@@ -353,14 +353,14 @@ final class LeaderTerm {
     if (replication.appended(from, ack)) {
       progressAt = state.now;
     }
-    advance();
+    advanceCommit();
   }
 
   /** Commits the entries that every member has on disk. */
-  private void advance() {
-    long everywhere = state.journal.durable();
+  private void advanceCommit() {
+    long everywhere = state.log.durable();
     if (!state.unsafe(Unsafe.COMMIT_ALONE)) {
-      everywhere = Math.min(everywhere, replication.everywhere());
+      everywhere = Math.min(everywhere, replication.minMatchIndex());
     }
     if (beginning == 0 || everywhere < beginning) {
       return;
@@ -368,10 +368,10 @@ final class LeaderTerm {
     if (stage == Stage.BEGINNING) {
       clearThenOpen();
     }
-    if (stage == Stage.OPEN && everywhere > state.journal.commit()) {
-      state.journal.commitTo(everywhere);
-      replication.tellCommit();
-      done();
+    if (stage == Stage.OPEN && everywhere > state.log.commit()) {
+      state.log.commitTo(everywhere);
+      replication.sendCommitIndex();
+      openTerm();
     }
   }
 
@@ -392,14 +392,14 @@ final class LeaderTerm {
         () -> {
           if (state.leaderTerm == this && stage == Stage.CLEARING) {
             stage = Stage.OPEN;
-            advance();
+            advanceCommit();
           }
         });
   }
 
-  private void done() {
+  private void openTerm() {
     List<Pending> ready =
-        pending.stream().filter(one -> one.index <= state.journal.commit()).toList();
+        pending.stream().filter(one -> one.index <= state.log.commit()).toList();
     pending.removeAll(ready);
     ready.forEach(one -> state.out.add(new AgreementEffect.AppendDone(one.token)));
   }
@@ -407,12 +407,12 @@ final class LeaderTerm {
   /** Appends the controller's entries. The caller has checked that this node may act. */
   void append(long token, List<LedgerEntry> entries) {
     record(entries);
-    pending.add(new Pending(token, state.journal.last().index()));
+    pending.add(new Pending(token, state.log.last().index()));
   }
 
   /** Appends entries to the open term and replicates them. */
   void record(List<LedgerEntry> entries) {
-    state.journal.append(term, entries);
+    state.log.append(term, entries);
     replication.send();
   }
 
@@ -423,9 +423,9 @@ final class LeaderTerm {
   }
 
   /** The peer's latest {@link FenceRace} rank, from its promise or a later heartbeat. */
-  int rankSaid(NodeName node) {
+  int reportedRank(NodeName node) {
     PeerMessage.Promise promise = promises.get(node);
-    PeerMessage.Beat beat = state.peers.of(node).beat;
+    PeerMessage.Beat beat = state.detector.of(node).beat;
     if (promise == null) {
       return -1;
     }
@@ -445,7 +445,7 @@ final class LeaderTerm {
     List<Grant> newestFirst = new ArrayList<>();
     for (NodeName member : members.keySet()) {
       if (!member.equals(state.self)) {
-        state.peers.termLeaseEnd(member).ifPresent(at -> newestFirst.add(new Grant(member, at)));
+        state.detector.termLeaseEnd(member).ifPresent(at -> newestFirst.add(new Grant(member, at)));
       }
     }
     newestFirst.sort(Comparator.comparing(Grant::end).reversed());

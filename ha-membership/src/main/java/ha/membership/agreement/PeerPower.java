@@ -1,7 +1,7 @@
 package ha.membership.agreement;
 
 import ha.membership.ledger.MembershipRecord;
-import ha.membership.ledger.Meta.NodeLife;
+import ha.membership.ledger.Meta.NodeIncarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.Turns;
@@ -22,14 +22,14 @@ import java.util.function.Supplier;
  */
 final class PeerPower {
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);
-  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+  private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
   private final AgreementState state;
 
   /** Peers that a previous run of the daemon may have left off. Excludes current fence targets. */
-  private final List<NodeLife> left;
+  private final List<NodeIncarnation> left;
 
-  private Optional<NodeLife> asked = Optional.empty();
+  private Optional<NodeIncarnation> asked = Optional.empty();
   private MonoTime next;
   private Duration pause = FIRST_PAUSE;
 
@@ -44,7 +44,7 @@ final class PeerPower {
    *
    * @param order evaluated after the write; empty if the fence is no longer needed
    */
-  void fence(NodeLife target, Supplier<Optional<AgreementEffect.FencePeer>> order) {
+  void fence(NodeIncarnation target, Supplier<Optional<AgreementEffect.FencePeer>> order) {
     note(List.of(target), () -> order.get().ifPresent(state.out::add));
   }
 
@@ -53,12 +53,12 @@ final class PeerPower {
    * may still be a member, and a leader with a hanging disk must be able to fence it.
    */
   void underWay(Set<NodeName> nodes) {
-    note(nodes.stream().map(n -> new NodeLife(n, state.newestLife(n))).toList(), () -> {});
+    note(nodes.stream().map(n -> new NodeIncarnation(n, state.latestIncarnation(n))).toList(), () -> {});
   }
 
-  private void note(List<NodeLife> targets, Runnable then) {
+  private void note(List<NodeIncarnation> targets, Runnable then) {
     targets.forEach(target -> left.removeIf(of(target.node())));
-    List<NodeLife> all = new ArrayList<>(state.meta.fencing());
+    List<NodeIncarnation> all = new ArrayList<>(state.meta.fencing());
     targets.forEach(target -> all.removeIf(of(target.node())));
     all.addAll(targets);
     boolean noted = state.meta.fencing().containsAll(targets);
@@ -84,7 +84,7 @@ final class PeerPower {
   }
 
   private boolean nothingIsLate() {
-    return state.past(state.bornAt, Turns.LATENESS);
+    return state.hasElapsed(state.incarnationStart, Turns.LATENESS);
   }
 
   /** Leaves the node off: the administrator who confirmed it off may be working on it. */
@@ -97,7 +97,7 @@ final class PeerPower {
       asked = Optional.empty();
       next = state.now.plus(pause);
       Duration doubled = pause.multipliedBy(2);
-      pause = doubled.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : doubled;
+      pause = doubled.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : doubled;
     }
     if (!event.later() && !mayGoOffYet(event.node())) {
       settled(event.node()::equals);
@@ -105,7 +105,7 @@ final class PeerPower {
   }
 
   private void settled(Predicate<NodeName> nodes) {
-    List<NodeLife> open =
+    List<NodeIncarnation> open =
         state.meta.fencing().stream().filter(peer -> !nodes.test(peer.node())).toList();
     left.removeIf(peer -> nodes.test(peer.node()));
     if (!open.equals(state.meta.fencing())) {
@@ -119,7 +119,7 @@ final class PeerPower {
     if (open && !left.isEmpty() && nothingIsLate()) {
       List<NodeName> members =
           left.stream()
-              .map(NodeLife::node)
+              .map(NodeIncarnation::node)
               .filter(n -> state.role.members().containsKey(n))
               .toList();
       settled(members::contains);
@@ -130,7 +130,7 @@ final class PeerPower {
     if (leaderSeesToIt && !state.meta.fencing().isEmpty()) {
       settled(this::isHandledByCluster);
     }
-    boolean listened = state.past(state.resumedAt, state.settings.detection());
+    boolean listened = state.hasElapsed(state.resumedAt, state.settings.detection());
     if (asked.isPresent()
         || state.now.before(next)
         || !listened
@@ -139,21 +139,21 @@ final class PeerPower {
         || othersMayHaveQuorum()) {
       return;
     }
-    asked = left.stream().filter(peer -> !state.peers.usable(peer.node())).findFirst();
+    asked = left.stream().filter(peer -> !state.detector.usable(peer.node())).findFirst();
     asked.ifPresent(peer -> {
       // Rotate the list, so that a node that cannot be powered on does not block the others.
       left.remove(peer);
       left.add(peer);
       state.out.add(
           new AgreementEffect.RestorePeer(
-              peer.node(), peer.incarnation(), state.journal.pending()));
+              peer.node(), peer.incarnation(), state.log.pending()));
     });
   }
 
   /** The cluster state knows whether a fenced node is to be powered on. */
   private boolean isHandledByCluster(NodeName node) {
-    MembershipRecord membership = state.journal.committedMembership();
-    return !state.peers.isBeingFenced(node)
+    MembershipRecord membership = state.log.committedMembership();
+    return !state.detector.isBeingFenced(node)
         && !isLeft(node)
         && membership.isOneOf(node, membership.newest(node), Standing.FENCED);
   }
@@ -162,11 +162,11 @@ final class PeerPower {
   private boolean othersMayHaveQuorum() {
     SortedSet<NodeName> others = state.electorate().voters();
     others.remove(state.self);
-    others.removeIf(node -> isLeft(node) && !state.peers.isHeard(node));
+    others.removeIf(node -> isLeft(node) && !state.detector.isHeard(node));
     return state.electorate().hasQuorum(others, _ -> false);
   }
 
-  private static Predicate<NodeLife> of(NodeName node) {
+  private static Predicate<NodeIncarnation> of(NodeName node) {
     return peer -> peer.node().equals(node);
   }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Replicates the leader's log and tracks how much of it each member has on disk. */
 final class Replication {
   /** Limits the retry backoff, which grows from 2 to 32 times the answer time. */
-  private static final int MOST_DOUBLED = 4;
+  private static final int MAX_BACKOFF_EXPONENT = 4;
 
   private final AgreementState state;
   private final Term term;
@@ -37,7 +37,7 @@ final class Replication {
   Replication(AgreementState state, Term term) {
     this.state = state;
     this.term = term;
-    this.shared = state.journal.base().position();
+    this.shared = state.log.base().position();
   }
 
   /** Starts replication to a member from the commit position in its promise. */
@@ -50,13 +50,13 @@ final class Replication {
   }
 
   private void start(NodeName member, Progress progress, Position commit) {
-    long base = state.journal.base().position().index();
+    long base = state.log.base().position().index();
     boolean older = commit.index() < base;
-    progress.reset = !older && !state.journal.has(commit);
+    progress.reset = !older && !state.log.has(commit);
     progress.snapshot = older || progress.reset;
     progress.next = (progress.snapshot ? base : commit.index()) + 1;
     if (progress.reset) {
-      state.say(
+      state.logMessage(
           "Replacing committed log entries on %s (up to %s) that are missing from this node's log. The logs differ because an administrator let one node continue without the other."
               .formatted(member, commit));
     }
@@ -66,16 +66,16 @@ final class Replication {
   /** Sends new entries to the members that have no outstanding request. */
   void send() {
     members.forEach((member, progress) -> {
-      if (progress.waitingSince == null && progress.next <= state.journal.last().index()) {
+      if (progress.waitingSince == null && progress.next <= state.log.last().index()) {
         send(member, progress);
       }
     });
   }
 
-  void tellCommit() {
+  void sendCommitIndex() {
     if (!state.hubs.areAll()) {
       // Heartbeats also carry the commit index and are much cheaper.
-      members.values().forEach(progress -> progress.toldCommit = state.journal.commit());
+      members.values().forEach(progress -> progress.toldCommit = state.log.commit());
       state.beatSoon = true;
       return;
     }
@@ -92,25 +92,25 @@ final class Replication {
   private void send(NodeName member, Progress progress) {
     if (lacksSnapshot(progress)) {
       progress.snapshot = true;
-      progress.next = state.journal.base().position().index() + 1;
+      progress.next = state.log.base().position().index() + 1;
       progress.waitingSince = state.now;
-      progress.toldCommit = state.journal.commit();
-      state.send(member, new PeerMessage.Install(term, state.journal.base(), progress.reset));
+      progress.toldCommit = state.log.commit();
+      state.send(member, new PeerMessage.Install(term, state.log.base(), progress.reset));
       return;
     }
-    List<LogEntry> entries = state.journal.batchAfter(progress.next - 1);
+    List<LogEntry> entries = state.log.batchAfter(progress.next - 1);
     // An empty append is not acknowledged, so the next entry must not wait for a reply.
     progress.waitingSince = entries.isEmpty() ? null : state.now;
     append(member, progress, entries);
   }
 
   private boolean lacksSnapshot(Progress progress) {
-    return progress.snapshot || progress.next <= state.journal.base().position().index();
+    return progress.snapshot || progress.next <= state.log.base().position().index();
   }
 
   private void append(NodeName member, Progress progress, List<LogEntry> entries) {
-    progress.toldCommit = state.journal.commit();
-    Position after = state.journal.at(progress.next - 1).orElseThrow();
+    progress.toldCommit = state.log.commit();
+    Position after = state.log.at(progress.next - 1).orElseThrow();
     state.send(member, new PeerMessage.Append(term, after, entries, progress.toldCommit));
   }
 
@@ -133,7 +133,7 @@ final class Replication {
     }
     if (more) {
       progress.waitingSince = null;
-      if (progress.next <= state.journal.last().index()) {
+      if (progress.next <= state.log.last().index()) {
         send(from, progress);
       }
     }
@@ -148,7 +148,7 @@ final class Replication {
   }
 
   /** Newest index that every member has on its disk. */
-  long everywhere() {
+  long minMatchIndex() {
     long least = Long.MAX_VALUE;
     for (Progress one : members.values()) {
       least = Math.min(least, one.match);
@@ -162,8 +162,8 @@ final class Replication {
     members.forEach((member, progress) -> {
       boolean lacks =
           progress.snapshot
-              || progress.match < state.journal.last().index()
-              || progress.toldCommit < state.journal.commit();
+              || progress.match < state.log.last().index()
+              || progress.toldCommit < state.log.commit();
       if (lacks && isDue(progress)) {
         progress.repeats++;
         send(member, progress);
@@ -176,7 +176,7 @@ final class Replication {
    * witness keeps its entries until the next snapshot.
    */
   private void shareSnapshot() {
-    LedgerSnapshot base = state.journal.base();
+    LedgerSnapshot base = state.log.base();
     if (base.position().equals(shared)) {
       return;
     }
@@ -190,9 +190,9 @@ final class Replication {
 
   /** Backs off exponentially. Retries would slow a member that is reading a large configuration. */
   private boolean isDue(Progress progress) {
-    long times = 2L << Math.min(progress.repeats, MOST_DOUBLED);
+    long times = 2L << Math.min(progress.repeats, MAX_BACKOFF_EXPONENT);
     return progress.waitingSince == null
-        || state.past(progress.waitingSince, state.answerTime().multipliedBy(times));
+        || state.hasElapsed(progress.waitingSince, state.retryInterval().multipliedBy(times));
   }
 
   /** The members that do not have the log up to {@code index} yet. */
@@ -203,7 +203,7 @@ final class Replication {
         behind.add(member);
       }
     });
-    if (state.journal.durable() < index) {
+    if (state.log.durable() < index) {
       behind.add(state.self);
     }
     return behind;

@@ -61,14 +61,14 @@ final class RestartGrace {
 
   /** A host that answers only after a gap has rebooted, and has no VMs left to wait for. */
   void portClosed(NodeName node) {
-    Peers.Peer peer = state.peers.of(node);
+    FailureDetector.Peer peer = state.detector.of(node);
     peer.portClosed = true;
     MonoTime heardAt = peer.heardAt;
     ClosedPort port = closed.get(node);
-    if (port == null && heardAt != null && isRecent(heardAt) && !state.two.certainlyOver(node)) {
+    if (port == null && heardAt != null && isRecent(heardAt) && !state.twoNodes.isKnownEnded(node)) {
       Duration period =
           policy
-              .filter(_ -> state.journal.committedMembership().format() >= Build.SINGLE_FAILURES)
+              .filter(_ -> state.log.committedMembership().format() >= Build.SINGLE_FAILURES)
               .map(rule -> rule.period(node))
               .orElse(Duration.ZERO);
       port = new ClosedPort(period, heardAt.plus(state.settings.detection()), state.now);
@@ -89,7 +89,7 @@ final class RestartGrace {
       return;
     }
     port.looping = recentRestarts(node).size() >= MAX_RESTARTS;
-    state.say(
+    state.logMessage(
         port.looping
             ? "The daemon on %s keeps crashing, so it gets no time to restart.".formatted(node)
             : "The daemon on %s seems to have crashed. It gets %s to restart before it is fenced."
@@ -107,7 +107,7 @@ final class RestartGrace {
 
   private List<MonoTime> recentRestarts(NodeName node) {
     List<MonoTime> times = restarts.computeIfAbsent(node, _ -> new ArrayList<>());
-    times.removeIf(at -> state.past(at, LOOP_WINDOW));
+    times.removeIf(at -> state.hasElapsed(at, LOOP_WINDOW));
     return times;
   }
 
@@ -116,32 +116,32 @@ final class RestartGrace {
   }
 
   private boolean isRecent(MonoTime answer) {
-    return !state.past(answer, ANSWER_GAP.plus(state.settings.detection()));
+    return !state.hasElapsed(answer, ANSWER_GAP.plus(state.settings.detection()));
   }
 
   void upkeep() {
     if (closed.isEmpty() && restarts.isEmpty()) {
       return;
     }
-    restarts.keySet().removeIf(state.two::certainlyOver);
-    closed.keySet().removeIf(state.two::certainlyOver);
+    restarts.keySet().removeIf(state.twoNodes::isKnownEnded);
+    closed.keySet().removeIf(state.twoNodes::isKnownEnded);
     closed.keySet().removeIf(this::hasRejoined);
     closed.forEach(this::readPower);
   }
 
   private boolean hasRejoined(NodeName node) {
-    Peers.Peer peer = state.peers.of(node);
+    FailureDetector.Peer peer = state.detector.of(node);
     return !peer.portClosed && state.role.isOpenWith(node, peer.incarnation);
   }
 
-  /** Repeats the {@link EarlyReading}, so that a power loss ends the wait just as quickly. */
+  /** Repeats the {@link EarlyPowerCheck}, so that a power loss ends the wait just as quickly. */
   private void readPower(NodeName node, ClosedPort port) {
     Duration detection = state.settings.detection();
     if (isAwaited(node)
-        && (state.role.leads() || state.two.isOther(node))
-        && state.peers.lost(node)
-        && state.past(port.readAt, detection.dividedBy(2))) {
-      Peers.Peer peer = state.peers.of(node);
+        && (state.role.leads() || state.twoNodes.isOther(node))
+        && state.detector.lost(node)
+        && state.hasElapsed(port.readAt, detection.dividedBy(2))) {
+      FailureDetector.Peer peer = state.detector.of(node);
       port.readAt = state.now;
       peer.readAt = state.now;
       state.out.add(
@@ -164,7 +164,7 @@ final class RestartGrace {
         && period(node).isPositive()
         && answers(port)
         && state.now.before(port.deadline)
-        && state.peers.gone(node) == Peers.Gone.NOTHING;
+        && state.detector.gone(node) == FailureDetector.DownEvidence.NOTHING;
   }
 
   private Duration period(NodeName node) {
@@ -176,12 +176,12 @@ final class RestartGrace {
    * Whether a new daemon is ignored. In a crash loop, it would cancel every fence before this
    * node's turn has come. It cannot fence back, because it has never been a member.
    */
-  boolean excludes(NodeName node, Incarnation life) {
+  boolean excludes(NodeName node, Incarnation incarnation) {
     ClosedPort port = closed.get(node);
     return port != null
         && port.looping
-        && life.newerThan(port.incarnation)
-        && state.two.isInFirstAttempt(node);
+        && incarnation.newerThan(port.incarnation)
+        && state.twoNodes.isInFirstAttempt(node);
   }
 
   /**
@@ -194,10 +194,10 @@ final class RestartGrace {
    * @param usual the turn without a grace period
    */
   long turn(NodeName node, int usual) {
-    Duration doubt = state.detectionChange.doubt(node);
+    Duration doubt = state.detectionChange.extraFenceDelay(node);
     long length = state.fenceDelay().toNanos();
     long needed = length == 0 ? 0 : Math.ceilDiv(period(node).minus(doubt).toNanos(), length);
-    return turn(usual, needed, lends(state.journal.tailMembership()), doubt.isZero());
+    return turn(usual, needed, lends(state.log.tailMembership()), doubt.isZero());
   }
 
   static long turn(int usual, long needed, boolean lends, boolean borrows) {
@@ -212,7 +212,7 @@ final class RestartGrace {
 
   /** Whether the peer leaves the first turn of rank 2 unused. */
   boolean isSpareTurnFree(NodeName node) {
-    return lends(state.journal.committedMembership()) && state.detectionChange.doubt(node).isZero();
+    return lends(state.log.committedMembership()) && state.detectionChange.extraFenceDelay(node).isZero();
   }
 
   private boolean lends(MembershipRecord log) {

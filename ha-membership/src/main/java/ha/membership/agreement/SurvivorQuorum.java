@@ -51,7 +51,7 @@ final class SurvivorQuorum {
 
   /** The latest record, if it names any incarnation of this node. */
   private Optional<Survivor> own() {
-    return state.journal.tailMembership().survivor().filter(s -> s.node().equals(state.self));
+    return state.log.tailMembership().survivor().filter(s -> s.node().equals(state.self));
   }
 
   /** Whether this node needs no other vote. A pending change of the record suspends that right. */
@@ -61,13 +61,13 @@ final class SurvivorQuorum {
         .filter(s ->
             forced.isPresent()
                 || (s.incarnation().equals(state.incarnation)
-                    && state.journal.survivors().size() == 1))
+                    && state.log.survivors().size() == 1))
         .isPresent();
   }
 
   /** Whether a node outside {@code present} may be running alone. Pending entries count too. */
   boolean isMissingFrom(Set<NodeName> present) {
-    for (Optional<Survivor> survivor : state.journal.survivors()) {
+    for (Optional<Survivor> survivor : state.log.survivors()) {
       if (survivor.isPresent() && !present.contains(survivor.get().node())) {
         return forced.isEmpty() && !state.unsafe(Unsafe.OUTVOTE_SURVIVOR);
       }
@@ -85,7 +85,7 @@ final class SurvivorQuorum {
   /** Forces quorum on the word that the peer is off. Returns false if that does not apply. */
   boolean force(AgreementEvent.LeadAloneOrdered order) {
     if (peer().isEmpty()
-        || !(state.election.waits().orElse(null) instanceof WaitReason.PeerUnseen)) {
+        || !(state.election.waitReason().orElse(null) instanceof WaitReason.PeerUnseen)) {
       return false;
     }
     forced =
@@ -108,13 +108,13 @@ final class SurvivorQuorum {
     }
     forced =
         forced.filter(f ->
-            !state.role.open() && !state.peers.isHeard(peer) && !state.past(f.at(), FORCE_TIMEOUT));
-    MembershipRecord committed = state.journal.committedMembership();
+            !state.role.open() && !state.detector.isHeard(peer) && !state.hasElapsed(f.at(), FORCE_TIMEOUT));
+    MembershipRecord committed = state.log.committedMembership();
     LeaderTerm term = state.leaderTerm;
     if (state.role.open() && state.role.members().containsKey(peer)) {
       paired = Optional.of(state.incarnation).filter(_ -> isEnabled(committed));
     } else if (term != null
-        && state.role.authority(state.now)
+        && state.role.mayAct(state.now)
         && isEnabled(committed)
         && paired.equals(Optional.of(state.incarnation))
         && own().isEmpty()
@@ -139,7 +139,7 @@ final class SurvivorQuorum {
             new LedgerEntry.FenceConfirmed(
                 state.wall,
                 peer,
-                state.newestLife(peer),
+                state.latestIncarnation(peer),
                 "",
                 f.order().author(),
                 "quorum was forced: " + f.order().reason())));
@@ -147,7 +147,7 @@ final class SurvivorQuorum {
       // Its disk may be an old copy that hides a survivor, which keeps feeding its watchdog.
       paired = Optional.empty();
       if (isEnabled(log) && log.isOneOf(peer, log.newest(peer), Standing.MEMBER, Standing.LOST)) {
-        state.say(
+        state.logMessage(
             "The witness has restarted since the last contact with "
                 + peer
                 + ", so that node cannot be fenced by waiting for its watchdog.");

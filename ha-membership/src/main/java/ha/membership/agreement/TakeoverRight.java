@@ -71,25 +71,25 @@ final class TakeoverRight {
       powerOnRequested = false;
       poweredOn = false;
     }
-    Optional<NodeName> peer = hasLease ? Optional.empty() : state.two.companion();
+    Optional<NodeName> peer = hasLease ? Optional.empty() : state.twoNodes.companion();
     if (policy == null
         || peer.isEmpty()
         || state.meta.lastMan().isPresent()
-        || state.journal.tailMembership().format() < Build.SINGLE_FAILURES) {
+        || state.log.tailMembership().format() < Build.SINGLE_FAILURES) {
       own = Optional.empty();
       ofPeer = Optional.empty();
       evaluated = List.of();
     } else if (!evaluated.equals(positions())) {
       evaluated = positions();
-      List<LogEntry> pending = state.journal.pending();
-      boolean upgraded = state.journal.committedMembership().format() >= Build.SINGLE_FAILURES;
+      List<LogEntry> pending = state.log.pending();
+      boolean upgraded = state.log.committedMembership().format() >= Build.SINGLE_FAILURES;
       own = upgraded ? policy.own(pending) : Optional.empty();
       ofPeer = policy.ofPeer(peer.get(), pending);
     }
   }
 
   private List<Position> positions() {
-    return List.of(state.journal.commitPosition(), state.journal.last());
+    return List.of(state.log.commitPosition(), state.log.last());
   }
 
   private Optional<MonoTime> expiry() {
@@ -107,10 +107,10 @@ final class TakeoverRight {
 
   /** When the peer's right has certainly expired; empty if this node cannot write alone. */
   private Optional<MonoTime> resumption(NodeName peer) {
-    MonoTime leaseEnd = state.peers.of(peer).leasesEnd;
+    MonoTime leaseEnd = state.detector.of(peer).leasesEnd;
     MonoTime free = state.role.freeSince();
     MonoTime start = leaseEnd == null ? free : free.max(leaseEnd);
-    return own.filter(_ -> state.role.free() && state.fit())
+    return own.filter(_ -> state.role.isFree() && state.canBeMember())
         .map(SoleWrites::window)
         .map(window -> start.plus(window.plus(MIN_MARGIN).plusMillis(window.toMillis() / DRIFT)));
   }
@@ -122,16 +122,16 @@ final class TakeoverRight {
       nextVolumeCheck = state.now.plus(VOLUME_CHECK);
       continueAlone(peer, own.get().volumes());
     }
-    if (!isExpired() || state.peers.isHeard(peer)) {
+    if (!isExpired() || state.detector.isHeard(peer)) {
       return;
     }
     if (!expiryLogged) {
       expiryLogged = true;
-      state.say(
+      state.logMessage(
           "The takeover window has ended, so %s may have newer data. This node stops fencing it and waits for it."
               .formatted(peer));
     }
-    if (!poweredOn && !state.now.before(nextPowerCheck) && !state.peers.isBeingFenced(peer)) {
+    if (!poweredOn && !state.now.before(nextPowerCheck) && !state.detector.isBeingFenced(peer)) {
       nextPowerCheck = state.now.plus(POWER_CHECK);
       state.out.add(new AgreementEffect.CheckPeerPower(peer));
     }
@@ -147,7 +147,7 @@ final class TakeoverRight {
           "The takeover window of %s has ended. This node resumes the writes to %s alone."
               .formatted(peer, Phrases.list(volumes));
       volumes.addAll(state.meta.writtenAlone());
-      state.saveMeta(state.meta.withWrittenAlone(List.copyOf(volumes)), () -> state.say(text));
+      state.saveMeta(state.meta.withWrittenAlone(List.copyOf(volumes)), () -> state.logMessage(text));
     }
   }
 
@@ -155,13 +155,13 @@ final class TakeoverRight {
   void powerChecked(AgreementEvent.PeerPowerChecked answer) {
     NodeName peer = answer.node();
     Optional<NodeName> lost =
-        state.two.companion().filter(node -> !state.two.saidGoodbye(node, state.newestLife(node)));
+        state.twoNodes.companion().filter(node -> !state.twoNodes.announcedShutdown(node, state.latestIncarnation(node)));
     if (isExpired()
         && answer.power() == AgreementEvent.PeerPowerChecked.Power.OFF
         && lost.equals(Optional.of(peer))) {
       powerOnRequested = true;
       state.out.add(
-          new AgreementEffect.RestorePeer(peer, state.newestLife(peer), state.journal.pending()));
+          new AgreementEffect.RestorePeer(peer, state.latestIncarnation(peer), state.log.pending()));
     }
   }
 
@@ -181,7 +181,7 @@ final class TakeoverRight {
   /** The outdated marks that every member must store before a term gives it a new lease. */
   List<LedgerEntry> marks(Map<NodeName, PeerMessage.Promise> promises) {
     List<LedgerEntry> marks = new ArrayList<>();
-    long epoch = state.journal.last().index() + 1;
+    long epoch = state.log.last().index() + 1;
     promises.forEach((writer, promise) -> {
       for (ResourceId volume : promise.writtenAlone()) {
         String reason = writer + " continued alone after the takeover window";
@@ -203,7 +203,7 @@ final class TakeoverRight {
             .filter(state.meta.writtenAlone()::contains)
             .toList();
     return state
-        .two
+        .twoNodes
         .other()
         .filter(_ -> own.isPresent() || ofPeer.isPresent() || !alone.isEmpty())
         .map(peer ->

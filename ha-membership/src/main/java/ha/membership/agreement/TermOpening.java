@@ -28,14 +28,14 @@ final class TermOpening {
     entries.add(new LedgerEntry.TermBegan(state.wall, term, state.self, members));
     for (var known : membership.members().entrySet()) {
       NodeName node = known.getKey();
-      Incarnation life = known.getValue();
-      if (life.equals(members.get(node))) {
+      Incarnation incarnation = known.getValue();
+      if (incarnation.equals(members.get(node))) {
         continue;
       }
-      if (state.two.saidGoodbye(node, life)) {
-        entries.add(new LedgerEntry.NodeLeft(state.wall, node, life));
+      if (state.twoNodes.announcedShutdown(node, incarnation)) {
+        entries.add(new LedgerEntry.NodeLeft(state.wall, node, incarnation));
       } else {
-        entries.add(lost(state, node, life, Optional.ofNullable(members.get(node))));
+        entries.add(lost(state, node, incarnation, Optional.ofNullable(members.get(node))));
       }
     }
     state
@@ -63,17 +63,17 @@ final class TermOpening {
    * @param successor the incarnation that has joined in its place
    */
   static LedgerEntry.NodeLost lost(
-      AgreementState state, NodeName node, Incarnation life, Optional<Incarnation> successor) {
-    Peers.Peer peer = state.peers.of(node);
+      AgreementState state, NodeName node, Incarnation incarnation, Optional<Incarnation> successor) {
+    FailureDetector.Peer peer = state.detector.of(node);
     NodeLoss.Cause cause = successor.isPresent() ? NodeLoss.Cause.RESTARTED : cause(state, node);
     Optional<Instant> lastHeartbeat =
         Optional.ofNullable(peer.heardAt)
-            .filter(_ -> peer.incarnation.equals(life))
+            .filter(_ -> peer.incarnation.equals(incarnation))
             .map(at -> state.wall.minus(state.now.since(at)));
     return new LedgerEntry.NodeLost(
         state.wall,
         node,
-        life,
+        incarnation,
         how(state, cause),
         Optional.of(new NodeLoss(cause, lastHeartbeat, state.wall)));
   }
@@ -82,12 +82,12 @@ final class TermOpening {
     if (!state.configured(node)) {
       return NodeLoss.Cause.NOT_CONFIGURED;
     }
-    if (state.peers.hasBadDisk(node)) {
+    if (state.detector.hasBadDisk(node)) {
       return NodeLoss.Cause.BAD_DISK;
     }
-    return switch (state.peers.gone(node)) {
+    return switch (state.detector.gone(node)) {
       case NOTHING ->
-          state.peers.of(node).portClosed
+          state.detector.of(node).portClosed
               ? NodeLoss.Cause.PORT_CLOSED
               : NodeLoss.Cause.NO_HEARTBEAT;
       case POWER -> NodeLoss.Cause.POWER_OFF;
@@ -99,7 +99,7 @@ final class TermOpening {
     return switch (cause) {
       case RESTARTED -> "it rejoined after a crash or reset";
       case NOT_CONFIGURED -> "it is no longer configured";
-      case BAD_DISK -> Peers.BAD_DISK;
+      case BAD_DISK -> FailureDetector.BAD_DISK;
       case PORT_CLOSED ->
           state.self
               + " found that the node's cluster port is closed, and received no heartbeat from the"

@@ -1,6 +1,6 @@
 package ha.membership.agreement;
 
-import ha.membership.ledger.Meta.NodeLife;
+import ha.membership.ledger.Meta.NodeIncarnation;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -44,7 +44,7 @@ final class TermRole {
   private Term term = Term.NONE;
 
   /** Undefined in the FREE stage. */
-  private NodeLife leader;
+  private NodeIncarnation leader;
 
   private SortedMap<NodeName, Incarnation> members = Collections.emptySortedMap();
   private MonoTime since;
@@ -57,7 +57,7 @@ final class TermRole {
 
   TermRole(AgreementState state) {
     this.state = state;
-    this.leader = new NodeLife(state.self, Incarnation.UNKNOWN);
+    this.leader = new NodeIncarnation(state.self, Incarnation.UNKNOWN);
     this.since = state.now;
     this.freeSince = state.now;
     this.leaseUntil = state.now;
@@ -68,12 +68,12 @@ final class TermRole {
     return term;
   }
 
-  boolean free() {
+  boolean isFree() {
     return stage == Stage.FREE;
   }
 
   /** Bound by a durable promise. */
-  boolean bound() {
+  boolean isBound() {
     return stage == Stage.BOUND || stage == Stage.OPEN;
   }
 
@@ -101,12 +101,12 @@ final class TermRole {
   }
 
   /** Whether this node has durably promised to join that term under that leader incarnation. */
-  boolean isBoundTo(NodeName node, Incarnation life, Term promised) {
-    return bound() && ledBy(node, life) && promised.equals(term);
+  boolean isBoundTo(NodeName node, Incarnation incarnation, Term promised) {
+    return isBound() && ledBy(node, incarnation) && promised.equals(term);
   }
 
-  boolean isOpenWith(NodeName node, Incarnation life) {
-    return open() && life.equals(members.get(node));
+  boolean isOpenWith(NodeName node, Incarnation incarnation) {
+    return open() && incarnation.equals(members.get(node));
   }
 
   boolean leads() {
@@ -114,14 +114,14 @@ final class TermRole {
   }
 
   Optional<NodeName> leader() {
-    return free() ? Optional.empty() : Optional.of(leader.node());
+    return isFree() ? Optional.empty() : Optional.of(leader.node());
   }
 
   Incarnation leaderIncarnation() {
-    return free() ? Incarnation.UNKNOWN : leader.incarnation();
+    return isFree() ? Incarnation.UNKNOWN : leader.incarnation();
   }
 
-  PeerMessage.Role inBeats() {
+  PeerMessage.Role advertisedRole() {
     return switch (stage) {
       case FREE -> PeerMessage.Role.FREE;
       case PROMISING -> leads() ? PeerMessage.Role.PROPOSING : PeerMessage.Role.FREE;
@@ -133,11 +133,11 @@ final class TermRole {
   /** Leaves the current term, if any. */
   void leave(String reason) {
     why = reason;
-    if (free()) {
+    if (isFree()) {
       return;
     }
     if (open()) {
-      state.say("Left term " + term + ": " + reason + ".");
+      state.logMessage("Left term " + term + ": " + reason + ".");
     }
     stage = Stage.FREE;
     freeSince = state.now;
@@ -159,7 +159,7 @@ final class TermRole {
    */
   void promise(
       Term next,
-      NodeLife candidate,
+      NodeIncarnation candidate,
       SortedMap<NodeName, Incarnation> taking,
       long candidateBeat,
       Runnable kept) {
@@ -177,11 +177,11 @@ final class TermRole {
     leaderBeat = candidateBeat;
     leaseUntil = state.now;
     matched = 0;
-    tellStage();
+    announceStage();
     state.noteTerm(next);
     var meta = state.meta.withPromise(next, candidate);
     if (other) {
-      state.two.promised(candidate);
+      state.twoNodes.promised(candidate);
       meta = meta.withLastMan(Optional.empty());
     }
     state.saveMeta(
@@ -189,7 +189,7 @@ final class TermRole {
         () -> {
           if (stage == Stage.PROMISING && term.equals(next) && candidate.equals(leader)) {
             stage = Stage.BOUND;
-            tellStage();
+            announceStage();
             kept.run();
           }
         });
@@ -199,25 +199,25 @@ final class TermRole {
    * Announces a stage change. A member notifies only its leader immediately, because no other node
    * waits for it.
    */
-  private void tellStage() {
+  private void announceStage() {
     if (leads()) {
       state.beatSoon = true;
     } else {
-      state.beats.owe(leader.node());
+      state.heartbeats.sendSoon(leader.node());
     }
   }
 
   /** When the last lease expires that this node granted to a node outside {@code taking}. */
   private MonoTime leasesOfOthers(SortedMap<NodeName, Incarnation> taking) {
     MonoTime end = state.now;
-    Predicate<NodeName> isOut = node -> !taking.containsKey(node) && !state.two.certainlyOver(node);
-    if (state.journal.tailMembership().members().keySet().stream().anyMatch(isOut)) {
+    Predicate<NodeName> isOut = node -> !taking.containsKey(node) && !state.twoNodes.isKnownEnded(node);
+    if (state.log.tailMembership().members().keySet().stream().anyMatch(isOut)) {
       // A previous incarnation of this node may also have granted a lease.
-      end = end.max(state.bornAt.plus(state.detectionChange.formerLease()));
+      end = end.max(state.incarnationStart.plus(state.detectionChange.formerLease()));
     }
     for (NodeName node : state.others()) {
       if (isOut.test(node)) {
-        end = end.max(state.peers.leaseGiven(node).orElse(end));
+        end = end.max(state.detector.grantedLeaseEnd(node).orElse(end));
       }
     }
     return end;
@@ -228,9 +228,9 @@ final class TermRole {
   }
 
   /** Accepts, refuses or ignores a proposal. */
-  void proposed(NodeName from, Incarnation life, PeerMessage.Propose propose) {
-    NodeLife candidate = new NodeLife(from, life);
-    if (!free() && term.equals(propose.term()) && candidate.equals(leader)) {
+  void proposed(NodeName from, Incarnation incarnation, PeerMessage.Propose propose) {
+    NodeIncarnation candidate = new NodeIncarnation(from, incarnation);
+    if (!isFree() && term.equals(propose.term()) && candidate.equals(leader)) {
       if (stage == Stage.BOUND) {
         answer();
       }
@@ -244,7 +244,7 @@ final class TermRole {
       state.send(from, new PeerMessage.Refuse(propose.term(), state.meta.promised(), no.get()));
       return;
     }
-    if (!state.peers.hearsWithSelf().containsAll(propose.members().keySet())) {
+    if (!state.detector.hearsWithSelf().containsAll(propose.members().keySet())) {
       return;
     }
     if (propose.lastMan()) {
@@ -256,16 +256,16 @@ final class TermRole {
 
   private boolean fresh(PeerMessage.Propose propose) {
     return propose.members().entrySet().stream()
-        .noneMatch(e -> state.newestLife(e.getKey()).newerThan(e.getValue()));
+        .noneMatch(e -> state.latestIncarnation(e.getKey()).newerThan(e.getValue()));
   }
 
-  private Optional<String> objection(NodeLife candidate, PeerMessage.Propose propose) {
+  private Optional<String> objection(NodeIncarnation candidate, PeerMessage.Propose propose) {
     Term promised = state.meta.promised();
     boolean stale = !propose.term().newerThan(promised);
     if (stale && !state.unsafe(Unsafe.FORGET_PROMISES)) {
       return Optional.of("it has already accepted leader term " + promised);
     }
-    if (!state.fit()) {
+    if (!state.canBeMember()) {
       return Optional.of("it cannot be a member at the moment");
     }
     Optional<String> incompatibility = state.formats.incompatibility(candidate.node());
@@ -273,15 +273,15 @@ final class TermRole {
       return incompatibility;
     }
     // The proposer may know that a silent leader is off. The promise makes it wait for the lease.
-    boolean heard = leads() || state.peers.leads(leader.node());
-    if (open() && !candidate.equals(leader) && heard && authority(state.now)) {
+    boolean heard = leads() || state.detector.leads(leader.node());
+    if (open() && !candidate.equals(leader) && heard && mayAct(state.now)) {
       return Optional.of(
           "it is already a member in term " + term + " with leader " + leader.node());
     }
     // A candidate that already leads was also allowed to continue alone, and expects no proposal.
-    boolean leads = state.peers.leads(candidate.node());
-    if (state.meta.lastMan().isPresent() && state.two.other().isPresent() && !leads) {
-      boolean newer = propose.lastMan() && state.journal.last().compareTo(propose.position()) <= 0;
+    boolean leads = state.detector.leads(candidate.node());
+    if (state.meta.lastMan().isPresent() && state.twoNodes.other().isPresent() && !leads) {
+      boolean newer = propose.lastMan() && state.log.last().compareTo(propose.position()) <= 0;
       if (!newer) {
         return Optional.of("it was the last node online and will start a leader election itself");
       }
@@ -297,11 +297,11 @@ final class TermRole {
   PeerMessage.Promise promiseMessage() {
     return new PeerMessage.Promise(
         term,
-        state.beats.seq(),
-        state.journal.last(),
-        state.journal.commitPosition(),
+        state.heartbeats.seq(),
+        state.log.last(),
+        state.log.commitPosition(),
         leasesEnd.max(state.now).since(state.now),
-        state.two.rank(),
+        state.twoNodes.rank(),
         state.report.get(),
         state.meta.writtenAlone());
   }
@@ -311,10 +311,10 @@ final class TermRole {
     if (stage == Stage.BOUND && began.term().equals(term)) {
       stage = Stage.OPEN;
       since = state.now;
-      tellStage();
-      state.two.opened(members);
+      announceStage();
+      state.twoNodes.opened(members);
       state.takeover.forgetWrites();
-      state.say(
+      state.logMessage(
           "Term %s is open: leader %s, members %s."
               .formatted(term, leader.node(), Phrases.list(members.keySet())));
     }
@@ -322,26 +322,26 @@ final class TermRole {
 
   /** Leaves the term if the leader is gone, the proposal times out, or this node is unfit. */
   void upkeep() {
-    if (free() || leads()) {
+    if (isFree() || leads()) {
       return;
     }
     NodeName node = leader.node();
-    Peers.Peer peer = state.peers.of(node);
+    FailureDetector.Peer peer = state.detector.of(node);
     if (!peer.incarnation.equals(leader.incarnation())) {
       leave(node + ", the leader of term " + term + ", was restarted");
-    } else if (!state.peers.alive(node)) {
+    } else if (!state.detector.alive(node)) {
       leave("lost contact with " + node + ", the leader of term " + term);
     } else if (stage != Stage.OPEN
-        && state.past(since, state.settings.detection().multipliedBy(6))) {
+        && state.hasElapsed(since, state.settings.detection().multipliedBy(6))) {
       leave("term " + term + ", proposed by " + node + ", did not start");
-    } else if (!state.fit() && !state.departure.leaving()) {
-      leave("this node cannot be a member: " + state.whyUnfit());
-    } else if (peer.beat != null && peer.beat.seq() > leaderBeat && turnedAway(peer.beat)) {
+    } else if (!state.canBeMember() && !state.shutdown.leaving()) {
+      leave("this node cannot be a member: " + state.whyNotMember());
+    } else if (peer.beat != null && peer.beat.seq() > leaderBeat && hasLeftTerm(peer.beat)) {
       leave(node + " is no longer the leader of term " + term);
     }
   }
 
-  private boolean turnedAway(PeerMessage.Beat beat) {
+  private boolean hasLeftTerm(PeerMessage.Beat beat) {
     boolean stillInvites =
         stage != Stage.OPEN
             && beat.role() == PeerMessage.Role.LEADING
@@ -362,47 +362,47 @@ final class TermRole {
   }
 
   /** Whether this node is in an open term and its lease is valid at {@code moment}. */
-  boolean authority(MonoTime moment) {
-    return open() && authority(moment, leaseUntil());
+  boolean mayAct(MonoTime moment) {
+    return open() && mayAct(moment, leaseUntil());
   }
 
   /** A variant that takes a cached lease expiry, which a leader would otherwise recompute. */
-  boolean authority(MonoTime moment, MonoTime leaseEnd) {
+  boolean mayAct(MonoTime moment, MonoTime leaseEnd) {
     return open()
-        && !state.departure.leaving()
-        && !state.rebirth
+        && !state.shutdown.leaving()
+        && !state.needsNewIncarnation
         && (moment.before(leaseEnd) || state.unsafe(Unsafe.IGNORE_LEASE));
   }
 
   /** Stores entries from the leader of the promised term. */
-  void append(NodeName from, Incarnation life, PeerMessage.Append message) {
-    if (!isBoundTo(from, life, message.term())) {
+  void append(NodeName from, Incarnation incarnation, PeerMessage.Append message) {
+    if (!isBoundTo(from, incarnation, message.term())) {
       return;
     }
-    if (!state.journal.put(message.after(), message.entries())) {
-      state.send(from, new PeerMessage.Mismatch(term, state.journal.commitPosition()));
+    if (!state.log.put(message.after(), message.entries())) {
+      state.send(from, new PeerMessage.Mismatch(term, state.log.commitPosition()));
       return;
     }
     matched = Math.max(matched, message.after().index() + message.entries().size());
     committed(message.commit());
     // Entries that are not yet on disk are acknowledged after the write.
-    if (!message.entries().isEmpty() && state.journal.durable() >= matched) {
+    if (!message.entries().isEmpty() && state.log.durable() >= matched) {
       acknowledge();
     }
   }
 
-  void install(NodeName from, Incarnation life, PeerMessage.Install message) {
-    if (!isBoundTo(from, life, message.term())) {
+  void install(NodeName from, Incarnation incarnation, PeerMessage.Install message) {
+    if (!isBoundTo(from, incarnation, message.term())) {
       return;
     }
     Position place = message.snapshot().position();
     if (message.reset() && matched == 0) {
-      state.journal.install(message.snapshot(), this::acknowledge);
-    } else if (state.journal.commit() < place.index()) {
-      state.journal.takeSnapshot(message.snapshot(), this::acknowledge);
+      state.log.install(message.snapshot(), this::acknowledge);
+    } else if (state.log.commit() < place.index()) {
+      state.log.takeSnapshot(message.snapshot(), this::acknowledge);
     }
     if (state.electorate().isWitness(state.self)) {
-      state.journal.compactAsLeader(message.snapshot());
+      state.log.compactAsLeader(message.snapshot());
     }
     matched = Math.max(matched, place.index());
     acknowledge();
@@ -410,14 +410,14 @@ final class TermRole {
 
   /** Reports to the leader how much of its log is on this node's disk. */
   void acknowledge() {
-    if (bound() && !leads()) {
-      long durable = Math.min(matched, state.journal.durable());
+    if (isBound() && !leads()) {
+      long durable = Math.min(matched, state.log.durable());
       state.send(leader.node(), new PeerMessage.Appended(term, durable));
     }
   }
 
   /** Applies a commit index that the leader announced in the current term. */
   void committed(long index) {
-    state.journal.commitTo(Math.min(index, Math.min(matched, state.journal.last().index())));
+    state.log.commitTo(Math.min(index, Math.min(matched, state.log.last().index())));
   }
 }

@@ -31,7 +31,7 @@ public final class LedgerStore implements AutoCloseable {
 
   private final Disk disk;
   private final List<String> notes = new ArrayList<>();
-  private Durable durable = Durable.fresh(Incarnation.UNKNOWN);
+  private PersistentState stored = PersistentState.fresh(Incarnation.UNKNOWN);
   private long generation;
   private long logLength;
   private boolean tailSuspect;
@@ -57,29 +57,29 @@ public final class LedgerStore implements AutoCloseable {
    */
   public static LedgerStore open(Disk disk, Instant wall) throws IOException {
     LedgerStore store = new LedgerStore(disk);
-    long drawn = Math.max(store.durable.meta().incarnation().number() + 1, wall.toEpochMilli());
-    store.saveMeta(store.durable.meta().withIncarnation(new Incarnation(drawn)));
+    long drawn = Math.max(store.stored.meta().incarnation().number() + 1, wall.toEpochMilli());
+    store.saveMeta(store.stored.meta().withIncarnation(new Incarnation(drawn)));
     return store;
   }
 
   /** Reads a state directory without modifying it. */
-  public static Durable look(Path directory) throws IOException {
+  public static PersistentState inspect(Path directory) throws IOException {
     MemoryDisk copy = new MemoryDisk();
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         copy.write(file.getFileName().toString(), Files.readAllBytes(file));
       }
     }
-    return new LedgerStore(copy).durable;
+    return new LedgerStore(copy).stored;
   }
 
   /** The state as of opening or the last snapshot write, with the current metadata. */
-  public Durable durable() {
-    return durable;
+  public PersistentState durable() {
+    return stored;
   }
 
   public Incarnation incarnation() {
-    return durable.meta().incarnation();
+    return stored.meta().incarnation();
   }
 
   /** Log messages about crash recovery and failed cleanup. */
@@ -120,8 +120,8 @@ public final class LedgerStore implements AutoCloseable {
     readGeneration();
     if (hasMeta) {
       Meta meta = single(META, Meta.class);
-      durable = new Durable(meta, durable.snapshot(), durable.entries(), durable.commit());
-    } else if (!durable.entries().isEmpty() || generation > 1) {
+      stored = new PersistentState(meta, stored.snapshot(), stored.entries(), stored.commit());
+    } else if (!stored.entries().isEmpty() || generation > 1) {
       throw new CorruptLedgerException(META, "is missing, but the log has entries");
     }
     for (String name : names) {
@@ -166,7 +166,7 @@ public final class LedgerStore implements AutoCloseable {
     cutTornWrite(name, validLength);
     logLength = validLength;
     commit = Math.min(commit, first - 1 + entries.size());
-    durable = new Durable(durable.meta(), snapshot, entries, commit);
+    stored = new PersistentState(stored.meta(), snapshot, entries, commit);
   }
 
   private static LogEntry clamped(LogEntry read) {
@@ -233,7 +233,7 @@ public final class LedgerStore implements AutoCloseable {
 
   private void saveMeta(Meta meta) throws IOException {
     replace(META, LedgerFrame.of(Json.bytes(meta)));
-    durable = new Durable(meta, durable.snapshot(), durable.entries(), durable.commit());
+    stored = new PersistentState(meta, stored.snapshot(), stored.entries(), stored.commit());
   }
 
   private void replace(String name, byte[] content) throws IOException {
@@ -246,7 +246,7 @@ public final class LedgerStore implements AutoCloseable {
 
   private void append(Batch batch) throws IOException {
     String name = LOG + generation;
-    mendTail();
+    truncateTail();
     byte[] frame = LedgerFrame.of(Json.bytes(batch));
     tailSuspect = true;
     disk.append(name, frame);
@@ -256,7 +256,7 @@ public final class LedgerStore implements AutoCloseable {
   }
 
   /** Truncates any partial data that a failed write left at the end of the log. */
-  private void mendTail() throws IOException {
+  private void truncateTail() throws IOException {
     if (tailSuspect) {
       disk.truncate(LOG + generation, logLength);
       disk.sync(LOG + generation);
@@ -266,15 +266,15 @@ public final class LedgerStore implements AutoCloseable {
 
   private void compact(LedgerSnapshot snapshot) throws IOException {
     long index = snapshot.position().index();
-    mendTail();
+    truncateTail();
     readGeneration();
-    Position held = durable.snapshot().position();
+    Position held = stored.snapshot().position();
     if (index <= held.index()) {
       return;
     }
     List<LogEntry> rest =
-        durable.entries().stream().filter(entry -> entry.index() > index).toList();
-    begin(snapshot, rest, Math.max(index, durable.commit()));
+        stored.entries().stream().filter(entry -> entry.index() > index).toList();
+    begin(snapshot, rest, Math.max(index, stored.commit()));
   }
 
   /** Writes a new generation and switches to it. */
@@ -289,7 +289,7 @@ public final class LedgerStore implements AutoCloseable {
     generation = next;
     logLength = log.length;
     tailSuspect = false;
-    durable = new Durable(durable.meta(), snapshot, entries, commit);
+    stored = new PersistentState(stored.meta(), snapshot, entries, commit);
     if (old > 0) {
       remove(LOG + old).or(() -> remove(SNAPSHOT + old)).ifPresent(notes::add);
     }

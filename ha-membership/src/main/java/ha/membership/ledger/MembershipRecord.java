@@ -23,7 +23,7 @@ import java.util.TreeMap;
 public record MembershipRecord(
     Term term,
     Optional<NodeName> leader,
-    SortedMap<NodeName, Life> lives,
+    SortedMap<NodeName, MemberStatus> lives,
     Optional<Integer> raised,
     Optional<Electorate> electorate,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Survivor> survivor) {
@@ -46,15 +46,15 @@ public record MembershipRecord(
    *
    * @param standing MEMBER, LEFT, LOST or FENCED
    */
-  public record Life(Incarnation incarnation, Standing standing) {}
+  public record MemberStatus(Incarnation incarnation, Standing standing) {}
 
   /** This record after {@code entry}. */
   public MembershipRecord apply(LedgerEntry entry, ElectorateReader reader) {
     return switch (entry) {
       case LedgerEntry.TermBegan began -> began(began);
-      case LedgerEntry.NodeLeft left -> stands(left.node(), left.incarnation(), Standing.LEFT);
-      case LedgerEntry.NodeLost lost -> stands(lost.node(), lost.incarnation(), Standing.LOST);
-      case LedgerEntry.FenceConfirmed off -> stands(off.node(), off.incarnation(), Standing.FENCED);
+      case LedgerEntry.NodeLeft left -> withStatus(left.node(), left.incarnation(), Standing.LEFT);
+      case LedgerEntry.NodeLost lost -> withStatus(lost.node(), lost.incarnation(), Standing.LOST);
+      case LedgerEntry.FenceConfirmed off -> withStatus(off.node(), off.incarnation(), Standing.FENCED);
       case LedgerEntry.DefinitionsApplied applied -> {
         Optional<Electorate> read = reader.read(applied.yaml());
         yield read.isEmpty() || read.equals(electorate)
@@ -103,10 +103,10 @@ public record MembershipRecord(
   }
 
   private MembershipRecord began(LedgerEntry.TermBegan began) {
-    SortedMap<NodeName, Life> next = new TreeMap<>(lives);
+    SortedMap<NodeName, MemberStatus> next = new TreeMap<>(lives);
     began
         .members()
-        .forEach((node, incarnation) -> next.put(node, new Life(incarnation, Standing.MEMBER)));
+        .forEach((node, incarnation) -> next.put(node, new MemberStatus(incarnation, Standing.MEMBER)));
     return new MembershipRecord(
         began.term(),
         Optional.of(began.leader()),
@@ -116,8 +116,8 @@ public record MembershipRecord(
         survivor.filter(s -> s.lastsWith(began.members())));
   }
 
-  private MembershipRecord stands(NodeName node, Incarnation incarnation, Standing standing) {
-    Life known = lives.get(node);
+  private MembershipRecord withStatus(NodeName node, Incarnation incarnation, Standing standing) {
+    MemberStatus known = lives.get(node);
     if (known != null) {
       boolean older = known.incarnation().newerThan(incarnation);
       boolean worse =
@@ -128,8 +128,8 @@ public record MembershipRecord(
         return this;
       }
     }
-    SortedMap<NodeName, Life> next = new TreeMap<>(lives);
-    next.put(node, new Life(incarnation, standing));
+    SortedMap<NodeName, MemberStatus> next = new TreeMap<>(lives);
+    next.put(node, new MemberStatus(incarnation, standing));
     return new MembershipRecord(term, leader, next, raised, electorate, survivor);
   }
 
@@ -145,8 +145,8 @@ public record MembershipRecord(
   }
 
   /** Whether this incarnation of the node may be a member of a new term. */
-  public boolean welcomes(NodeName node, Incarnation incarnation) {
-    Life known = lives.get(node);
+  public boolean admits(NodeName node, Incarnation incarnation) {
+    MemberStatus known = lives.get(node);
     return known == null
         || incarnation.newerThan(known.incarnation())
         || (incarnation.equals(known.incarnation()) && known.standing() == Standing.MEMBER);
@@ -154,7 +154,7 @@ public record MembershipRecord(
 
   /** Whether this is the node's latest recorded incarnation and has one of the given states. */
   public boolean isOneOf(NodeName node, Incarnation incarnation, Standing... standings) {
-    Life known = lives.get(node);
+    MemberStatus known = lives.get(node);
     if (known == null || !known.incarnation().equals(incarnation)) {
       return false;
     }
@@ -168,7 +168,7 @@ public record MembershipRecord(
 
   /** The node's latest recorded incarnation; {@link Incarnation#UNKNOWN} if none. */
   public Incarnation newest(NodeName node) {
-    Life known = lives.get(node);
+    MemberStatus known = lives.get(node);
     return known == null ? Incarnation.UNKNOWN : known.incarnation();
   }
 }

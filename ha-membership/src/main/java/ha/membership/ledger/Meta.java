@@ -22,9 +22,9 @@ import java.util.Optional;
 public record Meta(
     Incarnation incarnation,
     Term promised,
-    Optional<NodeLife> promisedTo,
+    Optional<NodeIncarnation> promisedTo,
     Optional<LastMan> lastMan,
-    List<NodeLife> fencing,
+    List<NodeIncarnation> fencing,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ResourceId> writtenAlone) {
   public Meta {
     Objects.requireNonNull(incarnation, "incarnation");
@@ -34,7 +34,7 @@ public record Meta(
   }
 
   /** One incarnation of a node. */
-  public record NodeLife(NodeName node, Incarnation incarnation) {}
+  public record NodeIncarnation(NodeName node, Incarnation incarnation) {}
 
   /** The metadata of a node that has never joined a cluster. */
   public static Meta fresh(Incarnation incarnation) {
@@ -46,7 +46,7 @@ public record Meta(
     return new Meta(next, promised, promisedTo, lastMan, fencing, writtenAlone);
   }
 
-  public Meta withPromise(Term term, NodeLife to) {
+  public Meta withPromise(Term term, NodeIncarnation to) {
     return new Meta(incarnation, term, Optional.of(to), lastMan, fencing, writtenAlone);
   }
 
@@ -54,7 +54,7 @@ public record Meta(
     return new Meta(incarnation, promised, promisedTo, next, fencing, writtenAlone);
   }
 
-  public Meta withFencing(List<NodeLife> next) {
+  public Meta withFencing(List<NodeIncarnation> next) {
     return new Meta(incarnation, promised, promisedTo, lastMan, next, writtenAlone);
   }
 

@@ -7,7 +7,7 @@ import java.time.Duration;
  * until there is progress. The caller supplies the time.
  */
 final class Backoff {
-  private static final long SHORTEST_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long MIN_NANOS = Duration.ofMillis(100).toNanos();
 
   private final long longestNanos;
   private long place = -1;
@@ -31,12 +31,12 @@ final class Backoff {
       return false;
     }
     lastNanos = nowNanos;
-    pauseNanos = Math.clamp(2 * pauseNanos, SHORTEST_NANOS, longestNanos);
+    pauseNanos = Math.clamp(2 * pauseNanos, MIN_NANOS, longestNanos);
     return true;
   }
 
   /** Whether the last allowed retry was the first one since the last progress. */
   boolean isFirst() {
-    return pauseNanos == SHORTEST_NANOS;
+    return pauseNanos == MIN_NANOS;
   }
 }

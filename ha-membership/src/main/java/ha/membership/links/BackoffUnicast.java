@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * connections are idle.
  */
 final class BackoffUnicast extends UNICAST3 {
-  private static final Duration LONGEST_SENDING = Duration.ofSeconds(10);
-  private static final Duration LONGEST_ASKING = Duration.ofSeconds(1);
+  private static final Duration MAX_SENDING = Duration.ofSeconds(10);
+  private static final Duration MAX_ASKING = Duration.ofSeconds(1);
 
   /** Later retries resend only about this many messages, enough to detect that the path works. */
   private static final int SAMPLE = 16;
@@ -94,7 +94,7 @@ final class BackoffUnicast extends UNICAST3 {
   @Override
   protected void retransmit(Message message) {
     Address peer = message.getDest();
-    if (backoff(newest, peer, LONGEST_SENDING).allows(acknowledged(peer), System.nanoTime())) {
+    if (backoff(newest, peer, MAX_SENDING).allows(acknowledged(peer), System.nanoTime())) {
       super.retransmit(message);
     }
   }
@@ -102,7 +102,7 @@ final class BackoffUnicast extends UNICAST3 {
   /** Resends the messages that the peer has requested. */
   @Override
   protected void handleXmitRequest(Address peer, SeqnoList missing) {
-    Backoff backoff = backoff(asked, peer, LONGEST_SENDING);
+    Backoff backoff = backoff(asked, peer, MAX_SENDING);
     if (missing.isEmpty() || !backoff.allows(acknowledged(peer), System.nanoTime())) {
       return;
     }
@@ -115,7 +115,7 @@ final class BackoffUnicast extends UNICAST3 {
   /** Requests missing messages from the peer. */
   @Override
   protected void retransmit(SeqnoList missing, Address peer, Address realPeer) {
-    if (backoff(asking, peer, LONGEST_ASKING).allows(missing.getFirst(), System.nanoTime())) {
+    if (backoff(asking, peer, MAX_ASKING).allows(missing.getFirst(), System.nanoTime())) {
       super.retransmit(missing, peer, realPeer);
     }
   }

@@ -146,7 +146,7 @@ final class DuplicateDetector {
     reports.put(peer.name, new Report(peer.name, duplicate.seenNanos));
     Salt none = Salt.NONE;
     Hello notice = new Hello(cluster, self, false, none, none, duplicate.session, none);
-    wire.sender().send(Datagram.DUPLICATE, notice.encode(), peer);
+    wire.sender().send(PacketFormat.DUPLICATE, notice.encode(), peer);
   }
 
   /**

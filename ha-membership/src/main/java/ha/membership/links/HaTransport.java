@@ -40,7 +40,7 @@ final class HaTransport extends TP {
     setTimeServiceInterval(Duration.ofHours(1).toMillis());
     // In JDK 25 each timed wait of a virtual thread wakes three others.
     useVirtualThreads(false);
-    setThreadFactory(new OurThreads(threads));
+    setThreadFactory(new DaemonThreadFactory(threads));
     setLogDiscardMessages(false);
     setBindAddr(own.getAddress());
     setBindPort(own.getPort());
@@ -50,7 +50,7 @@ final class HaTransport extends TP {
   @Override
   public void init() throws Exception {
     super.init();
-    msg_processing_policy = new OfSpeakerOnly();
+    msg_processing_policy = new SourceCheckingPolicy();
     msg_processing_policy.init(this);
   }
 
@@ -62,10 +62,10 @@ final class HaTransport extends TP {
   }
 
   /** Creates daemon threads, so that they cannot delay the exit of the process. */
-  private static final class OurThreads extends DefaultThreadFactory {
+  private static final class DaemonThreadFactory extends DefaultThreadFactory {
     private final ThreadFactory threads;
 
-    OurThreads(ThreadFactory threads) {
+    DaemonThreadFactory(ThreadFactory threads) {
       super("jgroups", true);
       this.threads = threads;
     }
@@ -110,7 +110,7 @@ final class HaTransport extends TP {
   }
 
   /** Drops messages whose source is not the authenticated sender. JGroups does not check this. */
-  private final class OfSpeakerOnly extends MaxOneThreadPerSender {
+  private final class SourceCheckingPolicy extends MaxOneThreadPerSender {
     @Override
     public boolean process(Message message, boolean outOfBand) {
       return isSpeaker(message.getSrc()) && super.process(message, outOfBand);
@@ -133,7 +133,7 @@ final class HaTransport extends TP {
     for (Peer peer : wire.peers().values()) {
       PeerIdentity process = peer.identity();
       if (process != null && process.address().equals(destination)) {
-        wire.sender().send(Datagram.STACK, data, offset, length, List.of(peer));
+        wire.sender().send(PacketFormat.STACK, data, offset, length, List.of(peer));
         return;
       }
     }

@@ -26,7 +26,7 @@ record Hello(
     Salt echo,
     Salt echoOf,
     Salt known) {
-  static final int LONGEST_NAME = 200;
+  static final int MAX_NAME = 200;
   private static final int FIXED = 1 + 4 * Salt.BYTES + 8 + 16 + 2;
 
   byte[] encode() {
@@ -70,7 +70,7 @@ record Hello(
 
   private static String name(ByteBuffer in) {
     byte[] bytes = new byte[in.get() & 0xff];
-    if (bytes.length == 0 || bytes.length > LONGEST_NAME) {
+    if (bytes.length == 0 || bytes.length > MAX_NAME) {
       throw new IllegalArgumentException("no name has " + bytes.length + " bytes");
     }
     in.get(bytes);

@@ -75,7 +75,7 @@ final class Inbox {
     partsUntold = 0;
     bytesUntold = 0;
     repeat = false;
-    out.accept(StreamFrame.taken(epoch, next));
+    out.accept(StreamFrame.ack(epoch, next));
   }
 
   private void add(StreamFrame.Part part) {

@@ -46,7 +46,7 @@ final class IncomingSession {
   private final byte[] nonce = new byte[12];
   private @Nullable Peer peer;
   private @Nullable ReplayWindow window;
-  private final @Nullable ReplayWindow[] perLink = new ReplayWindow[LinksConfig.MOST_LINKS];
+  private final @Nullable ReplayWindow[] perLink = new ReplayWindow[LinksConfig.MAX_LINKS];
   private long floor;
 
   private long answeredNanos;
@@ -64,11 +64,11 @@ final class IncomingSession {
    * @return length of type and body, or -1 if authentication fails
    */
   int open(byte[] datagram, int length, byte[] plain) {
-    BigEndian.putLong(nonce, 4, BigEndian.longAt(datagram, Datagram.COUNTER));
+    BigEndian.putLong(nonce, 4, BigEndian.longAt(datagram, PacketFormat.COUNTER));
     try {
-      cipher.init(Cipher.DECRYPT_MODE, key, new GCMParameterSpec(Datagram.TAG * Byte.SIZE, nonce));
-      cipher.updateAAD(datagram, 0, Datagram.HEADER);
-      return cipher.doFinal(datagram, Datagram.HEADER, length - Datagram.HEADER, plain, 0);
+      cipher.init(Cipher.DECRYPT_MODE, key, new GCMParameterSpec(PacketFormat.TAG * Byte.SIZE, nonce));
+      cipher.updateAAD(datagram, 0, PacketFormat.HEADER);
+      return cipher.doFinal(datagram, PacketFormat.HEADER, length - PacketFormat.HEADER, plain, 0);
     } catch (GeneralSecurityException e) {
       return -1;
     }

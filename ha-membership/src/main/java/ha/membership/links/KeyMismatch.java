@@ -16,5 +16,5 @@ public sealed interface KeyMismatch {
       implements KeyMismatch {}
 
   /** The peer has recorded a key for this node that differs from {@code own}. */
-  record Unwelcome(NodeName self, NodeKey own) implements KeyMismatch {}
+  record RefusedByPeer(NodeName self, NodeKey own) implements KeyMismatch {}
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeyRing {
   /** The minimum key length in bytes. */
-  public static final int SHORTEST_KEY = 32;
+  public static final int MIN_KEY = 32;
 
   private static final byte[] ID_INFO = BigEndian.utf8("ha links v1 key id");
   private static final byte[] SESSION_INFO = BigEndian.utf8("ha links v1 session");
@@ -51,7 +51,7 @@ public final class KeyRing {
 
   /** Generates a key: 256 random bits in Base64. */
   public static byte[] draw() {
-    byte[] random = new byte[SHORTEST_KEY];
+    byte[] random = new byte[MIN_KEY];
     new SecureRandom().nextBytes(random);
     return BigEndian.utf8(Base64.getEncoder().encodeToString(random));
   }
@@ -116,9 +116,9 @@ public final class KeyRing {
     }
 
     private static void requireStrong(byte[] bytes) {
-      if (bytes.length < SHORTEST_KEY) {
+      if (bytes.length < MIN_KEY) {
         throw new IllegalArgumentException(
-            "key has " + bytes.length + " bytes; at least " + SHORTEST_KEY + " are needed");
+            "key has " + bytes.length + " bytes; at least " + MIN_KEY + " are needed");
       }
       BitSet values = new BitSet(256);
       for (byte b : bytes) {

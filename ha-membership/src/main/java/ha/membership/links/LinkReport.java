@@ -27,7 +27,7 @@ record LinkReport(List<Entry> links) {
   static Optional<LinkReport> decode(byte[] bytes, int offset, int length) {
     ByteBuffer in = ByteBuffer.wrap(bytes, offset, length);
     int count = in.hasRemaining() ? in.get() : -1;
-    if (count < 0 || count > LinksConfig.MOST_LINKS || in.remaining() < count * ENTRY) {
+    if (count < 0 || count > LinksConfig.MAX_LINKS || in.remaining() < count * ENTRY) {
       return Optional.empty();
     }
     List<Entry> links = new ArrayList<>();

@@ -24,11 +24,11 @@ public record LinkStatus(
     boolean up,
     Optional<Duration> silence,
     long sent,
-    Way way,
+    Direction way,
     OptionalInt longestPacket,
     int lostPercent) {
   /** The directions in which a link works. */
-  public enum Way {
+  public enum Direction {
     BOTH,
     /** Only incoming packets arrive. */
     ONLY_THEIRS,

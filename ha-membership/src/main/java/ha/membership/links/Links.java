@@ -21,15 +21,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The daemon's connections to its peers. Thread-safe. Only {@link #open}, {@link #speaks} and
+ * The daemon's connections to its peers. Thread-safe. Only {@link #open}, {@link #awaitPacket} and
  * {@link #close} can block on the network.
  */
 public final class Links implements AutoCloseable {
   /** The maximum message size in bytes. */
-  public static final int LONGEST_MESSAGE = 16 << 20;
+  public static final int MAX_MESSAGE = 16 << 20;
 
   /** The maximum heartbeat size in bytes. Heartbeats above about 1400 bytes are fragmented. */
-  public static final int LONGEST_BEAT = 16 << 10;
+  public static final int MAX_BEAT = 16 << 10;
 
   /** How long {@link #duplicates} lists a duplicate after its last packet. */
   public static final Duration DUPLICATE_REPORTED_FOR = Duration.ofMinutes(5);
@@ -42,7 +42,7 @@ public final class Links implements AutoCloseable {
   private final LinksListener listener;
   private final PeerIdentity self;
   private final Wire wire;
-  private final Stack stack;
+  private final JGroupsChannel stack;
   private final Map<NodeName, PeerStream> streams = new ConcurrentHashMap<>();
   private final AtomicInteger epochs = new AtomicInteger();
 
@@ -53,7 +53,7 @@ public final class Links implements AutoCloseable {
     this.self = PeerIdentity.draw(config.self(), config.incarnation());
     this.wire = Wire.open(config, self, threads, new FromWire());
     try {
-      this.stack = new Stack(config, wire, self, threads, this::received);
+      this.stack = new JGroupsChannel(config, wire, self, threads, this::received);
     } catch (LinksException e) {
       wire.close();
       throw e;
@@ -85,7 +85,7 @@ public final class Links implements AutoCloseable {
    *
    * @param to selects the recipients among the configured peers
    * @param beat called only if there is a recipient
-   * @throws IllegalArgumentException if the heartbeat exceeds {@link #LONGEST_BEAT}
+   * @throws IllegalArgumentException if the heartbeat exceeds {@link #MAX_BEAT}
    */
   public void beat(Predicate<NodeName> to, Supplier<byte[]> beat) {
     List<Peer> addressees = new ArrayList<>();
@@ -98,11 +98,11 @@ public final class Links implements AutoCloseable {
       return;
     }
     byte[] payload = beat.get();
-    if (payload.length > LONGEST_BEAT) {
+    if (payload.length > MAX_BEAT) {
       throw new IllegalArgumentException(
-          "beat has " + payload.length + " bytes; at most " + LONGEST_BEAT + " are allowed");
+          "beat has " + payload.length + " bytes; at most " + MAX_BEAT + " are allowed");
     }
-    wire.sender().send(Datagram.BEAT, payload, 0, payload.length, addressees);
+    wire.sender().send(PacketFormat.BEAT, payload, 0, payload.length, addressees);
   }
 
   /**
@@ -111,7 +111,7 @@ public final class Links implements AutoCloseable {
    * LinksTuning#forget}. The caller must not modify the array afterward.
    *
    * @return false if the peer has not connected yet, or its queue is full
-   * @throws IllegalArgumentException if the message exceeds {@link #LONGEST_MESSAGE}
+   * @throws IllegalArgumentException if the message exceeds {@link #MAX_MESSAGE}
    */
   public boolean send(NodeName to, byte[] payload) {
     PeerStream stream = streamFor(to, payload);
@@ -122,15 +122,15 @@ public final class Links implements AutoCloseable {
    * Like {@link #send}, for urgent messages that may overtake ordinary ones. The two queues take
    * turns, regardless of their lengths.
    */
-  public boolean sendBetween(NodeName to, byte[] payload) {
+  public boolean sendUrgent(NodeName to, byte[] payload) {
     PeerStream stream = streamFor(to, payload);
     return stream != null && stream.outbox.offerBetween(payload, System.nanoTime());
   }
 
   private @Nullable PeerStream streamFor(NodeName to, byte[] payload) {
-    if (payload.length > LONGEST_MESSAGE) {
+    if (payload.length > MAX_MESSAGE) {
       throw new IllegalArgumentException(
-          "message has " + payload.length + " bytes; at most " + LONGEST_MESSAGE + " are allowed");
+          "message has " + payload.length + " bytes; at most " + MAX_MESSAGE + " are allowed");
     }
     return streams.get(to);
   }
@@ -154,9 +154,9 @@ public final class Links implements AutoCloseable {
   }
 
   /** Pins the node keys. These peers are accepted only with the given keys. */
-  public void know(Map<NodeName, NodeKey> keys) {
+  public void pinKeys(Map<NodeName, NodeKey> keys) {
     Map<NodeName, NodeKey> copy = Map.copyOf(keys);
-    wire.execute(() -> wire.reception().peerKeys.know(copy));
+    wire.execute(() -> wire.receiver().peerKeys.know(copy));
   }
 
   /** The node keys with which peers have authenticated. Older daemons have none. */
@@ -167,8 +167,8 @@ public final class Links implements AutoCloseable {
   }
 
   /** The current node key mismatches, by peer. */
-  public SortedMap<NodeName, KeyMismatch> keyTroubles() {
-    return wire.reception().peerKeys.troubles(System.nanoTime());
+  public SortedMap<NodeName, KeyMismatch> keyMismatches() {
+    return wire.receiver().peerKeys.troubles(System.nanoTime());
   }
 
   /**
@@ -176,7 +176,7 @@ public final class Links implements AutoCloseable {
    * duplicated, or the peer that reported a duplicate of this node.
    */
   public SortedMap<NodeName, NodeName> duplicates() {
-    return wire.reception().duplicates.recent(System.nanoTime());
+    return wire.receiver().duplicates.recent(System.nanoTime());
   }
 
   /**
@@ -208,11 +208,11 @@ public final class Links implements AutoCloseable {
 
   /** The number of packets received with this verdict since startup. */
   long count(PacketReceiver.Verdict verdict) {
-    return wire.reception().count(verdict);
+    return wire.receiver().count(verdict);
   }
 
   /** Waits for a new packet from the peer. Returns false as soon as all its links are down. */
-  public boolean speaks(NodeName peer) {
+  public boolean awaitPacket(NodeName peer) {
     long beganNanos = System.nanoTime();
     while (true) {
       Duration waited = Duration.ofNanos(System.nanoTime() - beganNanos);

@@ -33,13 +33,13 @@ public record LinksConfig(
     Map<NodeName, NodeKey> known,
     LinksTuning tuning) {
   /** The maximum number of links between two nodes. */
-  public static final int MOST_LINKS = 8;
+  public static final int MAX_LINKS = 8;
 
   public LinksConfig {
     int bytes = cluster.getBytes(StandardCharsets.UTF_8).length;
-    if (bytes == 0 || bytes > Hello.LONGEST_NAME) {
+    if (bytes == 0 || bytes > Hello.MAX_NAME) {
       throw new IllegalArgumentException(
-          "cluster name '" + cluster + "' must have 1 to " + Hello.LONGEST_NAME + " bytes");
+          "cluster name '" + cluster + "' must have 1 to " + Hello.MAX_NAME + " bytes");
     }
     known = Map.copyOf(known);
     ownLinks = checked(self, ownLinks);
@@ -60,9 +60,9 @@ public record LinksConfig(
   }
 
   private static List<InetSocketAddress> checked(NodeName name, List<InetSocketAddress> links) {
-    if (links.isEmpty() || links.size() > MOST_LINKS) {
+    if (links.isEmpty() || links.size() > MAX_LINKS) {
       throw new IllegalArgumentException(
-          "node " + name + " has " + links.size() + " links; 1 to " + MOST_LINKS + " are allowed");
+          "node " + name + " has " + links.size() + " links; 1 to " + MAX_LINKS + " are allowed");
     }
     for (InetSocketAddress link : links) {
       if (link.isUnresolved() || link.getAddress().isAnyLocalAddress() || link.getPort() == 0) {

@@ -20,7 +20,7 @@ public record LinksTuning(int bundleBytes, Duration linkTimeout, long queueBytes
       throw new IllegalArgumentException(
           "bundle size is " + bundleBytes + " bytes; it must be 500 to 60000");
     }
-    if (queueBytes < Links.LONGEST_MESSAGE) {
+    if (queueBytes < Links.MAX_MESSAGE) {
       throw new IllegalArgumentException(
           "queue limit is "
               + queueBytes
@@ -30,6 +30,6 @@ public record LinksTuning(int bundleBytes, Duration linkTimeout, long queueBytes
 
   /** The maximum packet size. JGroups can exceed the bundle size by a few bytes. */
   public int longestDatagram() {
-    return bundleBytes + 10 + Datagram.SHORTEST;
+    return bundleBytes + 10 + PacketFormat.MIN_LENGTH;
   }
 }

@@ -16,11 +16,11 @@ import org.slf4j.LoggerFactory;
  */
 final class Outbox {
   private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
-  private static final int MOST_BYTES_UNDER_WAY = 128 << 10;
-  private static final int MOST_PARTS_UNDER_WAY = 512;
-  private static final int MOST_MESSAGES = 20_000;
+  private static final int MAX_BYTES_IN_FLIGHT = 128 << 10;
+  private static final int MAX_PARTS_IN_FLIGHT = 512;
+  private static final int MAX_MESSAGES = 20_000;
   private static final long STALL_NANOS = Duration.ofMillis(1500).toNanos();
-  private static final long LONGEST_STALL_NANOS = Duration.ofSeconds(12).toNanos();
+  private static final long MAX_STALL_NANOS = Duration.ofSeconds(12).toNanos();
 
   private final String peer;
   private final Consumer<byte[]> out;
@@ -70,7 +70,7 @@ final class Outbox {
   }
 
   private boolean offer(byte[] message, Deque<byte[]> queue, long nowNanos) {
-    if (waitingBytes + message.length > limit || queue.size() >= MOST_MESSAGES) {
+    if (waitingBytes + message.length > limit || queue.size() >= MAX_MESSAGES) {
       return false;
     }
     queue.addLast(message);
@@ -83,7 +83,7 @@ final class Outbox {
   }
 
   /** Handles an acknowledgment from the peer. */
-  synchronized void taken(StreamFrame.Taken taken, long nowNanos) {
+  synchronized void taken(StreamFrame.Ack taken, long nowNanos) {
     if (taken.epoch() != epoch) {
       return;
     }
@@ -108,7 +108,7 @@ final class Outbox {
     }
     LOG.debug("sending {} parts to node {} again", underWay.size(), peer);
     progressNanos = nowNanos;
-    stallNanos = Math.min(2 * stallNanos, LONGEST_STALL_NANOS);
+    stallNanos = Math.min(2 * stallNanos, MAX_STALL_NANOS);
     underWay.forEach(out);
   }
 
@@ -149,7 +149,7 @@ final class Outbox {
   }
 
   private void pump() {
-    while (bytesUnderWay < MOST_BYTES_UNDER_WAY && underWay.size() < MOST_PARTS_UNDER_WAY) {
+    while (bytesUnderWay < MAX_BYTES_IN_FLIGHT && underWay.size() < MAX_PARTS_IN_FLIGHT) {
       if (current == null) {
         current = takeTurns();
         currentOffset = 0;

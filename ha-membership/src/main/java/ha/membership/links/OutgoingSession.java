@@ -87,18 +87,18 @@ final class OutgoingSession {
     renewAfterPause(System.nanoTime(), System.currentTimeMillis());
     long number = counter++;
     if (pair == null) {
-      Datagram.putHeader(out, Datagram.FOR_ALL, root.id, clusterTag, salt, number);
+      PacketFormat.putHeader(out, PacketFormat.FOR_ALL, root.id, clusterTag, salt, number);
     } else {
-      Datagram.putHeader(out, Datagram.FOR_PAIR, root.id, nodeTag, salt, number);
+      PacketFormat.putHeader(out, PacketFormat.FOR_PAIR, root.id, nodeTag, salt, number);
     }
     SecretKey with = pair == null ? key : pair.sealing(root, salt);
     BigEndian.putLong(nonce, 4, number);
-    out[Datagram.HEADER] = type;
+    out[PacketFormat.HEADER] = type;
     try {
-      cipher.init(Cipher.ENCRYPT_MODE, with, new GCMParameterSpec(Datagram.TAG * Byte.SIZE, nonce));
-      cipher.updateAAD(out, 0, Datagram.HEADER);
-      int done = cipher.update(out, Datagram.HEADER, 1, out, Datagram.HEADER);
-      int at = Datagram.HEADER + done;
+      cipher.init(Cipher.ENCRYPT_MODE, with, new GCMParameterSpec(PacketFormat.TAG * Byte.SIZE, nonce));
+      cipher.updateAAD(out, 0, PacketFormat.HEADER);
+      int done = cipher.update(out, PacketFormat.HEADER, 1, out, PacketFormat.HEADER);
+      int at = PacketFormat.HEADER + done;
       return at + cipher.doFinal(body, offset, length, out, at);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("AES/GCM refuses to seal", e);

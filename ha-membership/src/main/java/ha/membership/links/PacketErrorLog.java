@@ -58,35 +58,35 @@ final class PacketErrorLog {
   /** All unknown senders share a null {@code peer}, which bounds the number of records. */
   private record Subject(Cause cause, @Nullable InetAddress peer) {}
 
-  private static final class Said {
-    long pauseNanos = SHORTEST_PAUSE / 2;
+  private static final class LogState {
+    long pauseNanos = MIN_PAUSE / 2;
     long saidNanos;
     long seenNanos;
     long unsaid;
 
-    Said(long nowNanos) {
+    LogState(long nowNanos) {
       saidNanos = nowNanos - pauseNanos;
       seenNanos = nowNanos;
     }
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(PacketErrorLog.class);
-  private static final long SHORTEST_PAUSE = Duration.ofSeconds(10).toNanos();
-  private static final long LONGEST_PAUSE = Duration.ofHours(1).toNanos();
+  private static final long MIN_PAUSE = Duration.ofSeconds(10).toNanos();
+  private static final long MAX_PAUSE = Duration.ofHours(1).toNanos();
 
   /** A cause that has not occurred for this long is logged as new when it recurs. */
   private static final long ENDED = Duration.ofMinutes(1).toNanos();
 
-  private final Map<Subject, Said> records = new HashMap<>();
+  private final Map<Subject, LogState> records = new HashMap<>();
 
   /**
    * Logs the message unless it was logged recently, and returns whether it did.
    *
    * @param peer the sender's address; null if the sender is not a configured peer
    */
-  boolean say(Cause cause, @Nullable InetAddress peer, long nowNanos, Supplier<String> sentence) {
+  boolean log(Cause cause, @Nullable InetAddress peer, long nowNanos, Supplier<String> sentence) {
     records.values().removeIf(said -> nowNanos - said.seenNanos > ENDED);
-    Said said = records.computeIfAbsent(new Subject(cause, peer), s -> new Said(nowNanos));
+    LogState said = records.computeIfAbsent(new Subject(cause, peer), s -> new LogState(nowNanos));
     said.seenNanos = nowNanos;
     if (nowNanos - said.saidNanos < said.pauseNanos) {
       said.unsaid++;
@@ -95,7 +95,7 @@ final class PacketErrorLog {
     String more =
         said.unsaid == 0 ? "" : " (and " + said.unsaid + " more times since the last message)";
     LOG.warn("{}{}", sentence.get(), more);
-    said.pauseNanos = Math.min(2 * said.pauseNanos, LONGEST_PAUSE);
+    said.pauseNanos = Math.min(2 * said.pauseNanos, MAX_PAUSE);
     said.saidNanos = nowNanos;
     said.unsaid = 0;
     return true;

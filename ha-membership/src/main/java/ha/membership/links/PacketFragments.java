@@ -14,20 +14,20 @@ final class PacketFragments {
   /** The header size: the original packet's counter and length, and the fragment's offset. */
   static final int HEADER = Long.BYTES + 2 * Integer.BYTES;
 
-  private static final int MOST_OPEN = 64;
+  private static final int MAX_OPEN = 64;
 
-  private final Map<Key, Whole> open =
+  private final Map<Key, Reassembly> open =
       new LinkedHashMap<>() {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Key, Whole> eldest) {
-          return size() > MOST_OPEN;
+        protected boolean removeEldestEntry(Map.Entry<Key, Reassembly> eldest) {
+          return size() > MAX_OPEN;
         }
       };
 
   private record Key(int link, long counter) {}
 
   /** A partly or fully reassembled packet. */
-  static final class Whole {
+  static final class Reassembly {
     final long counter;
 
     /** Type and body. */
@@ -35,7 +35,7 @@ final class PacketFragments {
 
     private int missing;
 
-    private Whole(long counter, int length) {
+    private Reassembly(long counter, int length) {
       this.counter = counter;
       this.content = new byte[length];
       this.missing = length;
@@ -65,7 +65,7 @@ final class PacketFragments {
    *
    * @param own the fragment's counter, which must exceed the original packet's counter
    */
-  Optional<Whole> add(int link, long own, byte[] bytes, int offset, int length) {
+  Optional<Reassembly> add(int link, long own, byte[] bytes, int offset, int length) {
     if (length <= HEADER) {
       return Optional.empty();
     }
@@ -73,12 +73,12 @@ final class PacketFragments {
     long counter = piece.getLong();
     int total = piece.getInt();
     int begin = piece.getInt();
-    boolean fits = total <= Datagram.LONGEST && begin >= 0 && begin <= total - piece.remaining();
+    boolean fits = total <= PacketFormat.MAX_LENGTH && begin >= 0 && begin <= total - piece.remaining();
     if (counter >= own || !fits) {
       return Optional.empty();
     }
     Key key = new Key(link, counter);
-    Whole whole = open.computeIfAbsent(key, k -> new Whole(counter, total));
+    Reassembly whole = open.computeIfAbsent(key, k -> new Reassembly(counter, total));
     if (whole.content.length != total) {
       return Optional.empty();
     }

@@ -40,7 +40,7 @@ final class PacketReceiver {
     SHED
   }
 
-  private static final int MOST_UNPROVEN = 64;
+  private static final int MAX_UNPROVEN = 64;
 
   final PeerKeys peerKeys;
   final DuplicateDetector duplicates;
@@ -52,7 +52,7 @@ final class PacketReceiver {
   private final int clusterTag;
   private final PacketErrorLog complaints = new PacketErrorLog();
   private final Cipher cipher = Sender.newCipher();
-  private final byte[] plain = new byte[Datagram.LONGEST];
+  private final byte[] plain = new byte[PacketFormat.MAX_LENGTH];
 
   /** New sessions are expensive. Peers have their own limit, so a flood cannot lock them out. */
   private final RateLimit peerSessions = new RateLimit(400);
@@ -67,7 +67,7 @@ final class PacketReceiver {
       new LinkedHashMap<>(32, 0.75f, true) {
         @Override
         protected boolean removeEldestEntry(Map.Entry<IncomingSession.Id, IncomingSession> eldest) {
-          return size() > MOST_UNPROVEN;
+          return size() > MAX_UNPROVEN;
         }
       };
 
@@ -80,7 +80,7 @@ final class PacketReceiver {
     this.wire = wire;
     this.events = events;
     this.cluster = config.cluster();
-    this.clusterTag = Datagram.clusterTag(config.cluster());
+    this.clusterTag = PacketFormat.clusterTag(config.cluster());
     this.keys = config.keys();
     this.self = self;
     this.peerKeys = new PeerKeys(wire, config);
@@ -124,16 +124,16 @@ final class PacketReceiver {
 
   void take(Origin origin, byte[] data, int length, long now) {
     InetSocketAddress source = origin.source;
-    if (!Datagram.hasMagic(data, length)) {
+    if (!PacketFormat.hasMagic(data, length)) {
       judged(Verdict.MALFORMED);
       return;
     }
-    if (data[2] != Datagram.VERSION) {
+    if (data[2] != PacketFormat.VERSION) {
       judged(Verdict.MALFORMED);
-      complain(Cause.VERSION, source, now, data[2], Datagram.VERSION);
+      complain(Cause.VERSION, source, now, data[2], PacketFormat.VERSION);
       return;
     }
-    KeyRing.Key key = keys.byId(BigEndian.intAt(data, Datagram.KEY_ID));
+    KeyRing.Key key = keys.byId(BigEndian.intAt(data, PacketFormat.KEY_ID));
     if (key == null) {
       judged(Verdict.UNKNOWN_KEY);
       if (complain(Cause.WRONG_KEY, source, now)) {
@@ -141,19 +141,19 @@ final class PacketReceiver {
       }
       return;
     }
-    Salt salt = Salt.at(data, Datagram.SALT);
+    Salt salt = Salt.at(data, PacketFormat.SALT);
     if (wire.sender().isOurs(salt)) {
       judged(Verdict.COPY);
       return;
     }
-    int tag = BigEndian.intAt(data, Datagram.CLUSTER);
-    boolean paired = data[Datagram.SEAL] == Datagram.FOR_PAIR;
+    int tag = BigEndian.intAt(data, PacketFormat.CLUSTER);
+    boolean paired = data[PacketFormat.SEAL] == PacketFormat.FOR_PAIR;
     PairSecret pair = paired ? peerKeys.pairOf(tag) : null;
     if (paired && pair == null) {
       judged(Verdict.UNPROVEN);
       return;
     }
-    IncomingSession.Id id = new IncomingSession.Id(salt, key.id, data[Datagram.SEAL], pair);
+    IncomingSession.Id id = new IncomingSession.Id(salt, key.id, data[PacketFormat.SEAL], pair);
     IncomingSession session = proven.get(id);
     if (session == null) {
       session = unproven.get(id);
@@ -177,7 +177,7 @@ final class PacketReceiver {
     if (unknown) {
       unproven.put(id, session);
     }
-    long counter = BigEndian.longAt(data, Datagram.COUNTER);
+    long counter = BigEndian.longAt(data, PacketFormat.COUNTER);
     boolean ownCluster = paired || tag == clusterTag;
     dispatch(new Opened(origin, length, session, counter, opened, now), ownCluster);
   }
@@ -188,7 +188,7 @@ final class PacketReceiver {
 
   private boolean complain(Cause cause, InetSocketAddress source, long now, Object... details) {
     var sentence = cause.sentence(source, details);
-    return complaints.say(cause, isPeers(source) ? source.getAddress() : null, now, sentence);
+    return complaints.log(cause, isPeers(source) ? source.getAddress() : null, now, sentence);
   }
 
   /** A decrypted packet. Its type and body are the first {@code length} bytes of {@code plain}. */
@@ -215,10 +215,10 @@ final class PacketReceiver {
     Peer peer = datagram.session.peer();
     byte type = plain[0];
     if (peer == null) {
-      if (type == Datagram.HELLO || type == Datagram.DUPLICATE) {
+      if (type == PacketFormat.HELLO || type == PacketFormat.DUPLICATE) {
         Hello.decode(plain, 1, datagram.length - 1)
             .ifPresentOrElse(hello -> stranger(datagram, hello), () -> judged(Verdict.MALFORMED));
-      } else if (type == Datagram.CARD) {
+      } else if (type == PacketFormat.KEY_ANNOUNCEMENT) {
         KeyAnnouncement.decode(plain, 1, datagram.length - 1)
             .ifPresentOrElse(card -> introduced(datagram, card), () -> judged(Verdict.MALFORMED));
       } else {
@@ -236,7 +236,7 @@ final class PacketReceiver {
       return;
     }
     duplicates.heard(peer, datagram.now);
-    if (type == Datagram.PIECE) {
+    if (type == PacketFormat.FRAGMENT) {
       datagram
           .session
           .pieces
@@ -247,7 +247,7 @@ final class PacketReceiver {
     deliver(peer, datagram);
   }
 
-  private void piecesMade(Peer peer, Opened last, PacketFragments.Whole whole) {
+  private void piecesMade(Peer peer, Opened last, PacketFragments.Reassembly whole) {
     if (!last.session.first(whole.counter)) {
       judged(Verdict.COPY);
       return;
@@ -260,21 +260,21 @@ final class PacketReceiver {
   private void deliver(Peer peer, Opened datagram) {
     judged(Verdict.DELIVERED);
     switch (plain[0]) {
-      case Datagram.STACK -> events.stack(peer, plain, 1, datagram.length - 1);
-      case Datagram.BEAT -> {
+      case PacketFormat.STACK -> events.stack(peer, plain, 1, datagram.length - 1);
+      case PacketFormat.BEAT -> {
         PeerIdentity who = peer.identity();
         if (who != null) {
           events.beat(who, Arrays.copyOfRange(plain, 1, datagram.length));
         }
       }
-      case Datagram.PING, Datagram.PONG -> pingOrPong(peer, datagram);
-      case Datagram.RECEIPT ->
+      case PacketFormat.PING, PacketFormat.PONG -> pingOrPong(peer, datagram);
+      case PacketFormat.LINK_REPORT ->
           LinkReport.decode(plain, 1, datagram.length - 1)
               .ifPresent(receipt -> peer.told(receipt, datagram.now));
-      case Datagram.HELLO ->
+      case PacketFormat.HELLO ->
           Hello.decode(plain, 1, datagram.length - 1)
               .ifPresent(hello -> known(peer, datagram, hello));
-      case Datagram.DUPLICATE ->
+      case PacketFormat.DUPLICATE ->
           Hello.decode(plain, 1, datagram.length - 1)
               .ifPresent(notice -> duplicates.noticed(peer, notice, true, datagram.now));
       default -> judged(Verdict.MALFORMED);
@@ -286,8 +286,8 @@ final class PacketReceiver {
     if (path == null || datagram.length != 1 + Long.BYTES) {
       return;
     }
-    if (plain[0] == Datagram.PING) {
-      wire.sender().send(Datagram.PONG, Arrays.copyOfRange(plain, 1, datagram.length), peer, path);
+    if (plain[0] == PacketFormat.PING) {
+      wire.sender().send(PacketFormat.PONG, Arrays.copyOfRange(plain, 1, datagram.length), peer, path);
     } else {
       path.ponged(BigEndian.longAt(plain, 1), datagram.now);
     }
@@ -338,7 +338,7 @@ final class PacketReceiver {
   private boolean isOf(Peer peer, Opened datagram, Hello hello) {
     IncomingSession.Id id = datagram.session.id;
     return id.pair() == null
-        ? id.seal() == Datagram.BY_KEYLESS
+        ? id.seal() == PacketFormat.BY_KEYLESS
             && peerKeys.takes(peer, Optional.empty(), datagram.source(), datagram.now)
         : id.pair() == peer.pair() && hello.sender().hasOwnAddress();
   }
@@ -349,7 +349,7 @@ final class PacketReceiver {
     if (peer == null || !isOf(peer, datagram, hello)) {
       return;
     }
-    if (plain[0] == Datagram.DUPLICATE) {
+    if (plain[0] == PacketFormat.DUPLICATE) {
       duplicates.noticed(peer, hello, false, datagram.now);
       return;
     }
@@ -430,7 +430,7 @@ final class PacketReceiver {
         new Hello(
             cluster, self, answer, challenge, hello.challenge(), datagram.session.salt, Salt.NONE);
     wire.sender()
-        .send(null, Datagram.HELLO, reply.encode(), datagram.link().channel(), datagram.source());
+        .send(null, PacketFormat.HELLO, reply.encode(), datagram.link().channel(), datagram.source());
   }
 
   private void duplicateName(Opened datagram, Hello hello) {

@@ -1,6 +1,6 @@
 package ha.membership.links;
 
-import ha.membership.links.LinkStatus.Way;
+import ha.membership.links.LinkStatus.Direction;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ final class PathState {
   private static final long LOSS_NANOS = Duration.ofSeconds(10).toNanos();
   private static final int LOSS_SAMPLE = 50;
 
-  private final PathSize size;
+  private final PathMtu size;
   private long slower = 1;
   private @Nullable InetSocketAddress source;
   private long arrivedNanos;
@@ -44,7 +44,7 @@ final class PathState {
 
   /** {@code whole} is the maximum packet size for a peer that supports fragments. */
   PathState(int whole, long nowNanos) {
-    size = new PathSize(whole, nowNanos);
+    size = new PathMtu(whole, nowNanos);
     arrivedNanos = nowNanos - GRACE_NANOS;
     reachedNanos = arrivedNanos;
   }
@@ -156,17 +156,17 @@ final class PathState {
     return Math.min(lostPercent, lostBefore);
   }
 
-  synchronized Way way(long nowNanos) {
+  synchronized Direction way(long nowNanos) {
     long heard = arrivedNanos;
     boolean arrives = source != null && nowNanos - heard < slower * RECENT_NANOS;
     boolean reaches = isAcknowledged(nowNanos);
     if (arrives && heard - Math.max(reachedNanos, arrivingSince) > slower * GRACE_NANOS) {
-      return Way.ONLY_THEIRS;
+      return Direction.ONLY_THEIRS;
     }
     if (reaches && reachedNanos - heard > slower * GRACE_NANOS) {
-      return Way.ONLY_OURS;
+      return Direction.ONLY_OURS;
     }
-    return arrives ? Way.BOTH : Way.NONE;
+    return arrives ? Direction.BOTH : Direction.NONE;
   }
 
   /** Whether packets of any length pass both ways, and none is known to be lost. */
@@ -176,6 +176,6 @@ final class PathState {
         && !size.isSearching()
         && lostPercent == 0
         && isAcknowledged(nowNanos)
-        && way(nowNanos) == Way.BOTH;
+        && way(nowNanos) == Direction.BOTH;
   }
 }

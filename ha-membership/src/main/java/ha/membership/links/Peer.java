@@ -1,6 +1,6 @@
 package ha.membership.links;
 
-import ha.membership.links.LinkStatus.Way;
+import ha.membership.links.LinkStatus.Direction;
 import ha.model.NodeName;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -45,7 +45,7 @@ final class Peer {
   /** {@code longest} is the maximum size of an unfragmented packet. */
   Peer(NodeName name, List<InetSocketAddress> own, List<InetSocketAddress> links, int longest) {
     this.name = name;
-    this.tag = Datagram.nodeTag(name);
+    this.tag = PacketFormat.nodeTag(name);
     this.links = links;
     long now = System.nanoTime();
     List<PeerLink> made = new ArrayList<>();
@@ -153,7 +153,7 @@ final class Peer {
 
   /** Whether a link works only inbound. A firewall may then report an open port as closed. */
   boolean isDeaf(long nowNanos) {
-    return paths.stream().anyMatch(path -> path.state.way(nowNanos) == Way.ONLY_THEIRS);
+    return paths.stream().anyMatch(path -> path.state.way(nowNanos) == Direction.ONLY_THEIRS);
   }
 
   /**

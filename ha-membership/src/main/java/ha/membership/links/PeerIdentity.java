@@ -21,6 +21,6 @@ record PeerIdentity(NodeName name, Incarnation incarnation, UUID address) {
   }
 
   private static long half(NodeName name) {
-    return BigEndian.longAt(Datagram.digest(name.value()), 0);
+    return BigEndian.longAt(PacketFormat.digest(name.value()), 0);
   }
 }

@@ -53,7 +53,7 @@ final class PeerKeys {
   }
 
   private void use(Peer peer, @Nullable PairSecret pair) {
-    wire.reception().forget(peer);
+    wire.receiver().forget(peer);
     peer.pairedBy(pair);
     troubles.remove(peer.name);
   }
@@ -97,7 +97,7 @@ final class PeerKeys {
               .map(key -> "its node key " + key + " does not match the recorded key of that node")
               .orElse("it presents no node key, although a key is recorded for that node");
       var sentence = Cause.NODE_KEY.sentence(from, peer.name, but);
-      complaints.say(Cause.NODE_KEY, peer.links.getFirst().getAddress(), now, sentence);
+      complaints.log(Cause.NODE_KEY, peer.links.getFirst().getAddress(), now, sentence);
     }
     return false;
   }
@@ -106,7 +106,7 @@ final class PeerKeys {
   boolean isWelcome(Peer peer, KeyAnnouncement card, long now) {
     boolean welcome = card.expected().equals(Optional.of(own.shown()));
     if (!welcome && card.expected().isPresent() && !isHeard(peer, now)) {
-      troubles.put(peer.name, new Seen(new KeyMismatch.Unwelcome(self, own.shown()), now));
+      troubles.put(peer.name, new Seen(new KeyMismatch.RefusedByPeer(self, own.shown()), now));
     }
     return welcome;
   }

@@ -33,7 +33,7 @@ final class PeerStream {
   void received(StreamFrame frame) {
     switch (frame) {
       case StreamFrame.Part part -> inbox.take(part);
-      case StreamFrame.Taken taken -> outbox.taken(taken, System.nanoTime());
+      case StreamFrame.Ack taken -> outbox.taken(taken, System.nanoTime());
     }
   }
 

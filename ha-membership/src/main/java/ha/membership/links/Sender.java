@@ -21,9 +21,9 @@ final class Sender {
   private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
 
   private final OutgoingSession session;
-  private final byte[] sealed = new byte[Datagram.LONGEST];
-  private final byte[] piece = new byte[Datagram.LONGEST_BODY];
-  private final ByteBuffer packet = ByteBuffer.allocateDirect(Datagram.LONGEST);
+  private final byte[] sealed = new byte[PacketFormat.MAX_LENGTH];
+  private final byte[] piece = new byte[PacketFormat.MAX_BODY];
+  private final ByteBuffer packet = ByteBuffer.allocateDirect(PacketFormat.MAX_LENGTH);
   private final Runnable portClosed;
 
   /** {@code portClosed} is called when a peer's host reports that the peer's port is closed. */
@@ -31,8 +31,8 @@ final class Sender {
     this.session =
         new OutgoingSession(
             config.keys().sealing(),
-            Datagram.clusterTag(config.cluster()),
-            Datagram.nodeTag(config.self()),
+            PacketFormat.clusterTag(config.cluster()),
+            PacketFormat.nodeTag(config.self()),
             newCipher());
     this.portClosed = portClosed;
   }
@@ -65,8 +65,8 @@ final class Sender {
 
   /** Sends over all links to the peers, and fragments the packet where it exceeds the path MTU. */
   synchronized void send(byte type, byte[] body, int offset, int length, Collection<Peer> peers) {
-    if (length > Datagram.LONGEST_BODY) {
-      LOG.warn("dropped a packet of {} bytes; the maximum is {}", length, Datagram.LONGEST_BODY);
+    if (length > PacketFormat.MAX_BODY) {
+      LOG.warn("dropped a packet of {} bytes; the maximum is {}", length, PacketFormat.MAX_BODY);
       return;
     }
     for (Peer peer : peers) {
@@ -76,8 +76,8 @@ final class Sender {
       List<PeerLink> narrow = new ArrayList<>();
       for (PeerLink path : peer.paths) {
         if (packet.limit() <= path.state.carries()
-            || type == Datagram.HELLO
-            || type == Datagram.CARD) {
+            || type == PacketFormat.HELLO
+            || type == PacketFormat.KEY_ANNOUNCEMENT) {
           sendOn(peer, path);
         } else {
           narrow.add(path);
@@ -91,10 +91,10 @@ final class Sender {
 
   private void sendPieces(
       @Nullable PairSecret pair, long counter, byte type, ByteBuffer body, PeerLink path) {
-    int room = path.state.carries() - Datagram.SHORTEST;
+    int room = path.state.carries() - PacketFormat.MIN_LENGTH;
     for (int begin = 0; begin <= body.remaining(); begin += room - PacketFragments.HEADER) {
       int length = PacketFragments.cut(counter, type, body, begin, room, piece);
-      seal(pair, Datagram.PIECE, piece, 0, length);
+      seal(pair, PacketFormat.FRAGMENT, piece, 0, length);
       path.send(packet);
     }
   }
@@ -129,7 +129,7 @@ final class Sender {
 
   private void seal(@Nullable PairSecret pair, byte type, byte[] body, int offset, int length) {
     int sealedLength =
-        session.seal(type == Datagram.CARD ? null : pair, type, body, offset, length, sealed);
+        session.seal(type == PacketFormat.KEY_ANNOUNCEMENT ? null : pair, type, body, offset, length, sealed);
     packet.clear();
     packet.put(sealed, 0, sealedLength).flip();
   }

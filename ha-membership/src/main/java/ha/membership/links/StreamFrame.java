@@ -27,7 +27,7 @@ sealed interface StreamFrame {
   record Part(int epoch, long number, int total, ByteBuffer payload) implements StreamFrame {}
 
   /** Acknowledges all parts before {@code next}. */
-  record Taken(int epoch, long next) implements StreamFrame {}
+  record Ack(int epoch, long next) implements StreamFrame {}
 
   static byte[] part(int epoch, long number, int total, byte[] message, int offset, int length) {
     return ByteBuffer.allocate(PART_HEADER + length)
@@ -39,7 +39,7 @@ sealed interface StreamFrame {
         .array();
   }
 
-  static byte[] taken(int epoch, long next) {
+  static byte[] ack(int epoch, long next) {
     return ByteBuffer.allocate(TAKEN_LENGTH).put(KIND_TAKEN).putInt(epoch).putLong(next).array();
   }
 
@@ -47,13 +47,13 @@ sealed interface StreamFrame {
   static Optional<StreamFrame> decode(byte[] array, int offset, int length) {
     if (length == TAKEN_LENGTH && array[offset] == KIND_TAKEN) {
       return Optional.of(
-          new Taken(BigEndian.intAt(array, offset + 1), BigEndian.longAt(array, offset + 5)));
+          new Ack(BigEndian.intAt(array, offset + 1), BigEndian.longAt(array, offset + 5)));
     }
     if (length < PART_HEADER || length > PART_HEADER + PART || array[offset] != KIND_PART) {
       return Optional.empty();
     }
     int total = BigEndian.intAt(array, offset + 13);
-    if (total < LATER || total > Links.LONGEST_MESSAGE) {
+    if (total < LATER || total > Links.MAX_MESSAGE) {
       return Optional.empty();
     }
     return Optional.of(

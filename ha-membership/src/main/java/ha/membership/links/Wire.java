@@ -48,8 +48,8 @@ final class Wire implements AutoCloseable {
   private final List<LocalLink> ownLinks = new ArrayList<>();
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final SecureRandom random = new SecureRandom();
-  private final ByteBuffer incoming = ByteBuffer.allocateDirect(Datagram.LONGEST + 1);
-  private final byte[] datagram = new byte[Datagram.LONGEST + 1];
+  private final ByteBuffer incoming = ByteBuffer.allocateDirect(PacketFormat.MAX_LENGTH + 1);
+  private final byte[] datagram = new byte[PacketFormat.MAX_LENGTH + 1];
   private final Thread thread;
   private volatile SortedMap<NodeName, Peer> peers = Collections.emptySortedMap();
   private volatile boolean closed;
@@ -100,7 +100,7 @@ final class Wire implements AutoCloseable {
               + config.self()
               + ": "
               + String.join(", ", missing)
-              + whose()
+              + peerWithLocalAddress()
                   .map(node ->
                       "; this server has the addresses of node %1$s. If had.yaml was copied from another node, set 'node: %1$s' in that file"
                           .formatted(node))
@@ -116,7 +116,7 @@ final class Wire implements AutoCloseable {
   }
 
   /** The peer that is configured with an address of this host, if any. */
-  private Optional<NodeName> whose() {
+  private Optional<NodeName> peerWithLocalAddress() {
     return config.peers().entrySet().stream()
         .filter(peer -> peer.getValue().stream().anyMatch(LocalLink::isOfThisMachine))
         .map(Map.Entry::getKey)
@@ -131,7 +131,7 @@ final class Wire implements AutoCloseable {
     return sender;
   }
 
-  PacketReceiver reception() {
+  PacketReceiver receiver() {
     return reception;
   }
 
@@ -155,20 +155,20 @@ final class Wire implements AutoCloseable {
 
   /** Sends a key announcement and a hello. Runs on the wire's thread. */
   void hello(Peer peer, long now) {
-    sender.send(Datagram.CARD, cardTo(peer), peer);
-    sender.send(Datagram.HELLO, helloTo(peer, now), peer);
+    sender.send(PacketFormat.KEY_ANNOUNCEMENT, keyAnnouncementTo(peer), peer);
+    sender.send(PacketFormat.HELLO, helloTo(peer, now), peer);
   }
 
   /** If the link works only inbound, also sends the handshake to the peer's source address. */
   void helloBack(Peer peer, int link, long now) {
     PeerLink path = peer.path(link);
-    if (path != null && path.state.way(now) == LinkStatus.Way.ONLY_THEIRS) {
-      answer(peer, path, Datagram.CARD, cardTo(peer));
-      answer(peer, path, Datagram.HELLO, helloTo(peer, now));
+    if (path != null && path.state.way(now) == LinkStatus.Direction.ONLY_THEIRS) {
+      answer(peer, path, PacketFormat.KEY_ANNOUNCEMENT, keyAnnouncementTo(peer));
+      answer(peer, path, PacketFormat.HELLO, helloTo(peer, now));
     }
   }
 
-  private byte[] cardTo(Peer peer) {
+  private byte[] keyAnnouncementTo(Peer peer) {
     return reception.peerKeys.cardFor(peer, config.cluster(), self).encode();
   }
 
@@ -255,7 +255,7 @@ final class Wire implements AutoCloseable {
           if (!(link.receive(incoming) instanceof InetSocketAddress from)) {
             return;
           }
-          judge(link, from, false);
+          receive(link, from, false);
         }
       } catch (IOException e) {
         LOG.debug("link {}: {}", link.index, e.toString());
@@ -264,7 +264,7 @@ final class Wire implements AutoCloseable {
   }
 
   /** Processes a packet. {@code answer} is true if it arrived on a sending socket. */
-  private void judge(LocalLink link, InetSocketAddress source, boolean answer) {
+  private void receive(LocalLink link, InetSocketAddress source, boolean answer) {
     int length = incoming.flip().remaining();
     incoming.get(datagram, 0, length);
     try {
@@ -279,7 +279,7 @@ final class Wire implements AutoCloseable {
     return () -> {
       try {
         for (int i = 0; i < DATAGRAMS_PER_TURN && path.receive(incoming); i++) {
-          judge(ownLinks.get(path.link), path.remote, true);
+          receive(ownLinks.get(path.link), path.remote, true);
         }
       } catch (PortUnreachableException e) {
         peer.unreachable(path);
@@ -346,7 +346,7 @@ final class Wire implements AutoCloseable {
         hello(peer, now);
       }
       if (turn) {
-        lookAfter(peer, now, place / turns % TICKS_PER_SECOND == 0);
+        servicePeer(peer, now, place / turns % TICKS_PER_SECOND == 0);
       }
       place++;
     }
@@ -354,7 +354,7 @@ final class Wire implements AutoCloseable {
     events.tick(now);
   }
 
-  private void lookAfter(Peer peer, long now, boolean measure) {
+  private void servicePeer(Peer peer, long now, boolean measure) {
     for (PeerLink path : peer.paths) {
       if (path.expired(now, linkTimeoutNanos())) {
         events.hint(new PeerHint.LinkDown(peer.name, path.link));
@@ -368,7 +368,7 @@ final class Wire implements AutoCloseable {
     }
     if (peer.session() != null) {
       for (PeerLink path : peer.paths) {
-        tellWhatCame(peer, path, now, measure);
+        sendLinkReport(peer, path, now, measure);
         path.lookedAfter();
       }
     }
@@ -378,7 +378,7 @@ final class Wire implements AutoCloseable {
    * Sends a link report and probes the MTU. If the link works only inbound, the report also goes to
    * the peer's source address, because firewalls pass replies.
    */
-  private void tellWhatCame(Peer peer, PeerLink path, long now, boolean measure) {
+  private void sendLinkReport(Peer peer, PeerLink path, long now, boolean measure) {
     PathState state = path.state;
     // On a healthy link with heartbeat traffic, the report in the MTU probe is sufficient.
     boolean doubt = !path.hasSentMeanwhile() || !state.isBeyondDoubt(now);
@@ -387,14 +387,14 @@ final class Wire implements AutoCloseable {
     }
     LinkReport receipt = peer.receipt();
     if (doubt) {
-      sender.send(Datagram.RECEIPT, receipt.encode(0), peer, path);
+      sender.send(PacketFormat.LINK_REPORT, receipt.encode(0), peer, path);
     }
     if (measure || state.isSearching()) {
-      int length = state.probe(now) - Datagram.SHORTEST;
-      sender.send(Datagram.RECEIPT, receipt.encode(length), peer, path);
+      int length = state.probe(now) - PacketFormat.MIN_LENGTH;
+      sender.send(PacketFormat.LINK_REPORT, receipt.encode(length), peer, path);
     }
-    if (state.way(now) == LinkStatus.Way.ONLY_THEIRS) {
-      answer(peer, path, Datagram.RECEIPT, receipt.encode(0));
+    if (state.way(now) == LinkStatus.Direction.ONLY_THEIRS) {
+      answer(peer, path, PacketFormat.LINK_REPORT, receipt.encode(0));
     }
     if (doubt && measure) {
       ping(peer, path);
@@ -433,7 +433,7 @@ final class Wire implements AutoCloseable {
   private void ping(Peer peer, PeerLink path) {
     long id = random.nextLong();
     path.pinged(id);
-    sender.send(Datagram.PING, ByteBuffer.allocate(Long.BYTES).putLong(id).array(), peer, path);
+    sender.send(PacketFormat.PING, ByteBuffer.allocate(Long.BYTES).putLong(id).array(), peer, path);
   }
 
   @Override

@@ -3,12 +3,12 @@
  *
  * <p>{@link ha.membership.links.Links} is the entry point, and there are two layers below it.
  * {@code Wire} carries single packets. It encrypts and decrypts them, drops duplicates and replays,
- * and monitors the links. Heartbeats use it directly. {@code Stack} runs JGroups on top of it to
+ * and monitors the links. Heartbeats use it directly. {@code JGroupsChannel} runs JGroups on top of it to
  * retransmit and fragment all other messages.
  *
  * <p>Each process generates a random salt at startup, and derives its session key from the salt and
  * the cluster key. Packets have a sequence number and are encrypted with AES-256-GCM (see {@code
- * Datagram} for the layout). A session is accepted only after it has returned a random challenge,
+ * PacketFormat} for the layout). A session is accepted only after it has returned a random challenge,
  * which traffic recorded from an earlier process cannot do. Each sequence number is accepted once,
  * which drops both replays and the copies from other links.
  *
@@ -25,7 +25,7 @@
  * <p>Each daemon reports to its peers what it received on each link ({@code LinkReport}). It does
  * so once per second, five times per second if a link seems faulty, and less often in large
  * clusters. The reports reveal one-way links ({@code PathState}), packet loss, and the largest
- * packet that arrives ({@code PathSize}). Larger packets are split ({@code PacketFragments}), so
+ * packet that arrives ({@code PathMtu}). Larger packets are split ({@code PacketFragments}), so
  * delivery depends neither on IP fragmentation nor on ICMP messages. Packets to an older daemon
  * that sends no reports are not split.
  */

@@ -21,7 +21,7 @@ final class BrokenVariantsTest {
    */
   @ParameterizedTest
   @CsvSource({"false", "true"})
-  void whoIsLeftOutHasNoLeaseAnyMoreWhenTheNewTermActs(boolean broken) {
+  void excludedNodeHasNoLeaseWhenTheNewTermActs(boolean broken) {
     Set<Unsafe> rules = broken ? Set.of(Unsafe.SKIP_LEASE_WAIT) : Set.of();
     World world = new World(3, rules, "alice", "bob", "carol");
     world.delay = Duration.ofMillis(30);
@@ -68,7 +68,7 @@ final class BrokenVariantsTest {
   }
 
   @Test
-  void whoCountsOnlyItselfIsNoticed() {
+  void nodeThatCountsOnlyItselfIsDetected() {
     isNoticed("no quorum", Set.of(), world -> world.countsItself = true, 0);
   }
 

@@ -14,7 +14,7 @@ final class ChaosTest {
   private static final int FROM = Integer.getInteger("agreement.from", 0);
 
   @Test
-  void whateverHappensNothingThatMustNotHappenDoes() {
+  void invariantsHoldUnderRandomFaults() {
     long steps = 0;
     long terms = 0;
     int bothFenced = 0;

@@ -56,7 +56,7 @@ final class DetectionChangeTest {
 
   /** The timeout grows by one fence delay, so the ranks alone would make both fence together. */
   @Test
-  void ofTwoOneSurvives() {
+  void oneOfTwoNodesSurvives() {
     World world = cutWhenChangedTo(Duration.ofSeconds(2), "alice", "bob");
     assertThat(world.violations).isEmpty();
     assertThat(world.all()).filteredOn(host -> host.powered).hasSize(1);
@@ -125,7 +125,7 @@ final class DetectionChangeTest {
   /** The peer has the entry in its log, but does not know its effect yet. */
   @ParameterizedTest
   @CsvSource({"1s 1s, 2s 1s", "2s 1s, 1s 1s", "1s 1s, 3s 1s", "3s 1s, 1s 1s", "1s 4s, 2s 1s"})
-  void ofTwoOneSurvivesWhereAPersonWroteIt(String before, String after) {
+  void oneOfTwoNodesSurvivesAManualChange(String before, String after) {
     World world =
         cutWhenCommitted(
             new World(5, Set.of(), written(before), World.electorate("alice", "bob")),

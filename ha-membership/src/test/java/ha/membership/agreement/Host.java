@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A machine: power, a disk, a clock, and, while it runs, one agreement. */
 final class Host {
-  static final Build OLD = Build.of("1").heldAt(0);
+  static final Build OLD = Build.of("1").limitedTo(0);
   static final Build NEW = Build.of("2");
 
   final World world;
@@ -153,7 +153,7 @@ final class Host {
   }
 
   boolean isCalm() {
-    return agreement != null && agreement.calmUntil().isPresent();
+    return agreement != null && agreement.idleUntil().isPresent();
   }
 
   private void tick(long of) {
@@ -256,7 +256,7 @@ final class Host {
       case AgreementEffect.FencePeer request -> fence(request);
       case AgreementEffect.RestorePeer restore -> restore(restore.node());
       case AgreementEffect.CancelFence ignored -> fence++;
-      case AgreementEffect.BreakOffFence ignored -> fence++;
+      case AgreementEffect.AbortFence ignored -> fence++;
       case AgreementEffect.Leading leading -> {
         joined(leading.members().keySet());
         world.leads(this, leading);
@@ -272,15 +272,15 @@ final class Host {
         }
       }
       case AgreementEffect.AppendFailed failed -> asked.remove(failed.token());
-      case AgreementEffect.Reborn ignored -> companions.clear();
+      case AgreementEffect.NewIncarnation ignored -> companions.clear();
       case AgreementEffect.Left gone -> {
         left = true;
         recorded = gone.recorded();
       }
-      case AgreementEffect.SilencesEnded ignored -> {}
+      case AgreementEffect.GapsMeasured ignored -> {}
       case AgreementEffect.PeerLost ignored -> {}
-      case AgreementEffect.Disowned ignored -> {}
-      case AgreementEffect.Say say -> opened(say.sentence());
+      case AgreementEffect.Evicted ignored -> {}
+      case AgreementEffect.Log say -> opened(say.sentence());
     }
     if (left && agreement != null && effect instanceof AgreementEffect.Left) {
       world.at(Duration.ofMillis(20), this::exit);
@@ -469,8 +469,8 @@ final class Host {
 
   List<String> said() {
     return effects.stream()
-        .filter(AgreementEffect.Say.class::isInstance)
-        .map(effect -> ((AgreementEffect.Say) effect).sentence())
+        .filter(AgreementEffect.Log.class::isInstance)
+        .map(effect -> ((AgreementEffect.Log) effect).sentence())
         .toList();
   }
 

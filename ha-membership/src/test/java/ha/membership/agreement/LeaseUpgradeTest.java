@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** With {@code detection: 5s}, the lease is 800 ms until every node is upgraded, and 4 s then. */
 final class LeaseUpgradeTest {
-  private static final Build FORMAT_4 = Build.of("1").heldAt(Build.AUTOMATIC_LEASE - 1);
+  private static final Build FORMAT_4 = Build.of("1").limitedTo(Build.AUTOMATIC_LEASE - 1);
 
   private final World world =
       new World(

@@ -3,7 +3,7 @@ package ha.membership.agreement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.membership.ledger.DiskWrite;
-import ha.membership.ledger.Durable;
+import ha.membership.ledger.PersistentState;
 import ha.membership.ledger.LedgerSnapshot;
 import ha.membership.ledger.LogEntry;
 import ha.membership.ledger.MembershipRecord;
@@ -35,11 +35,11 @@ final class PromiseTest {
 
   private static final Duration APPLIED_LEASE = Duration.ofSeconds(6);
 
-  private Agreement carol = agreement(Durable.fresh(LIFE));
+  private Agreement carol = agreement(PersistentState.fresh(LIFE));
   private final List<AgreementEffect> effects = new ArrayList<>();
   private long millis;
 
-  private static Agreement agreement(Durable held) {
+  private static Agreement agreement(PersistentState held) {
     return new Agreement(
         AgreementConfig.of(
             CAROL,
@@ -133,7 +133,7 @@ final class PromiseTest {
   }
 
   @Test
-  void whoComesBackWithTheNumberOfAFormerLifeIsToldTheNewest() {
+  void nodeThatReusesAnOldIncarnationIsSentTheLatest() {
     hear();
     Incarnation newer = new Incarnation(7);
     step(new AgreementEvent.PeerSaid(BOB, newer, new PeerMessage.Farewell(newer)));
@@ -145,12 +145,12 @@ final class PromiseTest {
 
   /** That incarnation made a promise before the entry was written, committed or not. */
   @Test
-  void aNewerLifeIsKnownFromAnEntryThatMayNotBeCommitted() {
+  void newerIncarnationIsKnownFromAnUncommittedEntry() {
     Incarnation newer = new Incarnation(7);
     TreeMap<NodeName, Incarnation> members = new TreeMap<>(Map.of(BOB, newer, CAROL, LIFE));
     LedgerEntry began = new LedgerEntry.TermBegan(World.EPOCH, new Term(2), BOB, members);
     List<LogEntry> entries = List.of(new LogEntry(1, new Term(2), began));
-    carol = agreement(new Durable(Meta.fresh(LIFE), LedgerSnapshot.EMPTY, entries, 0));
+    carol = agreement(new PersistentState(Meta.fresh(LIFE), LedgerSnapshot.EMPTY, entries, 0));
     step(new AgreementEvent.PeerSaid(BOB, LIFE, new PeerMessage.Farewell(LIFE)));
 
     assertThat(sent(BOB, PeerMessage.Outcast.class))
@@ -176,7 +176,7 @@ final class PromiseTest {
     for (LedgerEntry entry : uncommitted) {
       entries.add(new LogEntry(entries.size() + 1, term, entry));
     }
-    carol = agreement(new Durable(Meta.fresh(LIFE), LedgerSnapshot.EMPTY, entries, 0));
+    carol = agreement(new PersistentState(Meta.fresh(LIFE), LedgerSnapshot.EMPTY, entries, 0));
     effects.clear();
     millis = 0;
     hear(ALICE);
@@ -189,7 +189,7 @@ final class PromiseTest {
   }
 
   @Test
-  void aNextLifeIsNewerThanAnyThatIsKnown() {
+  void nextIncarnationExceedsAllKnownOnes() {
     Incarnation known = new Incarnation(World.EPOCH.toEpochMilli() + 1_000_000);
     step(
         new AgreementEvent.PeerSaid(
@@ -214,15 +214,15 @@ final class PromiseTest {
   @Test
   void aNodeIsPledgedUntilWhomItPromisedIsLost() {
     hear();
-    assertThat(carol.isPledged()).isFalse();
+    assertThat(carol.hasPromised()).isFalse();
     propose(ALICE, 4);
-    assertThat(carol.isPledged()).isTrue();
+    assertThat(carol.hasPromised()).isTrue();
     step(new AgreementEvent.Persisted(write().ticket()));
-    assertThat(carol.isPledged()).isTrue();
+    assertThat(carol.hasPromised()).isTrue();
 
     millis += 2000;
     step(new AgreementEvent.Tick());
-    assertThat(carol.isPledged()).isFalse();
+    assertThat(carol.hasPromised()).isFalse();
   }
 
   @Test
@@ -276,7 +276,7 @@ final class PromiseTest {
   }
 
   @Test
-  void aMessageOfAnOlderLifeIsDropped() {
+  void messageOfAnOlderIncarnationIsDropped() {
     hear();
     step(new AgreementEvent.PeerSaid(ALICE, new Incarnation(7), new PeerMessage.Farewell(LIFE)));
     propose(ALICE, 4);
@@ -285,12 +285,12 @@ final class PromiseTest {
 
   /** They may have been acknowledged, and the leader may die before it sends them again. */
   @Test
-  void whatFollowsASnapshotThatIsKnownStays() {
+  void entriesAfterAKnownSnapshotAreKept() {
     List<LogEntry> entries = new ArrayList<>();
     for (int i = 1; i <= 3; i++) {
       entries.add(new LogEntry(i, new Term(2), World.note("entry " + i)));
     }
-    carol = agreement(new Durable(Meta.fresh(LIFE), LedgerSnapshot.EMPTY, entries, 1));
+    carol = agreement(new PersistentState(Meta.fresh(LIFE), LedgerSnapshot.EMPTY, entries, 1));
     hear();
     propose(ALICE, 4);
     step(new AgreementEvent.Persisted(write().ticket()));

@@ -224,9 +224,9 @@ final class Scenario {
 
   /** {@code confirm alice bob}: confirms to alice that bob's current incarnation is off. */
   private void confirm(Host told, Host off) {
-    Incarnation life =
+    Incarnation incarnation =
         off.running() ? off.incarnation() : new Incarnation(world.wall().toEpochMilli());
-    told.event(new AgreementEvent.FenceConfirmed(off.name, life, "", "root", "looked at it"));
+    told.event(new AgreementEvent.FenceConfirmed(off.name, incarnation, "", "root", "looked at it"));
   }
 
   /**
@@ -290,18 +290,18 @@ final class Scenario {
   private void seen(Host host, AgreementEffect effect) {
     String text =
         switch (effect) {
-          case AgreementEffect.Say say -> say.sentence();
+          case AgreementEffect.Log say -> say.sentence();
           case AgreementEffect.FencePeer fence ->
               "[fences " + fence.node() + " in " + seconds(fence.delay()) + "]";
           case AgreementEffect.ReadPower read when world.readingTime.isPresent() ->
               "[reads the power state of " + read.node() + ", for " + seconds(read.within()) + "]";
           case AgreementEffect.RestorePeer on -> "[switches " + on.node() + " on]";
           case AgreementEffect.CancelFence off -> "[calls the fence off: " + off.reason() + "]";
-          case AgreementEffect.BreakOffFence off -> "[breaks the fence off: " + off.reason() + "]";
+          case AgreementEffect.AbortFence off -> "[breaks the fence off: " + off.reason() + "]";
           case AgreementEffect.Restored ignored -> "[takes over a snapshot]";
           case AgreementEffect.AppendFailed failed -> "[not recorded: " + failed.why() + "]";
-          case AgreementEffect.Reborn life -> "[new life: " + life.reason() + "]";
-          case AgreementEffect.Disowned why -> "[ends everything: " + why.reason() + "]";
+          case AgreementEffect.NewIncarnation life -> "[new life: " + life.reason() + "]";
+          case AgreementEffect.Evicted why -> "[ends everything: " + why.reason() + "]";
           case AgreementEffect.Left left -> "[exits: " + left.detail() + "]";
           case AgreementEffect.Committed one -> recorded(one);
           default -> "";

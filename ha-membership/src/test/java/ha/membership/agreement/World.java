@@ -219,7 +219,7 @@ final class World {
   /** Puts a message on the network. */
   void carry(Host from, NodeName to, PeerMessage message) {
     int copies = network.nextDouble() < duplication ? 2 : 1;
-    Incarnation life = from.incarnation();
+    Incarnation incarnation = from.incarnation();
     Host target = hosts.get(to);
     for (int i = 0; i < copies; i++) {
       boolean dropped = network.nextDouble() < loss;
@@ -233,7 +233,7 @@ final class World {
           Duration.ofNanos(wait),
           () -> {
             if (!cuts.contains(from.name + ">" + to)) {
-              target.event(new AgreementEvent.PeerSaid(from.name, life, carried));
+              target.event(new AgreementEvent.PeerSaid(from.name, incarnation, carried));
             }
           });
     }
@@ -290,7 +290,7 @@ final class World {
       began
           .members()
           .forEach((node, life) -> {
-            if (!membership.welcomes(node, life)) {
+            if (!membership.admits(node, life)) {
               violation("term " + one.term() + " begins with " + node + ", whose life is over");
             }
           });

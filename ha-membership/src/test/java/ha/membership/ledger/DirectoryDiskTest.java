@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DirectoryDiskTest {
   /** A file system without a journal left this state after a power loss. */
   @Test
-  void whatCannotBeReadIsNamed(@TempDir Path directory) throws Exception {
+  void errorNamesTheUnreadableFile(@TempDir Path directory) throws Exception {
     Path ledger =
         Files.createDirectory(
             directory.resolve("ledger"),

@@ -48,7 +48,7 @@ final class LedgerStoreTest {
         new Meta(
             new Incarnation(2000),
             new Term(term),
-            Optional.of(new Meta.NodeLife(bob, new Incarnation(3))),
+            Optional.of(new Meta.NodeIncarnation(bob, new Incarnation(3))),
             term % 2 == 0 ? Optional.of(last) : Optional.empty(),
             List.of(),
             List.of()));
@@ -74,12 +74,12 @@ final class LedgerStoreTest {
           append(10, 12, 3));
 
   /** The stored state without the incarnation, which changes each time the store is opened. */
-  private static String content(Durable durable) {
-    return durable.meta().withIncarnation(Incarnation.UNKNOWN)
+  private static String content(PersistentState stored) {
+    return stored.meta().withIncarnation(Incarnation.UNKNOWN)
         + " "
-        + durable.snapshot()
+        + stored.snapshot()
         + " "
-        + durable.entries();
+        + stored.entries();
   }
 
   private static String after(int writes) throws IOException {
@@ -95,7 +95,7 @@ final class LedgerStoreTest {
   }
 
   @Test
-  void whatWasWrittenIsReadAgain() throws IOException {
+  void writtenStateIsReadBack() throws IOException {
     assertThat(after(5)).contains("e3 of 2", "e5 of 2", "promised=2").doesNotContain("e4 of 1");
     assertThat(after(6)).contains("{\"to\":4}", "e5 of 2").doesNotContain("e3 of 2");
     assertThat(after(10)).contains("{\"to\":9}", "e12 of 3").doesNotContain("e7 of 2");
@@ -211,7 +211,7 @@ final class LedgerStoreTest {
   }
 
   @Test
-  void copiesThatSomebodyKeepsBesideTheFilesAreLeftAlone() throws IOException {
+  void backupCopiesInTheDirectoryAreIgnored() throws IOException {
     MemoryDisk disk = new MemoryDisk();
     try (LedgerStore store = LedgerStore.open(disk, WALL)) {
       store.perform(append(1, 2, 1));

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Tests reading the metadata that daemons of format 1 wrote. */
 class MetaTest {
   @Test
-  void whoIsFencedWasNotWrittenDownInFormat1() {
+  void format1HasNoFenceTargets() {
     String written =
         """
         {"incarnation":7,"promised":0,"promisedTo":null,"lastMan":null}\

@@ -21,7 +21,7 @@ class BackoffTest {
   }
 
   @Test
-  void whatDoesNotGetThroughIsRepeatedFurtherAndFurtherApart() {
+  void retransmissionDelayGrows() {
     assertThat(repeats(Duration.ofSeconds(1), 7)).isEqualTo(4);
     assertThat(repeats(Duration.ofSeconds(9), 7)).isEqualTo(3);
     assertThat(repeats(Duration.ofHours(1), 7)).isBetween(350, 361);

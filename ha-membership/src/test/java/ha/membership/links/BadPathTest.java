@@ -3,7 +3,7 @@ package ha.membership.links;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ha.membership.links.LinkStatus.Way;
+import ha.membership.links.LinkStatus.Direction;
 import ha.model.NodeName;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -57,7 +57,7 @@ class BadPathTest {
     toB.forEach(UdpRelay::close);
   }
 
-  private static List<Way> ways(TestNode node) {
+  private static List<Direction> ways(TestNode node) {
     return node.links.status().stream().map(LinkStatus::way).toList();
   }
 
@@ -107,13 +107,13 @@ class BadPathTest {
   }
 
   @Test
-  void whatDoesNotGetThroughIsRepeatedLessAndLess() throws Exception {
+  void lostMessagesAreRetransmittedWithBackoff() throws Exception {
     links(1);
     try (TestNode a = open("a", "b", toB);
         TestNode b = open("b", "a", toA)) {
       await().atMost(SOON).until(() -> a.hears("b") && b.hears("a"));
       // Too small for JGroups messages, but large enough to show that b is alive.
-      toB.getFirst().passUpTo(PathSize.LEAST / 3);
+      toB.getFirst().passUpTo(PathMtu.MIN_MTU / 3);
       for (int i = 0; i < 300; i++) {
         a.links.send(B, new byte[2_000]);
       }
@@ -133,11 +133,11 @@ class BadPathTest {
         TestNode b = open("b", "a", toA)) {
       await().atMost(SOON).until(() -> a.hears("b") && b.hears("a"));
       toB.get(1).cut(true);
-      await().atMost(SOON).until(() -> ways(a).equals(List.of(Way.BOTH, Way.ONLY_THEIRS)));
-      await().atMost(SOON).until(() -> ways(b).equals(List.of(Way.BOTH, Way.ONLY_OURS)));
+      await().atMost(SOON).until(() -> ways(a).equals(List.of(Direction.BOTH, Direction.ONLY_THEIRS)));
+      await().atMost(SOON).until(() -> ways(b).equals(List.of(Direction.BOTH, Direction.ONLY_OURS)));
       toB.get(1).cut(false);
-      await().atMost(SOON).until(() -> ways(a).equals(List.of(Way.BOTH, Way.BOTH)));
-      await().atMost(SOON).until(() -> ways(b).equals(List.of(Way.BOTH, Way.BOTH)));
+      await().atMost(SOON).until(() -> ways(a).equals(List.of(Direction.BOTH, Direction.BOTH)));
+      await().atMost(SOON).until(() -> ways(b).equals(List.of(Direction.BOTH, Direction.BOTH)));
     }
   }
 
@@ -147,11 +147,11 @@ class BadPathTest {
     toB.forEach(relay -> relay.cut(true));
     try (TestNode a = open("a", "b", toB)) {
       try (TestNode b = open("b", "a", toA)) {
-        await().atMost(SOON).until(() -> ways(a).equals(List.of(Way.ONLY_THEIRS, Way.ONLY_THEIRS)));
+        await().atMost(SOON).until(() -> ways(a).equals(List.of(Direction.ONLY_THEIRS, Direction.ONLY_THEIRS)));
         assertThat(a.hears("b")).isFalse();
         assertThat(b.hears("a")).isFalse();
       }
-      await().atMost(SOON).until(() -> ways(a).equals(List.of(Way.NONE, Way.NONE)));
+      await().atMost(SOON).until(() -> ways(a).equals(List.of(Direction.NONE, Direction.NONE)));
     }
   }
 
@@ -164,7 +164,7 @@ class BadPathTest {
       await().atMost(SOON).until(() -> a.links.status().get(1).lostPercent() > 15);
       assertThat(a.links.status().get(0).lostPercent()).isLessThan(10);
       assertThat(a.links.status()).allMatch(link -> link.longestPacket().isEmpty());
-      assertThat(ways(b)).containsExactly(Way.BOTH, Way.BOTH);
+      assertThat(ways(b)).containsExactly(Direction.BOTH, Direction.BOTH);
     }
   }
 }

@@ -33,7 +33,7 @@ class ClosedPortDetectorTest {
   }
 
   @Test
-  void whatIsHeardVoidsIt() {
+  void packetFromThePeerResetsTheDetection() {
     detector.unreachable(0);
     detector.heard();
     detector.unreachable(200 * MS);

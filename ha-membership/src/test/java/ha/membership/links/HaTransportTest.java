@@ -40,10 +40,10 @@ class HaTransportTest implements WireEvents {
     LinksConfig config = TestNode.config("test", "a", nodes, TestNode.keys(1));
     PeerIdentity witness = identity("w");
     try (Wire wire = Wire.open(config, self, TestNode.THREADS, this);
-        Stack stack = new Stack(config, wire, self, TestNode.THREADS, this::received)) {
+        JGroupsChannel stack = new JGroupsChannel(config, wire, self, TestNode.THREADS, this::received)) {
       stack.start();
       Peer peer = Objects.requireNonNull(wire.peers().get(witness.name()));
-      IncomingSession.Id id = new IncomingSession.Id(Salt.draw(), 0, Datagram.BY_KEYLESS, null);
+      IncomingSession.Id id = new IncomingSession.Id(Salt.draw(), 0, PacketFormat.BY_KEYLESS, null);
       peer.begin(new IncomingSession(id, config.keys().sealing(), Sender.newCipher()), witness, 0);
       await()
           .atMost(Duration.ofSeconds(60))
@@ -70,7 +70,7 @@ class HaTransportTest implements WireEvents {
         UnicastHeader3.createDataHeader(seqno, (short) 1, seqno == 1));
   }
 
-  private static void hand(Stack stack, Peer by, Message message) throws Exception {
+  private static void hand(JGroupsChannel stack, Peer by, Message message) throws Exception {
     ByteArrayDataOutputStream out = new ByteArrayDataOutputStream(256);
     Util.writeMessage(message, out, false);
     stack.incoming(by, out.buffer(), 0, out.position());

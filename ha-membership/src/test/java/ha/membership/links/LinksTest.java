@@ -92,7 +92,7 @@ class LinksTest {
         await().atMost(SOON).until(() -> !b.messages.isEmpty());
         assertThat(b.messages.removeFirst().payload).isEqualTo(message);
       }
-      byte[] tooLong = new byte[Links.LONGEST_MESSAGE + 1];
+      byte[] tooLong = new byte[Links.MAX_MESSAGE + 1];
       assertThatThrownBy(() -> a.links.send(new NodeName("b"), tooLong))
           .hasMessageContaining("at most");
     }
@@ -104,9 +104,9 @@ class LinksTest {
     NodeName name = new NodeName("b");
     try (TestNode a = start("a")) {
       try (TestNode b = start("b")) {
-        await().atMost(SOON).until(() -> b.hears("a") && a.links.speaks(name));
+        await().atMost(SOON).until(() -> b.hears("a") && a.links.awaitPacket(name));
       }
-      assertThat(a.links.speaks(name)).isFalse();
+      assertThat(a.links.awaitPacket(name)).isFalse();
     }
   }
 
@@ -272,7 +272,7 @@ class LinksTest {
   }
 
   @Test
-  void whatWaitsForASilentPeerIsBoundedAndDropped() throws Exception {
+  void queueForASilentPeerIsBoundedAndDropped() throws Exception {
     cluster(2, 1);
     try (UdpRelay toA = new UdpRelay(at("a").getFirst());
         UdpRelay toB = new UdpRelay(at("b").getFirst())) {
@@ -333,7 +333,7 @@ class LinksTest {
         byte[] message = new byte[1 << 20];
         await().atMost(SOON).until(() -> a.links.send(new NodeName("b"), message));
         await().atMost(SOON).until(() -> !b.messages.isEmpty());
-        int most = 1350 + Datagram.SHORTEST + 10;
+        int most = 1350 + PacketFormat.MIN_LENGTH + 10;
         assertThat(toB.captured()).hasSizeGreaterThan(700).allMatch(p -> p.getLength() <= most);
         assertThat(most + 40 + 8).isLessThan(1500);
       }

@@ -46,24 +46,24 @@ class NodeKeysTest {
     nodes.put("b", TestNode.addresses(2, 1));
     try (TestNode a = open("a", "a", Map.of(B, key("b")));
         TestNode other = open("b", "other", Map.of())) {
-      await().atMost(SOON).until(() -> other.links.keyTroubles().containsKey(A));
+      await().atMost(SOON).until(() -> other.links.keyMismatches().containsKey(A));
       await().atMost(SOON).until(() -> a.links.count(Verdict.FORGED) > 5);
-      assertThat(other.links.keyTroubles().get(A))
-          .isEqualTo(new KeyMismatch.Unwelcome(B, key("other")));
-      assertThat(a.links.keyTroubles().get(B))
+      assertThat(other.links.keyMismatches().get(A))
+          .isEqualTo(new KeyMismatch.RefusedByPeer(B, key("other")));
+      assertThat(a.links.keyMismatches().get(B))
           .isInstanceOfSatisfying(
               KeyMismatch.Refused.class,
               refused -> assertThat(refused.shown()).contains(key("other")));
       assertThat(a.beats).isEmpty();
       assertThat(a.links.provenKeys()).isEmpty();
 
-      a.links.know(Map.of(B, key("other")));
+      a.links.pinKeys(Map.of(B, key("other")));
       await().atMost(SOON).until(() -> a.hears("b") && other.hears("a"));
       assertThat(a.links.provenKeys()).isEqualTo(Map.of(B, key("other")));
-      assertThat(a.links.keyTroubles()).isEmpty();
+      assertThat(a.links.keyMismatches()).isEmpty();
 
-      a.links.know(Map.of(B, key("b")));
-      await().atMost(SOON).until(() -> a.links.keyTroubles().containsKey(B));
+      a.links.pinKeys(Map.of(B, key("b")));
+      await().atMost(SOON).until(() -> a.links.keyMismatches().containsKey(B));
       a.beats.clear();
       long forged = a.links.count(Verdict.FORGED);
       await().atMost(SOON).until(() -> a.links.count(Verdict.FORGED) > forged + 3);

@@ -29,7 +29,7 @@ class OutgoingSessionTest {
   }
 
   @Test
-  void beginsAnewAfterAPause() {
+  void restartsAfterAPause() {
     pass(10 * SECOND, 10_000);
     assertThat(session.salt()).isNotEqualTo(first);
     assertThat(session.isOurs(first)).isTrue();
@@ -37,7 +37,7 @@ class OutgoingSessionTest {
   }
 
   @Test
-  void beginsAnewWhenTheClockJumps() {
+  void restartsWhenTheClockJumps() {
     pass(SECOND, 60_000);
     Salt second = session.salt();
     assertThat(second).isNotEqualTo(first);
@@ -50,10 +50,10 @@ class OutgoingSessionTest {
     byte[] body = new byte[100];
     byte[] one = new byte[200];
     byte[] two = new byte[200];
-    int length = session.seal(null, Datagram.BEAT, body, 0, body.length, one);
-    assertThat(session.seal(null, Datagram.BEAT, body, 0, body.length, two)).isEqualTo(length);
-    assertThat(length).isEqualTo(Datagram.SHORTEST + body.length);
-    assertThat(Arrays.copyOfRange(one, Datagram.HEADER, length))
-        .isNotEqualTo(Arrays.copyOfRange(two, Datagram.HEADER, length));
+    int length = session.seal(null, PacketFormat.BEAT, body, 0, body.length, one);
+    assertThat(session.seal(null, PacketFormat.BEAT, body, 0, body.length, two)).isEqualTo(length);
+    assertThat(length).isEqualTo(PacketFormat.MIN_LENGTH + body.length);
+    assertThat(Arrays.copyOfRange(one, PacketFormat.HEADER, length))
+        .isNotEqualTo(Arrays.copyOfRange(two, PacketFormat.HEADER, length));
   }
 }

@@ -42,7 +42,7 @@ class PacketErrorLogTest {
   void aFloodIsOneLineAndACount() {
     for (long i = 0; i <= 3000; i++) {
       String sentence = "wrong key at " + i % 200;
-      complaints.say(Cause.WRONG_KEY, null, i * 4 * MILLISECOND, () -> sentence);
+      complaints.log(Cause.WRONG_KEY, null, i * 4 * MILLISECOND, () -> sentence);
     }
     assertThat(said())
         .containsExactly(
@@ -50,21 +50,21 @@ class PacketErrorLogTest {
   }
 
   @Test
-  void whatLastsIsSaidFurtherAndFurtherApart() {
+  void persistentErrorIsLoggedAtGrowingIntervals() {
     long day = Duration.ofDays(1).toNanos();
     for (long now = 0; now < day; now += 200 * MILLISECOND) {
-      complaints.say(Cause.WRONG_KEY, null, now, () -> "wrong key");
+      complaints.log(Cause.WRONG_KEY, null, now, () -> "wrong key");
     }
     assertThat(said()).hasSizeBetween(24, 34);
-    complaints.say(Cause.WRONG_KEY, null, day + Duration.ofMinutes(2).toNanos(), () -> "again");
+    complaints.log(Cause.WRONG_KEY, null, day + Duration.ofMinutes(2).toNanos(), () -> "again");
     assertThat(said()).last().isEqualTo("again");
   }
 
   @Test
   void eachPeerAndEachCauseIsNamed() throws Exception {
-    complaints.say(Cause.WRONG_KEY, InetAddress.ofLiteral("10.0.0.2"), 0, () -> "bob");
-    complaints.say(Cause.WRONG_KEY, InetAddress.ofLiteral("10.0.0.3"), 0, () -> "carol");
-    complaints.say(Cause.FORGED, InetAddress.ofLiteral("10.0.0.3"), 0, () -> "damaged");
+    complaints.log(Cause.WRONG_KEY, InetAddress.ofLiteral("10.0.0.2"), 0, () -> "bob");
+    complaints.log(Cause.WRONG_KEY, InetAddress.ofLiteral("10.0.0.3"), 0, () -> "carol");
+    complaints.log(Cause.FORGED, InetAddress.ofLiteral("10.0.0.3"), 0, () -> "damaged");
     assertThat(said()).containsExactly("bob", "carol", "damaged");
   }
 }

@@ -20,7 +20,7 @@ class PacketFragmentsTest {
     byte[] out = new byte[room];
     for (int begin = 0; begin <= body.length; begin += room - PacketFragments.HEADER) {
       int length =
-          PacketFragments.cut(counter, Datagram.BEAT, ByteBuffer.wrap(body), begin, room, out);
+          PacketFragments.cut(counter, PacketFormat.BEAT, ByteBuffer.wrap(body), begin, room, out);
       cut.add(Arrays.copyOf(out, length));
     }
     return cut;
@@ -37,9 +37,9 @@ class PacketFragmentsTest {
       for (byte[] piece : shuffled) {
         assertThat(pieces.add(0, 100_000, piece, 0, piece.length)).isEmpty();
       }
-      PacketFragments.Whole whole = pieces.add(0, 100_000, last, 0, last.length).orElseThrow();
+      PacketFragments.Reassembly whole = pieces.add(0, 100_000, last, 0, last.length).orElseThrow();
       assertThat(whole.counter).isEqualTo(length);
-      assertThat(whole.content[0]).isEqualTo(Datagram.BEAT);
+      assertThat(whole.content[0]).isEqualTo(PacketFormat.BEAT);
       assertThat(Arrays.copyOfRange(whole.content, 1, whole.content.length)).isEqualTo(body);
     }
   }
@@ -64,7 +64,7 @@ class PacketFragmentsTest {
       if (bad.length > 0) {
         bad[random.nextInt(Math.min(bad.length, PacketFragments.HEADER))] = (byte) random.nextInt();
       }
-      Optional<PacketFragments.Whole> whole =
+      Optional<PacketFragments.Reassembly> whole =
           pieces.add(0, 1 + random.nextInt(20), bad, 0, bad.length);
       assertThat(whole.map(w -> w.content.length).orElse(1)).isPositive();
     }

@@ -38,7 +38,7 @@ class PacketReceiverTest implements WireEvents {
       new PeerIdentity(new NodeName("a"), new Incarnation(1), UUID.randomUUID());
   private final PeerIdentity peer = PeerIdentity.draw(new NodeName("b"), new Incarnation(2));
   private final OutgoingSession session = sessionOf("b");
-  private final byte[] sealed = new byte[Datagram.LONGEST];
+  private final byte[] sealed = new byte[PacketFormat.MAX_LENGTH];
   private final InetSocketAddress source = new InetSocketAddress("127.0.0.9", 9);
   private final LocalLink link = new LocalLink(0, source);
   private @Nullable Wire opened;
@@ -80,9 +80,9 @@ class PacketReceiverTest implements WireEvents {
   }
 
   private OutgoingSession sessionOf(String name) {
-    int tag = Datagram.nodeTag(new NodeName(name));
+    int tag = PacketFormat.nodeTag(new NodeName(name));
     return new OutgoingSession(
-        keys.sealing(), Datagram.clusterTag("test"), tag, Sender.newCipher());
+        keys.sealing(), PacketFormat.clusterTag("test"), tag, Sender.newCipher());
   }
 
   /** The secret with which that node encrypts packets for this one. */
@@ -92,7 +92,7 @@ class PacketReceiverTest implements WireEvents {
   }
 
   private void take(byte[] datagram, int length) {
-    wire().reception().take(new PacketReceiver.Origin(link, source, false), datagram, length, now);
+    wire().receiver().take(new PacketReceiver.Origin(link, source, false), datagram, length, now);
   }
 
   private int seal(byte type, byte[] body) {
@@ -103,7 +103,7 @@ class PacketReceiverTest implements WireEvents {
     Salt challenge = peerB().challenge(now);
     Hello hello =
         new Hello("test", peer, false, Salt.draw(), challenge, wire().sender().salt(), Salt.NONE);
-    take(sealed, seal(Datagram.HELLO, hello.encode()));
+    take(sealed, seal(PacketFormat.HELLO, hello.encode()));
     assertThat(peerB().identity()).isEqualTo(peer);
   }
 
@@ -117,13 +117,13 @@ class PacketReceiverTest implements WireEvents {
             new Hello("test", peer, true, Salt.draw(), Salt.draw(), ours, ours),
             new Hello("test", peer, true, Salt.draw(), challenge, Salt.draw(), ours),
             new Hello("other", peer, true, Salt.draw(), challenge, ours, ours))) {
-      take(sealed, seal(Datagram.HELLO, hello.encode()));
+      take(sealed, seal(PacketFormat.HELLO, hello.encode()));
       assertThat(peerB().identity()).isNull();
     }
-    take(sealed, seal(Datagram.BEAT, new byte[5]));
+    take(sealed, seal(PacketFormat.BEAT, new byte[5]));
     assertThat(delivered).hasValue(0);
     prove();
-    take(sealed, seal(Datagram.BEAT, new byte[5]));
+    take(sealed, seal(PacketFormat.BEAT, new byte[5]));
     assertThat(delivered).hasValue(1);
   }
 
@@ -143,14 +143,14 @@ class PacketReceiverTest implements WireEvents {
       byte[] hello =
           new Hello("test", identity, false, challenge, echo, wire().sender().salt(), Salt.NONE)
               .encode();
-      take(sealed, own.seal(pairOf("b"), Datagram.HELLO, hello, 0, hello.length, sealed));
+      take(sealed, own.seal(pairOf("b"), PacketFormat.HELLO, hello, 0, hello.length, sealed));
       return identity.equals(peerB().identity());
     }
   }
 
   private void beatAfter(long millis) {
     now += millis * 1_000_000;
-    take(sealed, seal(Datagram.BEAT, new byte[5]));
+    take(sealed, seal(PacketFormat.BEAT, new byte[5]));
   }
 
   @ParameterizedTest
@@ -167,11 +167,11 @@ class PacketReceiverTest implements WireEvents {
 
     assertThat(delivered).hasValue(1);
     assertThat(duplicates).hasValue(1);
-    assertThat(wire().reception().duplicates.recent(now)).containsValue(peer.name());
+    assertThat(wire().receiver().duplicates.recent(now)).containsValue(peer.name());
     assertThat(clone.isAdmittedAfter(60_000)).as("although b is silent now").isFalse();
     assertThat(new Second(4).isAdmittedAfter(0)).as("b after a reboot").isTrue();
     now += Links.DUPLICATE_REPORTED_FOR.toNanos();
-    assertThat(wire().reception().duplicates.recent(now)).isEmpty();
+    assertThat(wire().receiver().duplicates.recent(now)).isEmpty();
   }
 
   @Test
@@ -207,13 +207,13 @@ class PacketReceiverTest implements WireEvents {
 
   private void noticeOf(Salt duplicate) {
     Hello notice = new Hello("test", peer, false, Salt.NONE, Salt.NONE, duplicate, Salt.NONE);
-    take(sealed, seal(Datagram.DUPLICATE, notice.encode()));
+    take(sealed, seal(PacketFormat.DUPLICATE, notice.encode()));
   }
 
   @Test
   void onlyTheProcessThatANoticeNamesIsRefused() {
     noticeOf(Salt.draw());
-    assertThat(wire().reception().duplicates.recent(now)).as("may be a replay").isEmpty();
+    assertThat(wire().receiver().duplicates.recent(now)).as("may be a replay").isEmpty();
 
     noticeOf(wire().sender().salt());
     assertThat(refusals).hasValue(1);
@@ -224,7 +224,7 @@ class PacketReceiverTest implements WireEvents {
     prove();
     noticeOf(Salt.draw());
 
-    assertThat(wire().reception().duplicates.recent(now)).containsEntry(peer.name(), self.name());
+    assertThat(wire().receiver().duplicates.recent(now)).containsEntry(peer.name(), self.name());
     assertThat(refusals).hasValue(0);
     assertThat(duplicates).hasValue(0);
   }
@@ -236,7 +236,7 @@ class PacketReceiverTest implements WireEvents {
     PeerIdentity other = PeerIdentity.draw(peer.name(), new Incarnation(incarnation));
     byte[] hello =
         new Hello("test", other, true, Salt.draw(), Salt.NONE, Salt.NONE, Salt.NONE).encode();
-    take(sealed, sessionOf("b").seal(pairOf("b"), Datagram.HELLO, hello, 0, hello.length, sealed));
+    take(sealed, sessionOf("b").seal(pairOf("b"), PacketFormat.HELLO, hello, 0, hello.length, sealed));
     beatAfter(900);
     assertThat(duplicates).hasValue(0);
     beatAfter(200);
@@ -247,30 +247,30 @@ class PacketReceiverTest implements WireEvents {
   @Test
   void aProvenSessionTakesNothingThatAnotherHasSealed() {
     prove();
-    take(sealed, session.seal(null, Datagram.BEAT, new byte[5], 0, 5, sealed));
+    take(sealed, session.seal(null, PacketFormat.BEAT, new byte[5], 0, 5, sealed));
     PairSecret ofWitness =
         PairSecret.of(TestNode.nodeKey("w"), TestNode.nodeKey("a").shown()).orElseThrow();
-    take(sealed, session.seal(ofWitness, Datagram.BEAT, new byte[5], 0, 5, sealed));
+    take(sealed, session.seal(ofWitness, PacketFormat.BEAT, new byte[5], 0, 5, sealed));
     assertThat(delivered).hasValue(0);
-    take(sealed, seal(Datagram.BEAT, new byte[5]));
+    take(sealed, seal(PacketFormat.BEAT, new byte[5]));
     assertThat(delivered).hasValue(1);
   }
 
   @Test
   void aSessionEndsWithItsClusterKey() throws Exception {
     prove();
-    wire().reception().keys(KeyRing.of(TestNode.secret(2), TestNode.secret(1)));
+    wire().receiver().keys(KeyRing.of(TestNode.secret(2), TestNode.secret(1)));
     beatAfter(0);
     assertThat(delivered).as("the old key is still accepted").hasValue(1);
 
     KeyRing next = KeyRing.of(TestNode.secret(2));
-    wire().reception().keys(next);
+    wire().receiver().keys(next);
     // The key ID is public, so the holder of the old key can put the new ID in the header.
     Salt salt = session.salt();
-    Datagram.putHeader(sealed, Datagram.FOR_PAIR, next.sealing().id, peerB().tag, salt, 1000);
+    PacketFormat.putHeader(sealed, PacketFormat.FOR_PAIR, next.sealing().id, peerB().tag, salt, 1000);
     take(
         sealed,
-        encrypt(sealed, pairOf("b").sealing(keys.sealing(), salt), Datagram.BEAT, new byte[5]));
+        encrypt(sealed, pairOf("b").sealing(keys.sealing(), salt), PacketFormat.BEAT, new byte[5]));
     assertThat(delivered).hasValue(1);
     assertThat(peerB().session()).isNull();
   }
@@ -300,7 +300,7 @@ class PacketReceiverTest implements WireEvents {
     now += 1_000_000_000L;
     byte[] report = new LinkReport(List.of(new LinkReport.Entry(received, 100))).encode(0);
     var origin = new PacketReceiver.Origin(link, peerB().links.getFirst(), false);
-    wire().reception().take(origin, sealed, seal(Datagram.RECEIPT, report), now);
+    wire().receiver().take(origin, sealed, seal(PacketFormat.LINK_REPORT, report), now);
     wire().tick(now);
   }
 
@@ -322,7 +322,7 @@ class PacketReceiverTest implements WireEvents {
                   wire().sender().salt(),
                   Salt.NONE)
               .encode();
-      take(sealed, its.seal(pairOf("w"), Datagram.HELLO, hello, 0, hello.length, sealed));
+      take(sealed, its.seal(pairOf("w"), PacketFormat.HELLO, hello, 0, hello.length, sealed));
       assertThat(named.identity()).isEqualTo(claimed.equals(own) ? own : null);
     }
   }
@@ -331,9 +331,9 @@ class PacketReceiverTest implements WireEvents {
   void anOlderDaemonIsHeardOnlyWhereNoKeyIsKnown() throws Exception {
     keylessHello();
     assertThat(peerB().identity()).isNull();
-    assertThat(wire().reception().peerKeys.troubles(now))
+    assertThat(wire().receiver().peerKeys.troubles(now))
         .containsEntry(peer.name(), new KeyMismatch.Refused(source, Optional.empty(), false));
-    wire().reception().peerKeys.know(Map.of());
+    wire().receiver().peerKeys.know(Map.of());
     keylessHello();
     assertThat(peerB().identity()).isEqualTo(peer);
   }
@@ -351,8 +351,8 @@ class PacketReceiverTest implements WireEvents {
                 Salt.NONE)
             .encode();
     Salt salt = Salt.draw();
-    Datagram.putHeader(sealed, (byte) 0, keys.sealing().id, Datagram.clusterTag("test"), salt, 0);
-    take(sealed, encrypt(sealed, keys.sealing().session(salt), Datagram.HELLO, hello));
+    PacketFormat.putHeader(sealed, (byte) 0, keys.sealing().id, PacketFormat.clusterTag("test"), salt, 0);
+    take(sealed, encrypt(sealed, keys.sealing().session(salt), PacketFormat.HELLO, hello));
   }
 
   @Test
@@ -361,7 +361,7 @@ class PacketReceiverTest implements WireEvents {
     now += 11_000_000_000L;
     Hello hello =
         new Hello("test", peer, true, Salt.draw(), challenge, wire().sender().salt(), Salt.NONE);
-    take(sealed, seal(Datagram.HELLO, hello.encode()));
+    take(sealed, seal(PacketFormat.HELLO, hello.encode()));
     assertThat(peerB().identity()).isNull();
   }
 
@@ -392,10 +392,10 @@ class PacketReceiverTest implements WireEvents {
     }
     assertThat(delivered).hasValue(0);
 
-    assertThat(wire().reception().count(Verdict.DELIVERED)).isZero();
-    assertThat(wire().reception().count(Verdict.FORGED)).isPositive();
-    assertThat(wire().reception().count(Verdict.MALFORMED)).isPositive();
-    assertThat(wire().reception().count(Verdict.UNKNOWN_KEY)).isPositive();
+    assertThat(wire().receiver().count(Verdict.DELIVERED)).isZero();
+    assertThat(wire().receiver().count(Verdict.FORGED)).isPositive();
+    assertThat(wire().receiver().count(Verdict.MALFORMED)).isPositive();
+    assertThat(wire().receiver().count(Verdict.UNKNOWN_KEY)).isPositive();
   }
 
   @Test
@@ -409,7 +409,7 @@ class PacketReceiverTest implements WireEvents {
       byte type = (byte) random.nextInt(8);
       byte[] body = new byte[random.nextInt(150)];
       random.nextBytes(body);
-      if (type == Datagram.HELLO) {
+      if (type == PacketFormat.HELLO) {
         body = Arrays.copyOf(hello, random.nextInt(hello.length + 5));
         for (int flips = random.nextInt(4); flips > 0 && body.length > 0; flips--) {
           body[random.nextInt(body.length)] = (byte) random.nextInt();
@@ -417,14 +417,14 @@ class PacketReceiverTest implements WireEvents {
       }
       take(sealed, seal(type, body));
     }
-    assertThat(wire().reception().count(Verdict.DELIVERED)).isPositive();
+    assertThat(wire().receiver().count(Verdict.DELIVERED)).isPositive();
     assertThat(peerB().identity()).isEqualTo(peer);
   }
 
   @Test
   void aDamagedHeaderIsCaughtByTheTag() {
     prove();
-    int length = seal(Datagram.BEAT, new byte[] {1, 2, 3});
+    int length = seal(PacketFormat.BEAT, new byte[] {1, 2, 3});
     byte[] good = Arrays.copyOf(sealed, length);
     for (int at = 3; at < length; at++) {
       byte[] bad = good.clone();
@@ -442,32 +442,32 @@ class PacketReceiverTest implements WireEvents {
     int sent = 5000;
     for (int i = 0; i < sent; i++) {
       byte[] datagram = new byte[100];
-      Datagram.putHeader(
+      PacketFormat.putHeader(
           datagram,
-          Datagram.FOR_ALL,
+          PacketFormat.FOR_ALL,
           keys.sealing().id,
-          Datagram.clusterTag("test"),
+          PacketFormat.clusterTag("test"),
           Salt.draw(),
           i);
       take(datagram, datagram.length);
     }
-    assertThat(wire().reception().count(Verdict.SHED)).isGreaterThan(sent - 1000);
-    assertThat(wire().reception().count(Verdict.FORGED)).isLessThan(1000);
+    assertThat(wire().receiver().count(Verdict.SHED)).isGreaterThan(sent - 1000);
+    assertThat(wire().receiver().count(Verdict.FORGED)).isLessThan(1000);
     // a proven session is not affected
     now += 1_000_000_000L;
     prove();
     for (int i = 0; i < sent; i++) {
       byte[] datagram = new byte[100];
-      Datagram.putHeader(
+      PacketFormat.putHeader(
           datagram,
-          Datagram.FOR_ALL,
+          PacketFormat.FOR_ALL,
           keys.sealing().id,
-          Datagram.clusterTag("test"),
+          PacketFormat.clusterTag("test"),
           Salt.draw(),
           i);
       take(datagram, datagram.length);
     }
-    take(sealed, seal(Datagram.BEAT, new byte[5]));
+    take(sealed, seal(PacketFormat.BEAT, new byte[5]));
     assertThat(delivered).hasValue(1);
   }
 

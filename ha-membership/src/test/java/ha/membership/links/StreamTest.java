@@ -20,7 +20,7 @@ class StreamTest {
   private final Deque<byte[]> toOutbox = new ArrayDeque<>();
   private final List<Integer> lengths = new ArrayList<>();
   private final Outbox outbox =
-      new Outbox("b", toInbox::add, epochs::incrementAndGet, Links.LONGEST_MESSAGE);
+      new Outbox("b", toInbox::add, epochs::incrementAndGet, Links.MAX_MESSAGE);
   private Inbox inbox = newInbox();
   private long now;
 
@@ -48,23 +48,23 @@ class StreamTest {
 
   private void toOutbox(byte[] frame) {
     if (StreamFrame.decode(frame, 0, frame.length).orElseThrow()
-        instanceof StreamFrame.Taken taken) {
+        instanceof StreamFrame.Ack taken) {
       outbox.taken(taken, now);
     }
   }
 
   @Test
-  void whatIsUnderWayIsBounded() {
-    assertThat(outbox.offer(new byte[Links.LONGEST_MESSAGE], now)).isTrue();
+  void dataInFlightIsBounded() {
+    assertThat(outbox.offer(new byte[Links.MAX_MESSAGE], now)).isTrue();
     assertThat(outbox.offer(new byte[1], now)).isFalse();
     assertThat(toInbox.stream().mapToInt(f -> f.length).sum()).isLessThan(200_000);
     carry();
-    assertThat(lengths).containsExactly(Links.LONGEST_MESSAGE);
+    assertThat(lengths).containsExactly(Links.MAX_MESSAGE);
     assertThat(outbox.backlog()).isZero();
   }
 
   @Test
-  void whatSomebodyWaitsForWaitsForOneOtherAtMost() {
+  void urgentMessageWaitsForAtMostOneOther() {
     IntStream.range(0, 5).forEach(i -> outbox.offer(new byte[1_000_000 + i], now));
     IntStream.range(0, 3).forEach(i -> outbox.offerBetween(new byte[i], now));
     carry();
@@ -116,7 +116,7 @@ class StreamTest {
   }
 
   @Test
-  void droppingBeginsAnew() {
+  void droppingRestartsTheStream() {
     outbox.offer(new byte[1_000_000], now);
     toInbox(toInbox.removeFirst());
     assertThat(outbox.drop()).isGreaterThanOrEqualTo(1_000_000);
@@ -152,7 +152,7 @@ class StreamTest {
           .ifPresent(decoded -> {
             switch (decoded) {
               case StreamFrame.Part part -> inbox.take(part);
-              case StreamFrame.Taken taken -> outbox.taken(taken, now);
+              case StreamFrame.Ack taken -> outbox.taken(taken, now);
             }
           });
       toInbox.clear();

@@ -145,7 +145,7 @@ final class TestNode implements AutoCloseable, LinksListener {
   }
 
   static PrivateNodeKey nodeKey(String owner) {
-    return PrivateNodeKey.of(Datagram.digest(owner));
+    return PrivateNodeKey.of(PacketFormat.digest(owner));
   }
 
   /** Configuration of {@code self} in a cluster of these nodes, of which it knows no key. */

@@ -75,7 +75,7 @@ record PreviousSetupCheck(
   /** The configuration in the replicated log, or {@link #NONE}; empty if it cannot be read. */
   private static Optional<String> recorded(Path state, List<PreflightIssue> concerns) {
     try {
-      return Optional.of(LedgerStore.look(state).definitions().orElse(NONE));
+      return Optional.of(LedgerStore.inspect(state).definitions().orElse(NONE));
     } catch (IOException | IllegalArgumentException e) {
       concerns.add(
           PreflightIssue.unseen(

@@ -6,7 +6,7 @@ import ha.daemon.core.NodeCore;
 import ha.daemon.core.TakeoverVolumes;
 import ha.membership.agreement.AgreementConfig;
 import ha.membership.agreement.Build;
-import ha.membership.ledger.Durable;
+import ha.membership.ledger.PersistentState;
 import ha.membership.ledger.Electorate;
 import ha.membership.ledger.LedgerStore;
 import ha.membership.ledger.LogEntry;
@@ -33,7 +33,7 @@ final class Cores {
     AgreementConfig config =
         new AgreementConfig(
             machine.name(),
-            Build.of("simulated").heldAt(world.format()),
+            Build.of("simulated").limitedTo(world.format()),
             definitions.cluster(),
             electorate(world, machine, definitions),
             text -> library.definitions(text).map(d -> electorate(world, machine, d)),
@@ -72,13 +72,13 @@ final class Cores {
     return new Electorate(nodes);
   }
 
-  private static Optional<String> recorded(Durable durable) {
-    for (LogEntry entry : durable.entries().reversed()) {
+  private static Optional<String> recorded(PersistentState stored) {
+    for (LogEntry entry : stored.entries().reversed()) {
       if (entry.entry() instanceof LedgerEntry.DefinitionsApplied applied) {
         return Optional.of(applied.yaml());
       }
     }
-    String state = durable.snapshot().state();
+    String state = stored.snapshot().state();
     return state.isEmpty()
         ? Optional.empty()
         : Json.read(state, ClusterRecord.class).revision().map(Revision::yaml);

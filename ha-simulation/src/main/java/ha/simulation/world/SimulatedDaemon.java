@@ -177,7 +177,7 @@ public final class SimulatedDaemon {
     if (!isPaused()) {
       if (calmUntil.filter(machine.mono()::before).isEmpty()) {
         step(new CoreEvent.Tick());
-        calmUntil = core.agreement().calmUntil();
+        calmUntil = core.agreement().idleUntil();
       }
       if (!dead && !isPaused()) {
         selfFencing.ifPresent(SelfFencing::tick);
@@ -352,7 +352,7 @@ public final class SimulatedDaemon {
       case CoreEffect.Exit e -> exit(e);
       case CoreEffect.StopsFailed e -> machine.note("could not be stopped: " + e.resources());
       case CoreEffect.GiveUp ignored -> giveUp();
-      case CoreEffect.OfAgreement(AgreementEffect.Say e) -> machine.note("| " + e.sentence());
+      case CoreEffect.OfAgreement(AgreementEffect.Log e) -> machine.note("| " + e.sentence());
       case CoreEffect.Say e -> machine.note("| " + e.sentence());
     }
   }

@@ -12,7 +12,7 @@ public sealed interface ControllerEvent
   sealed interface OfOtherParts extends ControllerEvent {}
 
   /** A change of leader, a committed entry or a new incarnation. */
-  record Agreed(AgreementEffect.News news) implements OfOtherParts {}
+  record Agreed(AgreementEffect.Notification news) implements OfOtherParts {}
 
   /** A standby or move was accepted, and is not committed yet. {@link AppendEnded} follows. */
   record MoveAppended(long token) implements OfOtherParts {}

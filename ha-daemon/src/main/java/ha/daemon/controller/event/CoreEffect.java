@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 /** An output of the core. The runtime executes effects in order. */
 public sealed interface CoreEffect {
   /** Wraps an effect of the daemon-independent agreement: network, disk, fencing or logging. */
-  record OfAgreement(AgreementEffect.Outward effect) implements CoreEffect {}
+  record OfAgreement(AgreementEffect.Io effect) implements CoreEffect {}
 
   // ---- of the controller ---------------------------------------------------------------------
 

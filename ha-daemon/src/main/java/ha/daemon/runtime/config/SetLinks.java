@@ -56,7 +56,7 @@ public final class SetLinks {
     Optional<String> yaml = Optional.empty();
     if (!Files.notExists(ledger)) {
       try (DirectoryDisk _ = DirectoryDisk.open(ledger)) {
-        yaml = LedgerStore.look(ledger).definitions();
+        yaml = LedgerStore.inspect(ledger).definitions();
       } catch (IOException e) {
         throw new IOException(
             "cannot open the cluster state; stop the daemon with 'systemctl stop had', then run"

@@ -207,7 +207,7 @@ public final class Loop {
         drain(core);
         step(core, new CoreEvent.Tick(), now());
         alive.accept(core, now());
-        calmUntil = core.agreement().calmUntil().orElse(nextTick).min(now().plus(LONGEST_CALM));
+        calmUntil = core.agreement().idleUntil().orElse(nextTick).min(now().plus(LONGEST_CALM));
         calm = nextTick.before(calmUntil);
       }
     }

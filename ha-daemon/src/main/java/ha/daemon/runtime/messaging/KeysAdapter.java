@@ -104,7 +104,7 @@ public final class KeysAdapter implements NodeKeys.Heard {
               r.peerIsHeard() ? KeyOwner.IMPOSTOR : KeyOwner.THAT_NODE,
               r.shown().map(NodeKey::text),
               r.from().getAddress().getHostAddress());
-      case KeyMismatch.Unwelcome u ->
+      case KeyMismatch.RefusedByPeer u ->
           new OtherKey(KeyOwner.THIS_NODE, Optional.of(u.own().text()), u.self().value());
     };
   }
@@ -121,6 +121,6 @@ public final class KeysAdapter implements NodeKeys.Heard {
 
   @Override
   public void know(Map<NodeName, NodeKey> known) {
-    links.join().know(known);
+    links.join().pinKeys(known);
   }
 }

@@ -168,7 +168,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
     sender.execute(() ->
         MessageCodec.encode(frame, false)
             .ifPresentOrElse(
-                payload -> links.sendBetween(effect.to(), payload),
+                payload -> links.sendUrgent(effect.to(), payload),
                 () -> {
                   ApiReply refusal = MessageCodec.tooLarge("the request", effect.to());
                   loop.accept(new CoreEvent.CallAnswered(effect.to(), effect.number(), refusal));
@@ -184,7 +184,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
                 ApiReply refusal = MessageCodec.tooLarge("the answer", self);
                 return Json.bytes(new DaemonMessage.Reply(effect.number(), refusal));
               });
-      links.sendBetween(effect.to(), payload);
+      links.sendUrgent(effect.to(), payload);
     });
   }
 
@@ -203,7 +203,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
       return;
     }
     TreeMap<NodeName, List<NodeStatus.LinkStatus>> seen = new TreeMap<>();
-    SortedMap<NodeName, KeyMismatch> ofKeys = links.keyTroubles();
+    SortedMap<NodeName, KeyMismatch> ofKeys = links.keyMismatches();
     SortedMap<NodeName, NodeName> duplicates = links.duplicates();
     for (LinkStatus link : links.status()) {
       Optional<OtherKey> key =

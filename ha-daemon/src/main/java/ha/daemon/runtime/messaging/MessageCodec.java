@@ -24,7 +24,7 @@ final class MessageCodec {
     return Optional.of(Json.bytes(message))
         .filter(json -> json.length <= Gzip.MAX_UNPACKED_BYTES)
         .map(json -> compress ? Gzip.pack(json) : json)
-        .filter(payload -> payload.length <= Links.LONGEST_MESSAGE);
+        .filter(payload -> payload.length <= Links.MAX_MESSAGE);
   }
 
   /**

@@ -84,7 +84,7 @@ final class SetLinksTest {
 
   @Test
   void theDaemonUsesTheNewAddressesAndTheReplicatedLogIsUntouched() throws Exception {
-    var before = LedgerStore.look(ledger());
+    var before = LedgerStore.inspect(ledger());
 
     setLinks("alice=127.1.0.1");
     assertThat(setLinks("bob=127.1.0.2")).contains("alice=127.1.0.1  (was 127.0.0.1)");
@@ -93,7 +93,7 @@ final class SetLinksTest {
     assertThat(addresses.own()).hasToString("[/127.1.0.1:7000]");
     assertThat(addresses.peers().get(BOB)).hasToString("[/127.1.0.2:7000]");
     assertThat(addresses.after(ConfigLoader.recorded(YAML).orElseThrow()).needRestart()).isEmpty();
-    assertThat(LedgerStore.look(ledger())).isEqualTo(before);
+    assertThat(LedgerStore.inspect(ledger())).isEqualTo(before);
   }
 
   @Test

@@ -12,7 +12,7 @@ import ha.daemon.core.NodeCore;
 import ha.daemon.runtime.Bootstrap;
 import ha.daemon.runtime.config.ConfigLoader;
 import ha.membership.agreement.AgreementEffect;
-import ha.membership.ledger.Durable;
+import ha.membership.ledger.PersistentState;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -54,7 +54,7 @@ public class LoopTest {
     return new NodeCore(
         Bootstrap.agreement(ALICE, definitions),
         new Incarnation(1),
-        Durable.fresh(new Incarnation(1)),
+        PersistentState.fresh(new Incarnation(1)),
         (d, snapshot, at) -> Plan.EMPTY,
         ConfigLoader::recorded,
         new ApiHandler(

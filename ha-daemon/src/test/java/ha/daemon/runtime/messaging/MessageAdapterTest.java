@@ -67,7 +67,7 @@ final class MessageAdapterTest {
   }
 
   private static byte[] key() {
-    byte[] key = new byte[KeyRing.SHORTEST_KEY];
+    byte[] key = new byte[KeyRing.MIN_KEY];
     new Random(1).nextBytes(key);
     return key;
   }

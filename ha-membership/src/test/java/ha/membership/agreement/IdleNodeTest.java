@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** An idle node does little work, but wakes up in time for events. */
-final class CalmTest {
+final class IdleNodeTest {
   private static World formed(Map<String, String> times, String nodes) {
     ClusterSettings settings =
         ClusterSettings.of("test", key -> Optional.ofNullable(times.get(key)));

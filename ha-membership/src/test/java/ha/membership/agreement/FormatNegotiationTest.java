@@ -2,7 +2,7 @@ package ha.membership.agreement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.membership.ledger.Durable;
+import ha.membership.ledger.PersistentState;
 import ha.membership.ledger.MembershipRecord;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Daemons of different versions in one cluster. */
-final class FormatsTest {
+final class FormatNegotiationTest {
   private final World world = new World(5, Set.of(), "alice", "bob");
   private final Host alice = world.host("alice");
   private final Host bob = world.host("bob");
@@ -59,7 +59,7 @@ final class FormatsTest {
   }
 
   @Test
-  void whatNotAllKnowIsNotUsedUntilTheLastDaemonIsReplaced() {
+  void newFormatIsNotUsedUntilTheLastDaemonIsUpgraded() {
     formed(Host.OLD, Host.OLD);
     replaced(alice);
     assertThat(format(alice)).isZero();
@@ -85,7 +85,7 @@ final class FormatsTest {
   }
 
   @Test
-  void whoIsTooOldForTheClusterIsNotLetInAndBothSayWhy() {
+  void outdatedDaemonIsRejectedAndBothSidesReportWhy() {
     formed(Host.NEW, Host.NEW);
     leaves(bob);
     bob.build = Host.OLD;
@@ -106,7 +106,7 @@ final class FormatsTest {
 
   /** Its last-man record would let it lead, and write a log that it does not fully understand. */
   @Test
-  void whoIsTooOldForItsOwnLedgerDoesNotLead() {
+  void daemonThatIsTooOldForItsOwnLogDoesNotLead() {
     formed(Host.NEW, Host.NEW);
     leaves(bob);
     within(Duration.ofSeconds(5), () -> alice.mayAct() && alice.view().lastMan().isPresent());
@@ -122,7 +122,7 @@ final class FormatsTest {
   }
 
   @Test
-  void whoNeedsMoreThanTheOtherKnowsSaysSoToo() {
+  void newerDaemonAlsoReportsTheIncompatibility() {
     alice.build = Host.NEW;
     bob.build = new Build("9", 70, 90);
     world.startAll();
@@ -139,7 +139,7 @@ final class FormatsTest {
   /** Older daemons stored and sent no format number. */
   @Test
   void silenceIsTheFirstFormat() {
-    Incarnation life = new Incarnation(1);
+    Incarnation incarnation = new Incarnation(1);
     AgreementConfig config =
         AgreementConfig.of(
             alice.name,
@@ -149,7 +149,7 @@ final class FormatsTest {
             World.reader(),
             _ -> Optional.empty());
     Agreement fresh =
-        new Agreement(config, life, Durable.fresh(life), World::report, new MonoTime(0));
+        new Agreement(config, incarnation, PersistentState.fresh(incarnation), World::report, new MonoTime(0));
     PeerMessage beat =
         fresh.step(new AgreementEvent.Tick(), new MonoTime(1), World.EPOCH).stream()
             .filter(AgreementEffect.Beat.class::isInstance)

@@ -22,15 +22,15 @@ import java.util.List;
  *                   three detection timeouts have passed, whether or not the shutdown is recorded
  * </pre>
  */
-final class Departure {
-  private static final int PATIENCE = 3;
+final class CleanShutdown {
+  private static final int TIMEOUT_FACTOR = 3;
 
   private final AgreementState state;
   private boolean leaving;
   private boolean left;
   private MonoTime since;
 
-  Departure(AgreementState state) {
+  CleanShutdown(AgreementState state) {
     this.state = state;
     this.since = state.now;
   }
@@ -56,14 +56,14 @@ final class Departure {
       return;
     }
     boolean recorded =
-        state.journal.committedMembership().isOneOf(state.self, state.incarnation, Standing.LEFT);
+        state.log.committedMembership().isOneOf(state.self, state.incarnation, Standing.LEFT);
     boolean last =
-        state.two.other().isEmpty()
+        state.twoNodes.other().isEmpty()
             ? state.electorate().voters().size() <= 1 || state.survivor.mayBeAlone()
             : state.meta.lastMan().isPresent() && state.disk.durableMeta().lastMan().isPresent();
     if (recorded && last) {
       leave(true, "this was the last node online");
-    } else if (state.past(since, state.settings.detection().multipliedBy(PATIENCE))) {
+    } else if (state.hasElapsed(since, state.settings.detection().multipliedBy(TIMEOUT_FACTOR))) {
       leave(
           recorded,
           recorded
@@ -83,12 +83,12 @@ final class Departure {
     List<LedgerEntry> entries = new ArrayList<>();
     for (var member : leaderTerm.members().entrySet()) {
       NodeName node = member.getKey();
-      Incarnation life = member.getValue();
-      if (!node.equals(state.self) && state.two.saidGoodbye(node, life) && unwritten(node, life)) {
-        entries.add(new LedgerEntry.NodeLeft(state.wall, node, life));
+      Incarnation incarnation = member.getValue();
+      if (!node.equals(state.self) && state.twoNodes.announcedShutdown(node, incarnation) && isUnrecorded(node, incarnation)) {
+        entries.add(new LedgerEntry.NodeLeft(state.wall, node, incarnation));
       }
     }
-    if (leaving && unwritten(state.self, state.incarnation)) {
+    if (leaving && isUnrecorded(state.self, state.incarnation)) {
       entries.add(new LedgerEntry.NodeLeft(state.wall, state.self, state.incarnation));
     }
     if (!entries.isEmpty()) {
@@ -96,18 +96,18 @@ final class Departure {
     }
   }
 
-  private boolean unwritten(NodeName node, Incarnation life) {
-    return state.journal.tailMembership().isOneOf(node, life, Standing.MEMBER);
+  private boolean isUnrecorded(NodeName node, Incarnation incarnation) {
+    return state.log.tailMembership().isOneOf(node, incarnation, Standing.MEMBER);
   }
 
   /** Acknowledges a peer's shutdown once it is durably recorded. */
-  void goodbye(NodeName from, Incarnation life) {
-    if (!state.journal.committedMembership().isOneOf(from, life, Standing.LEFT)) {
+  void acknowledge(NodeName from, Incarnation incarnation) {
+    if (!state.log.committedMembership().isOneOf(from, incarnation, Standing.LEFT)) {
       return;
     }
     boolean written = state.disk.durableMeta().lastMan().isPresent();
-    if (!state.two.isOther(from) || written) {
-      state.send(from, new PeerMessage.Farewell(life));
+    if (!state.twoNodes.isOther(from) || written) {
+      state.send(from, new PeerMessage.Farewell(incarnation));
     }
   }
 

@@ -10,7 +10,7 @@ import java.security.NoSuchAlgorithmException;
  * the sender's in {@link #FOR_PAIR} mode, otherwise the cluster's. The encrypted type (1) and body
  * follow, and then the authentication tag (16).
  */
-final class Datagram {
+final class PacketFormat {
   static final int SEAL = 3;
   static final int KEY_ID = 4;
   static final int CLUSTER = 8;
@@ -18,12 +18,12 @@ final class Datagram {
   static final int COUNTER = 28;
   static final int HEADER = 36;
   static final int TAG = 16;
-  static final int SHORTEST = HEADER + 1 + TAG;
+  static final int MIN_LENGTH = HEADER + 1 + TAG;
 
   /** The maximum UDP payload over IPv4. */
-  static final int LONGEST = 65_507;
+  static final int MAX_LENGTH = 65_507;
 
-  static final int LONGEST_BODY = LONGEST - SHORTEST;
+  static final int MAX_BODY = MAX_LENGTH - MIN_LENGTH;
 
   static final byte VERSION = 1;
   private static final byte MAGIC_0 = 'H';
@@ -47,13 +47,13 @@ final class Datagram {
   static final byte PONG = 5;
 
   /** A {@link LinkReport}. Older daemons ignore these and send none. */
-  static final byte RECEIPT = 6;
+  static final byte LINK_REPORT = 6;
 
   /** See {@link PacketFragments}; only for peers that send receipts. */
-  static final byte PIECE = 7;
+  static final byte FRAGMENT = 7;
 
   /** A {@link KeyAnnouncement}. Older daemons ignore it. */
-  static final byte CARD = 8;
+  static final byte KEY_ANNOUNCEMENT = 8;
 
   /**
    * A {@link Hello} whose {@code echoOf} names the session of a duplicate; see {@link
@@ -61,7 +61,7 @@ final class Datagram {
    */
   static final byte DUPLICATE = 9;
 
-  private Datagram() {}
+  private PacketFormat() {}
 
   static void putHeader(byte[] to, byte seal, int keyId, int nameTag, Salt salt, long counter) {
     to[0] = MAGIC_0;
@@ -75,8 +75,8 @@ final class Datagram {
   }
 
   static boolean hasMagic(byte[] datagram, int length) {
-    return length >= SHORTEST
-        && length <= LONGEST
+    return length >= MIN_LENGTH
+        && length <= MAX_LENGTH
         && datagram[0] == MAGIC_0
         && datagram[1] == MAGIC_1;
   }

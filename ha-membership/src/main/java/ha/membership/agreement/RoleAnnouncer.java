@@ -7,11 +7,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Notifies the rest of the daemon when this node gains or loses permission to act. */
-final class Authority {
+final class RoleAnnouncer {
   private final AgreementState state;
-  private Optional<Place> announced = Optional.empty();
+  private Optional<RoleInTerm> announced = Optional.empty();
 
-  Authority(AgreementState state) {
+  RoleAnnouncer(AgreementState state) {
     this.state = state;
   }
 
@@ -25,7 +25,7 @@ final class Authority {
    * nodes may have acted since the members reported their resources. The promises for the next term
    * provide current reports.
    */
-  void endLapsed() {
+  void endExpiredTerm() {
     boolean led = state.leaderTerm != null && state.leaderTerm.open() && announced.equals(place());
     if (led && !state.unsafe(Unsafe.IGNORE_LEASE) && !state.now.before(state.role.leaseUntil())) {
       state.role.leave("this node's membership lease expired before the other members responded");
@@ -36,7 +36,7 @@ final class Authority {
   void announce() {
     TermRole role = state.role;
     LeaderTerm leaderTerm = state.leaderTerm;
-    if (!role.authority(state.now)) {
+    if (!role.mayAct(state.now)) {
       if (announced.isPresent()) {
         state.out.add(new AgreementEffect.Suspended(waitsFor()));
       }
@@ -60,34 +60,34 @@ final class Authority {
     }
   }
 
-  private record Place(PeerMessage.Role role, Term term) {}
+  private record RoleInTerm(PeerMessage.Role role, Term term) {}
 
-  private Optional<Place> place() {
-    return Optional.of(new Place(state.role.inBeats(), state.role.term()));
+  private Optional<RoleInTerm> place() {
+    return Optional.of(new RoleInTerm(state.role.advertisedRole(), state.role.term()));
   }
 
   /** Why this node may not act, for the log. */
   String waitsFor() {
     return transition()
         .orElseGet(
-            () -> state.role.why() + state.election.waits().map(w -> "; " + w.text()).orElse(""));
+            () -> state.role.why() + state.election.waitReason().map(w -> "; " + w.text()).orElse(""));
   }
 
   /** Why this node may not act. */
   WaitReason waitReason() {
     return state
         .election
-        .waits()
+        .waitReason()
         .filter(_ -> transition().isEmpty())
         .orElseGet(() -> new WaitReason.OtherReason(waitsFor()));
   }
 
   /** The change that this node is going through, if any. */
   private Optional<String> transition() {
-    if (state.departure.leaving()) {
+    if (state.shutdown.leaving()) {
       return Optional.of("leaving the cluster");
     }
-    if (state.rebirth) {
+    if (state.needsNewIncarnation) {
       return Optional.of("preparing to rejoin the cluster");
     }
     LeaderTerm leaderTerm = state.leaderTerm;

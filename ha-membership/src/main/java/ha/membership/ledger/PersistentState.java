@@ -14,8 +14,8 @@ import java.util.Optional;
  * @param entries the contiguous entries after the snapshot
  * @param commit the highest index known to be committed; at least the snapshot's index
  */
-public record Durable(Meta meta, LedgerSnapshot snapshot, List<LogEntry> entries, long commit) {
-  public Durable {
+public record PersistentState(Meta meta, LedgerSnapshot snapshot, List<LogEntry> entries, long commit) {
+  public PersistentState {
     entries = List.copyOf(entries);
   }
 
@@ -33,7 +33,7 @@ public record Durable(Meta meta, LedgerSnapshot snapshot, List<LogEntry> entries
   }
 
   /** The state of an empty disk. */
-  public static Durable fresh(Incarnation incarnation) {
-    return new Durable(Meta.fresh(incarnation), LedgerSnapshot.EMPTY, List.of(), 0);
+  public static PersistentState fresh(Incarnation incarnation) {
+    return new PersistentState(Meta.fresh(incarnation), LedgerSnapshot.EMPTY, List.of(), 0);
   }
 }

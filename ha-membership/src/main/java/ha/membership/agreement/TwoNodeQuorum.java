@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import ha.membership.ledger.Electorate;
 import ha.membership.ledger.LastMan;
 import ha.membership.ledger.MembershipRecord;
-import ha.membership.ledger.Meta.NodeLife;
+import ha.membership.ledger.Meta.NodeIncarnation;
 import ha.model.Durations;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
@@ -44,13 +44,13 @@ import org.jspecify.annotations.Nullable;
  *
  * {@link FenceRace} decides which node fences first.
  */
-final class TwoNodes {
+final class TwoNodeQuorum {
   private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
 
   /**
    * Limits the wait for recovery after a fence device is repaired. A leader uses the same limit.
    */
-  private static final Duration LONGEST_RETRY = Duration.ofMinutes(1);
+  private static final Duration MAX_RETRY = Duration.ofMinutes(1);
 
   private static final Duration WORTH_TELLING = Duration.ofSeconds(10);
   private static final String CLEAN_SHUTDOWN = "it shut down cleanly";
@@ -62,9 +62,9 @@ final class TwoNodes {
   /** The nodes that have shared an open term with this incarnation. */
   private final TreeSet<NodeName> companions = new TreeSet<>();
 
-  private final TreeMap<NodeName, Over> over = new TreeMap<>();
+  private final TreeMap<NodeName, EndEvidence> over = new TreeMap<>();
   private final TreeMap<NodeName, Incarnation> goodbyes = new TreeMap<>();
-  private @Nullable Asked asked;
+  private @Nullable PendingFence asked;
   private Duration retry = FIRST_RETRY;
   private MonoTime nextAttempt;
 
@@ -89,21 +89,21 @@ final class TwoNodes {
    *
    * @param recorded whether its end was committed to the log while this node was a member
    */
-  private record Over(
+  private record EndEvidence(
       Incarnation incarnation,
       boolean left,
       boolean recorded,
       String device,
       String author,
       String how) {
-    boolean byPerson() {
+    boolean byAdministrator() {
       return !left && device.isEmpty();
     }
   }
 
-  private record Asked(NodeName node, Incarnation incarnation, Duration delay, boolean readsOff) {}
+  private record PendingFence(NodeName node, Incarnation incarnation, Duration delay, boolean readsOff) {}
 
-  TwoNodes(AgreementState state) {
+  TwoNodeQuorum(AgreementState state) {
     this.state = state;
     this.race = new FenceRace(state);
     this.contact = new LastContact(state);
@@ -129,42 +129,42 @@ final class TwoNodes {
   }
 
   /** Whether the node's latest known incarnation can no longer act. */
-  boolean certainlyOver(NodeName node) {
-    Incarnation newest = state.newestLife(node);
-    return isOver(node)
-        || saidGoodbye(node, newest)
-        || state.journal.tailMembership().isOneOf(node, newest, Standing.FENCED, Standing.LEFT);
+  boolean isKnownEnded(NodeName node) {
+    Incarnation newest = state.latestIncarnation(node);
+    return hasEnded(node)
+        || announcedShutdown(node, newest)
+        || state.log.tailMembership().isOneOf(node, newest, Standing.FENCED, Standing.LEFT);
   }
 
-  private boolean isOver(NodeName node) {
-    Over known = over.get(node);
-    return known != null && !state.newestLife(node).newerThan(known.incarnation());
+  private boolean hasEnded(NodeName node) {
+    EndEvidence known = over.get(node);
+    return known != null && !state.latestIncarnation(node).newerThan(known.incarnation());
   }
 
   /** Whether the incarnation was confirmed off, so that its messages must be rejected. */
-  boolean confirmedOff(NodeName node, Incarnation life) {
-    Over known = over.get(node);
-    return known != null && !known.left() && !life.newerThan(known.incarnation());
+  boolean confirmedOff(NodeName node, Incarnation incarnation) {
+    EndEvidence known = over.get(node);
+    return known != null && !known.left() && !incarnation.newerThan(known.incarnation());
   }
 
   boolean isInFirstAttempt(NodeName node) {
     return asked != null && asked.node.equals(node) && !failed;
   }
 
-  boolean saidGoodbye(NodeName node, Incarnation life) {
-    return life.equals(goodbyes.get(node));
+  boolean announcedShutdown(NodeName node, Incarnation incarnation) {
+    return incarnation.equals(goodbyes.get(node));
   }
 
-  void beat(NodeName from, Incarnation life, PeerMessage.Beat beat) {
+  void beat(NodeName from, Incarnation incarnation, PeerMessage.Beat beat) {
     if (beat.leaving()) {
-      goodbyes.put(from, life);
+      goodbyes.put(from, incarnation);
     }
     if (isOther(from)) {
-      race.beat(from, life, beat);
+      race.beat(from, incarnation, beat);
     }
   }
 
-  void promised(NodeLife candidate) {
+  void promised(NodeIncarnation candidate) {
     if (isOther(candidate.node())) {
       race.promised(candidate);
     }
@@ -177,9 +177,9 @@ final class TwoNodes {
     skipsRound = false;
     state.power.opened(members.keySet());
     NodeName peer = other().orElse(state.self);
-    Incarnation life = members.get(peer);
-    if (life != null && !peer.equals(state.self)) {
-      race.opened(peer, life);
+    Incarnation incarnation = members.get(peer);
+    if (incarnation != null && !peer.equals(state.self)) {
+      race.opened(peer, incarnation);
     }
   }
 
@@ -189,7 +189,7 @@ final class TwoNodes {
   }
 
   /** Resets the state for a new incarnation, which has not shared a term with any node. */
-  void reborn() {
+  void reset() {
     companions.clear();
     race.reset();
     order = null;
@@ -200,7 +200,7 @@ final class TwoNodes {
     if (!left.node().equals(state.self)
         && before.isOneOf(state.self, state.incarnation, Standing.MEMBER)) {
       over.put(
-          left.node(), new Over(left.incarnation(), true, true, "", "cluster", CLEAN_SHUTDOWN));
+          left.node(), new EndEvidence(left.incarnation(), true, true, "", "cluster", CLEAN_SHUTDOWN));
     }
   }
 
@@ -210,13 +210,13 @@ final class TwoNodes {
     if (!byPerson && !isOther(node)) {
       return;
     }
-    if (state.newestLife(node).newerThan(event.incarnation())) {
-      state.say(
+    if (state.latestIncarnation(node).newerThan(event.incarnation())) {
+      state.logMessage(
           "Incarnation %s of %s is confirmed off, but the node has restarted since."
               .formatted(event.incarnation(), node));
     }
-    if (byPerson && state.peers.alive(node)) {
-      state.say(
+    if (byPerson && state.detector.alive(node)) {
+      state.logMessage(
           "Ignoring the confirmation by %s that %s is powered off: the node still sends heartbeats."
               .formatted(event.author(), node));
       return;
@@ -224,11 +224,11 @@ final class TwoNodes {
     String how = event.how();
     if (byPerson && asked != null && asked.node.equals(node)) {
       String why = event.author() + " confirmed that " + node + " is off";
-      state.out.add(new AgreementEffect.BreakOffFence(node, why));
+      state.out.add(new AgreementEffect.AbortFence(node, why));
       how += "; the running fence attempt was aborted";
     }
     // The loss could not be logged without quorum, so the history shows it at the current time.
-    if (lostAt != null && state.past(lostAt, WORTH_TELLING)) {
+    if (lostAt != null && state.hasElapsed(lostAt, WORTH_TELLING)) {
       how += "; the node had been unreachable for " + Durations.rounded(state.now.since(lostAt));
     }
     if (byPerson) {
@@ -236,9 +236,9 @@ final class TwoNodes {
       state.lastManCheck.verified();
     }
     over.put(
-        node, new Over(event.incarnation(), false, false, event.device(), event.author(), how));
-    if (!state.peers.of(node).incarnation.newerThan(event.incarnation())) {
-      state.peers.of(node).forget();
+        node, new EndEvidence(event.incarnation(), false, false, event.device(), event.author(), how));
+    if (!state.detector.of(node).incarnation.newerThan(event.incarnation())) {
+      state.detector.of(node).forget();
     }
     if (asked != null && asked.node.equals(node)) {
       asked = null;
@@ -259,29 +259,29 @@ final class TwoNodes {
     }
     nextAttempt = state.now.plus(retry);
     lastFailure = Optional.of(event);
-    state.say(
+    state.logMessage(
         "Fencing of %s failed: %s. Retrying in %s."
             .formatted(event.node(), event.cause(), Durations.text(retry)));
-    retry = Durations.min(retry.multipliedBy(2), LONGEST_RETRY);
+    retry = Durations.min(retry.multipliedBy(2), MAX_RETRY);
   }
 
   /** Retries without backoff. Fencing may be allowed at any moment, and no leader announces it. */
   private void refused(AgreementEvent.FenceFailed event) {
     nextAttempt = state.now.plus(FIRST_RETRY);
     if (!lastFailure.equals(Optional.of(event))) {
-      state.say("Not fencing " + event.node() + ": " + event.cause() + ".");
+      state.logMessage("Not fencing " + event.node() + ": " + event.cause() + ".");
     }
     lastFailure = Optional.of(event);
   }
 
-  void leadAloneOrdered(AgreementEvent.LeadAloneOrdered event) {
+  void quorumForced(AgreementEvent.LeadAloneOrdered event) {
     Optional<NodeName> peer = other();
     if (peer.isEmpty()) {
-      state.say(
+      state.logMessage(
           "Cannot force quorum: quorum can be forced only in a cluster with exactly two voting"
               + " nodes. This cluster needs more than half of the votes.");
-    } else if (state.role.open() || state.peers.alive(peer.get())) {
-      state.say("Not forcing quorum, because " + peer.get() + " is online.");
+    } else if (state.role.open() || state.detector.alive(peer.get())) {
+      state.logMessage("Not forcing quorum, because " + peer.get() + " is online.");
     } else {
       order = event;
     }
@@ -294,7 +294,7 @@ final class TwoNodes {
       return false;
     }
     NodeName node = peer.get();
-    if (state.unsafe(Unsafe.IGNORE_LAST_MAN) && state.peers.lost(node)) {
+    if (state.unsafe(Unsafe.IGNORE_LAST_MAN) && state.detector.lost(node)) {
       return true;
     }
     return state.settings.lastMan()
@@ -314,18 +314,18 @@ final class TwoNodes {
       return;
     }
     NodeName node = peer.get();
-    Incarnation life = state.newestLife(node);
-    boolean silent = state.peers.lost(node);
-    if (silent && companions.contains(node) && saidGoodbye(node, life) && !isOver(node)) {
-      over.put(node, new Over(life, true, false, "", "cluster", CLEAN_SHUTDOWN));
+    Incarnation incarnation = state.latestIncarnation(node);
+    boolean silent = state.detector.lost(node);
+    if (silent && companions.contains(node) && announcedShutdown(node, incarnation) && !hasEnded(node)) {
+      over.put(node, new EndEvidence(incarnation, true, false, "", "cluster", CLEAN_SHUTDOWN));
     }
     // A configuration change can reduce the voters to two during an open term.
-    if (state.role.isOpenWith(node, life) && !race.pairedWith(life)) {
-      race.opened(node, life);
+    if (state.role.isOpenWith(node, incarnation) && !race.pairedWith(incarnation)) {
+      race.opened(node, incarnation);
     }
     contact.upkeep(node);
-    considerRecord(node, life);
-    considerFence(node, life);
+    considerRecord(node, incarnation);
+    considerFence(node, incarnation);
     state.takeover.upkeep(node);
   }
 
@@ -334,20 +334,20 @@ final class TwoNodes {
    * too, the peer's shutdown must be in the log first. Otherwise the peer may already have
    * continued alone.
    */
-  private void considerRecord(NodeName node, Incarnation life) {
-    Over known = over.get(node);
+  private void considerRecord(NodeName node, Incarnation incarnation) {
+    EndEvidence known = over.get(node);
     boolean entitled = companions.contains(node) || order != null;
     if (known == null
-        || !isOver(node)
+        || !hasEnded(node)
         || !entitled
-        || (state.takeover.isExpired() && !known.byPerson())
-        || (state.departure.leaving() && !known.recorded())
-        || state.rebirth
+        || (state.takeover.isExpired() && !known.byAdministrator())
+        || (state.shutdown.leaving() && !known.recorded())
+        || state.needsNewIncarnation
         || !state.settings.lastMan()
         || state.meta.lastMan().isPresent()) {
       return;
     }
-    boolean together = !state.role.free() && state.role.members().containsKey(node);
+    boolean together = !state.role.isFree() && state.role.members().containsKey(node);
     if (together && !known.left()) {
       state.role.leave(node + " is confirmed off");
     }
@@ -357,21 +357,21 @@ final class TwoNodes {
         order == null ? known.how() : known.how() + "; quorum was forced: " + order.reason();
     LastMan last =
         new LastMan(
-            state.wall, node, life, known.left(), known.device(), known.author(), how, atLeast);
-    state.say("This node continues without " + node + " (last man standing): " + how + ".");
+            state.wall, node, incarnation, known.left(), known.device(), known.author(), how, atLeast);
+    state.logMessage("This node continues without " + node + " (last man standing): " + how + ".");
     state.saveMeta(state.meta.withLastMan(Optional.of(last)), () -> {});
   }
 
-  private void considerFence(NodeName node, Incarnation life) {
+  private void considerFence(NodeName node, Incarnation incarnation) {
     boolean entitled = companions.contains(node) || state.unsafe(Unsafe.FENCE_WHEN_FRESH);
     boolean want =
         entitled
-            && state.peers.lost(node)
-            && !state.peers.isWaiting(node)
+            && state.detector.lost(node)
+            && !state.detector.isWaiting(node)
             && state.meta.lastMan().isEmpty()
-            && !isOver(node)
-            && !saidGoodbye(node, life)
-            && state.fit()
+            && !hasEnded(node)
+            && !announcedShutdown(node, incarnation)
+            && state.canBeMember()
             && wouldHaveQuorum();
     if (!want) {
       cancelFence(node + " is back or no longer needs to be fenced");
@@ -382,21 +382,21 @@ final class TwoNodes {
       return;
     }
     int rank = Math.abs(race.rank(node));
-    boolean off = state.peers.gone(node) == Peers.Gone.POWER && !failed;
+    boolean off = state.detector.gone(node) == FailureDetector.DownEvidence.POWER && !failed;
     long turn = state.grace.turn(node, rank + (skipsRound ? Turns.RANKS : 0));
     Duration delay = off ? Duration.ZERO : state.fenceDelay().multipliedBy(turn);
     boolean sooner = asked != null && delay.compareTo(asked.delay) < 0;
-    boolean other = asked != null && !asked.incarnation.equals(life);
+    boolean other = asked != null && !asked.incarnation.equals(incarnation);
     if ((asked == null && !state.now.before(nextAttempt)) || sooner || other) {
-      asked = new Asked(node, life, delay, off);
-      String reason = state.peers.howLost(node);
+      asked = new PendingFence(node, incarnation, delay, off);
+      String reason = state.detector.lossReason(node);
       lostAt = lostAt == null ? lossTime(node) : lostAt;
       state.power.fence(
-          new NodeLife(node, life),
+          new NodeIncarnation(node, incarnation),
           () ->
               Optional.ofNullable(asked)
-                  .filter(present -> present.incarnation.equals(life))
-                  .map(present -> order(present, rank, reason)));
+                  .filter(present -> present.incarnation.equals(incarnation))
+                  .map(present -> fenceEffect(present, rank, reason)));
     }
   }
 
@@ -407,10 +407,10 @@ final class TwoNodes {
   private MonoTime lossTime(NodeName node) {
     MonoTime lost =
         contact.with(node).map(at -> at.plus(state.settings.detection())).orElse(state.now);
-    return lost.plus(state.detectionChange.doubt(node));
+    return lost.plus(state.detectionChange.extraFenceDelay(node));
   }
 
-  private AgreementEffect.FencePeer order(Asked whom, int rank, String reason) {
+  private AgreementEffect.FencePeer fenceEffect(PendingFence whom, int rank, String reason) {
     Duration sinceLost = state.now.since(requireNonNull(lostAt));
     Turns turns =
         state.fencesAsInFormat4()
@@ -443,7 +443,7 @@ final class TwoNodes {
   private void cancelFence(String reason) {
     if (asked != null) {
       state.out.add(
-          new AgreementEffect.CancelFence(asked.node, state.newestLife(asked.node), reason));
+          new AgreementEffect.CancelFence(asked.node, state.latestIncarnation(asked.node), reason));
       asked = null;
     }
     skipsRound |= lostAt != null;
@@ -455,7 +455,7 @@ final class TwoNodes {
 
   /** Why this one of two nodes has no quorum. */
   WaitReason waitsFor(NodeName peer) {
-    if (state.peers.usable(peer)) {
+    if (state.detector.usable(peer)) {
       return new WaitReason.OtherReason("electing a leader with " + peer);
     }
     Optional<WaitReason> objection = state.lastManCheck.objection(peer);
@@ -469,7 +469,7 @@ final class TwoNodes {
     if (state.meta.lastMan().isPresent()) {
       return new WaitReason.OtherReason("recording on disk that this node continues alone");
     }
-    if (!state.settings.lastMan() && isOver(peer)) {
+    if (!state.settings.lastMan() && hasEnded(peer)) {
       return state.election.needs(Collections.singleton(state.self));
     }
     if (isInFirstAttempt(peer) && state.grace.isAwaited(peer)) {
@@ -477,6 +477,6 @@ final class TwoNodes {
     }
     return companions.contains(peer)
         ? new WaitReason.PeerUnconfirmed(peer, asked != null, lastFailure)
-        : new WaitReason.PeerUnseen(peer, isOver(peer));
+        : new WaitReason.PeerUnseen(peer, hasEnded(peer));
   }
 }

@@ -10,10 +10,10 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests invariants for events at any moment. The scenarios cover specific moments. */
-final class AnyMomentTest {
+final class RandomTimingTest {
   /** An isolated node declares no peer lost, in whatever order the links return. */
   @Test
-  void afterAnOutageOfAllLinksNobodyIsCalledLost() {
+  void noNodeIsDeclaredLostAfterAnOutageOfAllLinks() {
     for (int seed = 0; seed < 200; seed++) {
       World flapping = new World(seed, Set.of(), "alice", "bob", "carol");
       flapping.startAll();
@@ -64,7 +64,7 @@ final class AnyMomentTest {
 
   /** No other node can do it, and no log entry could have been committed. */
   @Test
-  void whoeverFencedAndDiedInTheMidstSwitchesTheOtherOnWhenItIsBackAlone() {
+  void nodeThatDiedWhileFencingPowersOnItsPeerAfterARestart() {
     for (int seed = 0; seed < 20; seed++) {
       World two = new World(seed, Set.of(), "alice", "bob");
       Host first = two.host("alice");
@@ -97,7 +97,7 @@ final class AnyMomentTest {
 
   /** The duration of a failed attempt depends on the device, so both retries could coincide. */
   @Test
-  void ofTwoWhoseDevicesFailAtFirstOneSurvivesToo() {
+  void oneOfTwoNodesSurvivesIfBothDevicesFailAtFirst() {
     for (int tenths = 0; tenths < 40; tenths++) {
       World two = new World(tenths, Set.of(), "alice", "bob");
       Host first = two.host("alice");
@@ -167,7 +167,7 @@ final class AnyMomentTest {
           .as(names)
           .anyMatch(one ->
               one.entry() instanceof LedgerEntry.NodeLost lost
-                  && lost.how().equals(Peers.BAD_DISK));
+                  && lost.how().equals(FailureDetector.BAD_DISK));
     }
   }
 }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Schedules and builds this node's heartbeats. */
-final class Beats {
+final class HeartbeatSender {
   /** Heartbeats per detection timeout to an unreachable node that this node does not watch. */
   private static final int CALLS = 4;
 
@@ -27,7 +27,7 @@ final class Beats {
   /** The send time, term and announced lease of a heartbeat. */
   record Sent(MonoTime at, Term term, Duration lease) {}
 
-  Beats(AgreementState state) {
+  HeartbeatSender(AgreementState state) {
     this.state = state;
     this.dueAt = state.now;
     this.calledAt = state.now;
@@ -48,12 +48,12 @@ final class Beats {
   }
 
   /** Discards the previous incarnation's heartbeats, so that their echoes are ignored. */
-  void reborn() {
+  void reset() {
     sent.clear();
   }
 
   /** Schedules an immediate heartbeat to the node. */
-  void owe(NodeName node) {
+  void sendSoon(NodeName node) {
     owed.add(node);
   }
 
@@ -62,7 +62,7 @@ final class Beats {
     dueAt = dueAt.min(state.now.plus(state.hubs.interval()));
     boolean due = !state.now.before(dueAt);
     boolean any = due || state.beatSoon || !owed.isEmpty();
-    if (!any || state.rebirth || state.awaitingFence.isSilent()) {
+    if (!any || state.needsNewIncarnation || state.awaitingFence.isSilent()) {
       return;
     }
     if (due || state.hubs.areAll()) {
@@ -72,16 +72,16 @@ final class Beats {
     sent.put(
         seq,
         new Sent(
-            state.now, state.role.bound() ? state.role.term() : Term.NONE, state.settings.lease()));
+            state.now, state.role.isBound() ? state.role.term() : Term.NONE, state.settings.lease()));
     Duration old = state.settings.detection().plus(state.settings.detection());
     while (state.now.since(sent.firstEntry().getValue().at).compareTo(old) > 0) {
       sent.pollFirstEntry();
     }
-    boolean leads = state.leaderTerm != null && state.role.authority(state.now);
+    boolean leads = state.leaderTerm != null && state.role.mayAct(state.now);
     Duration authority = leads ? state.role.leaseUntil().since(state.now) : Duration.ofNanos(-1);
     if (state.hubs.areAll()) {
       PeerMessage.Beat beat =
-          beat(authority, echoes(state.others()), state.peers.hears(), Optional.empty());
+          beat(authority, echoes(state.others()), state.detector.hears(), Optional.empty());
       state.out.add(new AgreementEffect.Beat(Optional.empty(), state.incarnation, beat));
     } else {
       sendOneByOne(due, authority);
@@ -91,15 +91,15 @@ final class Beats {
   }
 
   private void sendOneByOne(boolean due, Duration authority) {
-    boolean calls = due && state.past(calledAt, state.settings.detection().dividedBy(CALLS));
+    boolean calls = due && state.hasElapsed(calledAt, state.settings.detection().dividedBy(CALLS));
     calledAt = calls ? state.now : calledAt;
     TreeSet<NodeName> misses = new TreeSet<>(state.others());
-    misses.removeIf(state.peers::alive);
-    state.role.leader().filter(state.peers::isSilent).ifPresent(misses::add);
+    misses.removeIf(state.detector::alive);
+    state.role.leader().filter(state.detector::isSilent).ifPresent(misses::add);
     boolean hub = state.hubs.includeSelf();
     for (NodeName node : state.others()) {
-      boolean watched = state.hubs.watch(node) && state.peers.of(node).beat != null;
-      boolean asks = watched || !state.peers.rests(node);
+      boolean watched = state.hubs.watch(node) && state.detector.of(node).beat != null;
+      boolean asks = watched || !state.detector.isIdle(node);
       boolean turn = watched ? due || state.beatSoon : misses.contains(node) ? calls : due && asks;
       if (turn || owed.contains(node)) {
         long count = counts.merge(node, 1L, Long::sum);
@@ -117,7 +117,7 @@ final class Beats {
   private SortedMap<NodeName, PeerMessage.Echo> echoes(Iterable<NodeName> of) {
     SortedMap<NodeName, PeerMessage.Echo> echoes = new TreeMap<>();
     for (NodeName node : of) {
-      Peers.Peer peer = state.peers.of(node);
+      FailureDetector.Peer peer = state.detector.of(node);
       if (peer.beat != null) {
         echoes.put(node, new PeerMessage.Echo(peer.incarnation, peer.beat.seq()));
       }
@@ -135,13 +135,13 @@ final class Beats {
         state.meta.promised(),
         state.role.leader(),
         state.role.leaderIncarnation(),
-        state.role.inBeats(),
-        state.journal.last(),
-        state.journal.commit(),
-        state.claim,
-        state.two.rank(),
-        state.disk.able(),
-        state.departure.leaving(),
+        state.role.advertisedRole(),
+        state.log.last(),
+        state.log.commit(),
+        state.fencingPriority,
+        state.twoNodes.rank(),
+        state.disk.isHealthy(),
+        state.shutdown.leaving(),
         state.meta.lastMan().isPresent(),
         authority,
         state.settings.lease(),

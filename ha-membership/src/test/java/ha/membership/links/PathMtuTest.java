@@ -6,13 +6,13 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Tests the discovery of the maximum packet size, with a fake path and clock. */
-class PathSizeTest {
+class PathMtuTest {
   private static final int WHOLE = 1413;
   private static final long TICK = 200_000_000L;
   private static final int TICKS_PER_SECOND = 5;
 
   private final Random random = new Random(3);
-  private final PathSize size = new PathSize(WHOLE, 0);
+  private final PathMtu size = new PathMtu(WHOLE, 0);
   private int carries = WHOLE;
   private double loss;
   private long ticks;
@@ -39,7 +39,7 @@ class PathSizeTest {
 
   @Test
   void aNarrowPathIsMeasuredToTheByte() {
-    for (int path : new int[] {1252, WHOLE - 1, 1000, PathSize.LEAST, 1392}) {
+    for (int path : new int[] {1252, WHOLE - 1, 1000, PathMtu.MIN_MTU, 1392}) {
       carries = path;
       run(40);
       assertThat(size.passes()).isEqualTo(path);
@@ -84,6 +84,6 @@ class PathSizeTest {
   void aPathThatCarriesLessThanAnyShouldIsSearchedNoFurther() {
     carries = 100;
     run(100);
-    assertThat(size.passes()).isEqualTo(PathSize.LEAST);
+    assertThat(size.passes()).isEqualTo(PathMtu.MIN_MTU);
   }
 }

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * significant ones to the leader. Measurements survive the end of a term or an incarnation, because
  * a long gap ends both.
  */
-final class Silences {
+final class HeartbeatGaps {
   /** A link is lossy if it drops heartbeats this many times within {@link #LOSS_WINDOW}. */
   private static final int LOSSES = 5;
 
@@ -38,7 +38,7 @@ final class Silences {
   /** Former partners that a term has left out. */
   private final TreeMap<NodeName, Partner> givenUp = new TreeMap<>();
 
-  private final List<News> news = new ArrayList<>();
+  private final List<PendingGap> news = new ArrayList<>();
   private Term term = Term.NONE;
   private Incarnation ownLife = Incarnation.UNKNOWN;
   private MonoTime tellAt;
@@ -65,9 +65,9 @@ final class Silences {
     }
   }
 
-  private record News(Silence silence, int repeats) {}
+  private record PendingGap(Silence silence, int repeats) {}
 
-  Silences(AgreementState state) {
+  HeartbeatGaps(AgreementState state) {
     this.state = state;
     this.tellAt = state.now;
     this.wokeAt = state.now;
@@ -87,7 +87,7 @@ final class Silences {
   }
 
   /** Updates the measurements for a received heartbeat. */
-  void heard(Peers.Peer peer, PeerMessage.Beat beat) {
+  void heard(FailureDetector.Peer peer, PeerMessage.Beat beat) {
     Partner partner = partners.get(peer.name);
     if (partner == null || !partner.life.equals(peer.incarnation)) {
       return;
@@ -98,7 +98,7 @@ final class Silences {
     MonoTime anchor = peer.anchor;
     if (isBetweenTerms() || !state.hubs.watch(peer.name)) {
       partner.anchor = state.now;
-    } else if (count - 1 > partner.count && state.past(partner.heardAt, gap)) {
+    } else if (count - 1 > partner.count && state.hasElapsed(partner.heardAt, gap)) {
       lostBeat(peer.name, partner);
     }
     if (anchor != null && partner.anchor.before(anchor)) {
@@ -119,7 +119,7 @@ final class Silences {
   }
 
   private void lostBeat(NodeName node, Partner partner) {
-    partner.losses.removeIf(at -> state.past(at, LOSS_WINDOW));
+    partner.losses.removeIf(at -> state.hasElapsed(at, LOSS_WINDOW));
     partner.losses.addLast(state.now);
     if (partner.losses.size() >= LOSSES) {
       partner.losses.clear();
@@ -131,11 +131,11 @@ final class Silences {
    * Handles a message from an incarnation that was declared lost. A gap is recorded only if its
    * heartbeats had stopped, because a one-way link failure can last indefinitely.
    */
-  void heardTooLate(NodeName node, Incarnation life) {
+  void heardTooLate(NodeName node, Incarnation incarnation) {
     Partner partner = givenUp.containsKey(node) ? givenUp.remove(node) : partners.remove(node);
     if (partner != null
-        && partner.life.equals(life)
-        && state.past(partner.heardAt, state.settings.detection().dividedBy(2))) {
+        && partner.life.equals(incarnation)
+        && state.hasElapsed(partner.heardAt, state.settings.detection().dividedBy(2))) {
       ended(node, partner, Silence.Kind.LOST);
     }
   }
@@ -156,7 +156,7 @@ final class Silences {
     news.removeIf(
         one -> detection.isAlike(one.silence, silence) && one.silence.kind().compareTo(kind) < 0);
     if (news.stream().noneMatch(one -> detection.isAlike(one.silence, silence))) {
-      news.add(new News(silence, REPEATS));
+      news.add(new PendingGap(silence, REPEATS));
       tellAt = state.now;
     }
   }
@@ -175,19 +175,19 @@ final class Silences {
     }
     tellAt = state.now.plus(AGAIN);
     PeerMessage.Noticed noticed =
-        new PeerMessage.Noticed(news.stream().map(News::silence).toList());
-    news.replaceAll(one -> new News(one.silence, one.repeats - 1));
+        new PeerMessage.Noticed(news.stream().map(PendingGap::silence).toList());
+    news.replaceAll(one -> new PendingGap(one.silence, one.repeats - 1));
     news.removeIf(one -> one.repeats == 0);
     if (role.leads()) {
-      told(noticed);
+      reported(noticed);
     } else {
       state.send(leader, noticed);
     }
   }
 
-  void told(PeerMessage.Noticed noticed) {
+  void reported(PeerMessage.Noticed noticed) {
     if (state.role.leads()) {
-      state.out.add(new AgreementEffect.SilencesEnded(noticed.silences()));
+      state.out.add(new AgreementEffect.GapsMeasured(noticed.silences()));
     }
   }
 

@@ -23,7 +23,7 @@ import org.jgroups.util.NameCache;
  * members (ADR 4). Connections never expire automatically, and {@link Outbox} limits the data in
  * transit.
  */
-final class Stack implements AutoCloseable {
+final class JGroupsChannel implements AutoCloseable {
   /** The wire already separates clusters. A short name saves bytes in every message. */
   private static final String CHANNEL = "ha";
 
@@ -40,7 +40,7 @@ final class Stack implements AutoCloseable {
   private final JChannel channel;
 
   /** {@code receiver} runs on JGroups threads. The message's array is reused after it returns. */
-  Stack(
+  JGroupsChannel(
       LinksConfig config,
       Wire wire,
       PeerIdentity self,

@@ -17,17 +17,17 @@ import java.util.Optional;
  * for one member at a time. It stops when the member is lost anyway, and pauses before the next
  * query.
  */
-final class EarlyReading {
+final class EarlyPowerCheck {
   private static final Duration AGAIN = Duration.ofMinutes(1);
 
   private final AgreementState state;
 
-  EarlyReading(AgreementState state) {
+  EarlyPowerCheck(AgreementState state) {
     this.state = state;
   }
 
   void upkeep() {
-    suspect().map(state.peers::of).ifPresent(this::ask);
+    suspect().map(state.detector::of).ifPresent(this::ask);
   }
 
   /** The leader checks its members. The first non-witness member by name checks the leader. */
@@ -45,13 +45,13 @@ final class EarlyReading {
   }
 
   private boolean isSuspect(NodeName node) {
-    MonoTime heardAt = node.equals(state.self) ? null : state.peers.of(node).heardAt;
+    MonoTime heardAt = node.equals(state.self) ? null : state.detector.of(node).heardAt;
     if (heardAt == null) {
       return false;
     }
     long silentNanos = state.now.since(heardAt).toNanos();
     // One late heartbeat must not use up the reading of this minute.
-    return state.peers.isSilent(node)
+    return state.detector.isSilent(node)
         || (4 * silentNanos >= state.settings.detection().toNanos()
             && 2 * silentNanos >= 5 * state.hubs.interval().toNanos());
   }
@@ -63,10 +63,10 @@ final class EarlyReading {
         .equals(Optional.of(state.self));
   }
 
-  private void ask(Peers.Peer peer) {
+  private void ask(FailureDetector.Peer peer) {
     MonoTime anchor = peer.anchor;
-    boolean lately = peer.readAt != null && !state.past(peer.readAt, AGAIN);
-    if (anchor != null && state.peers.alive(peer.name) && !lately) {
+    boolean lately = peer.readAt != null && !state.hasElapsed(peer.readAt, AGAIN);
+    if (anchor != null && state.detector.alive(peer.name) && !lately) {
       peer.readAt = state.now;
       Duration left = anchor.plus(state.settings.detection()).since(state.now);
       Duration sustained = state.settings.detection().dividedBy(4);
@@ -76,12 +76,12 @@ final class EarlyReading {
 
   /** Accepts the result unless a heartbeat has arrived since the query. */
   void answered(AgreementEvent.PowerIsOff answer) {
-    Peers.Peer peer = state.peers.of(answer.node());
+    FailureDetector.Peer peer = state.detector.of(answer.node());
     if (peer.incarnation.equals(answer.incarnation())
         && peer.readAt != null
         && peer.heardAt != null
         && peer.heardAt.before(peer.readAt)) {
-      peer.gone = Peers.Gone.POWER;
+      peer.gone = FailureDetector.DownEvidence.POWER;
     }
   }
 }

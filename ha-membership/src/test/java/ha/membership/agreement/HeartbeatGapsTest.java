@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the heartbeat gaps that are reported to the leader. Alice leads at first. */
-final class SilencesTest {
+final class HeartbeatGapsTest {
   private final World world = new World(5, Set.of(), "alice", "bob", "carol");
 
   @BeforeEach
@@ -26,7 +26,7 @@ final class SilencesTest {
     world.run(Duration.ofSeconds(3));
     assertThat(world.violations).isEmpty();
     return world.all().stream()
-        .flatMap(host -> host.all(AgreementEffect.SilencesEnded.class).stream())
+        .flatMap(host -> host.all(AgreementEffect.GapsMeasured.class).stream())
         .flatMap(ended -> ended.silences().stream())
         .toList();
   }
@@ -67,7 +67,7 @@ final class SilencesTest {
   }
 
   @Test
-  void aPauseIsToldByTheNextLife() {
+  void nextIncarnationReportsThePause() {
     world.host("carol").pause(Duration.ofSeconds(2));
     world.run(Duration.ofSeconds(2));
     assertTold("carol", Silence.Kind.PAUSED, 2000);
@@ -111,21 +111,21 @@ final class SilencesTest {
       many.host("g").pause(Duration.ofMillis(200));
       many.run(Duration.ofMillis(330));
     }
-    assertThat(many.host("a").all(AgreementEffect.SilencesEnded.class))
-        .flatMap(AgreementEffect.SilencesEnded::silences)
+    assertThat(many.host("a").all(AgreementEffect.GapsMeasured.class))
+        .flatMap(AgreementEffect.GapsMeasured::silences)
         .noneMatch(one -> one.kind() == Silence.Kind.LOSSY);
 
     many.loss = 0.1;
     many.run(Duration.ofSeconds(8));
-    assertThat(many.host("a").all(AgreementEffect.SilencesEnded.class))
-        .flatMap(AgreementEffect.SilencesEnded::silences)
+    assertThat(many.host("a").all(AgreementEffect.GapsMeasured.class))
+        .flatMap(AgreementEffect.GapsMeasured::silences)
         .anyMatch(one -> one.kind() == Silence.Kind.LOSSY);
   }
 
   @Test
   void nothingIsSentThatAnOlderDaemonCouldNotRead() {
     World older = new World(5, Set.of(), "alice", "bob", "carol");
-    older.host("bob").build = Host.NEW.heldAt(Build.SILENCES - 1);
+    older.host("bob").build = Host.NEW.limitedTo(Build.SILENCES - 1);
     older.startAll();
     older.loss = 0.05;
     older.run(Duration.ofSeconds(20));

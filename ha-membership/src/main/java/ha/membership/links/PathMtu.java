@@ -7,12 +7,12 @@ import java.time.Duration;
  * switches can drop large packets silently, so the search relies only on reported arrivals. It
  * performs no I/O. Sizes are bytes of UDP payload.
  */
-final class PathSize {
+final class PathMtu {
   /** The size that every path is assumed to carry. IPv4 and IPv6 both require more. */
-  static final int LEAST = 500;
+  static final int MIN_MTU = 500;
 
   /** With 30% packet loss, the chance that all of these probes are lost is 1 in 15,000. */
-  private static final int TRIES = 8;
+  private static final int MAX_ATTEMPTS = 8;
 
   /** The interval for checking whether a reduced MTU has grown. */
   private static final long AGAIN_NANOS = Duration.ofSeconds(10).toNanos();
@@ -30,7 +30,7 @@ final class PathSize {
   private long againNanos;
 
   /** {@code whole} is the maximum packet size. */
-  PathSize(int whole, long nowNanos) {
+  PathMtu(int whole, long nowNanos) {
     this.whole = whole;
     this.passes = whole;
     this.fails = whole + 1;
@@ -73,9 +73,9 @@ final class PathSize {
     if (longest >= trying) {
       passes = Math.min(longest, whole);
       fails = passes < fails ? fails : whole + 1;
-    } else if (unanswered > TRIES) {
+    } else if (unanswered > MAX_ATTEMPTS) {
       fails = trying;
-      passes = passes < fails ? passes : Math.clamp(longest, LEAST, Math.max(LEAST, fails - 1));
+      passes = passes < fails ? passes : Math.clamp(longest, MIN_MTU, Math.max(MIN_MTU, fails - 1));
     } else {
       return;
     }

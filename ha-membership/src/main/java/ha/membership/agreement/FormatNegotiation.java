@@ -8,21 +8,21 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Tracks the cluster's format (protocol version) and detects incompatible daemons. */
-final class Formats {
+final class FormatNegotiation {
   private final AgreementState state;
   private final TreeMap<NodeName, String> said = new TreeMap<>();
 
-  Formats(AgreementState state) {
+  FormatNegotiation(AgreementState state) {
     this.state = state;
   }
 
   /** This daemon's version, combined with the cluster's format. */
   Build own() {
-    return state.config.build().in(state.journal.tailMembership().format());
+    return state.config.build().in(state.log.tailMembership().format());
   }
 
   Build of(NodeName node) {
-    PeerMessage.Beat beat = state.peers.of(node).beat;
+    PeerMessage.Beat beat = state.detector.of(node).beat;
     return node.equals(state.self) ? own() : beat == null ? Build.SILENT : of(beat);
   }
 
@@ -60,21 +60,21 @@ final class Formats {
 
   /** The first incompatibility with any reachable node. */
   Optional<String> incompatibility() {
-    return state.peers.hears().stream()
+    return state.detector.hears().stream()
         .filter(state::configured)
         .flatMap(node -> incompatibility(node).stream())
         .findFirst();
   }
 
   /** Whether the node is compatible. Logs each incompatibility once. */
-  boolean suits(NodeName node) {
+  boolean isCompatible(NodeName node) {
     Optional<String> incompatibility = incompatibility(node);
     String before = said.getOrDefault(node, "");
     String now = incompatibility.orElse("");
     if (!now.equals(before)) {
       said.put(node, now);
       incompatibility.ifPresent(
-          why -> state.say("Cannot form a cluster with " + node + ": " + why + "."));
+          why -> state.logMessage("Cannot form a cluster with " + node + ": " + why + "."));
     }
     return incompatibility.isEmpty();
   }

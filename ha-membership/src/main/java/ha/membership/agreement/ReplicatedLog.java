@@ -1,7 +1,7 @@
 package ha.membership.agreement;
 
 import ha.membership.ledger.DiskWrite;
-import ha.membership.ledger.Durable;
+import ha.membership.ledger.PersistentState;
 import ha.membership.ledger.Electorate;
 import ha.membership.ledger.LedgerSnapshot;
 import ha.membership.ledger.LogEntry;
@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The replicated log in memory, with its durable index and commit index. */
-final class Journal {
+final class ReplicatedLog {
   private static final int BATCH = 32;
 
   private final AgreementState state;
@@ -29,7 +29,7 @@ final class Journal {
   private final List<Optional<Survivor>> survivors = new ArrayList<>();
   private final long knownCommitted;
 
-  Journal(AgreementState state, Durable held) {
+  ReplicatedLog(AgreementState state, PersistentState held) {
     this.state = state;
     this.base = held.snapshot();
     this.entries.addAll(held.entries());
@@ -38,7 +38,7 @@ final class Journal {
     this.committedMembership = base.membership();
     this.tailMembership = committedMembership;
     this.knownCommitted = Math.min(held.commit(), durable);
-    refold();
+    rebuildMembership();
   }
 
   /** Emits the stored snapshot and committed entries. Called once, at the first step. */
@@ -150,14 +150,14 @@ final class Journal {
       entries.removeLast();
     }
     durable = Math.min(durable, from - 1);
-    refold();
+    rebuildMembership();
     add(fresh);
     return true;
   }
 
   private void add(List<LogEntry> added) {
     entries.addAll(added);
-    added.forEach(this::fold);
+    added.forEach(this::applyToMembership);
     state.disk.add(new DiskWrite.Append(added, commit), () -> written(added));
   }
 
@@ -192,7 +192,7 @@ final class Journal {
     commit = snapshot.position().index();
     durable = 0;
     committedMembership = snapshot.membership();
-    refold();
+    rebuildMembership();
     state.out.add(new AgreementEffect.Restored(snapshot.position(), snapshot.state()));
     state.disk.add(
         new DiskWrite.Install(snapshot),
@@ -213,7 +213,7 @@ final class Journal {
       committedMembership = before.apply(entry.entry(), state.config.reader());
       if (!committedMembership.electorate().equals(before.electorate())
           || !committedMembership.survivor().equals(before.survivor())) {
-        refold();
+        rebuildMembership();
       }
       state.committed(entry, before);
     }
@@ -251,17 +251,17 @@ final class Journal {
     state.disk.add(new DiskWrite.Compact(snapshot), () -> {});
   }
 
-  private void refold() {
+  private void rebuildMembership() {
     tailMembership = committedMembership;
     electorates.clear();
     survivors.clear();
     survivors.add(committedMembership.survivor());
     state.othersChanged();
     electorates.add(committedMembership.electorate().orElse(state.config.seed()));
-    pending().forEach(this::fold);
+    pending().forEach(this::applyToMembership);
   }
 
-  private void fold(LogEntry entry) {
+  private void applyToMembership(LogEntry entry) {
     MembershipRecord next = tailMembership.apply(entry.entry(), state.config.reader());
     if (!next.electorate().equals(tailMembership.electorate())) {
       electorates.add(next.electorate().orElse(state.config.seed()));

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The failure detector: tracks heartbeats from peers and their acknowledgments. */
-final class Peers {
+final class FailureDetector {
   static final String BAD_DISK = "it cannot write to its state disk (full, read-only or hanging)";
 
   private final AgreementState state;
@@ -31,13 +31,13 @@ final class Peers {
   /** The nodes that this node is fencing. They may lose power at any moment. */
   private SortedSet<NodeName> fenced = Collections.emptySortedSet();
 
-  Peers(AgreementState state) {
+  FailureDetector(AgreementState state) {
     this.state = state;
     this.cutOffAt = state.now;
   }
 
   /** Evidence that lets a node be declared lost before the detection timeout. */
-  enum Gone {
+  enum DownEvidence {
     NOTHING,
     /** The node's fence devices report that it is off. Its lease must still expire. */
     POWER
@@ -56,7 +56,7 @@ final class Peers {
     /** When two-way contact was last established. */
     @Nullable MonoTime togetherSince;
 
-    /** The send time of the latest heartbeat that the peer echoed, plus {@link Hubs#rest}. */
+    /** The send time of the latest heartbeat that the peer echoed, plus {@link Hubs#idleInterval}. */
     @Nullable MonoTime anchor;
 
     /** The newest anchor, kept after a pause: two nodes count their fence turns from it. */
@@ -71,11 +71,11 @@ final class Peers {
     /** The latest expiry of any lease that the peer announced. A newer lease may end earlier. */
     @Nullable MonoTime leasesEnd;
 
-    /** When the last {@link EarlyReading} of this incarnation was requested. */
+    /** When the last {@link EarlyPowerCheck} of this incarnation was requested. */
     @Nullable MonoTime readAt;
 
     Term anchorTerm = Term.NONE;
-    Gone gone = Gone.NOTHING;
+    DownEvidence gone = DownEvidence.NOTHING;
     boolean portClosed;
     boolean saidLost;
 
@@ -89,7 +89,7 @@ final class Peers {
       heardAt = null;
       readAt = null;
       forget();
-      gone = Gone.NOTHING;
+      gone = DownEvidence.NOTHING;
       saidLost = false;
     }
 
@@ -104,13 +104,13 @@ final class Peers {
   }
 
   /** Whether the node's latest heartbeat matches the predicate; false if there is none. */
-  boolean says(NodeName node, Predicate<PeerMessage.Beat> what) {
+  boolean reports(NodeName node, Predicate<PeerMessage.Beat> what) {
     PeerMessage.Beat beat = of(node).beat;
     return beat != null && what.test(beat);
   }
 
   /** The latest heartbeat of each peer whose heartbeats are arriving. */
-  List<PeerMessage.Beat> beatsOfHeard() {
+  List<PeerMessage.Beat> latestHeartbeats() {
     List<PeerMessage.Beat> beats = new ArrayList<>();
     for (Peer peer : peers.values()) {
       if (peer.beat != null && isHeard(peer.name)) {
@@ -121,11 +121,11 @@ final class Peers {
   }
 
   /** Registers a new incarnation of a peer. */
-  void began(Peer peer, Incarnation life) {
-    peer.begin(life);
+  void began(Peer peer, Incarnation incarnation) {
+    peer.begin(incarnation);
     state.othersChanged();
     peer.beganAt = state.now;
-    state.beats.owe(peer.name);
+    state.heartbeats.sendSoon(peer.name);
   }
 
   /** Processes a heartbeat. Returns false if it is a duplicate or out of order. */
@@ -139,28 +139,28 @@ final class Peers {
       // Only a heartbeat that was sent within a term can earn a lease (see noteInTerm).
       peer.leasesEnd = later(peer.leasesEnd, state.now.plus(beat.lease()));
     }
-    peer.gone = Gone.NOTHING;
+    peer.gone = DownEvidence.NOTHING;
     peer.portClosed = false;
     if (beat.personal().filter(PeerMessage.Personal::asks).isPresent()
         && !state.hubs.watch(peer.name)) {
-      state.beats.owe(peer.name);
+      state.heartbeats.sendSoon(peer.name);
     }
     PeerMessage.Echo echo = beat.echoes().get(state.self);
     if (echo == null || !echo.incarnation().equals(state.incarnation)) {
       return true;
     }
-    Beats.Sent mine = state.beats.sent(echo.seq()).orElse(null);
+    HeartbeatSender.Sent mine = state.heartbeats.sent(echo.seq()).orElse(null);
     if (mine == null) {
       return true;
     }
     boolean wasHeard = hearsThisOne(peer);
-    peer.anchor = later(peer.anchor, mine.at().plus(state.hubs.rest(peer.name)));
+    peer.anchor = later(peer.anchor, mine.at().plus(state.hubs.idleInterval(peer.name)));
     peer.lastAnchor = peer.anchor;
     if (!wasHeard && hearsThisOne(peer)) {
       isBack(peer);
     }
     TermRole role = state.role;
-    if (role.bound() && beat.term().equals(role.term()) && mine.term().equals(role.term())) {
+    if (role.isBound() && beat.term().equals(role.term()) && mine.term().equals(role.term())) {
       noteInTerm(peer, beat, mine);
     }
     return true;
@@ -169,7 +169,7 @@ final class Peers {
   private void isBack(Peer peer) {
     peer.saidLost = false;
     peer.togetherSince = state.now;
-    state.beats.owe(peer.name);
+    state.heartbeats.sendSoon(peer.name);
     if (isHeldBack(peer)) {
       state.out.add(
           new AgreementEffect.CancelFence(peer.name, peer.incarnation, peer.name + " is back"));
@@ -187,20 +187,20 @@ final class Peers {
 
   /** Whether the peer must wait to join, because a power-off for it may be pending. */
   private boolean isHeldBack(Peer peer) {
-    boolean fencedBefore = state.power.mayGoOffYet(peer.name) && state.two.isOther(peer.name);
+    boolean fencedBefore = state.power.mayGoOffYet(peer.name) && state.twoNodes.isOther(peer.name);
     return (fenced.contains(peer.name) || fencedBefore)
         && !state.role.isOpenWith(peer.name, peer.incarnation);
   }
 
   /** Whether the node became reachable so recently that it may not have joined yet. */
-  boolean isBackLately(NodeName node) {
+  boolean recentlyReturned(NodeName node) {
     Peer peer = of(node);
     return usable(node)
         && peer.togetherSince != null
-        && !state.past(peer.togetherSince, state.settings.detection());
+        && !state.hasElapsed(peer.togetherSince, state.settings.detection());
   }
 
-  private void noteInTerm(Peer peer, PeerMessage.Beat beat, Beats.Sent mine) {
+  private void noteInTerm(Peer peer, PeerMessage.Beat beat, HeartbeatSender.Sent mine) {
     TermRole role = state.role;
     if (role.ledBy(state.self, state.incarnation)) {
       boolean member =
@@ -233,7 +233,7 @@ final class Peers {
   boolean isHeard(NodeName node) {
     Peer peer = of(node);
     return peer.heardAt != null
-        && (!state.past(peer.heardAt, state.settings.detection()) || hearsThisOne(peer));
+        && (!state.hasElapsed(peer.heardAt, state.settings.detection()) || hearsThisOne(peer));
   }
 
   /** Whether no heartbeat has arrived from the node for half the detection timeout. */
@@ -251,17 +251,17 @@ final class Peers {
 
   private boolean hearsThisOne(Peer peer) {
     return peer.anchor != null
-        && !state.past(peer.anchor, state.settings.detection())
+        && !state.hasElapsed(peer.anchor, state.settings.detection())
         && !isGone(peer);
   }
 
   /** Whether none of the nodes can time out by {@code until}, even without further heartbeats. */
-  boolean allLast(Set<NodeName> nodes, MonoTime until) {
+  boolean allAliveUntil(Set<NodeName> nodes, MonoTime until) {
     for (NodeName node : nodes) {
       Peer peer = of(node);
       boolean lasts =
           peer.anchor != null
-              && peer.gone == Gone.NOTHING
+              && peer.gone == DownEvidence.NOTHING
               && until.before(peer.anchor.plus(state.settings.detection()));
       if (!lasts && !node.equals(state.self)) {
         return false;
@@ -271,21 +271,21 @@ final class Peers {
   }
 
   /** Whether heartbeats to the node are paused after a recent acknowledgment. */
-  boolean rests(NodeName node) {
+  boolean isIdle(NodeName node) {
     MonoTime anchor = of(node).anchor;
     return anchor != null && state.now.before(anchor);
   }
 
   private boolean isGone(Peer peer) {
-    return peer.gone != Gone.NOTHING
+    return peer.gone != DownEvidence.NOTHING
         && (peer.heardAt == null
-            || state.past(peer.heardAt, state.hubs.interval().multipliedBy(2)));
+            || state.hasElapsed(peer.heardAt, state.hubs.interval().multipliedBy(2)));
   }
 
   /** The evidence that the node is down, unless a recent heartbeat contradicts it. */
-  Gone gone(NodeName node) {
+  DownEvidence gone(NodeName node) {
     Peer peer = of(node);
-    return isGone(peer) ? peer.gone : Gone.NOTHING;
+    return isGone(peer) ? peer.gone : DownEvidence.NOTHING;
   }
 
   /**
@@ -293,16 +293,16 @@ final class Peers {
    */
   boolean leads(NodeName node) {
     Peer peer = of(node);
-    return says(node, PeerMessage.Beat::leadsWithAuthority)
+    return reports(node, PeerMessage.Beat::leadsWithAuthority)
         && peer.heardAt != null
         && state.configured(node)
         && !isGone(peer)
-        && !state.past(peer.heardAt, state.hubs.interval().multipliedBy(3));
+        && !state.hasElapsed(peer.heardAt, state.hubs.interval().multipliedBy(3));
   }
 
   /** Whether the node is alive and can write to its state disk. */
   boolean usable(NodeName node) {
-    return alive(node) && says(node, PeerMessage.Beat::able);
+    return alive(node) && reports(node, PeerMessage.Beat::able);
   }
 
   /** Checks whether this node is cut off from a quorum. */
@@ -310,10 +310,10 @@ final class Peers {
     TreeSet<NodeName> near = new TreeSet<>();
     near.add(state.self);
     for (Peer peer : peers.values()) {
-      if (rests(peer.name) && state.hubs.watch(peer.name)) {
+      if (isIdle(peer.name) && state.hubs.watch(peer.name)) {
         peer.anchor = state.now;
       }
-      if (peer.anchor != null && !state.past(peer.anchor, state.settings.lease())) {
+      if (peer.anchor != null && !state.hasElapsed(peer.anchor, state.settings.lease())) {
         near.add(peer.name);
       }
     }
@@ -327,13 +327,13 @@ final class Peers {
    * a peer, and not to its own pause or isolation.
    */
   boolean canJudge() {
-    return state.past(state.resumedAt.max(cutOffAt), state.settings.detection());
+    return state.hasElapsed(state.resumedAt.max(cutOffAt), state.settings.detection());
   }
 
   /** Two nodes cannot determine which of them is isolated, so the fence race decides. */
   private boolean canJudge(NodeName node) {
-    return state.two.isOther(node)
-        ? state.past(state.resumedAt, state.settings.detection())
+    return state.twoNodes.isOther(node)
+        ? state.hasElapsed(state.resumedAt, state.settings.detection())
         : canJudge();
   }
 
@@ -344,7 +344,7 @@ final class Peers {
     }
     Peer peer = of(node);
     boolean unable = alive(node) && peer.beat != null && !peer.beat.able();
-    boolean begins = peer.beganAt != null && !state.past(peer.beganAt, state.settings.detection());
+    boolean begins = peer.beganAt != null && !state.hasElapsed(peer.beganAt, state.settings.detection());
     return unable || isGone(peer) || (canJudge(node) && !begins);
   }
 
@@ -355,7 +355,7 @@ final class Peers {
   }
 
   /** Describes why the node is considered lost. */
-  String howLost(NodeName node) {
+  String lossReason(NodeName node) {
     if (hasBadDisk(node)) {
       return BAD_DISK;
     }
@@ -375,12 +375,12 @@ final class Peers {
   }
 
   /** Discards all heartbeat acknowledgments, for example after a pause. */
-  void forgetAll() {
+  void resetAll() {
     peers.values().forEach(Peer::forget);
   }
 
   /** The nodes that have sent a message since this process started. */
-  SortedSet<NodeName> heardOf() {
+  SortedSet<NodeName> knownSenders() {
     SortedSet<NodeName> names = new TreeSet<>();
     for (Peer peer : peers.values()) {
       if (!peer.incarnation.equals(Incarnation.UNKNOWN)) {
@@ -409,7 +409,7 @@ final class Peers {
   /** Whether all of these peers report two-way contact with each other. */
   boolean hearEachOther(SortedSet<NodeName> nodes) {
     for (NodeName speaker : nodes) {
-      if (!saysItHears(speaker, nodes)) {
+      if (!reportsContact(speaker, nodes)) {
         return false;
       }
     }
@@ -418,23 +418,23 @@ final class Peers {
 
   /** Whether the current incarnations of two peers report contact with each other. */
   boolean hearEachOther(NodeName a, NodeName b) {
-    return saysItHears(a, b) && saysItHears(b, a);
+    return reportsContact(a, b) && reportsContact(b, a);
   }
 
-  private boolean saysItHears(NodeName speaker, SortedSet<NodeName> nodes) {
+  private boolean reportsContact(NodeName speaker, SortedSet<NodeName> nodes) {
     PeerMessage.Beat beat = of(speaker).beat;
     if (beat != null && beat.personal().isPresent()) {
       return Collections.disjoint(nodes, beat.personal().get().misses());
     }
     for (NodeName node : nodes) {
-      if (!node.equals(speaker) && !saysItHears(speaker, node)) {
+      if (!node.equals(speaker) && !reportsContact(speaker, node)) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean saysItHears(NodeName speaker, NodeName of) {
+  private boolean reportsContact(NodeName speaker, NodeName of) {
     PeerMessage.Beat beat = of(speaker).beat;
     if (beat != null && beat.personal().isPresent()) {
       // This may refer to an old incarnation, but then the new one reports the speaker missing.
@@ -448,7 +448,7 @@ final class Peers {
   }
 
   /** When the lease expires that this node granted by acknowledging the node's heartbeats. */
-  Optional<MonoTime> leaseGiven(NodeName node) {
+  Optional<MonoTime> grantedLeaseEnd(NodeName node) {
     Peer peer = of(node);
     if (peer.leasesEnd == null || peer.beat == null) {
       return Optional.empty();
