@@ -61,7 +61,7 @@ final class DeviceCall {
   }
 
   /** Fails the call and interrupts its thread. */
-  void giveUp(String why) {
+  void abort(String why) {
     result.complete(FenceResult.failed(Cause.FAILED, why));
   }
 }

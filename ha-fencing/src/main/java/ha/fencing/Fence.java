@@ -30,7 +30,7 @@ final class Fence {
   private final Optional<Fence> former;
   private final FenceCalls calls;
   private final Consumer<FenceEffect> effects;
-  private final PowerOffOrders orders;
+  private final PowerOffCommands commands;
   private final FenceReport report;
   private final PowerOffPhase powerOff;
   private Optional<PowerOnPhase> powerOn = Optional.empty();
@@ -54,11 +54,11 @@ final class Fence {
     this.former = former;
     this.calls = new FenceCalls(request.target(), numbers, effects);
     this.effects = effects;
-    this.orders = new PowerOffOrders(now);
-    this.report = new FenceReport(request, requests, orders, now);
+    this.commands = new PowerOffCommands(now);
+    this.report = new FenceReport(request, requests, commands, now);
     this.now = now;
     this.powerOff =
-        new PowerOffPhase(request, requests, settings, budget, calls, orders, report, now);
+        new PowerOffPhase(request, requests, settings, budget, calls, commands, report, now);
   }
 
   private FenceStage stage() {
@@ -71,7 +71,7 @@ final class Fence {
   // ---- requests --------------------------------------------------------------------------------
 
   /** Merges a compatible request into this fence, unless it is too late. */
-  boolean joins(FenceEvent.Requested other, MonoTime at) {
+  boolean tryMerge(FenceEvent.Requested other, MonoTime at) {
     FenceMode mode = other.request().mode();
     boolean same =
         other.request().incarnation().equals(request.incarnation())
@@ -80,7 +80,7 @@ final class Fence {
         stage() == FenceStage.SWITCHING_ON
             && !isOnOnly()
             && (mode == FenceMode.OFF || confirmed.isEmpty());
-    boolean ends = requests.areOverruled() || isUntouched() || isOver();
+    boolean ends = requests.areOverruled() || isUntouched() || isFinished();
     if (!same || comesBack || ends) {
       return false;
     }
@@ -101,23 +101,23 @@ final class Fence {
 
   /** Whether all requests were withdrawn before any power command was sent. */
   private boolean isUntouched() {
-    return requests.stop().equals(Optional.of(Ending.CANCELLED)) && orders.areNone();
+    return requests.stop().equals(Optional.of(Ending.CANCELLED)) && commands.isEmpty();
   }
 
   /** Whether the request can still be withdrawn without side effects. */
-  boolean isInTime(long number) {
+  boolean canWithdraw(long number) {
     return requests.want(number)
         && !requests.areOverruled()
-        && orders.areNone()
+        && commands.isEmpty()
         && confirmed.isEmpty();
   }
 
   private void withdraw(long number, Incarnation heard) {
-    if (!isInTime(number)) {
+    if (!canWithdraw(number)) {
       requests.withdraw(number, heard);
     } else if (requests.numbers().size() > 1) {
       requests.remove(number);
-      FenceOutcome alone = report.withdrawn(life(), now);
+      FenceOutcome alone = report.withdrawn(incarnation(), now);
       effects.accept(new FenceEffect.Finished(List.of(number), alone));
     } else {
       requests.withdraw(number, Incarnation.UNKNOWN);
@@ -127,8 +127,8 @@ final class Fence {
 
   /** Cancels the running device calls if no power command has been sent. */
   private void endIdleCalls() {
-    if (orders.areNone()) {
-      calls.giveUp("canceled before any power command was sent");
+    if (commands.isEmpty()) {
+      calls.abortAll("canceled before any power command was sent");
     }
   }
 
@@ -137,8 +137,8 @@ final class Fence {
   }
 
   /** The incarnation that this fence is for. */
-  Incarnation life() {
-    return powerOff.life();
+  Incarnation incarnation() {
+    return powerOff.incarnation();
   }
 
   /** Whether the node was confirmed off. */
@@ -146,7 +146,7 @@ final class Fence {
     return confirmed.isPresent();
   }
 
-  boolean isOver() {
+  boolean isFinished() {
     return over;
   }
 
@@ -156,27 +156,27 @@ final class Fence {
     now = at;
     switch (event) {
       case FenceEvent.Withdrawn e when requests.have(e.number()) -> withdraw(e.number(), e.back());
-      case FenceEvent.BrokenOff e when requests.have(e.number()) -> {
+      case FenceEvent.Aborted e when requests.have(e.number()) -> {
         requests.stop(Ending.BROKEN_OFF, e.why());
-        calls.giveUp("interrupted: " + e.why());
+        calls.abortAll("interrupted: " + e.why());
       }
       case FenceEvent.Closed ignored when stage().compareTo(FenceStage.SWITCHING_OFF) < 0 -> {
         requests.withdrawAll();
         endIdleCalls();
       }
-      case FenceEvent.AboutToOrder e when calls.areWaitingFor(e.call()) ->
-          calls.aboutToOrder(e.call());
+      case FenceEvent.AboutToPowerOff e when calls.areWaitingFor(e.call()) ->
+          calls.aboutToPowerOff(e.call());
       case FenceEvent.Answered e when calls.areWaitingFor(e.call()) -> {
         report.add(e.attempt());
         calls.answered(e.call(), e.attempt());
-        if (calls.areOver()) {
-          conclude(calls.devices());
+        if (calls.areFinished()) {
+          handleResults(calls.devices());
         }
       }
       default -> {}
     }
-    powerOff.answerThoseAboutToOrder(now);
-    while (calls.areOver() && advance()) {
+    powerOff.answerPowerOffRequests(now);
+    while (calls.areFinished() && advance()) {
       // Advance until the fence must wait for a device or a timer.
     }
   }
@@ -186,10 +186,10 @@ final class Fence {
   }
 
   /** The times at which this fence may need a wakeup. */
-  Stream<MonoTime> moments() {
+  Stream<MonoTime> wakeupTimes() {
     return Stream.concat(
         Stream.of(powerOn.map(PowerOnPhase::notBefore).orElse(powerOff.notBefore())),
-        powerOff.moments(now));
+        powerOff.wakeupTimes(now));
   }
 
   /** Performs the next due action. Returns false if there is none. */
@@ -197,16 +197,16 @@ final class Fence {
     return switch (stage()) {
       case BEHIND -> begin();
       case DELAYED, SWITCHING_OFF, LATE, VERIFYING -> powerOff.advance(now);
-      case SWITCHING_ON -> switchOn(powerOn.orElseThrow());
+      case SWITCHING_ON -> powerOn(powerOn.orElseThrow());
       case OVER -> false;
     };
   }
 
   /** Handles the results after all called devices have answered. */
-  private void conclude(List<FenceDevice> devices) {
+  private void handleResults(List<FenceDevice> devices) {
     switch (stage()) {
-      case DELAYED, SWITCHING_OFF, LATE, VERIFYING -> powerOff.conclude(devices, now);
-      case SWITCHING_ON -> orderedOn(devices);
+      case DELAYED, SWITCHING_OFF, LATE, VERIFYING -> powerOff.handleResults(devices, now);
+      case SWITCHING_ON -> powerOnAnswered(devices);
       case BEHIND, OVER -> throw new IllegalStateException("no device was called: " + stage());
     }
   }
@@ -214,55 +214,55 @@ final class Fence {
   // ---- off -------------------------------------------------------------------------------------
 
   private boolean begin() {
-    if (former.isPresent() && !former.get().isOver()) {
+    if (former.isPresent() && !former.get().isFinished()) {
       return false;
     }
     former.ifPresent(f ->
-        orders.takeOver(f.orders, f.confirmed.isPresent(), f.requests.mode() == FenceMode.REBOOT));
+        commands.takeOver(f.commands, f.confirmed.isPresent(), f.requests.mode() == FenceMode.REBOOT));
     if (isOnOnly()) {
-      beginSwitchingOn(PowerOnPhase.powerLevels(request.levels()).orElse(request.levels()));
+      beginPowerOn(PowerOnPhase.powerLevels(request.levels()).orElse(request.levels()));
     } else if (request.levels().isEmpty()) {
-      finish(report.inVain(life(), "the node has no fence device", now));
+      finish(report.unconfirmed(incarnation(), "the node has no fence device", now));
     } else {
-      powerOff.begin(this::confirm, this::notOff);
+      powerOff.begin(this::confirm, this::finishUnconfirmed);
     }
     return true;
   }
 
   private void confirm(List<FenceDevice> devices) {
-    orders.owePower(devices);
+    commands.addForPowerOn(devices);
     report.confirmedBy(devices);
     requests.settleMode();
     boolean returns = !requests.areOverruled() && requests.mode() == FenceMode.REBOOT;
-    FenceOutcome soFar = report.off(life(), returns ? OnPhase.PENDING : OnPhase.NOT_ASKED, "", now);
+    FenceOutcome soFar = report.off(incarnation(), returns ? OnPhase.PENDING : OnPhase.NOT_ASKED, "", now);
     confirmed = Optional.of(soFar);
     effects.accept(new FenceEffect.OffConfirmed(requests.numbers(), soFar));
     if (returns) {
-      beginSwitchingOn(PowerOnPhase.levelsAfterFence(request.levels(), orders));
+      beginPowerOn(PowerOnPhase.levelsAfterFence(request.levels(), commands));
     } else {
-      finish(report.off(life(), OnPhase.NOT_ASKED, "; it stays off", now));
+      finish(report.off(incarnation(), OnPhase.NOT_ASKED, "; it stays off", now));
     }
   }
 
   /** Ends an unconfirmed fence. If it was canceled, restores any power that it may have cut. */
-  private void notOff() {
-    orders.owePower(orders.open());
+  private void finishUnconfirmed() {
+    commands.addForPowerOn(commands.open());
     requests.settleMode();
-    boolean returns = report.endingInVain() == Ending.CANCELLED && requests.mode() != FenceMode.OFF;
-    if (returns && !orders.toSwitchOn().isEmpty()) {
-      beginSwitchingOn(List.of(orders.toSwitchOn()));
+    boolean returns = report.unconfirmedEnding() == Ending.CANCELLED && requests.mode() != FenceMode.OFF;
+    if (returns && !commands.toPowerOn().isEmpty()) {
+      beginPowerOn(List.of(commands.toPowerOn()));
     } else {
-      finish(report.inVain(life(), report.whyInVain(), now));
+      finish(report.unconfirmed(incarnation(), report.whyUnconfirmed(), now));
     }
   }
 
   // ---- on --------------------------------------------------------------------------------------
 
-  private void beginSwitchingOn(List<List<FenceDevice>> devices) {
-    powerOn = Optional.of(new PowerOnPhase(devices, orders, orders.earliestPowerOn(now)));
+  private void beginPowerOn(List<List<FenceDevice>> devices) {
+    powerOn = Optional.of(new PowerOnPhase(devices, commands, commands.earliestPowerOn(now)));
   }
 
-  private boolean switchOn(PowerOnPhase phase) {
+  private boolean powerOn(PowerOnPhase phase) {
     if (phase.isEmpty()) {
       finishOn(true);
     } else if (requests.areOverruled() || (isOnOnly() && requests.areStopped())) {
@@ -275,7 +275,7 @@ final class Fence {
     return true;
   }
 
-  private void orderedOn(List<FenceDevice> devices) {
+  private void powerOnAnswered(List<FenceDevice> devices) {
     boolean on = devices.stream().allMatch(d -> calls.has(d, Cause.ON_CONFIRMED));
     MonoTime retryAt = now.plus(settings.lastBackOff());
     PowerOnPhase.Next next = powerOn.orElseThrow().answered(on, now, retryAt, requests.deadline());
@@ -285,7 +285,7 @@ final class Fence {
   }
 
   private void finishOn(boolean on) {
-    finish(report.afterPowerOn(life(), powerOn.orElseThrow(), on, now));
+    finish(report.afterPowerOn(incarnation(), powerOn.orElseThrow(), on, now));
   }
 
   private void finish(FenceOutcome outcome) {

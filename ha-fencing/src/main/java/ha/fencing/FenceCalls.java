@@ -46,12 +46,12 @@ final class FenceCalls {
   }
 
   /** Fails all outstanding calls with the given reason. */
-  void giveUp(String why) {
-    waiting.keySet().forEach(call -> effects.accept(new FenceEffect.GiveUp(call, why)));
+  void abortAll(String why) {
+    waiting.keySet().forEach(call -> effects.accept(new FenceEffect.AbortCall(call, why)));
   }
 
   /** Whether all calls have finished. */
-  boolean areOver() {
+  boolean areFinished() {
     return waiting.isEmpty();
   }
 
@@ -65,13 +65,13 @@ final class FenceCalls {
     answers.put(attempt.device(), attempt.result().cause());
   }
 
-  void aboutToOrder(long call) {
+  void aboutToPowerOff(long call) {
     aboutToOrder.add(call);
   }
 
   /** Grants or denies the pending requests for permission to power off. Returns their devices. */
-  List<FenceDevice> mayOrder(boolean wanted) {
-    aboutToOrder.forEach(call -> effects.accept(new FenceEffect.MayOrder(call, wanted)));
+  List<FenceDevice> decidePowerOff(boolean wanted) {
+    aboutToOrder.forEach(call -> effects.accept(new FenceEffect.PowerOffDecision(call, wanted)));
     List<FenceDevice> asked = aboutToOrder.stream().map(waiting::get).toList();
     aboutToOrder.clear();
     return asked;

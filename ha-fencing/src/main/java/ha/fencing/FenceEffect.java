@@ -11,7 +11,7 @@ import java.util.List;
 public sealed interface FenceEffect {
   /**
    * Call a device, and reply with {@link FenceEvent.Answered} no later than shortly after {@code
-   * within}. Send {@link FenceEvent.AboutToOrder} before each power-off command.
+   * within}. Send {@link FenceEvent.AboutToPowerOff} before each power-off command.
    *
    * @param number the call ID
    * @param level the fence level, starting at 1
@@ -20,10 +20,10 @@ public sealed interface FenceEffect {
       implements FenceEffect {}
 
   /** Abort the call, and immediately report it as failed with this reason. */
-  record GiveUp(long call, String why) implements FenceEffect {}
+  record AbortCall(long call, String why) implements FenceEffect {}
 
-  /** The answer to {@link FenceEvent.AboutToOrder}; it may come much later. */
-  record MayOrder(long call, boolean wanted) implements FenceEffect {}
+  /** The answer to {@link FenceEvent.AboutToPowerOff}; it may come much later. */
+  record PowerOffDecision(long call, boolean wanted) implements FenceEffect {}
 
   /** Call {@link FenceProgress#offConfirmed} for these requests. */
   record OffConfirmed(List<Long> requests, FenceOutcome soFar) implements FenceEffect {}
@@ -31,6 +31,6 @@ public sealed interface FenceEffect {
   /** Call {@link FenceProgress#finished} for these requests. */
   record Finished(List<Long> requests, FenceOutcome outcome) implements FenceEffect {}
 
-  /** Send {@link FenceEvent.Woken} at that moment. */
+  /** Send {@link FenceEvent.TimerFired} at that moment. */
   record WakeAt(MonoTime moment) implements FenceEffect {}
 }

@@ -19,16 +19,16 @@ public sealed interface FenceEvent {
   record Withdrawn(long number, Incarnation back) implements FenceEvent {}
 
   /** The node was confirmed off by other means. This ends the fence for all merged requests. */
-  record BrokenOff(long number, String why) implements FenceEvent {}
+  record Aborted(long number, String why) implements FenceEvent {}
 
   /** A device asks for permission immediately before it sends a power-off command. */
-  record AboutToOrder(long call) implements FenceEvent {}
+  record AboutToPowerOff(long call) implements FenceEvent {}
 
   /** A device call has finished, timed out or been aborted. */
   record Answered(long call, FenceAttempt attempt) implements FenceEvent {}
 
   /** The time of a {@link FenceEffect.WakeAt} has arrived. */
-  record Woken() implements FenceEvent {}
+  record TimerFired() implements FenceEvent {}
 
   /** The fencer is closing. Fences that are still waiting to power off are withdrawn. */
   record Closed() implements FenceEvent {}

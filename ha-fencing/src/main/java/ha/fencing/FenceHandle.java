@@ -23,5 +23,5 @@ public interface FenceHandle {
    *
    * @param why the reason, for messages
    */
-  void breakOff(String why);
+  void abort(String why);
 }

@@ -49,8 +49,8 @@ public final class FenceMachine {
   }
 
   /** Whether the request can still be withdrawn without side effects. */
-  public boolean isInTime(long request) {
-    return fences.stream().anyMatch(fence -> fence.isInTime(request));
+  public boolean canWithdraw(long request) {
+    return fences.stream().anyMatch(fence -> fence.canWithdraw(request));
   }
 
   /** Processes an event and returns the effects to execute. */
@@ -59,12 +59,12 @@ public final class FenceMachine {
     if (event instanceof FenceEvent.Requested requested) {
       request(requested, now);
     }
-    if (event instanceof FenceEvent.AboutToOrder(long call)
+    if (event instanceof FenceEvent.AboutToPowerOff(long call)
         && fences.stream().noneMatch(fence -> fence.isWaitingFor(call))) {
-      effects.add(new FenceEffect.MayOrder(call, false));
+      effects.add(new FenceEffect.PowerOffDecision(call, false));
     }
     fences.forEach(fence -> fence.step(event, now));
-    fences.removeIf(Fence::isOver);
+    fences.removeIf(Fence::isFinished);
     wake(now);
     return List.copyOf(effects);
   }
@@ -73,15 +73,15 @@ public final class FenceMachine {
     FenceRequest request = requested.request();
     Node node =
         nodes.computeIfAbsent(request.node(), name -> new Node(new PowerOffLimit(settings)));
-    node.latest.filter(Fence::isConfirmed).ifPresent(fence -> node.confirmedOff = fence.life());
-    Optional<Fence> latest = node.latest.filter(fence -> !fence.isOver());
+    node.latest.filter(Fence::isConfirmed).ifPresent(fence -> node.confirmedOff = fence.incarnation());
+    Optional<Fence> latest = node.latest.filter(fence -> !fence.isFinished());
     Incarnation newest =
-        latest.filter(fence -> !fence.isOnOnly()).map(Fence::life).orElse(node.confirmedOff);
+        latest.filter(fence -> !fence.isOnOnly()).map(Fence::incarnation).orElse(node.confirmedOff);
     if (newest.newerThan(request.incarnation())) {
       refuse(requested, newest);
       return;
     }
-    if (latest.isPresent() && latest.get().joins(requested, now)) {
+    if (latest.isPresent() && latest.get().tryMerge(requested, now)) {
       return;
     }
     latest.ifPresent(Fence::supersede);
@@ -113,7 +113,7 @@ public final class FenceMachine {
   /** Schedules a wakeup for the next due action, unless it is already scheduled. */
   private void wake(MonoTime now) {
     Optional<MonoTime> next =
-        fences.stream().flatMap(Fence::moments).filter(now::before).min(MonoTime::compareTo);
+        fences.stream().flatMap(Fence::wakeupTimes).filter(now::before).min(MonoTime::compareTo);
     if (next.isPresent() && !next.equals(alarm.filter(now::before))) {
       alarm = next;
       effects.add(new FenceEffect.WakeAt(next.get()));

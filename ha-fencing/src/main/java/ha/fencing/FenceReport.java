@@ -27,17 +27,17 @@ final class FenceReport {
 
   private final FenceRequest request;
   private final MergedRequests requests;
-  private final PowerOffOrders orders;
+  private final PowerOffCommands commands;
   private final MonoTime began;
   private final List<FenceAttempt> attempts = new ArrayList<>();
   private List<FenceDevice> by = List.of();
   private Optional<String> limit = Optional.empty();
 
   FenceReport(
-      FenceRequest request, MergedRequests requests, PowerOffOrders orders, MonoTime began) {
+      FenceRequest request, MergedRequests requests, PowerOffCommands commands, MonoTime began) {
     this.request = request;
     this.requests = requests;
-    this.orders = orders;
+    this.commands = commands;
     this.began = began;
   }
 
@@ -55,13 +55,13 @@ final class FenceReport {
   }
 
   /** The outcome to report if the fence ends now without confirmation. */
-  Ending endingInVain() {
+  Ending unconfirmedEnding() {
     return requests.stop().orElse(limit.isPresent() ? Ending.LIMITED : Ending.FAILED);
   }
 
   /** Whether this fence may have cut the power, as opposed to finding the node off. */
   private boolean poweredOff() {
-    return orders.areTakenOver()
+    return commands.areTakenOver()
         || attempts.stream()
             .anyMatch(a -> a.step() == Step.OFF && a.result().cause().mayHaveActed());
   }
@@ -84,12 +84,12 @@ final class FenceReport {
     return latest.isEmpty() ? "timed out before any attempt" : String.join("; ", latest.values());
   }
 
-  /** The reason for {@link #endingInVain}. */
-  String whyInVain() {
-    return switch (endingInVain()) {
+  /** The reason for {@link #unconfirmedEnding}. */
+  String whyUnconfirmed() {
+    return switch (unconfirmedEnding()) {
       case BROKEN_OFF, SUPERSEDED -> requests.whyStopped();
       case CANCELLED ->
-          orders.areNone()
+          commands.isEmpty()
               ? "canceled before any power command was sent"
               : "canceled after the power command was sent";
       case LIMITED -> limit.orElseThrow();
@@ -103,51 +103,51 @@ final class FenceReport {
   }
 
   /** The node is off; {@code more} is added to the text. */
-  FenceOutcome off(Incarnation life, OnPhase on, String more, MonoTime now) {
-    return outcome(life, Ending.CONFIRMED, on, offText() + more, now);
+  FenceOutcome off(Incarnation incarnation, OnPhase on, String more, MonoTime now) {
+    return outcome(incarnation, Ending.CONFIRMED, on, offText() + more, now);
   }
 
   /** For one of several merged requests, which was withdrawn in time. */
-  FenceOutcome withdrawn(Incarnation life, MonoTime now) {
+  FenceOutcome withdrawn(Incarnation incarnation, MonoTime now) {
     String text = "was not fenced: the request was canceled";
-    return outcome(life, Ending.CANCELLED, OnPhase.NOT_ASKED, text, now);
+    return outcome(incarnation, Ending.CANCELLED, OnPhase.NOT_ASKED, text, now);
   }
 
-  FenceOutcome inVain(Incarnation life, String why, MonoTime now) {
+  FenceOutcome unconfirmed(Incarnation incarnation, String why, MonoTime now) {
     String what = request.mode() == FenceMode.ON ? "was not powered on: " : "was not fenced: ";
-    return outcome(life, endingInVain(), OnPhase.NOT_ASKED, what + why, now);
+    return outcome(incarnation, unconfirmedEnding(), OnPhase.NOT_ASKED, what + why, now);
   }
 
-  FenceOutcome afterPowerOn(Incarnation life, PowerOnPhase phase, boolean on, MonoTime now) {
+  FenceOutcome afterPowerOn(Incarnation incarnation, PowerOnPhase phase, boolean on, MonoTime now) {
     if (!by.isEmpty()) {
       String failure =
           requests.areOverruled()
               ? "; it stays off: " + requests.whyStopped()
               : "; the power-on failed: " + failures();
       return off(
-          life, on ? OnPhase.DONE : OnPhase.FAILED, on ? "; powered on again" : failure, now);
+          incarnation, on ? OnPhase.DONE : OnPhase.FAILED, on ? "; powered on again" : failure, now);
     }
     if (request.mode() != FenceMode.ON) {
-      return inVain(life, whyInVain() + "; " + failures(), now);
+      return unconfirmed(incarnation, whyUnconfirmed() + "; " + failures(), now);
     }
     if (!on) {
-      return inVain(life, whyInVain(), now);
+      return unconfirmed(incarnation, whyUnconfirmed(), now);
     }
     by = phase.isEmpty() ? by : phase.devices();
     String text =
         phase.isEmpty() ? "was isolated, not powered off" : "is powered on, confirmed by " + BY;
-    return outcome(life, Ending.CONFIRMED, OnPhase.DONE, text, now);
+    return outcome(incarnation, Ending.CONFIRMED, OnPhase.DONE, text, now);
   }
 
   private FenceOutcome outcome(
-      Incarnation life, Ending ending, OnPhase on, String text, MonoTime now) {
+      Incarnation incarnation, Ending ending, OnPhase on, String text, MonoTime now) {
     Duration took = now.since(began);
     String names = by.stream().map(d -> d.id().value()).collect(Collectors.joining(" and "));
     String summary =
         "%s %s after %d ms".formatted(request.node(), text.replace(BY, names), took.toMillis());
     return new FenceOutcome(
         request.node(),
-        life,
+        incarnation,
         requests.mode(),
         ending,
         by.stream().map(FenceDevice::id).toList(),

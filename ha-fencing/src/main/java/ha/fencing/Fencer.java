@@ -1,7 +1,7 @@
 package ha.fencing;
 
 import ha.fencing.FenceAttempt.Step;
-import ha.fencing.NodeCheck.DeviceCheck;
+import ha.fencing.NodeDeviceChecks.DeviceCheck;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceDevice;
@@ -91,52 +91,52 @@ public final class Fencer implements AutoCloseable {
     @Override
     public boolean cancel(Incarnation back) {
       synchronized (Fencer.this) {
-        boolean inTime = machine.isInTime(number);
+        boolean inTime = machine.canWithdraw(number);
         step(new FenceEvent.Withdrawn(number, back));
         return inTime;
       }
     }
 
     @Override
-    public void breakOff(String why) {
-      step(new FenceEvent.BrokenOff(number, why));
+    public void abort(String why) {
+      step(new FenceEvent.Aborted(number, why));
     }
   }
 
   private synchronized void step(FenceEvent event) {
     List<FenceEffect> effects = machine.step(event, new MonoTime(System.nanoTime()));
-    thread.execute(() -> effects.forEach(this::carryOut));
+    thread.execute(() -> effects.forEach(this::execute));
   }
 
-  private void carryOut(FenceEffect effect) {
+  private void execute(FenceEffect effect) {
     switch (effect) {
       case FenceEffect.Call call -> call(call);
-      case FenceEffect.GiveUp(long call, String why) -> {
+      case FenceEffect.AbortCall(long call, String why) -> {
         DeviceCall given = calls.remove(call);
         if (given != null) {
-          given.giveUp(why);
+          given.abort(why);
         }
       }
-      case FenceEffect.MayOrder(long call, boolean wanted) -> {
+      case FenceEffect.PowerOffDecision(long call, boolean wanted) -> {
         CompletableFuture<Boolean> waiting = aboutToOrder.remove(call);
         if (waiting != null) {
           waiting.complete(wanted);
         }
       }
       case FenceEffect.OffConfirmed(List<Long> numbers, FenceOutcome soFar) ->
-          numbers.forEach(number -> tell(listeners.get(number), l -> l.offConfirmed(soFar)));
+          numbers.forEach(number -> notifyListener(listeners.get(number), l -> l.offConfirmed(soFar)));
       case FenceEffect.Finished(List<Long> numbers, FenceOutcome outcome) -> {
         LOG.info("{}", outcome.summary());
-        numbers.forEach(number -> tell(listeners.remove(number), l -> l.finished(outcome)));
+        numbers.forEach(number -> notifyListener(listeners.remove(number), l -> l.finished(outcome)));
       }
       case FenceEffect.WakeAt(MonoTime moment) ->
           CompletableFuture.delayedExecutor(
                   moment.nanos() - System.nanoTime(), TimeUnit.NANOSECONDS, thread)
-              .execute(() -> step(new FenceEvent.Woken()));
+              .execute(() -> step(new FenceEvent.TimerFired()));
     }
   }
 
-  private static void tell(@Nullable FenceProgress listener, Consumer<FenceProgress> what) {
+  private static void notifyListener(@Nullable FenceProgress listener, Consumer<FenceProgress> what) {
     try {
       if (listener != null) {
         what.accept(listener);
@@ -174,15 +174,15 @@ public final class Fencer implements AutoCloseable {
     FenceDevice device = call.device();
     return switch (call.step()) {
       case WATCH, VERIFY -> device.status(call.target(), limit);
-      case OFF -> device.off(call.target(), limit, () -> mayOrder(call.number()));
+      case OFF -> device.off(call.target(), limit, () -> mayPowerOff(call.number()));
       case ON -> device.on(call.target(), limit);
     };
   }
 
-  private boolean mayOrder(long call) {
+  private boolean mayPowerOff(long call) {
     CompletableFuture<Boolean> answer = new CompletableFuture<>();
     aboutToOrder.put(call, answer);
-    thread.execute(() -> step(new FenceEvent.AboutToOrder(call)));
+    thread.execute(() -> step(new FenceEvent.AboutToPowerOff(call)));
     try {
       return answer.get();
     } catch (InterruptedException e) {
@@ -197,7 +197,7 @@ public final class Fencer implements AutoCloseable {
    * Checks whether a node could be fenced now. Queries all devices in parallel without changing the
    * power state. Blocks until they answer or time out.
    */
-  public NodeCheck check(NodeName node, List<List<FenceDevice>> levels, Deadline deadline) {
+  public NodeDeviceChecks check(NodeName node, List<List<FenceDevice>> levels, Deadline deadline) {
     Target target = new Target(node, Incarnation.UNKNOWN);
     Map<DeviceId, DeviceCall> begun = new HashMap<>();
     List<Supplier<DeviceCheck>> checks = new ArrayList<>();
@@ -220,7 +220,7 @@ public final class Fencer implements AutoCloseable {
         });
       }
     }
-    return new NodeCheck(node, checks.stream().map(Supplier::get).toList());
+    return new NodeDeviceChecks(node, checks.stream().map(Supplier::get).toList());
   }
 
   /**

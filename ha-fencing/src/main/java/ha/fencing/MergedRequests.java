@@ -133,7 +133,7 @@ final class MergedRequests {
   }
 
   /** The latest incarnation with which the node has returned during this fence. */
-  Incarnation heard() {
+  Incarnation returnedIncarnation() {
     return heard;
   }
 }

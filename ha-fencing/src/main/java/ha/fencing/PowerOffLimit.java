@@ -16,9 +16,9 @@ import java.util.Optional;
 final class PowerOffLimit {
   private final FencerSettings settings;
   private final Deque<MonoTime> spent = new ArrayDeque<>();
-  private Optional<Order> unconfirmed = Optional.empty();
+  private Optional<SentCommand> unconfirmed = Optional.empty();
 
-  private record Order(MonoTime at, Incarnation life, String result, int inARow) {}
+  private record SentCommand(MonoTime at, Incarnation life, String result, int inARow) {}
 
   PowerOffLimit(FencerSettings settings) {
     this.settings = settings;
@@ -29,7 +29,7 @@ final class PowerOffLimit {
    *
    * @param anew true for the first level of a pass; later levels follow a failure without a pause
    */
-  Optional<String> objection(Incarnation life, boolean anew, MonoTime now) {
+  Optional<String> objection(Incarnation incarnation, boolean anew, MonoTime now) {
     Duration window = settings.window();
     while (!spent.isEmpty() && now.since(spent.getFirst()).compareTo(window) >= 0) {
       spent.removeFirst();
@@ -40,11 +40,11 @@ final class PowerOffLimit {
               + next(spent.getFirst().plus(window), now));
     }
     return unconfirmed
-        .filter(last -> anew && last.life.equals(life) && now.before(last.at.plus(pause(last))))
+        .filter(last -> anew && last.life.equals(incarnation) && now.before(last.at.plus(pause(last))))
         .map(last -> last.result + next(last.at.plus(pause(last)), now));
   }
 
-  private Duration pause(Order last) {
+  private Duration pause(SentCommand last) {
     double first = (double) settings.firstBackOff().toMillis();
     double share = (double) Math.min(last.inARow, spent.size()) / settings.offsPerWindow();
     return Duration.ofMillis(
@@ -58,10 +58,10 @@ final class PowerOffLimit {
   }
 
   /** Records a power-off command that may have been sent. */
-  void spend(Incarnation life, String result, MonoTime now) {
+  void record(Incarnation incarnation, String result, MonoTime now) {
     spent.addLast(now);
-    int before = unconfirmed.map(Order::inARow).orElse(0);
-    unconfirmed = Optional.of(new Order(now, life, result, before + 1));
+    int before = unconfirmed.map(SentCommand::inARow).orElse(0);
+    unconfirmed = Optional.of(new SentCommand(now, incarnation, result, before + 1));
   }
 
   /** Resets the backoff after the node was confirmed off. */

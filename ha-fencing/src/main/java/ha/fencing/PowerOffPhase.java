@@ -22,10 +22,10 @@ final class PowerOffPhase {
   private final FencerSettings settings;
   private final PowerOffLimit budget;
   private final FenceCalls calls;
-  private final PowerOffOrders orders;
+  private final PowerOffCommands commands;
   private final FenceReport report;
   private final FenceLevels levels;
-  private final PowerWatch watch;
+  private final PowerPolling polling;
   private final PowerOffTiming timing;
   private final OffReadings verifications = new OffReadings();
   private Consumer<List<FenceDevice>> onConfirmed = _ -> {};
@@ -49,7 +49,7 @@ final class PowerOffPhase {
       FencerSettings settings,
       PowerOffLimit budget,
       FenceCalls calls,
-      PowerOffOrders orders,
+      PowerOffCommands commands,
       FenceReport report,
       MonoTime now) {
     this.request = request;
@@ -57,11 +57,11 @@ final class PowerOffPhase {
     this.settings = settings;
     this.budget = budget;
     this.calls = calls;
-    this.orders = orders;
+    this.commands = commands;
     this.report = report;
     this.life = request.incarnation();
     this.levels = new FenceLevels(request.levels(), settings);
-    this.watch = new PowerWatch(settings);
+    this.polling = new PowerPolling(settings);
     this.now = now;
     this.notBefore = now;
     this.timing = new PowerOffTiming(requests, now);
@@ -82,7 +82,7 @@ final class PowerOffPhase {
     return stage;
   }
 
-  Incarnation life() {
+  Incarnation incarnation() {
     return life;
   }
 
@@ -92,23 +92,23 @@ final class PowerOffPhase {
   }
 
   /** The other times at which this phase may need a wakeup. */
-  Stream<MonoTime> moments(MonoTime at) {
+  Stream<MonoTime> wakeupTimes(MonoTime at) {
     return Stream.of(requests.inTurn(at), timing.sendAt(at), timing.loginAt(), requests.deadline());
   }
 
   /** The last check before each power-off: it must still be wanted, and in this node's turn. */
-  void answerThoseAboutToOrder(MonoTime at) {
+  void answerPowerOffRequests(MonoTime at) {
     now = at;
     boolean wanted = !requests.areStopped();
-    if (wanted && !watch.saysOff() && now.before(timing.sendAt(now))) {
-      if (orders.areNone() && timing.isTooEarly(now)) {
-        calls.mayOrder(false);
+    if (wanted && !polling.isSustainedOff() && now.before(timing.sendAt(now))) {
+      if (commands.isEmpty() && timing.isTooEarly(now)) {
+        calls.decidePowerOff(false);
       }
       return;
     }
-    for (FenceDevice device : calls.mayOrder(wanted)) {
+    for (FenceDevice device : calls.decidePowerOff(wanted)) {
       if (wanted) {
-        orders.give(device.id(), now.plus(settings.lateness()));
+        commands.permit(device.id(), now.plus(settings.lateness()));
       }
     }
   }
@@ -117,8 +117,8 @@ final class PowerOffPhase {
   boolean advance(MonoTime at) {
     now = at;
     return switch (stage) {
-      case DELAYED -> watch();
-      case SWITCHING_OFF -> switchOff();
+      case DELAYED -> poll();
+      case SWITCHING_OFF -> powerOff();
       case LATE -> awaitLate();
       case VERIFYING -> verifyAgain();
       case BEHIND, SWITCHING_ON, OVER -> throw new IllegalStateException("not started: " + stage);
@@ -126,11 +126,11 @@ final class PowerOffPhase {
   }
 
   /** Handles the results after all called devices have answered. */
-  void conclude(List<FenceDevice> devices, MonoTime at) {
+  void handleResults(List<FenceDevice> devices, MonoTime at) {
     now = at;
     switch (stage) {
-      case DELAYED -> watched(devices);
-      case SWITCHING_OFF -> orderedOff(devices);
+      case DELAYED -> polled(devices);
+      case SWITCHING_OFF -> powerOffAnswered(devices);
       case VERIFYING -> verified(devices);
       case LATE -> readLate();
       case BEHIND, SWITCHING_ON, OVER -> throw new IllegalStateException("not started: " + stage);
@@ -138,16 +138,16 @@ final class PowerOffPhase {
   }
 
   private void call(Step step, List<FenceDevice> devices, Duration longest) {
-    heardBefore = requests.heard();
+    heardBefore = requests.returnedIncarnation();
     calls.begin(levels.number(), step, devices, longest);
   }
 
   /** Reads the power while no power-off may be sent: the node may be off already. */
-  private boolean watch() {
+  private boolean poll() {
     boolean waits = now.before(timing.loginAt());
     if (requests.areStopped() || (!waits && !now.before(requests.deadline()))) {
-      awaitOrders();
-    } else if (watch.saysOff() || !(waits || (watch.isUndecided() && isLimited()))) {
+      awaitPendingCommands();
+    } else if (polling.isSustainedOff() || !(waits || (polling.isUndecided() && isLimited()))) {
       stage = FenceStage.SWITCHING_OFF;
       timing.loginStarted();
     } else if (now.before(notBefore)) {
@@ -163,19 +163,19 @@ final class PowerOffPhase {
     return true;
   }
 
-  private void watched(List<FenceDevice> devices) {
+  private void polled(List<FenceDevice> devices) {
     timing.readingEnded(calls.areOff(devices), now);
-    notBefore = now.plus(watch.add(calls, devices, now));
-    if (watch.saysOff() && orders.open().containsAll(devices)) {
+    notBefore = now.plus(polling.add(calls, devices, now));
+    if (polling.isSustainedOff() && commands.open().containsAll(devices)) {
       off(devices);
     }
   }
 
-  private boolean switchOff() {
+  private boolean powerOff() {
     if (requests.areStopped()
         || !now.before(requests.deadline())
-        || (!watch.saysOff() && isLimited())) {
-      awaitOrders();
+        || (!polling.isSustainedOff() && isLimited())) {
+      awaitPendingCommands();
     } else {
       call(Step.OFF, levels.devices(), levels.share(requests.deadline().since(now)));
     }
@@ -186,15 +186,15 @@ final class PowerOffPhase {
     return report.limited(budget.objection(life, levels.number() == 1, now));
   }
 
-  private void orderedOff(List<FenceDevice> devices) {
-    watch.clear();
+  private void powerOffAnswered(List<FenceDevice> devices) {
+    polling.clear();
     if (calls.any(cause -> cause == Cause.ALREADY_OFF)) {
-      orders.effectWasNotSeen();
+      commands.effectWasNotSeen();
     }
-    orders.owePower(devices.stream().filter(d -> calls.has(d, Cause.OFF_CONFIRMED)).toList());
-    if (!orders.areNone() && calls.any(Cause::mayHaveActed)) {
-      orders.leaveOpen(devices);
-      budget.spend(life, report.failures(), now);
+    commands.addForPowerOn(devices.stream().filter(d -> calls.has(d, Cause.OFF_CONFIRMED)).toList());
+    if (!commands.isEmpty() && calls.any(Cause::mayHaveActed)) {
+      commands.markPending(devices);
+      budget.record(life, report.failures(), now);
     }
     if (!calls.areOff(devices)) {
       nextLevel();
@@ -207,7 +207,7 @@ final class PowerOffPhase {
 
   /** With several power supplies, the node is off only if all are off at the same time. */
   private void verify(List<FenceDevice> devices) {
-    orders.owePower(devices);
+    commands.addForPowerOn(devices);
     stage = FenceStage.VERIFYING;
     verifications.clear();
     call(Step.VERIFY, devices, settings.readTimeout());
@@ -257,11 +257,11 @@ final class PowerOffPhase {
    * Waits for pending power-off commands. A device may execute one late, and a node that rejoined
    * in the meantime would then lose power.
    */
-  private void awaitOrders() {
+  private void awaitPendingCommands() {
     stage = FenceStage.LATE;
-    notBefore = now.plus(settings.watchInterval()).min(orders.end());
-    watch.clear();
-    if (orders.open().isEmpty() || !now.before(orders.end())) {
+    notBefore = now.plus(settings.watchInterval()).min(commands.end());
+    polling.clear();
+    if (commands.open().isEmpty() || !now.before(commands.end())) {
       onUnconfirmed.run();
     }
   }
@@ -269,9 +269,9 @@ final class PowerOffPhase {
   private void readLate() {
     Optional<List<FenceDevice>> level = request.levels().stream().filter(calls::areOff).findFirst();
     if (level.isPresent()) {
-      watched(level.get());
+      polled(level.get());
     } else {
-      awaitOrders();
+      awaitPendingCommands();
     }
   }
 
@@ -283,14 +283,14 @@ final class PowerOffPhase {
     } else if (now.before(notBefore)) {
       return false;
     } else {
-      call(Step.WATCH, orders.open(), settings.readTimeout());
+      call(Step.WATCH, commands.open(), settings.readTimeout());
     }
     return true;
   }
 
   /** Handles a reading of off. If a newer incarnation has appeared, reads the power again. */
   private void off(List<FenceDevice> devices) {
-    if (requests.heard().newerThan(life)) {
+    if (requests.returnedIncarnation().newerThan(life)) {
       verify(devices);
     } else {
       confirm(devices);

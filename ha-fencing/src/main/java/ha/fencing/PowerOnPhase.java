@@ -15,18 +15,18 @@ final class PowerOnPhase {
   }
 
   private final List<List<FenceDevice>> levels;
-  private final PowerOffOrders orders;
+  private final PowerOffCommands commands;
   private int level = 1;
   private MonoTime notBefore;
 
   /** Skips devices that isolate the node. The node unfences itself after it has joined. */
-  PowerOnPhase(List<List<FenceDevice>> devices, PowerOffOrders orders, MonoTime notBefore) {
+  PowerOnPhase(List<List<FenceDevice>> devices, PowerOffCommands commands, MonoTime notBefore) {
     this.levels =
         devices.stream()
             .map(all -> all.stream().filter(d -> !d.unfences()).toList())
             .filter(all -> !all.isEmpty())
             .toList();
-    this.orders = orders;
+    this.commands = commands;
     this.notBefore = notBefore;
   }
 
@@ -44,11 +44,11 @@ final class PowerOnPhase {
    * attempt may have cut the power without confirming it, so the power devices are used instead.
    */
   static List<List<FenceDevice>> levelsAfterFence(
-      List<List<FenceDevice>> levels, PowerOffOrders orders) {
-    boolean onlyReset = orders.toSwitchOn().stream().noneMatch(FenceDevice::readsPower);
+      List<List<FenceDevice>> levels, PowerOffCommands commands) {
+    boolean onlyReset = commands.toPowerOn().stream().noneMatch(FenceDevice::readsPower);
     Optional<List<List<FenceDevice>>> power = powerLevels(levels).filter(_ -> onlyReset);
-    power.ifPresent(_ -> orders.effectWasNotSeen());
-    return power.orElse(List.of(orders.toSwitchOn()));
+    power.ifPresent(_ -> commands.effectWasNotSeen());
+    return power.orElse(List.of(commands.toPowerOn()));
   }
 
   boolean isEmpty() {
@@ -74,8 +74,8 @@ final class PowerOnPhase {
    */
   Next answered(boolean on, MonoTime now, MonoTime retryAt, MonoTime deadline) {
     if (on) {
-      notBefore = retryAt.min(orders.end());
-      return orders.mayRepeat(now) ? Next.RETRY : Next.DONE;
+      notBefore = retryAt.min(commands.end());
+      return commands.mayRepeat(now) ? Next.RETRY : Next.DONE;
     }
     if (level < levels.size()) {
       level++;

@@ -89,17 +89,17 @@ class CanaryTest {
           device("fence_dummy", Map.of("status_file-file", "state-name"), directory);
       for (boolean refused : List.of(false, true)) {
         rig.faults(BmcFaults.of(f -> f.wrongPassword = refused));
-        Story story = new Story();
+        RecordingListener listener = new RecordingListener();
         fencer.fence(
-            Story.request(
+            RecordingListener.request(
                 said.length() + 1,
                 FenceMode.REBOOT,
                 Duration.ZERO,
                 // A refused fence is retried until the timeout; an accepted one returns early.
                 Duration.ofSeconds(refused ? 3 : 45),
                 List.of(ipmi, dummy)),
-            story);
-        said.append(story.end());
+            listener);
+        said.append(listener.end());
       }
       said.append(ipmi).append(dummy);
     } finally {

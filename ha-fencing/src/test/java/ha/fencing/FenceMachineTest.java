@@ -30,7 +30,7 @@ class FenceMachineTest {
   }
 
   @Test
-  void whoIsWithdrawnDuringTheDelayWasNeverTouched() {
+  void withdrawalDuringTheDelaySendsNoCommand() {
     fencer.request(1, 7, FenceMode.REBOOT, Duration.ofSeconds(10), Turns.ANY_TIME, "one");
     fencer.pass(Duration.ofSeconds(5));
     assertThat(fencer.withdraw(1, 7)).isTrue();
@@ -40,7 +40,7 @@ class FenceMachineTest {
 
   /** The power-off completes, and also ends the incarnation that was reachable before it. */
   @Test
-  void whoIsWithdrawnTooLateIsSwitchedOnAgain() {
+  void lateWithdrawalPowersTheNodeOnAgain() {
     fencer.request(1, 7, FenceMode.OFF, "one");
     fencer.pass(Duration.ofMillis(150));
     assertThat(fencer.withdraw(1, 8)).isFalse();
@@ -72,7 +72,7 @@ class FenceMachineTest {
   }
 
   @Test
-  void whoIsWantedOffAgainMeanwhileIsOrderedOffAgain() {
+  void newRequestMeanwhileRepeatsThePowerOff() {
     fencer.mood("one", Mood.LYING);
     fencer.request(1, 7, FenceMode.OFF, "one");
     fencer.pass(Duration.ofSeconds(1));
@@ -88,7 +88,7 @@ class FenceMachineTest {
 
   /** The link flaps while the device does not answer. */
   @Test
-  void whoWasWithdrawnInTimeIsNotSuperseded() {
+  void requestWithdrawnInTimeIsNotSuperseded() {
     fencer.mood("one", Mood.SILENT);
     fencer.request(1, 7, FenceMode.OFF, "one");
     fencer.pass(Duration.ofSeconds(1));
@@ -104,7 +104,7 @@ class FenceMachineTest {
 
   /** The second request inherits the first one's power-off, and its pending power-on. */
   @Test
-  void whoTakesAFencesPlaceTakesOverWhatItOwes() {
+  void supersedingFenceInheritsThePendingPowerOn() {
     fencer.mood("one", Mood.LATE);
     fencer.request(1, 7, FenceMode.REBOOT, "one");
     fencer.pass(Duration.ofSeconds(1));
@@ -121,7 +121,7 @@ class FenceMachineTest {
   }
 
   @Test
-  void earlierLifeIsNotFencedForALaterOne() {
+  void earlierIncarnationIsNotFencedForALaterOne() {
     fencer.request(1, 8, FenceMode.REBOOT, "one");
     fencer.pass(LONG);
     fencer.news();
@@ -188,7 +188,7 @@ class FenceMachineTest {
   }
 
   @Test
-  void ordersInVainDelayNeitherTheNextLevelNorTheFenceOfALaterLife() {
+  void failedCommandsDelayNeitherTheNextLevelNorTheFenceOfALaterIncarnation() {
     fencer.mood("one", Mood.LYING);
     askEachMinute(1, 10);
     fencer.request(11, 8, FenceMode.OFF, "one", "two");
@@ -198,8 +198,8 @@ class FenceMachineTest {
 
   @Test
   void fencesThatWorkedDoNotLengthenThePauseAfterOneThatFails() {
-    for (int life = 1; life <= 7; life++) {
-      fencer.request(life, life, FenceMode.REBOOT, "one");
+    for (int incarnation = 1; incarnation <= 7; incarnation++) {
+      fencer.request(incarnation, incarnation, FenceMode.REBOOT, "one");
       fencer.pass(Duration.ofMinutes(1));
     }
     fencer.mood("one", Mood.FAILING);
@@ -229,7 +229,7 @@ class FenceMachineTest {
 
   /** Accounts are locked after some logins with a wrong password. */
   @Test
-  void whatOnlyAPersonCanMendIsTriedSeldom() {
+  void permanentFailureIsRetriedRarely() {
     fencer.mood("one", Mood.REFUSING);
     fencer.request(1, 7, FenceMode.OFF, "one");
     fencer.pass(LONG);
@@ -239,7 +239,7 @@ class FenceMachineTest {
 
   /** The peer's device may have recovered at the same moment. */
   @Test
-  void whoseDeviceWasSilentWaitsForItsTurn() {
+  void fenceWaitsForItsTurnAfterADeviceTimeout() {
     Turns turns = Turns.of(0, Duration.ofSeconds(3), NONE);
     fencer.mood("one", Mood.SILENT);
     fencer.request(1, 7, FenceMode.OFF, NONE, turns, "one");
@@ -250,18 +250,18 @@ class FenceMachineTest {
   }
 
   @Test
-  void whoIsKnownToBeOffIsLeftAlone() {
+  void nodeThatIsKnownToBeOffIsLeftAlone() {
     fencer.mood("one", Mood.LYING);
     fencer.request(1, 7, FenceMode.REBOOT, "one");
     fencer.pass(Duration.ofSeconds(1));
-    fencer.step(new FenceEvent.BrokenOff(1, "ann says so"));
+    fencer.step(new FenceEvent.Aborted(1, "ann says so"));
     fencer.pass(LONG);
     assertThat(fencer.news()).containsExactly("0.1 order one", "1.0 end [1] BROKEN_OFF NOT_ASKED");
   }
 
   /** The node must be known to be healthy before it regains disk access. */
   @Test
-  void whatCutsOffFromDisksIsLeftToTheNode() {
+  void unfencingIsLeftToTheNode() {
     fencer.request(1, 7, FenceMode.REBOOT, "one fabric");
     fencer.pass(LONG);
     assertThat(fencer.isOn("one")).isTrue();
@@ -270,7 +270,7 @@ class FenceMachineTest {
   }
 
   @Test
-  void whatHasSwitchedNothingEndsWithTheDaemon() {
+  void fenceThatSentNoCommandEndsWithTheDaemon() {
     fencer.request(1, 7, FenceMode.REBOOT, Duration.ofSeconds(3), Turns.ANY_TIME, "one");
     fencer.step(new FenceEvent.Closed());
     fencer.pass(LONG);

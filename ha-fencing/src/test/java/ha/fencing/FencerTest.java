@@ -14,7 +14,7 @@ import ha.fencing.ipmi.IpmiSettings;
 import ha.fencing.ipmi.Rig;
 import ha.fencing.ipmi.sim.BmcFaults;
 import ha.fencing.ipmi.sim.BmcFaults.Reply;
-import ha.fencing.ipmi.wire.Codes;
+import ha.fencing.ipmi.wire.IpmiCodes;
 import ha.model.DeviceId;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -80,45 +80,45 @@ class FencerTest {
 
   /** The BMC has accepted the command, but its later report of "off" must be ignored. */
   @Test
-  void anAttemptUnderWayIsBrokenOffAtOnce() {
+  void runningAttemptIsAbortedImmediately() {
     first.faults(BmcFaults.lyingOne());
     FenceDevice patient = new IpmiDevice(new DeviceId("patient"), first.settings("admin"));
-    Story story = new Story();
+    RecordingListener listener = new RecordingListener();
     FenceHandle handle =
-        fencer.fence(Story.request(7, FenceMode.REBOOT, NONE, LONG, List.of(patient)), story);
+        fencer.fence(RecordingListener.request(7, FenceMode.REBOOT, NONE, LONG, List.of(patient)), listener);
     await().until(() -> first.bmc.powerCommands() == 1);
     assertThat(handle.cancel(Incarnation.UNKNOWN)).isFalse();
 
     long from = System.nanoTime();
-    handle.breakOff("ann says that bob is off");
+    handle.abort("ann says that bob is off");
 
-    FenceOutcome end = story.end();
+    FenceOutcome end = listener.end();
     assertThat(Duration.ofNanos(System.nanoTime() - from)).isLessThan(Duration.ofSeconds(5));
     assertThat(end.ending()).isEqualTo(Ending.BROKEN_OFF);
     assertThat(end.summary()).contains("ann says that bob is off");
     assertThat(end.attempts().getLast().result().detail()).contains("interrupted");
     first.power.powerOff();
-    assertThat(story.off).isNotDone();
+    assertThat(listener.off).isNotDone();
     // The BMC is available immediately, and the node's next incarnation can be fenced.
     first.faults(BmcFaults.NONE);
     first.power.powerOn();
-    assertThat(fence(Story.request(8, FenceMode.OFF, NONE, LONG, List.of(one))).end().confirmed())
+    assertThat(fence(RecordingListener.request(8, FenceMode.OFF, NONE, LONG, List.of(one))).end().confirmed())
         .isTrue();
   }
 
-  private Story fence(FenceRequest request) {
-    Story story = new Story();
-    fencer.fence(request, story);
-    return story;
+  private RecordingListener fence(FenceRequest request) {
+    RecordingListener listener = new RecordingListener();
+    fencer.fence(request, listener);
+    return listener;
   }
 
   @Test
   void rebootConfirmsOffBeforeItSwitchesOn() {
-    Story story = fence(Story.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)));
-    FenceOutcome off = story.off.join();
+    RecordingListener listener = fence(RecordingListener.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)));
+    FenceOutcome off = listener.off.join();
     assertThat(off.on()).isEqualTo(OnPhase.PENDING);
     assertThat(off.confirmedBy()).containsExactly(one.id());
-    FenceOutcome end = story.end();
+    FenceOutcome end = listener.end();
     assertThat(end.confirmed()).isTrue();
     assertThat(end.on()).isEqualTo(OnPhase.DONE);
     assertThat(first.power.offs()).isEqualTo(1);
@@ -136,7 +136,7 @@ class FencerTest {
                 (proxy, method, arguments) ->
                     method.getName().equals("unfences") ? true : method.invoke(two, arguments));
     FenceOutcome end =
-        fence(Story.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one, fabric))).end();
+        fence(RecordingListener.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one, fabric))).end();
     assertThat(end.confirmed()).isTrue();
     assertThat(first.power.isOn()).isTrue();
     assertThat(second.power.isOn()).isFalse();
@@ -144,7 +144,7 @@ class FencerTest {
 
   @Test
   void offStaysOff() {
-    FenceOutcome end = fence(Story.request(7, FenceMode.OFF, NONE, LONG, List.of(one))).end();
+    FenceOutcome end = fence(RecordingListener.request(7, FenceMode.OFF, NONE, LONG, List.of(one))).end();
     assertThat(end.confirmed()).isTrue();
     assertThat(end.on()).isEqualTo(OnPhase.NOT_ASKED);
     assertThat(first.power.isOn()).isFalse();
@@ -153,9 +153,9 @@ class FencerTest {
   @Test
   void onSwitchesOn() {
     first.power.powerOff();
-    Story story = fence(Story.request(7, FenceMode.ON, NONE, LONG, List.of(one)));
-    assertThat(story.end().confirmed()).isTrue();
-    assertThat(story.off).isNotDone();
+    RecordingListener listener = fence(RecordingListener.request(7, FenceMode.ON, NONE, LONG, List.of(one)));
+    assertThat(listener.end().confirmed()).isTrue();
+    assertThat(listener.off).isNotDone();
     assertThat(first.power.isOn()).isTrue();
   }
 
@@ -164,20 +164,20 @@ class FencerTest {
   void onIsTriedUntilTheDeadline() {
     first.power.powerOff();
     first.faults(BmcFaults.deadOne());
-    Story story = fence(Story.request(7, FenceMode.ON, NONE, LONG, List.of(one)));
-    await().during(Duration.ofMillis(1300)).until(() -> !story.finished.isDone());
+    RecordingListener listener = fence(RecordingListener.request(7, FenceMode.ON, NONE, LONG, List.of(one)));
+    await().during(Duration.ofMillis(1300)).until(() -> !listener.finished.isDone());
     first.faults(BmcFaults.NONE);
-    assertThat(story.end().confirmed()).isTrue();
+    assertThat(listener.end().confirmed()).isTrue();
     assertThat(first.power.isOn()).isTrue();
   }
 
   @Test
   void severalSuppliesAreAllOffThenAllOn() {
-    Story story = fence(Story.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one, two)));
-    FenceOutcome off = story.off.join();
+    RecordingListener listener = fence(RecordingListener.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one, two)));
+    FenceOutcome off = listener.off.join();
     assertThat(off.confirmedBy()).containsExactly(one.id(), two.id());
     assertThat(off.attempts()).extracting(FenceAttempt::step).contains(Step.VERIFY);
-    assertThat(story.end().on()).isEqualTo(OnPhase.DONE);
+    assertThat(listener.end().on()).isEqualTo(OnPhase.DONE);
     assertThat(first.power.offs() + second.power.offs()).isEqualTo(2);
     assertThat(first.power.isOn() && second.power.isOn()).isTrue();
   }
@@ -186,7 +186,7 @@ class FencerTest {
   void oneSupplyOfTwoIsNotEnough() {
     second.faults(BmcFaults.lyingOne());
     FenceOutcome end =
-        fence(Story.request(7, FenceMode.OFF, NONE, Duration.ofSeconds(2), List.of(one, two)))
+        fence(RecordingListener.request(7, FenceMode.OFF, NONE, Duration.ofSeconds(2), List.of(one, two)))
             .end();
     assertThat(end.confirmed()).isFalse();
     assertThat(end.confirmedBy()).isEmpty();
@@ -196,7 +196,7 @@ class FencerTest {
   void nextLevelIsTriedAfterAFailure() {
     first.faults(BmcFaults.deadOne());
     FenceOutcome end =
-        fence(Story.request(7, FenceMode.OFF, NONE, LONG, List.of(one), List.of(two))).end();
+        fence(RecordingListener.request(7, FenceMode.OFF, NONE, LONG, List.of(one), List.of(two))).end();
     assertThat(end.confirmedBy()).containsExactly(two.id());
     assertThat(end.attempts())
         .extracting(a -> a.result().cause())
@@ -206,17 +206,17 @@ class FencerTest {
   @Test
   void aBmcThatComesBackIsTriedAgainUntilTheDeadline() {
     first.faults(BmcFaults.deadOne());
-    Story story = fence(Story.request(7, FenceMode.OFF, NONE, LONG, List.of(one)));
-    await().during(Duration.ofMillis(1300)).until(() -> !story.finished.isDone());
+    RecordingListener listener = fence(RecordingListener.request(7, FenceMode.OFF, NONE, LONG, List.of(one)));
+    await().during(Duration.ofMillis(1300)).until(() -> !listener.finished.isDone());
     first.faults(BmcFaults.NONE);
-    assertThat(story.end().confirmed()).isTrue();
+    assertThat(listener.end().confirmed()).isTrue();
   }
 
   @Test
   void failureSaysWhyPerDevice() {
     first.faults(BmcFaults.of(f -> f.wrongPassword = true));
     FenceOutcome end =
-        fence(Story.request(7, FenceMode.OFF, NONE, Duration.ofSeconds(4), List.of(one))).end();
+        fence(RecordingListener.request(7, FenceMode.OFF, NONE, Duration.ofSeconds(4), List.of(one))).end();
     assertThat(end.ending()).isEqualTo(Ending.FAILED);
     // The last attempt may have been cut short.
     assertThat(end.summary())
@@ -231,9 +231,9 @@ class FencerTest {
   /** Failed readings do not count toward the power-off limit, so a later fence still works. */
   @Test
   void onlyPowerCommandsCountAsOffs() {
-    first.faults(BmcFaults.answering(Reply.POWER_STATE, Codes.UNSPECIFIED));
+    first.faults(BmcFaults.answering(Reply.POWER_STATE, IpmiCodes.UNSPECIFIED));
     FenceRequest request =
-        Story.request(7, FenceMode.OFF, NONE, Duration.ofSeconds(2), List.of(one));
+        RecordingListener.request(7, FenceMode.OFF, NONE, Duration.ofSeconds(2), List.of(one));
     FenceOutcome end = fence(request).end();
     assertThat(end.ending()).isEqualTo(Ending.FAILED);
     assertThat(end.attempts()).hasSizeGreaterThan(3);
@@ -245,7 +245,7 @@ class FencerTest {
   void alreadyOffEndsTheDelay() {
     first.power.powerOff();
     FenceOutcome end =
-        fence(Story.request(7, FenceMode.OFF, Duration.ofSeconds(20), LONG, List.of(one))).end();
+        fence(RecordingListener.request(7, FenceMode.OFF, Duration.ofSeconds(20), LONG, List.of(one))).end();
     assertThat(end.confirmed()).isTrue();
     assertThat(end.took()).isLessThan(Duration.ofSeconds(10));
     assertThat(end.summary()).contains(FenceFact.OFF_BEFORE);
@@ -254,14 +254,14 @@ class FencerTest {
 
   @Test
   void nothingIsSwitchedDuringTheDelayAndItCanBeCancelled() {
-    Story story = new Story();
+    RecordingListener listener = new RecordingListener();
     FenceHandle handle =
         fencer.fence(
-            Story.request(7, FenceMode.OFF, Duration.ofSeconds(20), LONG, List.of(one)), story);
+            RecordingListener.request(7, FenceMode.OFF, Duration.ofSeconds(20), LONG, List.of(one)), listener);
     await().during(Duration.ofMillis(300)).until(() -> first.bmc.powerCommands() == 0);
     assertThat(handle.cancel(Incarnation.UNKNOWN)).isTrue();
-    assertThat(story.end().ending()).isEqualTo(Ending.CANCELLED);
-    assertThat(story.off).isNotDone();
+    assertThat(listener.end().ending()).isEqualTo(Ending.CANCELLED);
+    assertThat(listener.off).isNotDone();
     assertThat(handle.cancel(Incarnation.UNKNOWN)).isFalse();
     assertThat(first.power.isOn()).isTrue();
   }
@@ -269,28 +269,28 @@ class FencerTest {
   @Test
   void afterTheDelayCancelComesTooLate() {
     first.faults(BmcFaults.lyingOne());
-    Story story = new Story();
+    RecordingListener listener = new RecordingListener();
     FenceHandle handle =
         fencer.fence(
-            Story.request(
+            RecordingListener.request(
                 7, FenceMode.OFF, Duration.ofMillis(100), Duration.ofSeconds(3), List.of(one)),
-            story);
+            listener);
     await().until(() -> first.bmc.powerCommands() == 1);
     assertThat(handle.cancel(Incarnation.UNKNOWN)).isFalse();
-    assertThat(story.end().ending()).isEqualTo(Ending.CANCELLED);
+    assertThat(listener.end().ending()).isEqualTo(Ending.CANCELLED);
   }
 
   /** The node returned while its BMC was unreachable, and must not be fenced later. */
   @Test
   void cancelDuringAttemptsThatReachNothingEndsThem() {
     first.faults(BmcFaults.deadOne());
-    Story story = new Story();
+    RecordingListener listener = new RecordingListener();
     FenceHandle handle =
-        fencer.fence(Story.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)), story);
+        fencer.fence(RecordingListener.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)), listener);
     await().pollDelay(Duration.ofMillis(500)).until(() -> true);
     handle.cancel(Incarnation.UNKNOWN);
 
-    assertThat(story.end().ending()).isEqualTo(Ending.CANCELLED);
+    assertThat(listener.end().ending()).isEqualTo(Ending.CANCELLED);
     first.faults(BmcFaults.NONE);
     await().during(Duration.ofSeconds(1)).until(() -> first.power.offs() == 0);
   }
@@ -298,16 +298,16 @@ class FencerTest {
   /** The link flaps while the BMC is unreachable. The second loss needs its own result. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
-  void whoAsksAgainIsServedHoweverOftenTheFirstWasWithdrawn(int times) {
+  void newRequestIsServedHoweverOftenTheFirstWasWithdrawn(int times) {
     first.faults(BmcFaults.deadOne());
-    FenceRequest request = Story.request(7, FenceMode.OFF, NONE, LONG, List.of(one));
-    Story once = new Story();
+    FenceRequest request = RecordingListener.request(7, FenceMode.OFF, NONE, LONG, List.of(one));
+    RecordingListener once = new RecordingListener();
     FenceHandle handle = fencer.fence(request, once);
     await().pollDelay(Duration.ofMillis(300)).until(() -> true);
     for (int i = 0; i < times; i++) {
       assertThat(handle.cancel(Incarnation.UNKNOWN)).isEqualTo(i == 0);
     }
-    Story again = fence(request);
+    RecordingListener again = fence(request);
     assertThat(once.end().ending()).isEqualTo(Ending.CANCELLED);
     first.faults(BmcFaults.NONE);
 
@@ -316,14 +316,14 @@ class FencerTest {
 
   /** A switch restarts: the BMC is unreachable, and the node is lost and returns twice. */
   @Test
-  void whoIsBackIsNotSwitchedOffWhenItsControllerAnswersAgain() {
+  void returnedNodeIsNotPoweredOffWhenItsBmcAnswersAgain() {
     first.faults(BmcFaults.deadOne());
-    FenceRequest request = Story.request(7, FenceMode.OFF, NONE, LONG, List.of(one));
-    Story once = new Story();
+    FenceRequest request = RecordingListener.request(7, FenceMode.OFF, NONE, LONG, List.of(one));
+    RecordingListener once = new RecordingListener();
     FenceHandle handle = fencer.fence(request, once);
     await().pollDelay(Duration.ofMillis(300)).until(() -> true);
     handle.cancel(Incarnation.UNKNOWN);
-    Story twice = new Story();
+    RecordingListener twice = new RecordingListener();
     FenceHandle again = fencer.fence(request, twice);
     again.cancel(Incarnation.UNKNOWN);
     first.faults(BmcFaults.NONE);
@@ -335,9 +335,9 @@ class FencerTest {
 
   @Test
   void sameIncarnationIsMergedAndTheShorterDelayHolds() {
-    Story patient =
-        fence(Story.request(7, FenceMode.REBOOT, Duration.ofSeconds(20), LONG, List.of(one)));
-    Story hasty = fence(Story.request(7, FenceMode.OFF, NONE, LONG, List.of(one)));
+    RecordingListener patient =
+        fence(RecordingListener.request(7, FenceMode.REBOOT, Duration.ofSeconds(20), LONG, List.of(one)));
+    RecordingListener hasty = fence(RecordingListener.request(7, FenceMode.OFF, NONE, LONG, List.of(one)));
     assertThat(hasty.end().confirmed()).isTrue();
     assertThat(patient.end().confirmed()).isTrue();
     // OFF takes precedence, so that a caller who requested it never finds the node on.
@@ -348,23 +348,23 @@ class FencerTest {
 
   @Test
   void oneOfTwoMergedRequestsIsWithdrawnAlone() {
-    Story story = new Story();
+    RecordingListener listener = new RecordingListener();
     FenceRequest request =
-        Story.request(7, FenceMode.OFF, Duration.ofMillis(500), LONG, List.of(one));
-    fencer.fence(request, story);
-    Story other = new Story();
+        RecordingListener.request(7, FenceMode.OFF, Duration.ofMillis(500), LONG, List.of(one));
+    fencer.fence(request, listener);
+    RecordingListener other = new RecordingListener();
     FenceHandle handle = fencer.fence(request, other);
     assertThat(handle.cancel(Incarnation.UNKNOWN)).isTrue();
     assertThat(other.end().ending()).isEqualTo(Ending.CANCELLED);
-    assertThat(story.end().confirmed()).isTrue();
+    assertThat(listener.end().confirmed()).isTrue();
   }
 
   @Test
   void laterIncarnationTakesOverAndIsProvedByItself() {
     first.faults(BmcFaults.of(f -> f.powerDropDelay = Duration.ofMillis(800)));
-    Story old = fence(Story.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)));
+    RecordingListener old = fence(RecordingListener.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)));
     await().until(() -> first.bmc.powerCommands() == 1);
-    Story young = fence(Story.request(8, FenceMode.OFF, NONE, LONG, List.of(one)));
+    RecordingListener young = fence(RecordingListener.request(8, FenceMode.OFF, NONE, LONG, List.of(one)));
     assertThat(young.end().confirmed()).isTrue();
     assertThat(young.end().incarnation().number()).isEqualTo(8);
     assertThat(old.end().incarnation().number()).isEqualTo(7);
@@ -374,9 +374,9 @@ class FencerTest {
   @Test
   void earlierIncarnationIsRefused() {
     assertThat(
-            fence(Story.request(8, FenceMode.REBOOT, NONE, LONG, List.of(one))).end().confirmed())
+            fence(RecordingListener.request(8, FenceMode.REBOOT, NONE, LONG, List.of(one))).end().confirmed())
         .isTrue();
-    FenceOutcome stale = fence(Story.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one))).end();
+    FenceOutcome stale = fence(RecordingListener.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one))).end();
     assertThat(stale.ending()).isEqualTo(Ending.STALE);
     assertThat(first.power.offs()).isEqualTo(1);
   }
@@ -386,14 +386,14 @@ class FencerTest {
   @EnumSource(
       value = FenceMode.class,
       names = {"OFF", "REBOOT"})
-  void whoIsSwitchedOffAlthoughItIsBackIsSwitchedOnAgain(FenceMode mode) {
+  void returnedNodeThatIsPoweredOffIsPoweredOnAgain(FenceMode mode) {
     first.faults(BmcFaults.of(f -> f.powerDropDelay = Duration.ofMillis(800)));
-    Story story = new Story();
-    FenceHandle handle = fencer.fence(Story.request(7, mode, NONE, LONG, List.of(one)), story);
+    RecordingListener listener = new RecordingListener();
+    FenceHandle handle = fencer.fence(RecordingListener.request(7, mode, NONE, LONG, List.of(one)), listener);
     await().until(() -> first.bmc.powerCommands() == 1);
     assertThat(handle.cancel(new Incarnation(8))).isFalse();
 
-    FenceOutcome end = story.end();
+    FenceOutcome end = listener.end();
     assertThat(end.confirmed()).isTrue();
     assertThat(end.incarnation()).as("the life that was heard before").hasToString("8");
     assertThat(end.on()).isEqualTo(OnPhase.DONE);
@@ -402,13 +402,13 @@ class FencerTest {
 
   /** A superseding request inherits the pending power-on. */
   @Test
-  void whatASupersededRequestLeftOffIsSwitchedOnByTheNext() {
+  void nextRequestPowersOnAfterASupersededOne() {
     first.faults(BmcFaults.of(f -> f.powerDropDelay = Duration.ofMillis(800)));
-    fence(Story.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)));
+    fence(RecordingListener.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)));
     await().until(() -> first.bmc.powerCommands() == 1);
-    Story next = new Story();
+    RecordingListener next = new RecordingListener();
     FenceHandle handle =
-        fencer.fence(Story.request(8, FenceMode.REBOOT, NONE, LONG, List.of(one)), next);
+        fencer.fence(RecordingListener.request(8, FenceMode.REBOOT, NONE, LONG, List.of(one)), next);
     handle.cancel(new Incarnation(8));
 
     assertThat(next.end().ending()).isEqualTo(Ending.CANCELLED);
@@ -419,20 +419,20 @@ class FencerTest {
   @Test
   void offsPerHourAreLimited() {
     for (int i = 1; i <= 3; i++) {
-      FenceRequest request = Story.request(i, FenceMode.REBOOT, NONE, LONG, List.of(one));
+      FenceRequest request = RecordingListener.request(i, FenceMode.REBOOT, NONE, LONG, List.of(one));
       assertThat(fence(request).end().confirmed()).isTrue();
     }
-    FenceOutcome end = fence(Story.request(4, FenceMode.REBOOT, NONE, LONG, List.of(one))).end();
+    FenceOutcome end = fence(RecordingListener.request(4, FenceMode.REBOOT, NONE, LONG, List.of(one))).end();
     assertThat(end.ending()).isEqualTo(Ending.LIMITED);
     assertThat(first.power.offs()).isEqualTo(3);
   }
 
   /** The peer's device may have recovered at the same moment. */
   @Test
-  void whoseDeviceDidNotAnswerAtFirstWaitsForItsTurn() {
+  void fenceWaitsForItsTurnIfTheDeviceDidNotAnswerAtFirst() {
     first.faults(BmcFaults.deadOne());
     Duration hour = Duration.ofHours(1);
-    Story story = new Story();
+    RecordingListener listener = new RecordingListener();
     FenceHandle handle =
         fencer.fence(
             new FenceRequest(
@@ -444,19 +444,19 @@ class FencerTest {
                 new Turns(hour, hour, hour, Turns.PROMPT),
                 LONG,
                 "a test"),
-            story);
+            listener);
     await().during(Turns.PROMPT).until(() -> first.power.offs() == 0);
     first.faults(BmcFaults.NONE);
     await().during(Duration.ofSeconds(1)).until(() -> first.bmc.powerCommands() == 0);
 
     assertThat(handle.cancel(new Incarnation(7))).isTrue();
-    assertThat(story.end().ending()).isEqualTo(Ending.CANCELLED);
+    assertThat(listener.end().ending()).isEqualTo(Ending.CANCELLED);
     assertThat(first.power.offs()).isZero();
   }
 
   @Test
   void noDeviceMeansNoFence() {
-    FenceOutcome end = fence(Story.request(7, FenceMode.OFF, NONE, LONG, List.of())).end();
+    FenceOutcome end = fence(RecordingListener.request(7, FenceMode.OFF, NONE, LONG, List.of())).end();
     assertThat(end.ending()).isEqualTo(Ending.FAILED);
     assertThat(end.summary()).contains("no fence device");
   }
@@ -464,8 +464,8 @@ class FencerTest {
   @Test
   void oneSlowTargetDoesNotHoldUpAnother() {
     first.faults(BmcFaults.deadOne());
-    Story slow = fence(Story.request(7, FenceMode.OFF, NONE, LONG, List.of(one)));
-    Story quick = new Story();
+    RecordingListener slow = fence(RecordingListener.request(7, FenceMode.OFF, NONE, LONG, List.of(one)));
+    RecordingListener quick = new RecordingListener();
     fencer.fence(
         new FenceRequest(
             new NodeName("carol"),
@@ -486,11 +486,11 @@ class FencerTest {
   @Test
   void checkChangesNothing() {
     List<List<FenceDevice>> levels = List.of(List.of(one), List.of(two));
-    NodeCheck check = fencer.check(new NodeName("bob"), levels, Deadline.after(LONG));
-    assertThat(check.allWell()).isTrue();
+    NodeDeviceChecks check = fencer.check(new NodeName("bob"), levels, Deadline.after(LONG));
+    assertThat(check.allWork()).isTrue();
     second.faults(BmcFaults.of(f -> f.wrongPassword = true));
-    NodeCheck worse = fencer.check(new NodeName("bob"), levels, Deadline.after(LONG));
-    assertThat(worse.allWell()).isFalse();
+    NodeDeviceChecks worse = fencer.check(new NodeName("bob"), levels, Deadline.after(LONG));
+    assertThat(worse.allWork()).isFalse();
     assertThat(first.bmc.powerCommands() + second.bmc.powerCommands()).isZero();
   }
 }

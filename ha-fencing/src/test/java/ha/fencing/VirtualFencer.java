@@ -1,6 +1,6 @@
 package ha.fencing;
 
-import ha.fencing.FenceEvent.AboutToOrder;
+import ha.fencing.FenceEvent.AboutToPowerOff;
 import ha.fencing.device.Cause;
 import ha.fencing.device.FenceDevice;
 import ha.fencing.device.FenceResult;
@@ -93,12 +93,12 @@ final class VirtualFencer {
   }
 
   /** Each string in {@code levels} lists the devices of one level, separated by spaces. */
-  void request(long number, long life, FenceMode mode, String... levels) {
-    request(number, life, mode, Duration.ZERO, Turns.ANY_TIME, levels);
+  void request(long number, long incarnation, FenceMode mode, String... levels) {
+    request(number, incarnation, mode, Duration.ZERO, Turns.ANY_TIME, levels);
   }
 
   void request(
-      long number, long life, FenceMode mode, Duration delay, Turns turns, String... levels) {
+      long number, long incarnation, FenceMode mode, Duration delay, Turns turns, String... levels) {
     List<List<FenceDevice>> devices = new ArrayList<>();
     for (String level : levels) {
       devices.add(List.of(level.split(" ")).stream().map(this::device).toList());
@@ -108,7 +108,7 @@ final class VirtualFencer {
             number,
             new FenceRequest(
                 new NodeName("bob"),
-                new Incarnation(life),
+                new Incarnation(incarnation),
                 mode,
                 devices,
                 delay,
@@ -119,7 +119,7 @@ final class VirtualFencer {
 
   /** Withdraws a request, and returns whether that was in time. */
   boolean withdraw(long number, long heard) {
-    boolean inTime = machine.isInTime(number);
+    boolean inTime = machine.canWithdraw(number);
     step(new FenceEvent.Withdrawn(number, new Incarnation(heard)));
     return inTime;
   }
@@ -183,9 +183,9 @@ final class VirtualFencer {
         calls.put(call.number(), call);
         begin(call);
       }
-      case FenceEffect.GiveUp(long call, String why) ->
+      case FenceEffect.AbortCall(long call, String why) ->
           later(Duration.ZERO, () -> answer(call, FenceResult.failed(Cause.FAILED, why)));
-      case FenceEffect.MayOrder(long call, boolean wanted) -> {
+      case FenceEffect.PowerOffDecision(long call, boolean wanted) -> {
         if (wanted) {
           switchOff(call);
         } else {
@@ -199,7 +199,7 @@ final class VirtualFencer {
         requests.forEach(request -> ends.put(request, outcome));
       }
       case FenceEffect.WakeAt(MonoTime moment) ->
-          later(moment.since(now), () -> step(new FenceEvent.Woken()));
+          later(moment.since(now), () -> step(new FenceEvent.TimerFired()));
     }
   }
 
@@ -219,7 +219,7 @@ final class VirtualFencer {
     } else if (mood(number) == Mood.REFUSING) {
       later(WORK, () -> answer(number, FenceResult.failed(Cause.BAD_PASSWORD, "refused")));
     } else if (call.step() == FenceAttempt.Step.OFF) {
-      later(login, () -> step(new AboutToOrder(number)));
+      later(login, () -> step(new AboutToPowerOff(number)));
       later(call.within(), () -> answer(number, FenceResult.failed(Cause.UNREACHABLE, "late")));
     } else if (login.compareTo(WORK) > 0 && login.compareTo(call.within()) > 0) {
       later(call.within(), () -> answer(number, FenceResult.failed(Cause.UNREACHABLE, "late")));

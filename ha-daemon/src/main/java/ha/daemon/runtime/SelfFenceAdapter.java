@@ -12,7 +12,7 @@ import ha.daemon.selffence.NodeWatchdog;
 import ha.daemon.selffence.WatchdogFacts;
 import ha.daemon.selffence.WatchdogPromise;
 import ha.daemon.selffence.WatchdogSearch;
-import ha.fencing.watchdog.Countdown;
+import ha.fencing.watchdog.ArmedWatchdog;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -57,7 +57,7 @@ final class SelfFenceAdapter {
             config.runDirectory(),
             (command, deadline) ->
                 CommandRunner.system(CommandJournal.none()).run(command, deadline),
-            Countdown::probe);
+            ArmedWatchdog::probe);
     watchdog = watchdog(config, search, blackBox);
     disks = new FenceDisks(node, incarnation);
   }

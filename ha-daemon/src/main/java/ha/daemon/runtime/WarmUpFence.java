@@ -60,7 +60,7 @@ final class WarmUpFence implements FenceDevice {
         case FenceEffect.Finished end -> heard.add(FenceOutcomes.finished(end.outcome()));
         case FenceEffect.WakeAt wake when open.isEmpty() -> {
           time = time.max(wake.moment());
-          open.addAll(machine.step(new FenceEvent.Woken(), time));
+          open.addAll(machine.step(new FenceEvent.TimerFired(), time));
         }
         case FenceEffect ignored -> {}
       }

@@ -2,7 +2,7 @@ package ha.daemon.selffence;
 
 import ha.fencing.FenceTopology;
 import ha.fencing.disk.DiskDeviceFactory;
-import ha.fencing.disk.DiskWatch;
+import ha.fencing.disk.DiskSlotPoller;
 import ha.model.Incarnation;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
@@ -19,7 +19,7 @@ import java.util.TreeSet;
 public final class FenceDisks {
   private final NodeName self;
   private final Incarnation first;
-  private final TreeMap<Path, DiskWatch> watches = new TreeMap<>();
+  private final TreeMap<Path, DiskSlotPoller> watches = new TreeMap<>();
 
   /**
    * @param first the incarnation that this daemon started with
@@ -48,17 +48,17 @@ public final class FenceDisks {
           }
           return gone;
         });
-    wanted.forEach(path -> watches.computeIfAbsent(path, p -> new DiskWatch(p, self, first)));
+    wanted.forEach(path -> watches.computeIfAbsent(path, p -> new DiskSlotPoller(p, self, first)));
   }
 
   /** Whether all disks are readable, so that no fence message can be missed. */
   public synchronized boolean readable() {
-    return watches.values().stream().allMatch(DiskWatch::readable);
+    return watches.values().stream().allMatch(DiskSlotPoller::readable);
   }
 
   /** The reason, if any disk has a reset message for this node. */
   public synchronized Optional<String> message() {
-    return watches.values().stream().flatMap(w -> w.order().stream()).findFirst();
+    return watches.values().stream().flatMap(w -> w.resetMessage().stream()).findFirst();
   }
 
   /** Promises that this incarnation resets within the watchdog timeout after a fence message. */
@@ -72,7 +72,7 @@ public final class FenceDisks {
    * @param takeBack withdraw the promise, because no node relies on a reset of this one any longer
    */
   public synchronized void leave(boolean takeBack) {
-    for (Map.Entry<Path, DiskWatch> each : watches.entrySet()) {
+    for (Map.Entry<Path, DiskSlotPoller> each : watches.entrySet()) {
       if (takeBack) {
         each.getValue().close();
       } else {

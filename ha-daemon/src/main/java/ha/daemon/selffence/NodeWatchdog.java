@@ -2,7 +2,7 @@ package ha.daemon.selffence;
 
 import ha.daemon.blackbox.Note;
 import ha.daemon.blackbox.Recorder;
-import ha.fencing.watchdog.Countdown;
+import ha.fencing.watchdog.ArmedWatchdog;
 import ha.model.MonoTime;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ public final class NodeWatchdog {
   /** Starts the countdown of a watchdog. */
   @FunctionalInterface
   public interface Device {
-    Countdown begin() throws IOException;
+    ArmedWatchdog begin() throws IOException;
   }
 
   private final Path path;
@@ -49,12 +49,12 @@ public final class NodeWatchdog {
 
   /** An armed watchdog. */
   private static final class Running {
-    final Countdown countdown;
+    final ArmedWatchdog watchdog;
     final Feeding feeding;
     MonoTime fed;
 
-    Running(Countdown countdown, Duration timeout, MonoTime now) {
-      this.countdown = countdown;
+    Running(ArmedWatchdog watchdog, Duration timeout, MonoTime now) {
+      this.watchdog = watchdog;
       this.feeding = new Feeding(timeout, now);
       this.fed = now;
     }
@@ -91,10 +91,10 @@ public final class NodeWatchdog {
     Files.writeString(marker, boot + "\n");
     if (!suspicious) {
       // Only probe here. The loop arms it, so that a failed startup does not reset the host.
-      Countdown.probe(path, timeout);
+      ArmedWatchdog.probe(path, timeout);
     }
     return new NodeWatchdog(
-        path, () -> Countdown.begin(path, timeout), timeout, suspicious, blackBox);
+        path, () -> ArmedWatchdog.begin(path, timeout), timeout, suspicious, blackBox);
   }
 
   private void begin(MonoTime now) throws IOException {
@@ -120,7 +120,7 @@ public final class NodeWatchdog {
 
   /** The maximum time from the last feed to the reset. Empty unless the watchdog is armed. */
   public Optional<Duration> resetTime() {
-    return running.map(r -> r.countdown.resetTime(timeout));
+    return running.map(r -> r.watchdog.resetTime(timeout));
   }
 
   /** The maximum time from the loss of the lease to the reset. Empty if that is not guaranteed. */
@@ -141,7 +141,7 @@ public final class NodeWatchdog {
     Running r = running.get();
     mayHold = facts.holding().mayHold(suspicious);
     Feeding.Verdict verdict =
-        r.feeding.at(now, facts.resetReason(promise, mayHold), facts.spared());
+        r.feeder.at(now, facts.resetReason(promise, mayHold), facts.spared());
     verdict
         .sentence()
         .ifPresent(sentence -> {
@@ -160,7 +160,7 @@ public final class NodeWatchdog {
 
   private void feed(Running r, MonoTime now) {
     try {
-      r.countdown.feed();
+      r.watchdog.feed();
       r.fed = now;
     } catch (IOException e) {
       complain(now, "the watchdog cannot be fed and will reset this node: " + e.getMessage());
@@ -207,7 +207,7 @@ public final class NodeWatchdog {
       return;
     }
     try {
-      if (running.get().countdown.disarm()) {
+      if (running.get().watchdog.disarm()) {
         blackBox.note(Note.Kind.WATCHDOG_ENDED, "");
       } else {
         LOG.warn("watchdog {} cannot be stopped (nowayout): this node will be reset", path);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import ha.daemon.controller.state.NodeActivity;
-import ha.fencing.watchdog.Countdown;
+import ha.fencing.watchdog.ArmedWatchdog;
 import ha.model.MonoTime;
 import java.io.IOException;
 import java.io.InputStream;
@@ -164,8 +164,8 @@ final class NodeWatchdogTest {
 
   @Test
   void reportsTheResetTimeOfTheDevice() {
-    Countdown device =
-        new Countdown() {
+    ArmedWatchdog device =
+        new ArmedWatchdog() {
           @Override
           public void feed() {}
 

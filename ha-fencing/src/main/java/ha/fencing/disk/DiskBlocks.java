@@ -85,7 +85,7 @@ final class DiskBlocks implements AutoCloseable {
   void write(int index, Object value) throws IOException {
     byte[] json = Json.bytes(value);
     if (json.length > BYTES - BODY) {
-      throw new DiskUnusable("the data is longer than a block: " + json.length);
+      throw new UnusableDiskException("the data is longer than a block: " + json.length);
     }
     block.clear().limit(BYTES);
     block.put(MAGIC).putInt(0).putInt(json.length).put(json);

@@ -19,8 +19,8 @@ import java.util.Optional;
 public final class FenceDisk implements AutoCloseable {
   private static final int SLOTS = 100;
   private static final Duration POLL = Duration.ofSeconds(1);
-  private static final Duration SHORTEST_LOSS = Duration.ofSeconds(3);
-  private static final Duration LONGEST_LOSS = Duration.ofMinutes(2);
+  private static final Duration MIN_LOSS = Duration.ofSeconds(3);
+  private static final Duration MAX_LOSS = Duration.ofMinutes(2);
 
   private final Path path;
   private final DiskBlocks blocks;
@@ -35,17 +35,17 @@ public final class FenceDisk implements AutoCloseable {
   /**
    * Opens an initialized fence disk.
    *
-   * @throws DiskUnusable if the disk is missing or not initialized
+   * @throws UnusableDiskException if the disk is missing or not initialized
    */
   public static FenceDisk open(Path path) throws IOException {
     if (!Files.exists(path)) {
-      throw new DiskUnusable(path + " does not exist; is the disk attached?");
+      throw new UnusableDiskException(path + " does not exist; is the disk attached?");
     }
     DiskBlocks blocks = DiskBlocks.open(path);
     try {
       Optional<DiskHeader> header = blocks.read(0, DiskHeader.class);
       if (header.isEmpty() || header.get().version() != DiskHeader.VERSION) {
-        throw new DiskUnusable(
+        throw new UnusableDiskException(
             path
                 + " is not initialized for fencing; run hactl fence disk create "
                 + Shell.word(path));
@@ -76,11 +76,11 @@ public final class FenceDisk implements AutoCloseable {
     if (nodes.isEmpty()
         || nodes.size() > SLOTS
         || nodes.stream().distinct().count() < nodes.size()) {
-      throw new DiskUnusable(
+      throw new UnusableDiskException(
           "a disk has slots for 1 to " + SLOTS + " nodes, and each node may be listed only once");
     }
-    if (lossTimeout.compareTo(SHORTEST_LOSS) < 0 || lossTimeout.compareTo(LONGEST_LOSS) > 0) {
-      throw new DiskUnusable("the loss timeout must be from 3s to 2min");
+    if (lossTimeout.compareTo(MIN_LOSS) < 0 || lossTimeout.compareTo(MAX_LOSS) > 0) {
+      throw new UnusableDiskException("the loss timeout must be from 3s to 2min");
     }
     DiskHeader header =
         new DiskHeader(
@@ -112,10 +112,10 @@ public final class FenceDisk implements AutoCloseable {
     return header;
   }
 
-  private int slot(NodeName node) throws DiskUnusable {
+  private int slot(NodeName node) throws UnusableDiskException {
     int slot = header.nodes().indexOf(node);
     if (slot < 0) {
-      throw new DiskUnusable(
+      throw new UnusableDiskException(
           path + " has no slot for " + node + "; the disk has slots only for " + header.nodes());
     }
     return slot;
@@ -124,14 +124,14 @@ public final class FenceDisk implements AutoCloseable {
   /**
    * The newest message to a node.
    *
-   * @throws DiskUnusable if the slot is damaged
+   * @throws UnusableDiskException if the slot is damaged
    */
   public DiskMessage message(NodeName node) throws IOException {
     DiskMessage found =
         blocks
             .read(messageBlock(slot(node)), DiskMessage.class)
             .orElseThrow(() ->
-                new DiskUnusable(
+                new UnusableDiskException(
                     "the slot of "
                         + node
                         + " on "
@@ -141,7 +141,7 @@ public final class FenceDisk implements AutoCloseable {
                         + " "
                         + node));
     if (!found.node().equals(node)) {
-      throw new DiskUnusable("the slot of " + node + " on " + path + " is " + found.node() + "'s");
+      throw new UnusableDiskException("the slot of " + node + " on " + path + " is " + found.node() + "'s");
     }
     return found;
   }
@@ -168,7 +168,7 @@ public final class FenceDisk implements AutoCloseable {
         new DiskMessage(before + 1, to, kind, incarnation, from, at, shortened(reason));
     blocks.write(block, message);
     if (!message(to).equals(message)) {
-      throw new DiskUnusable(path + " did not return the data that was just written");
+      throw new UnusableDiskException(path + " did not return the data that was just written");
     }
     return message;
   }

@@ -2,7 +2,7 @@ package ha.fencing.ipmi;
 
 import ha.fencing.device.Cause;
 import ha.fencing.device.Secret;
-import ha.fencing.ipmi.wire.Codes;
+import ha.fencing.ipmi.wire.IpmiCodes;
 import java.nio.charset.StandardCharsets;
 
 /** Manages BMC accounts (IPMI 2.0, sections 22.26 to 22.30). Requires administrator privilege. */
@@ -19,7 +19,7 @@ final class BmcAccounts {
 
   /** Returns the ID of the named account. Account 1 has an empty name. */
   static int find(IpmiSession session, String user) throws IpmiFailure {
-    byte[] access = session.call(Codes.APPLICATION, Codes.GET_USER_ACCESS, THIS_CHANNEL, 1);
+    byte[] access = session.call(IpmiCodes.APPLICATION, IpmiCodes.GET_USER_ACCESS, THIS_CHANNEL, 1);
     int last = access.length == 0 ? 0 : access[0] & ID_BITS;
     for (int id = 1; id <= last; id++) {
       if (user.equals(name(session, id))) {
@@ -32,7 +32,7 @@ final class BmcAccounts {
   /** Returns a name that never matches if the BMC rejects the query, as it may for unused IDs. */
   private static String name(IpmiSession session, int id) throws IpmiFailure {
     try {
-      byte[] name = session.call(Codes.APPLICATION, Codes.GET_USER_NAME, id);
+      byte[] name = session.call(IpmiCodes.APPLICATION, IpmiCodes.GET_USER_NAME, id);
       int length = 0;
       while (length < Math.min(NAME, name.length) && name[length] != 0) {
         length++;
@@ -55,6 +55,6 @@ final class BmcAccounts {
     for (int i = 0; i < password.length(); i++) {
       data[2 + i] = password.bytes()[i] & 0xff;
     }
-    session.call(Codes.APPLICATION, Codes.SET_USER_PASSWORD, data);
+    session.call(IpmiCodes.APPLICATION, IpmiCodes.SET_USER_PASSWORD, data);
   }
 }

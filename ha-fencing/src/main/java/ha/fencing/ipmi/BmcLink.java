@@ -2,7 +2,7 @@ package ha.fencing.ipmi;
 
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
-import ha.fencing.ipmi.wire.Frame;
+import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.model.Durations;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -31,8 +31,8 @@ import java.util.function.Supplier;
  */
 final class BmcLink implements AutoCloseable {
   private static final long FIRST_WAIT = TimeUnit.MILLISECONDS.toNanos(250);
-  private static final long SHORTEST_WAIT = TimeUnit.MILLISECONDS.toNanos(150);
-  private static final long LONGEST_WAIT = TimeUnit.SECONDS.toNanos(2);
+  private static final long MIN_WAIT = TimeUnit.MILLISECONDS.toNanos(150);
+  private static final long MAX_WAIT = TimeUnit.SECONDS.toNanos(2);
 
   /** Attempts before backoff starts. With a known response time, loss is likelier than delay. */
   private static final int AT_ONE_PACE = 4;
@@ -43,12 +43,12 @@ final class BmcLink implements AutoCloseable {
   private static final long CANCEL_POLL_MILLIS = 10;
 
   private static final Duration FIRST_PATIENCE = Duration.ofSeconds(4);
-  private static final Duration LONGEST_PATIENCE = Duration.ofSeconds(12);
+  private static final Duration MAX_TIMEOUT = Duration.ofSeconds(12);
 
   private final DatagramSocket socket;
   private final Deadline deadline;
   private final Deadline firstAnswerBy;
-  private final Pings pings = new Pings();
+  private final PresencePings pings = new PresencePings();
   private final byte[] buffer = new byte[2048];
   private long waitNanos = FIRST_WAIT;
   private long learnedNanos;
@@ -107,27 +107,27 @@ final class BmcLink implements AutoCloseable {
    * @param accept extracts the response from a frame, if the frame matches
    * @throws IpmiFailure on a timeout, at the deadline, or if the socket is unusable
    */
-  <T> T exchange(Supplier<byte[]> message, Function<Frame, Optional<T>> accept) throws IpmiFailure {
+  <T> T exchange(Supplier<byte[]> message, Function<RmcpPacket, Optional<T>> accept) throws IpmiFailure {
     Duration limit = patience;
     try {
       return exchange(message, accept, deadline, limit);
     } catch (IpmiFailure e) {
       if (!pings.works()) {
-        patience = Durations.min(patience.multipliedBy(2), LONGEST_PATIENCE);
+        patience = Durations.min(patience.multipliedBy(2), MAX_TIMEOUT);
       }
       throw e;
     }
   }
 
   /** Performs an exchange that takes at most {@code limit}. */
-  <T> T exchange(Supplier<byte[]> message, Function<Frame, Optional<T>> accept, Duration limit)
+  <T> T exchange(Supplier<byte[]> message, Function<RmcpPacket, Optional<T>> accept, Duration limit)
       throws IpmiFailure {
     return exchange(message, accept, deadline.atMost(limit), limit);
   }
 
   private <T> T exchange(
       Supplier<byte[]> message,
-      Function<Frame, Optional<T>> accept,
+      Function<RmcpPacket, Optional<T>> accept,
       Deadline end,
       Duration longestSilence)
       throws IpmiFailure {
@@ -153,7 +153,7 @@ final class BmcLink implements AutoCloseable {
           break;
         }
         answer = receive(end.atMost(Duration.ofNanos(round)), accept, true);
-        round = Math.min(2 * round, LONGEST_WAIT);
+        round = Math.min(2 * round, MAX_WAIT);
       }
       if (answer.isPresent()) {
         long now = System.nanoTime();
@@ -174,11 +174,11 @@ final class BmcLink implements AutoCloseable {
   private long longer(long wait, int tries) {
     long next = wait;
     if (pings.works()) {
-      next = tries < AT_ONE_PACE ? wait : Math.max(wait, Math.min(wait * 3 / 2, LONGEST_WAIT / 2));
+      next = tries < AT_ONE_PACE ? wait : Math.max(wait, Math.min(wait * 3 / 2, MAX_WAIT / 2));
     } else if (!heard) {
-      next = Math.min(wait * 3 / 2, LONGEST_WAIT / 2); // No reply yet, so overload is unlikely.
+      next = Math.min(wait * 3 / 2, MAX_WAIT / 2); // No reply yet, so overload is unlikely.
     } else if (learnedNanos == 0 || tries >= AT_ONE_PACE) {
-      next = Math.min(2 * wait, LONGEST_WAIT);
+      next = Math.min(2 * wait, MAX_WAIT);
     }
     if (learnedNanos == 0) {
       waitNanos = next;
@@ -227,7 +227,7 @@ final class BmcLink implements AutoCloseable {
   }
 
   private <T> Optional<T> receive(
-      Deadline until, Function<Frame, Optional<T>> accept, boolean orPong) throws IpmiFailure {
+      Deadline until, Function<RmcpPacket, Optional<T>> accept, boolean orPong) throws IpmiFailure {
     while (!until.passed() && !(orPong && pings.answered())) {
       throwIfCanceled();
       try {
@@ -237,10 +237,10 @@ final class BmcLink implements AutoCloseable {
             (int) Math.max(1, polls ? Math.min(millis, CANCEL_POLL_MILLIS) : millis));
         DatagramPacket packet = new DatagramPacket(buffer, buffer.length);
         socket.receive(packet);
-        Optional<Frame> frame = Frame.parse(Arrays.copyOf(buffer, packet.getLength()));
+        Optional<RmcpPacket> frame = RmcpPacket.parse(Arrays.copyOf(buffer, packet.getLength()));
         if (frame.isPresent()) {
           refused = false;
-          if (frame.get() instanceof Frame.Pong(int tag)) {
+          if (frame.get() instanceof RmcpPacket.Pong(int tag)) {
             pings.heard(tag);
             continue;
           }
@@ -272,12 +272,12 @@ final class BmcLink implements AutoCloseable {
   private void learn(int tries, long sinceFirstNanos, long sinceLatestNanos) {
     if (tries == 1 || (pings.works() && !paceKnown)) {
       paceKnown = tries == 1;
-      learnedNanos = Math.clamp(4 * sinceLatestNanos, SHORTEST_WAIT, LONGEST_WAIT);
+      learnedNanos = Math.clamp(4 * sinceLatestNanos, MIN_WAIT, MAX_WAIT);
     } else if (!paceKnown) {
       long slower = sinceFirstNanos + sinceFirstNanos / 4;
-      learnedNanos = Math.clamp(slower, Math.max(learnedNanos, SHORTEST_WAIT), LONGEST_WAIT);
+      learnedNanos = Math.clamp(slower, Math.max(learnedNanos, MIN_WAIT), MAX_WAIT);
     } else if (sinceLatestNanos >= learnedNanos / 4) {
-      learnedNanos = Math.min(2 * learnedNanos, LONGEST_WAIT);
+      learnedNanos = Math.min(2 * learnedNanos, MAX_WAIT);
     }
   }
 

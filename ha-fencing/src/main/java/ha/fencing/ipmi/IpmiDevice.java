@@ -25,10 +25,10 @@ import java.util.function.Function;
 
 /** The BMC of one node, over IPMI 2.0. Thread-safe; one operation at a time per BMC. */
 public final class IpmiDevice implements BmcDevice, BmcSensors {
-  private static final int LONGEST_SECRET = 20;
+  private static final int MAX_SECRET = 20;
   private static final Duration TAKING = Duration.ofSeconds(2);
   private static final String TOO_LONG =
-      "an IPMI 2.0 password or Kg key has at most " + LONGEST_SECRET + " bytes";
+      "an IPMI 2.0 password or Kg key has at most " + MAX_SECRET + " bytes";
 
   private final DeviceId id;
   private final IpmiSettings settings;
@@ -37,7 +37,7 @@ public final class IpmiDevice implements BmcDevice, BmcSensors {
   private final IpmiSensors sensors = new IpmiSensors();
 
   private interface LinkOperation<T> {
-    T run(BmcLink link, Login login) throws IpmiFailure;
+    T run(BmcLink link, IpmiLogin login) throws IpmiFailure;
   }
 
   /** Does not connect or read any file yet. */
@@ -95,7 +95,7 @@ public final class IpmiDevice implements BmcDevice, BmcSensors {
   public FenceResult changePassword(Path fresh, Deadline deadline) {
     try (Secret former = Secret.read(settings.passwordFile());
         Secret password = Secret.read(fresh)) {
-      if (password.length() > LONGEST_SECRET) {
+      if (password.length() > MAX_SECRET) {
         return FenceResult.failed(Cause.BAD_CONFIGURATION, TOO_LONG);
       }
       return run(
@@ -218,7 +218,7 @@ public final class IpmiDevice implements BmcDevice, BmcSensors {
       throws IpmiFailure, InterruptedException {
     try (Secret password = Secret.read(as.passwordFile());
         Secret kg = kg()) {
-      if (password.length() > LONGEST_SECRET || kg.length() > LONGEST_SECRET) {
+      if (password.length() > MAX_SECRET || kg.length() > MAX_SECRET) {
         throw IpmiFailure.ended(Cause.BAD_CONFIGURATION, TOO_LONG);
       }
       Optional<InetSocketAddress> address =
@@ -228,7 +228,7 @@ public final class IpmiDevice implements BmcDevice, BmcSensors {
             Cause.UNREACHABLE, "host name '" + settings.host() + "' could not be resolved");
       }
       try (BmcLink link = new BmcLink(address.get(), deadline, as.connectTimeout())) {
-        return operation.run(link, new Login(link, bmc, as, password, kg));
+        return operation.run(link, new IpmiLogin(link, bmc, as, password, kg));
       }
     } catch (SecretFile.Unusable e) {
       throw IpmiFailure.ended(Cause.BAD_CONFIGURATION, String.valueOf(e.getMessage()));

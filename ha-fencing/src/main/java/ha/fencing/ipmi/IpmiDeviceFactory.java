@@ -14,7 +14,7 @@ import java.util.List;
 
 /** Builds devices of agent {@code ipmi}. */
 public final class IpmiDeviceFactory implements DeviceFactory {
-  private static final int LONGEST_USER = 16;
+  private static final int MAX_USER = 16;
 
   @Override
   public String agents() {
@@ -25,8 +25,8 @@ public final class IpmiDeviceFactory implements DeviceFactory {
   public DeviceBuild build(FenceDeviceDefinition definition, Path directory) {
     DeviceParameters in = new DeviceParameters(definition, directory);
     String user = in.text("user").orElse("");
-    if (user.getBytes(StandardCharsets.UTF_8).length > LONGEST_USER) {
-      in.problem("'user' is longer than the " + LONGEST_USER + " bytes that IPMI allows");
+    if (user.getBytes(StandardCharsets.UTF_8).length > MAX_USER) {
+      in.problem("'user' is longer than the " + MAX_USER + " bytes that IPMI allows");
     }
     IpmiSettings settings =
         new IpmiSettings(
@@ -35,7 +35,7 @@ public final class IpmiDeviceFactory implements DeviceFactory {
             user,
             in.file("password-file").orElse(directory),
             in.file("kg-file"),
-            SuiteChoice.of(in.text("cipher").orElseThrow()),
+            CipherSuitePolicy.of(in.text("cipher").orElseThrow()),
             in.word("privilege", Privilege.class),
             in.duration("connect-timeout"),
             in.duration("timeout"),

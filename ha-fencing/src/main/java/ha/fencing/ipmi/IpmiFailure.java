@@ -5,7 +5,7 @@ import ha.fencing.device.Cause;
 /** A failed exchange with a BMC. {@link IpmiDevice} reports it as a result. */
 final class IpmiFailure extends Exception {
   /** How the caller can recover. */
-  enum Remedy {
+  enum Recovery {
     /** Do not retry; report the failure. */
     NONE,
     /** Restart the handshake, because the two sides disagree on its state. */
@@ -17,10 +17,10 @@ final class IpmiFailure extends Exception {
   }
 
   private final Cause cause;
-  private final Remedy remedy;
+  private final Recovery remedy;
   private final boolean refused;
 
-  private IpmiFailure(Cause cause, Remedy remedy, boolean refused, String detail) {
+  private IpmiFailure(Cause cause, Recovery remedy, boolean refused, String detail) {
     super(detail, null, false, false);
     this.cause = cause;
     this.remedy = remedy;
@@ -28,19 +28,19 @@ final class IpmiFailure extends Exception {
   }
 
   static IpmiFailure ended(Cause cause, String detail) {
-    return new IpmiFailure(cause, Remedy.NONE, false, detail);
+    return new IpmiFailure(cause, Recovery.NONE, false, detail);
   }
 
   static IpmiFailure restart(String detail) {
-    return new IpmiFailure(Cause.FAILED, Remedy.RESTART, false, detail);
+    return new IpmiFailure(Cause.FAILED, Recovery.RESTART, false, detail);
   }
 
   static IpmiFailure full(String detail) {
-    return new IpmiFailure(Cause.BUSY, Remedy.WAIT, false, detail);
+    return new IpmiFailure(Cause.BUSY, Recovery.WAIT, false, detail);
   }
 
   static IpmiFailure silence(String detail) {
-    return new IpmiFailure(Cause.TIMEOUT, Remedy.SILENCE, false, detail);
+    return new IpmiFailure(Cause.TIMEOUT, Recovery.SILENCE, false, detail);
   }
 
   /** Returns a copy that is marked as an explicit login refusal. */
@@ -57,7 +57,7 @@ final class IpmiFailure extends Exception {
     return cause;
   }
 
-  Remedy remedy() {
+  Recovery remedy() {
     return remedy;
   }
 

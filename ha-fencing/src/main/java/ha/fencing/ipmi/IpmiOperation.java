@@ -6,8 +6,8 @@ import ha.fencing.device.FenceResult;
 import ha.fencing.device.PowerState;
 import ha.fencing.device.Secret;
 import ha.fencing.ipmi.wire.Bytes;
-import ha.fencing.ipmi.wire.Codes;
-import ha.fencing.ipmi.wire.Frame;
+import ha.fencing.ipmi.wire.IpmiCodes;
+import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.fencing.ipmi.wire.Message;
 import ha.fencing.ipmi.wire.Privilege;
 import ha.model.Durations;
@@ -33,7 +33,7 @@ final class IpmiOperation implements AutoCloseable {
   private static final Duration LAST_POLL = Duration.ofMillis(500);
 
   private final BmcLink link;
-  private final Login login;
+  private final IpmiLogin login;
   private final Duration settle;
   private Optional<IpmiSession> session = Optional.empty();
   private boolean downSent;
@@ -41,7 +41,7 @@ final class IpmiOperation implements AutoCloseable {
   private boolean seenOn;
   private String unread = "";
 
-  IpmiOperation(BmcLink link, Login login, Duration settle) {
+  IpmiOperation(BmcLink link, IpmiLogin login, Duration settle) {
     this.link = link;
     this.login = login;
     this.settle = settle;
@@ -103,16 +103,16 @@ final class IpmiOperation implements AutoCloseable {
    * even with a wrong password.
    */
   Optional<byte[]> systemGuid() {
-    Message request = Message.request(Codes.APPLICATION, Codes.GET_SYSTEM_GUID, 1, Bytes.of());
+    Message request = Message.request(IpmiCodes.APPLICATION, IpmiCodes.GET_SYSTEM_GUID, 1, Bytes.of());
     try {
       Message answer =
           link.exchange(
-              () -> Frame.sessionless(request.bytes()),
+              () -> RmcpPacket.sessionless(request.bytes()),
               frame ->
-                  frame instanceof Frame.Sessionless bare
+                  frame instanceof RmcpPacket.Sessionless bare
                       ? Message.parse(bare.message()).filter(m -> m.answers(request))
                       : Optional.empty());
-      return answer.completion() == Codes.OK
+      return answer.completion() == IpmiCodes.OK
           ? Optional.of(answer.responseData())
           : Optional.empty();
     } catch (IpmiFailure e) {
@@ -151,7 +151,7 @@ final class IpmiOperation implements AutoCloseable {
         if (seen == PowerState.OFF && next.passed()) {
           commands++;
           int code = inSession(IpmiSession::powerUp);
-          next = Deadline.after(code == Codes.OK ? UP_AGAIN : UP_AFTER_REFUSAL);
+          next = Deadline.after(code == IpmiCodes.OK ? UP_AGAIN : UP_AFTER_REFUSAL);
         }
         if (link.deadline().remaining().compareTo(poll) <= 0) {
           return seen == PowerState.OFF ? stillOff(commands) : unreadable();
@@ -305,7 +305,7 @@ final class IpmiOperation implements AutoCloseable {
       try {
         return step.in(current());
       } catch (IpmiFailure e) {
-        if (e.remedy() != IpmiFailure.Remedy.SILENCE || link.deadline().passed()) {
+        if (e.remedy() != IpmiFailure.Recovery.SILENCE || link.deadline().passed()) {
           throw e;
         }
         session = Optional.empty(); // The BMC may have restarted: log in again.

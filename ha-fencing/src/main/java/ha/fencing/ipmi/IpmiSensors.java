@@ -1,7 +1,7 @@
 package ha.fencing.ipmi;
 
 import ha.fencing.BmcSensors;
-import ha.fencing.ipmi.wire.Codes;
+import ha.fencing.ipmi.wire.IpmiCodes;
 import ha.fencing.ipmi.wire.Message;
 import ha.fencing.sensors.SensorList;
 import ha.fencing.sensors.SensorState;
@@ -37,10 +37,10 @@ final class IpmiSensors {
   private static Optional<SensorState> state(IpmiSession session, SensorRecord sensor)
       throws IpmiFailure {
     Message response =
-        session.askOnce(sensor.lun(), Codes.SENSOR, Codes.GET_SENSOR_READING, sensor.number());
+        session.askOnce(sensor.lun(), IpmiCodes.SENSOR, IpmiCodes.GET_SENSOR_READING, sensor.number());
     return switch (response.completion()) {
-      case Codes.OK -> SensorBits.decode(sensor, response.responseData());
-      case Codes.NOT_PRESENT -> Optional.empty();
+      case IpmiCodes.OK -> SensorBits.decode(sensor, response.responseData());
+      case IpmiCodes.NOT_PRESENT -> Optional.empty();
       default -> Optional.of(SensorState.UNREADABLE);
     };
   }

@@ -3,8 +3,8 @@ package ha.fencing.ipmi;
 import ha.fencing.device.Cause;
 import ha.fencing.ipmi.wire.Bytes;
 import ha.fencing.ipmi.wire.CipherSuite;
-import ha.fencing.ipmi.wire.Codes;
-import ha.fencing.ipmi.wire.Frame;
+import ha.fencing.ipmi.wire.IpmiCodes;
+import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.fencing.ipmi.wire.Message;
 import ha.fencing.ipmi.wire.SequenceWindow;
 import ha.fencing.ipmi.wire.SessionCipher;
@@ -60,7 +60,7 @@ final class IpmiSession {
         throw busy && link.deadline().passed() ? busyToTheEnd() : e;
       }
       int code = answer.completion();
-      if (code == Codes.OK) {
+      if (code == IpmiCodes.OK) {
         return answer.responseData();
       }
       if (!busy(code)) {
@@ -79,7 +79,7 @@ final class IpmiSession {
   }
 
   boolean isPoweredOn() throws IpmiFailure {
-    byte[] data = call(Codes.CHASSIS, Codes.GET_CHASSIS_STATUS);
+    byte[] data = call(IpmiCodes.CHASSIS, IpmiCodes.GET_CHASSIS_STATUS);
     if (data.length < 1) {
       throw IpmiFailure.ended(Cause.FAILED, "chassis status is empty");
     }
@@ -99,9 +99,9 @@ final class IpmiSession {
    * @return the completion code; only a power reading shows whether the command took effect
    */
   int powerUp() throws IpmiFailure {
-    int code = askOnce(0, Codes.CHASSIS, Codes.CHASSIS_CONTROL, Codes.POWER_UP).completion();
-    if (code == Codes.INSUFFICIENT_PRIVILEGE) {
-      throw refused(Codes.CHASSIS_CONTROL, code);
+    int code = askOnce(0, IpmiCodes.CHASSIS, IpmiCodes.CHASSIS_CONTROL, IpmiCodes.POWER_UP).completion();
+    if (code == IpmiCodes.INSUFFICIENT_PRIVILEGE) {
+      throw refused(IpmiCodes.CHASSIS_CONTROL, code);
     }
     return code;
   }
@@ -122,7 +122,7 @@ final class IpmiSession {
    * response was lost. The caller then checks the power state instead.
    */
   Sent powerDown() throws IpmiFailure {
-    Message request = request(Codes.CHASSIS, Codes.CHASSIS_CONTROL, Codes.POWER_DOWN);
+    Message request = request(IpmiCodes.CHASSIS, IpmiCodes.CHASSIS_CONTROL, IpmiCodes.POWER_DOWN);
     byte[] datagram = seal(request.bytes());
     lastDown = Optional.of(request);
     lastDownDatagram = datagram;
@@ -132,7 +132,7 @@ final class IpmiSession {
           link.exchange(() -> datagram, frame -> answer(frame, request), DOWN_PATIENCE)
               .completion());
     } catch (IpmiFailure e) {
-      if (e.remedy() == IpmiFailure.Remedy.SILENCE) {
+      if (e.remedy() == IpmiFailure.Recovery.SILENCE) {
         return Sent.UNANSWERED;
       }
       throw e;
@@ -153,17 +153,17 @@ final class IpmiSession {
 
   private static Sent accepted(int code) throws IpmiFailure {
     return switch (code) {
-      case Codes.NODE_BUSY -> Sent.BUSY;
+      case IpmiCodes.NODE_BUSY -> Sent.BUSY;
       // Only the power state shows the result of these codes. Some BMCs report a timeout but still
       // execute the command, and a retry would restart their countdown.
-      case Codes.OK,
-          Codes.NOT_IN_THIS_STATE,
-          Codes.DUPLICATE_REQUEST,
-          Codes.COMMAND_TIMEOUT,
-          Codes.NO_RESPONSE,
-          Codes.INITIALIZING ->
+      case IpmiCodes.OK,
+          IpmiCodes.NOT_IN_THIS_STATE,
+          IpmiCodes.DUPLICATE_REQUEST,
+          IpmiCodes.COMMAND_TIMEOUT,
+          IpmiCodes.NO_RESPONSE,
+          IpmiCodes.INITIALIZING ->
           Sent.ACCEPTED;
-      default -> throw refused(Codes.CHASSIS_CONTROL, code);
+      default -> throw refused(IpmiCodes.CHASSIS_CONTROL, code);
     };
   }
 
@@ -174,7 +174,7 @@ final class IpmiSession {
       id[i] = (bmcSession >> (8 * i)) & 0xff;
     }
     try {
-      link.send(seal(request(Codes.APPLICATION, Codes.CLOSE_SESSION, id).bytes()));
+      link.send(seal(request(IpmiCodes.APPLICATION, IpmiCodes.CLOSE_SESSION, id).bytes()));
     } catch (IpmiFailure e) {
       return; // The session will expire on the BMC.
     }
@@ -186,10 +186,10 @@ final class IpmiSession {
   }
 
   private byte[] seal(byte[] request) {
-    return cipher.seal(Codes.IPMI, bmcSession, ++sessionSequence, request);
+    return cipher.seal(IpmiCodes.IPMI, bmcSession, ++sessionSequence, request);
   }
 
-  private Optional<Message> answer(Frame frame, Message request) {
+  private Optional<Message> answer(RmcpPacket frame, Message request) {
     Optional<Message> message = open(frame);
     if (message.isPresent() && lastDown.filter(d -> message.get().answers(d)).isPresent()) {
       lateAnswer = OptionalInt.of(message.get().completion());
@@ -197,24 +197,24 @@ final class IpmiSession {
     return message.filter(m -> m.answers(request));
   }
 
-  private Optional<Message> open(Frame frame) {
-    return frame instanceof Frame.Plus plus
-            && plus.type() == Codes.IPMI
+  private Optional<Message> open(RmcpPacket frame) {
+    return frame instanceof RmcpPacket.Plus plus
+            && plus.type() == IpmiCodes.IPMI
             && plus.session() == consoleSession
         ? cipher.open(plus).filter(p -> window.accept(plus.sequence())).flatMap(Message::authentic)
         : Optional.empty();
   }
 
   private static boolean busy(int code) {
-    return code == Codes.NODE_BUSY || code == Codes.COMMAND_TIMEOUT || code == Codes.INITIALIZING;
+    return code == IpmiCodes.NODE_BUSY || code == IpmiCodes.COMMAND_TIMEOUT || code == IpmiCodes.INITIALIZING;
   }
 
   private static IpmiFailure refused(int command, int code) {
     String text = "command 0x%02x failed with completion code 0x%02x".formatted(command, code);
     boolean denied =
-        command == Codes.SET_SESSION_PRIVILEGE
-            && (code == Codes.PRIVILEGE_NOT_AVAILABLE || code == Codes.PRIVILEGE_EXCEEDS_LIMIT);
-    return denied || code == Codes.INSUFFICIENT_PRIVILEGE
+        command == IpmiCodes.SET_SESSION_PRIVILEGE
+            && (code == IpmiCodes.PRIVILEGE_NOT_AVAILABLE || code == IpmiCodes.PRIVILEGE_EXCEEDS_LIMIT);
+    return denied || code == IpmiCodes.INSUFFICIENT_PRIVILEGE
         ? IpmiFailure.ended(
             Cause.PRIVILEGE, text + ": the account needs operator privilege to control the power")
         : IpmiFailure.ended(Cause.FAILED, text);

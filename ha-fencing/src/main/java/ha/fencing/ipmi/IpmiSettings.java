@@ -23,7 +23,7 @@ public record IpmiSettings(
     String user,
     Path passwordFile,
     Optional<Path> kgFile,
-    SuiteChoice suite,
+    CipherSuitePolicy suite,
     Privilege privilege,
     Duration connectTimeout,
     Duration timeout,
@@ -36,14 +36,14 @@ public record IpmiSettings(
         user,
         passwordFile,
         Optional.empty(),
-        SuiteChoice.AUTO,
+        CipherSuitePolicy.AUTO,
         Privilege.OPERATOR,
         Duration.ofSeconds(5),
         Duration.ofSeconds(20),
         Duration.ZERO);
   }
 
-  public IpmiSettings with(SuiteChoice other) {
+  public IpmiSettings with(CipherSuitePolicy other) {
     return new IpmiSettings(
         host, port, user, passwordFile, kgFile, other, privilege, connectTimeout, timeout, settle);
   }

@@ -2,7 +2,7 @@ package ha.fencing.ipmi;
 
 import ha.fencing.device.Cause;
 import ha.fencing.ipmi.wire.Bytes;
-import ha.fencing.ipmi.wire.Codes;
+import ha.fencing.ipmi.wire.IpmiCodes;
 import ha.fencing.ipmi.wire.Message;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,8 +32,8 @@ final class SdrCache {
   private int reservation;
 
   List<SensorRecord> sensors(IpmiSession session) throws IpmiFailure {
-    Message response = session.askOnce(0, Codes.STORAGE, Codes.GET_SDR_REPOSITORY_INFO);
-    if (response.completion() == Codes.INVALID_COMMAND) {
+    Message response = session.askOnce(0, IpmiCodes.STORAGE, IpmiCodes.GET_SDR_REPOSITORY_INFO);
+    if (response.completion() == IpmiCodes.INVALID_COMMAND) {
       return List.of();
     }
     byte[] info = require(response, 13);
@@ -79,8 +79,8 @@ final class SdrCache {
   private byte[] read(IpmiSession session, int offset, int count) throws IpmiFailure {
     for (int attempt = 1; ; attempt++) {
       int[] request = {reservation, reservation >> 8, next, next >> 8, offset, count};
-      Message response = session.askOnce(0, Codes.STORAGE, Codes.GET_SDR, request);
-      if (response.completion() != Codes.RESERVATION_CANCELED || attempt == MAX_ATTEMPTS) {
+      Message response = session.askOnce(0, IpmiCodes.STORAGE, IpmiCodes.GET_SDR, request);
+      if (response.completion() != IpmiCodes.RESERVATION_CANCELED || attempt == MAX_ATTEMPTS) {
         return require(response, 2 + count);
       }
       reserve(session); // Another client's reservation has canceled ours.
@@ -88,14 +88,14 @@ final class SdrCache {
   }
 
   private void reserve(IpmiSession session) throws IpmiFailure {
-    Message response = session.askOnce(0, Codes.STORAGE, Codes.RESERVE_SDR_REPOSITORY);
+    Message response = session.askOnce(0, IpmiCodes.STORAGE, IpmiCodes.RESERVE_SDR_REPOSITORY);
     reservation =
-        response.completion() == Codes.INVALID_COMMAND ? 0 : Bytes.int16(require(response, 2), 0);
+        response.completion() == IpmiCodes.INVALID_COMMAND ? 0 : Bytes.int16(require(response, 2), 0);
   }
 
   private static byte[] require(Message response, int length) throws IpmiFailure {
     byte[] data = response.responseData();
-    if (response.completion() != Codes.OK || data.length < length) {
+    if (response.completion() != IpmiCodes.OK || data.length < length) {
       throw IpmiFailure.ended(
           Cause.FAILED,
           "the BMC did not return its list of sensors (completion code 0x%02x, %d bytes)"

@@ -58,24 +58,24 @@ final class FenceDiskTest {
     return new DiskDevice(new DeviceId("shared"), path, self, new Incarnation(3), MARGIN);
   }
 
-  private DiskWatch bobWatches() {
-    DiskWatch watch = new DiskWatch(path, BOB, LIFE);
-    watch.promise(LIFE, COUNTDOWN);
+  private DiskSlotPoller bobWatches() {
+    DiskSlotPoller poller = new DiskSlotPoller(path, BOB, LIFE);
+    poller.promise(LIFE, COUNTDOWN);
     await().until(() -> device.monitor(TARGET, Deadline.after(LONG)).success());
-    return watch;
+    return poller;
   }
 
   @Test
   void nodeThatReadsItsSlotObeysAndCountsAsOffAfterItsCountdownOnly() {
-    try (DiskWatch bob = bobWatches()) {
+    try (DiskSlotPoller bob = bobWatches()) {
       assertThat(bob.readable()).isTrue();
       long began = System.nanoTime();
       FenceResult early = device.off(TARGET, Deadline.after(Duration.ofMillis(300)));
       assertThat(early.off()).isFalse();
       assertThat(early.cause().mayHaveActed()).as("bob obeys all the same").isTrue();
       assertThat(early.detail()).contains("s remaining");
-      await().atMost(LOSS).until(() -> bob.order().isPresent());
-      assertThat(bob.order().orElseThrow()).contains("alice wrote a fence message");
+      await().atMost(LOSS).until(() -> bob.resetMessage().isPresent());
+      assertThat(bob.resetMessage().orElseThrow()).contains("alice wrote a fence message");
 
       FenceResult off = device.off(TARGET, Deadline.after(LONG));
 
@@ -97,14 +97,14 @@ final class FenceDiskTest {
   }
 
   @Test
-  void onlyLivesOfTheDaemonThatPromisedCanBeFenced() {
-    try (DiskWatch bob = bobWatches()) {
+  void onlyIncarnationsOfTheDaemonThatPromisedCanBeFenced() {
+    try (DiskSlotPoller bob = bobWatches()) {
       Target another = new Target(BOB, FORMER);
       assertThat(device.off(another, Deadline.after(LONG)).cause())
           .isEqualTo(Cause.BAD_CONFIGURATION);
       assertThat(device.off(new Target(BOB, Incarnation.UNKNOWN), Deadline.after(LONG)).cause())
           .isEqualTo(Cause.BAD_CONFIGURATION);
-      assertThat(bob.order()).isEmpty();
+      assertThat(bob.resetMessage()).isEmpty();
     }
   }
 
@@ -126,30 +126,30 @@ final class FenceDiskTest {
   void messagesToFormerDaemonsAreVoid() throws IOException {
     send(BOB, FORMER);
 
-    try (DiskWatch bob = bobWatches()) {
-      assertThat(bob.order()).isEmpty();
+    try (DiskSlotPoller bob = bobWatches()) {
+      assertThat(bob.resetMessage()).isEmpty();
       send(BOB, LIFE);
-      await().until(() -> bob.order().isPresent());
+      await().until(() -> bob.resetMessage().isPresent());
     }
   }
 
   @Test
   void nodeThatIsBeingFencedFencesNobody() throws IOException {
-    try (DiskWatch bob = bobWatches()) {
+    try (DiskSlotPoller bob = bobWatches()) {
       send(ALICE, new Incarnation(3));
 
       assertThat(device.off(TARGET, Deadline.after(LONG)).cause()).isEqualTo(Cause.CANCELLED);
-      assertThat(bob.order()).isEmpty();
+      assertThat(bob.resetMessage()).isEmpty();
     }
   }
 
   /** A hung disk can resume after the timeout, when the node may have returned. */
   @Test
   void messageForWhichNobodyWaitsIsNotWritten() {
-    try (DiskWatch bob = bobWatches()) {
+    try (DiskSlotPoller bob = bobWatches()) {
       assertThat(device.off(TARGET, Deadline.after(Duration.ZERO)).off()).isFalse();
 
-      await().during(Duration.ofSeconds(2)).until(() -> bob.order().isEmpty());
+      await().during(Duration.ofSeconds(2)).until(() -> bob.resetMessage().isEmpty());
     }
   }
 
@@ -157,18 +157,18 @@ final class FenceDiskTest {
   @Test
   void nodeThatIsBackWhenTheDiskAnswersGetsNoMessage() {
     Thread caller = Thread.currentThread();
-    try (DiskWatch bob = bobWatches()) {
+    try (DiskSlotPoller bob = bobWatches()) {
       FenceResult result =
           device.off(TARGET, Deadline.after(LONG), () -> Thread.currentThread().equals(caller));
 
       assertThat(result.cause()).as(result.toString()).isEqualTo(Cause.CANCELLED);
-      assertThat(bob.order()).isEmpty();
+      assertThat(bob.resetMessage()).isEmpty();
     }
   }
 
   @Test
   void messageThatWasWrittenOverProvesNothing() throws IOException {
-    try (DiskWatch bob = bobWatches()) {
+    try (DiskSlotPoller bob = bobWatches()) {
       assertThat(device.off(TARGET, Deadline.after(Duration.ofMillis(300))).off()).isFalse();
       try (FenceDisk disk = FenceDisk.open(path)) {
         disk.send(BOB, DiskMessage.Kind.CLEAR, Incarnation.UNKNOWN, "root@alice", AT, "");
@@ -183,7 +183,7 @@ final class FenceDiskTest {
 
   @Test
   void diskThatIsGoneIsNoticed() throws IOException {
-    try (DiskWatch bob = bobWatches()) {
+    try (DiskSlotPoller bob = bobWatches()) {
       try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
         channel.write(ByteBuffer.allocate(512), 3 * 4096 + 100);
       }
@@ -198,9 +198,9 @@ final class FenceDiskTest {
   /** Bob has seen the message, and is reset whether or not anybody can read it again. */
   @Test
   void diskThatIsGoneAfterTheMessageLeavesItWritten() throws IOException {
-    try (DiskWatch bob = bobWatches()) {
+    try (DiskSlotPoller bob = bobWatches()) {
       Thread.startVirtualThread(() -> {
-        await().until(() -> bob.order().isPresent());
+        await().until(() -> bob.resetMessage().isPresent());
         path.toFile().delete();
       });
 
@@ -212,7 +212,7 @@ final class FenceDiskTest {
   }
 
   @Test
-  void whatWasNotPreparedIsRefused() throws IOException {
+  void unpreparedDiskIsRefused() throws IOException {
     Path other = directory.resolve("other");
     Files.write(other, new byte[1 << 16]);
     assertThatThrownBy(() -> FenceDisk.open(other)).hasMessageContaining("is not initialized");
@@ -227,15 +227,15 @@ final class FenceDiskTest {
     }
   }
 
-  private void send(NodeName to, Incarnation life) throws IOException {
+  private void send(NodeName to, Incarnation incarnation) throws IOException {
     try (FenceDisk disk = FenceDisk.open(path)) {
-      disk.send(to, DiskMessage.Kind.RESET, life, "carol", AT, "test");
+      disk.send(to, DiskMessage.Kind.RESET, incarnation, "carol", AT, "test");
     }
   }
 
   @Test
   void messageThatWasClearedProvesNoReset() throws IOException {
-    try (DiskWatch _ = bobWatches()) {
+    try (DiskSlotPoller _ = bobWatches()) {
       assertThat(device.off(TARGET, Deadline.after(LONG)).cause()).isEqualTo(Cause.OFF_CONFIRMED);
     }
     try (FenceDisk disk = FenceDisk.open(path)) {

@@ -9,7 +9,7 @@ import ha.fencing.device.FenceResult;
 import ha.fencing.ipmi.sim.BmcFaults;
 import ha.fencing.ipmi.sim.BmcFaults.Reply;
 import ha.fencing.ipmi.wire.CipherSuite;
-import ha.fencing.ipmi.wire.Codes;
+import ha.fencing.ipmi.wire.IpmiCodes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -43,7 +43,7 @@ class BmcQuirksTest {
   /** Otherwise, a temporarily busy BMC would exhaust the node's hourly power-off limit. */
   @Test
   void stateThatCannotBeReadIsNoAttempt() {
-    rig.faults(BmcFaults.answering(Reply.POWER_STATE, Codes.UNSPECIFIED));
+    rig.faults(BmcFaults.answering(Reply.POWER_STATE, IpmiCodes.UNSPECIFIED));
     FenceResult result = rig.off();
     assertThat(result.cause()).isEqualTo(Cause.UNREACHABLE);
     assertThat(result.cause().mayHaveActed()).isFalse();
@@ -52,7 +52,7 @@ class BmcQuirksTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {Codes.NOT_IN_THIS_STATE, Codes.OK, Codes.UNSPECIFIED, Codes.NODE_BUSY})
+  @ValueSource(ints = {IpmiCodes.NOT_IN_THIS_STATE, IpmiCodes.OK, IpmiCodes.UNSPECIFIED, IpmiCodes.NODE_BUSY})
   void powerUpThatIsRefusedOrForgottenIsRepeated(int code) {
     rig.power.powerOff();
     rig.bmc.refuseUps(1, code);
@@ -63,7 +63,7 @@ class BmcQuirksTest {
   @Test
   void stateThatCannotBeReadForAWhileEndsNoPowerUp() {
     rig.power.powerOff();
-    rig.faults(BmcFaults.answering(Reply.POWER_STATE, Codes.UNSPECIFIED));
+    rig.faults(BmcFaults.answering(Reply.POWER_STATE, IpmiCodes.UNSPECIFIED));
     Thread.ofVirtual().start(() -> wellAfter(Duration.ofMillis(700)));
     assertThat(on().cause()).isEqualTo(Cause.ON_CONFIRMED);
   }
@@ -75,7 +75,7 @@ class BmcQuirksTest {
     Thread.ofVirtual()
         .start(() -> {
           await().until(() -> rig.bmc.powerCommands() == 1);
-          rig.faults(BmcFaults.answering(Reply.POWER_STATE, Codes.UNSPECIFIED));
+          rig.faults(BmcFaults.answering(Reply.POWER_STATE, IpmiCodes.UNSPECIFIED));
           wellAfter(Duration.ofMillis(1500));
         });
     assertThat(rig.off().cause()).isEqualTo(Cause.OFF_CONFIRMED);
@@ -108,8 +108,8 @@ class BmcQuirksTest {
   }
 
   @ParameterizedTest
-  @EnumSource(SuiteChoice.class)
-  void wrongChecksumsInASessionDoNotMatter(SuiteChoice suite) {
+  @EnumSource(CipherSuitePolicy.class)
+  void wrongChecksumsInASessionDoNotMatter(CipherSuitePolicy suite) {
     rig.faults(BmcFaults.of(f -> f.badChecksums = true));
     assertThat(
             rig.device(rig.settings("admin").with(suite))
@@ -120,7 +120,7 @@ class BmcQuirksTest {
 
   /** A repeated command would restart the BMC's countdown, so the power would never go off. */
   @ParameterizedTest
-  @ValueSource(ints = {Codes.COMMAND_TIMEOUT, Codes.NO_RESPONSE, Codes.INITIALIZING})
+  @ValueSource(ints = {IpmiCodes.COMMAND_TIMEOUT, IpmiCodes.NO_RESPONSE, IpmiCodes.INITIALIZING})
   void powerDownThatTheBmcTimedOutOnIsNotRepeatedSoon(int code) {
     rig.faults(
         BmcFaults.of(f -> {
@@ -146,7 +146,7 @@ class BmcQuirksTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {Codes.PRIVILEGE_NOT_AVAILABLE, Codes.PRIVILEGE_EXCEEDS_LIMIT})
+  @ValueSource(ints = {IpmiCodes.PRIVILEGE_NOT_AVAILABLE, IpmiCodes.PRIVILEGE_EXCEEDS_LIMIT})
   void lowPrivilegeIsSaidHoweverTheBmcPutsIt(int code) {
     rig.faults(BmcFaults.answering(Reply.PRIVILEGE_REFUSED, code));
     assertThat(rig.off().cause()).isEqualTo(Cause.PRIVILEGE);

@@ -6,7 +6,7 @@ import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceResult;
 import ha.fencing.ipmi.sim.BmcFaults;
 import ha.fencing.ipmi.sim.PowerSwitch;
-import ha.fencing.ipmi.wire.Codes;
+import ha.fencing.ipmi.wire.IpmiCodes;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ final class Figures {
     long from = System.nanoTime();
     IpmiWarmUp.warmUp(LIMIT);
     System.out.printf("warm-up of a cold process: %d ms%n", millis(from));
-    for (SuiteChoice suite : List.of(SuiteChoice.ONLY_17, SuiteChoice.ONLY_3)) {
+    for (CipherSuitePolicy suite : List.of(CipherSuitePolicy.ONLY_17, CipherSuitePolicy.ONLY_3)) {
       try (Rig rig = new Rig(directory)) {
         times(
             "off verified, simulated BMC, " + suite,
@@ -120,7 +120,7 @@ final class Figures {
               case 0 -> {
                 IpmiSettings settings =
                     IpmiSettings.of("127.0.0.1", sim.port(), "admin", rig.passwordFile)
-                        .with(SuiteChoice.ONLY_3);
+                        .with(CipherSuitePolicy.ONLY_3);
                 yield "ours: " + rig.device(settings).off(Rig.TARGET, Deadline.after(LIMIT));
               }
               case 1 -> "ipmitool, not read back: " + ipmitool(sim.port(), rig.passwordFile);
@@ -192,7 +192,7 @@ final class Figures {
     row(
         directory,
         "cannot act (0xFF)",
-        BmcFaults.of(f -> f.chassisCompletion = Codes.UNSPECIFIED),
+        BmcFaults.of(f -> f.chassisCompletion = IpmiCodes.UNSPECIFIED),
         seconds8);
     row(directory, "lying, 8 s", BmcFaults.lyingOne(), seconds8);
     row(

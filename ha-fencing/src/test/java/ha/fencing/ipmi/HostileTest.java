@@ -7,7 +7,7 @@ import ha.fencing.device.Deadline;
 import ha.fencing.device.FenceResult;
 import ha.fencing.ipmi.sim.BmcFaults;
 import ha.fencing.ipmi.wire.CipherSuite;
-import ha.fencing.ipmi.wire.Frame;
+import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.fencing.ipmi.wire.Message;
 import ha.fencing.ipmi.wire.SequenceWindow;
 import ha.fencing.ipmi.wire.SessionCipher;
@@ -81,12 +81,12 @@ class HostileTest {
 
   /** Every answer of a session is preceded by forged ones that say that the power is off. */
   private static List<byte[]> forgedOff(byte[] answer) {
-    Optional<Frame> frame = Frame.parse(answer);
+    Optional<RmcpPacket> frame = RmcpPacket.parse(answer);
     List<byte[]> all = new ArrayList<>();
-    if (frame.isPresent() && frame.get() instanceof Frame.Plus plus && plus.secured()) {
+    if (frame.isPresent() && frame.get() instanceof RmcpPacket.Plus plus && plus.secured()) {
       for (int sequence = 0; sequence < 64; sequence++) {
         Message off = Message.request(0, 1, sequence).response(0, (byte) 0, (byte) 0, (byte) 0);
-        all.add(Frame.bare(0, off.bytes()));
+        all.add(RmcpPacket.bare(0, off.bytes()));
         byte[] key = new byte[20];
         all.add(
             new SessionCipher(CipherSuite.SUITE_17, key)
@@ -164,7 +164,7 @@ class HostileTest {
   private static byte[] plausible(Random random) {
     int[] types = {0, 0x10, 0x12, 0x14, 0x15, 0xc0};
     byte[] payload = noise(random);
-    byte[] datagram = Frame.bare(types[random.nextInt(types.length)], payload);
+    byte[] datagram = RmcpPacket.bare(types[random.nextInt(types.length)], payload);
     if (random.nextInt(3) == 0) {
       datagram[14] = (byte) random.nextInt();
       datagram[15] = (byte) random.nextInt();

@@ -48,7 +48,7 @@ class IpmiDeviceFactoryTest {
   }
 
   @Test
-  void allProblemsAreToldAtOnce() {
+  void allProblemsAreReportedTogether() {
     assertThat(
             build(
                 Map.of(

@@ -12,7 +12,7 @@ import ha.fencing.ipmi.sim.BmcFaults.Reply;
 import ha.fencing.ipmi.sim.BmcUser;
 import ha.fencing.ipmi.sim.SimulatedBmc;
 import ha.fencing.ipmi.wire.CipherSuite;
-import ha.fencing.ipmi.wire.Codes;
+import ha.fencing.ipmi.wire.IpmiCodes;
 import ha.fencing.ipmi.wire.Privilege;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -54,8 +54,8 @@ class IpmiDeviceTest {
   }
 
   @ParameterizedTest
-  @EnumSource(SuiteChoice.class)
-  void offIsReadBackWithEverySuite(SuiteChoice suite) {
+  @EnumSource(CipherSuitePolicy.class)
+  void offIsReadBackWithEverySuite(CipherSuitePolicy suite) {
     IpmiDevice device = rig.device(rig.settings("admin").with(suite));
     assertThat(device.off(Rig.TARGET, seconds(20)).cause()).isEqualTo(Cause.OFF_CONFIRMED);
     assertThat(rig.power.offs()).isEqualTo(1);
@@ -88,7 +88,7 @@ class IpmiDeviceTest {
   void noCommonSuiteIsSaid() {
     rig.faults(BmcFaults.of(f -> f.suites = Set.of(CipherSuite.SUITE_3)));
     FenceResult result =
-        rig.device(rig.settings("admin").with(SuiteChoice.ONLY_17)).off(Rig.TARGET, seconds(20));
+        rig.device(rig.settings("admin").with(CipherSuitePolicy.ONLY_17)).off(Rig.TARGET, seconds(20));
     assertThat(result.cause()).isEqualTo(Cause.CIPHER);
     assertThat(rig.power.isOn()).isTrue();
   }
@@ -125,7 +125,7 @@ class IpmiDeviceTest {
     rig.faults(
         BmcFaults.of(f -> {
           f.sessionLimit = 1;
-          f.codes = Map.of(Reply.PRIVILEGE_REFUSED, Codes.PRIVILEGE_EXCEEDS_LIMIT);
+          f.codes = Map.of(Reply.PRIVILEGE_REFUSED, IpmiCodes.PRIVILEGE_EXCEEDS_LIMIT);
         }));
     assertThat(rig.off().cause()).isEqualTo(Cause.PRIVILEGE);
 
@@ -233,7 +233,7 @@ class IpmiDeviceTest {
 
   @Test
   void refusedCommandIsFailedWithItsCode() {
-    rig.faults(BmcFaults.of(f -> f.chassisCompletion = Codes.UNSPECIFIED));
+    rig.faults(BmcFaults.of(f -> f.chassisCompletion = IpmiCodes.UNSPECIFIED));
     FenceResult result = rig.off();
     assertThat(result.cause()).isEqualTo(Cause.FAILED);
     assertThat(result.detail()).contains("0xff");
@@ -241,7 +241,7 @@ class IpmiDeviceTest {
 
   @Test
   void notInThisStateLeavesItToThePowerState() {
-    rig.faults(BmcFaults.of(f -> f.chassisCompletion = Codes.NOT_IN_THIS_STATE));
+    rig.faults(BmcFaults.of(f -> f.chassisCompletion = IpmiCodes.NOT_IN_THIS_STATE));
     assertThat(rig.off(SHORT).cause()).isEqualTo(Cause.STILL_ON);
   }
 

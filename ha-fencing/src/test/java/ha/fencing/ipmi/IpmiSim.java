@@ -3,7 +3,7 @@ package ha.fencing.ipmi;
 import static org.awaitility.Awaitility.await;
 
 import ha.fencing.ipmi.sim.PowerSwitch;
-import ha.fencing.ipmi.wire.Frame;
+import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.posix.ProgramFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -186,11 +186,11 @@ public final class IpmiSim implements AutoCloseable {
           .atMost(START)
           .ignoreExceptionsInstanceOf(IOException.class)
           .until(() -> {
-            byte[] ping = Frame.ping(1);
+            byte[] ping = RmcpPacket.ping(1);
             socket.send(new DatagramPacket(ping, ping.length));
             DatagramPacket answer = new DatagramPacket(new byte[100], 100);
             socket.receive(answer);
-            return Frame.parse(answer.getData()).equals(Optional.of(new Frame.Pong(1)));
+            return RmcpPacket.parse(answer.getData()).equals(Optional.of(new RmcpPacket.Pong(1)));
           });
     }
   }

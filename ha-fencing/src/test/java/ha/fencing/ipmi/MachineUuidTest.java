@@ -39,7 +39,7 @@ class MachineUuidTest {
         "03000200-0400-0500-0006-000700080009",
         "FFFFFFFF-FFFF-FFFF-FFFF-FFFFFFFFFFFF"
       })
-  void whatManyHaveIsNone(String written) {
+  void placeholderUuidIsIgnored(String written) {
     assertThat(MachineUuid.of(written)).isEmpty();
   }
 }

@@ -25,7 +25,7 @@ final class RealTimePriorityTest {
 
   /** Runs in a separate process, because the priority and the memory lock are never released. */
   @Test
-  void whatIsNotRefusedIsInForce() throws IOException, InterruptedException {
+  void settingsThatAreNotRefusedAreActive() throws IOException, InterruptedException {
     run(List.of());
   }
 

@@ -34,7 +34,7 @@ abstract class PowerCall {
 
   /** Asks the fence machine whether the power-off is still wanted. */
   final void askPermission() {
-    fencer.accept(new FenceEvent.AboutToOrder(call.number()));
+    fencer.accept(new FenceEvent.AboutToPowerOff(call.number()));
   }
 
   final boolean isOver() {

@@ -175,14 +175,14 @@ final class SimulatedFencing {
   }
 
   void cancel(CoreEffect.CancelFence order) {
-    boolean inTime = machine.isInTime(order.request());
+    boolean inTime = machine.canWithdraw(order.request());
     daemon.machine().note("fencing called off" + (inTime ? ": " : " too late: ") + order.reason());
     step(new FenceEvent.Withdrawn(order.request(), order.back()));
   }
 
   /** Stops calling the BMC, which still executes the commands that it has received. */
   void breakOff(CoreEffect.BreakOffFence order) {
-    step(new FenceEvent.BrokenOff(order.request(), order.why()));
+    step(new FenceEvent.Aborted(order.request(), order.why()));
   }
 
   private void step(FenceEvent event) {
@@ -205,9 +205,9 @@ final class SimulatedFencing {
         calls.put(call.number(), begun);
         begun.begin();
       }
-      case FenceEffect.GiveUp(long call, String why) ->
+      case FenceEffect.AbortCall(long call, String why) ->
           call(call).ifPresent(c -> c.end(Cause.FAILED, why));
-      case FenceEffect.MayOrder(long call, boolean wanted) ->
+      case FenceEffect.PowerOffDecision(long call, boolean wanted) ->
           call(call).ifPresent(c -> c.mayOrder(wanted));
       case FenceEffect.OffConfirmed(List<Long> requests, FenceOutcome soFar) -> {
         daemon.machine().note(soFar.summary());
@@ -232,7 +232,7 @@ final class SimulatedFencing {
           if (daemon.machine().mono().before(moment)) {
             wakeAt(moment);
           } else {
-            step(new FenceEvent.Woken());
+            step(new FenceEvent.TimerFired());
           }
         });
   }

@@ -1,10 +1,10 @@
 package ha.simulation.world;
 
-import ha.fencing.watchdog.Countdown;
+import ha.fencing.watchdog.ArmedWatchdog;
 import java.time.Duration;
 
 /** A machine's hardware watchdog. It keeps counting while the machine is frozen. */
-final class WatchdogTimer implements Countdown {
+final class WatchdogTimer implements ArmedWatchdog {
   private static final long DISARMED = Long.MAX_VALUE;
 
   private static final Duration MAX_TICK = Duration.ofMillis(500);

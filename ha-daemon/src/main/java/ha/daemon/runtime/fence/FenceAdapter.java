@@ -20,7 +20,7 @@ import ha.fencing.FenceRequest;
 import ha.fencing.FenceTopology;
 import ha.fencing.Fencer;
 import ha.fencing.FencerSettings;
-import ha.fencing.NodeCheck;
+import ha.fencing.NodeDeviceChecks;
 import ha.fencing.device.BmcDevice;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;
@@ -109,8 +109,8 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
     }
 
     /** Devices of a node that cannot be used at all. */
-    List<NodeCheck.DeviceCheck> unusable(NodeName node) {
-      List<NodeCheck.DeviceCheck> found = new ArrayList<>();
+    List<NodeDeviceChecks.DeviceCheck> unusable(NodeName node) {
+      List<NodeDeviceChecks.DeviceCheck> found = new ArrayList<>();
       List<List<DeviceId>> levels =
           definitions.map(d -> FenceTopology.levels(d, node)).orElse(List.of());
       for (int i = 0; i < levels.size(); i++) {
@@ -118,7 +118,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
           String why = broken.get(id);
           if (why != null) {
             FenceResult result = FenceResult.failed(Cause.BAD_CONFIGURATION, why);
-            found.add(new NodeCheck.DeviceCheck(i + 1, id, result, Duration.ZERO));
+            found.add(new NodeDeviceChecks.DeviceCheck(i + 1, id, result, Duration.ZERO));
           }
         }
       }
@@ -402,15 +402,15 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
   }
 
   /** Checks all fence devices of a node. Empty if it has none. Blocks. */
-  private Optional<NodeCheck> check(NodeName node) {
+  private Optional<NodeDeviceChecks> check(NodeName node) {
     Devices present = devices;
     List<List<FenceDevice>> levels = present.levels(node);
-    List<NodeCheck.DeviceCheck> all = new ArrayList<>(present.unusable(node));
+    List<NodeDeviceChecks.DeviceCheck> all = new ArrayList<>(present.unusable(node));
     if (!present.power(node).isEmpty()) {
       swaps.probe();
     }
     all.addAll(present.readings().check(node, levels));
-    return all.isEmpty() ? Optional.empty() : Optional.of(new NodeCheck(node, all));
+    return all.isEmpty() ? Optional.empty() : Optional.of(new NodeDeviceChecks(node, all));
   }
 
   /** The links are open: see {@link PowerReadings#PowerReadings}. */
@@ -458,7 +458,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
   public void breakOff(CoreEffect.BreakOffFence order) {
     FenceHandle handle = handles.get(order.request());
     if (handle != null) {
-      handle.breakOff(order.why());
+      handle.abort(order.why());
     }
   }
 

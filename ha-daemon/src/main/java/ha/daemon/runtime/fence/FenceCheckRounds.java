@@ -3,7 +3,7 @@ package ha.daemon.runtime.fence;
 import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.controller.state.FenceCheckResult;
 import ha.fencing.FenceAttempt;
-import ha.fencing.NodeCheck;
+import ha.fencing.NodeDeviceChecks;
 import ha.fencing.device.Cause;
 import ha.fencing.device.FenceResult;
 import ha.model.Durations;
@@ -41,7 +41,7 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
 
   private final NodeName self;
   private final BiConsumer<Duration, Runnable> alarm;
-  private final Function<NodeName, Optional<NodeCheck>> check;
+  private final Function<NodeName, Optional<NodeDeviceChecks>> check;
   private final InstantSource wall;
   private final Consumer<CoreEvent> loop;
   private List<NodeName> others = List.of();
@@ -60,7 +60,7 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
   private final Map<String, Cause> failing = new HashMap<>();
 
   /** This round's successful results that are neither reported nor superseded yet. */
-  private final Map<NodeName, NodeCheck> heldBack = new ConcurrentHashMap<>();
+  private final Map<NodeName, NodeDeviceChecks> heldBack = new ConcurrentHashMap<>();
 
   /**
    * @param alarm runs a task after a delay, replacing the previous task
@@ -69,7 +69,7 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
   FenceCheckRounds(
       NodeName self,
       BiConsumer<Duration, Runnable> alarm,
-      Function<NodeName, Optional<NodeCheck>> check,
+      Function<NodeName, Optional<NodeDeviceChecks>> check,
       InstantSource wall,
       Consumer<CoreEvent> loop) {
     this.self = self;
@@ -83,13 +83,13 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
    * Repeats a check once before a wrong password is first reported, because one damaged reply looks
    * the same. A known wrong password is not retried: failed logins can lock the account.
    */
-  private Optional<NodeCheck> confirmed(
-      Function<NodeName, Optional<NodeCheck>> once, NodeName node) {
-    Optional<NodeCheck> first = once.apply(node);
+  private Optional<NodeDeviceChecks> confirmed(
+      Function<NodeName, Optional<NodeDeviceChecks>> once, NodeName node) {
+    Optional<NodeDeviceChecks> first = once.apply(node);
     return first.filter(this::hasNewBadPassword).isPresent() ? once.apply(node) : first;
   }
 
-  private synchronized boolean hasNewBadPassword(NodeCheck checked) {
+  private synchronized boolean hasNewBadPassword(NodeDeviceChecks checked) {
     return checked.devices().stream()
         .filter(device -> device.result().cause() == Cause.BAD_PASSWORD)
         .anyMatch(
@@ -137,12 +137,12 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
           .start(() ->
               check
                   .apply(node)
-                  .filter(found -> found.allWell() ? few : needsAPerson(found))
+                  .filter(found -> found.allWork() ? few : needsAPerson(found))
                   .ifPresent(this::tell));
     }
   }
 
-  private static boolean needsAPerson(NodeCheck found) {
+  private static boolean needsAPerson(NodeDeviceChecks found) {
     return found.devices().stream().anyMatch(device -> device.result().cause().lasting());
   }
 
@@ -160,7 +160,7 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
   }
 
   /** Waits for the next second, because the requester detects a new result by its timestamp. */
-  private void tellAsNew(NodeCheck checked) {
+  private void tellAsNew(NodeDeviceChecks checked) {
     Instant next = toldAt.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
     try {
       Thread.sleep(Durations.min(Duration.between(wall.instant(), next), Duration.ofSeconds(1)));
@@ -189,10 +189,10 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
     }
     if (news) {
       tell(
-          new NodeCheck(
+          new NodeDeviceChecks(
               node,
               List.of(
-                  new NodeCheck.DeviceCheck(
+                  new NodeDeviceChecks.DeviceCheck(
                       attempt.level(), attempt.device(), result, attempt.took()))));
     }
   }
@@ -213,8 +213,8 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
     boolean many = nodes.size() >= ClusterSettings.FEW_NODES;
     boolean good = true;
     for (NodeName node : nodes) {
-      Optional<NodeCheck> checked = check.apply(node);
-      boolean well = checked.map(NodeCheck::allWell).orElse(true);
+      Optional<NodeDeviceChecks> checked = check.apply(node);
+      boolean well = checked.map(NodeDeviceChecks::allWork).orElse(true);
       checked.ifPresent(well && many ? c -> heldBack.put(node, c) : this::tell);
       good &= well;
     }
@@ -228,7 +228,7 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
     }
   }
 
-  private synchronized void remember(NodeName node, NodeCheck.DeviceCheck found) {
+  private synchronized void remember(NodeName node, NodeDeviceChecks.DeviceCheck found) {
     String which = found.device() + "/" + node;
     if (found.result().success()) {
       failing.remove(which);
@@ -237,11 +237,11 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
     }
   }
 
-  private void tell(NodeCheck checked) {
+  private void tell(NodeDeviceChecks checked) {
     heldBack.remove(checked.node());
     Instant at = wall.instant();
     toldAt = at;
-    for (NodeCheck.DeviceCheck each : checked.devices()) {
+    for (NodeDeviceChecks.DeviceCheck each : checked.devices()) {
       FenceCheckResult proof =
           new FenceCheckResult(
               self,

@@ -8,7 +8,7 @@ import ha.daemon.identity.LevelEvidence;
 import ha.daemon.identity.PowerLevel;
 import ha.fencing.Fencer;
 import ha.fencing.FencerSettings;
-import ha.fencing.NodeCheck.DeviceCheck;
+import ha.fencing.NodeDeviceChecks.DeviceCheck;
 import ha.fencing.device.BmcDevice;
 import ha.fencing.device.Cause;
 import ha.fencing.device.Deadline;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.runtime.config.ConfigLoader;
 import ha.fencing.FenceAttempt;
-import ha.fencing.NodeCheck;
+import ha.fencing.NodeDeviceChecks;
 import ha.fencing.device.Cause;
 import ha.fencing.device.FenceResult;
 import ha.model.DeviceId;
@@ -66,7 +66,7 @@ class FenceCheckRoundsTest {
       new FenceCheckRounds(
           new NodeName("alice"), clock, this::check, () -> Instant.EPOCH, told::add);
 
-  private Optional<NodeCheck> check(NodeName node) {
+  private Optional<NodeDeviceChecks> check(NodeName node) {
     asked.add(node);
     meanwhile.run();
     return Optional.empty();
@@ -127,10 +127,10 @@ class FenceCheckRoundsTest {
                       ? FenceResult.failed(Cause.UNREACHABLE, "silent")
                       : FenceResult.failed(Cause.ON_CONFIRMED, "on");
               return Optional.of(
-                  new NodeCheck(
+                  new NodeDeviceChecks(
                       node,
                       List.of(
-                          new NodeCheck.DeviceCheck(
+                          new NodeDeviceChecks.DeviceCheck(
                               1, new DeviceId("pdu"), result, Duration.ZERO))));
             },
             () -> Instant.EPOCH,
@@ -158,9 +158,9 @@ class FenceCheckRoundsTest {
   void testThatFollowsAnotherAtOnceHasAnAnswerOfItsOwn() throws InterruptedException {
     NodeName bob = new NodeName("bob");
     FenceResult on = FenceResult.failed(Cause.ON_CONFIRMED, "on");
-    NodeCheck check =
-        new NodeCheck(
-            bob, List.of(new NodeCheck.DeviceCheck(1, new DeviceId("pdu"), on, Duration.ZERO)));
+    NodeDeviceChecks check =
+        new NodeDeviceChecks(
+            bob, List.of(new NodeDeviceChecks.DeviceCheck(1, new DeviceId("pdu"), on, Duration.ZERO)));
     BlockingQueue<CoreEvent> answers = new LinkedBlockingQueue<>();
     long began = System.nanoTime();
     FenceCheckRounds tested =
@@ -215,8 +215,8 @@ class FenceCheckRoundsTest {
   @Test
   void wrongPasswordIsCheckedTwiceBeforeItIsFirstReported() {
     FenceAttempt refused = attempt(Cause.BAD_PASSWORD);
-    NodeCheck.DeviceCheck device =
-        new NodeCheck.DeviceCheck(
+    NodeDeviceChecks.DeviceCheck device =
+        new NodeDeviceChecks.DeviceCheck(
             refused.level(), refused.device(), refused.result(), refused.took());
     FenceCheckRounds refusing =
         new FenceCheckRounds(
@@ -224,7 +224,7 @@ class FenceCheckRoundsTest {
             clock,
             node -> {
               asked.add(node);
-              return Optional.of(new NodeCheck(node, List.of(device)));
+              return Optional.of(new NodeDeviceChecks(node, List.of(device)));
             },
             () -> Instant.EPOCH,
             told::add);

@@ -3,7 +3,7 @@ package ha.fencing.ipmi.sim;
 import ha.fencing.ipmi.sim.BmcFaults.Reply;
 import ha.fencing.ipmi.wire.Bytes;
 import ha.fencing.ipmi.wire.CipherSuite;
-import ha.fencing.ipmi.wire.Codes;
+import ha.fencing.ipmi.wire.IpmiCodes;
 import ha.fencing.ipmi.wire.Message;
 import ha.fencing.ipmi.wire.Privilege;
 import java.util.Optional;
@@ -44,42 +44,42 @@ final class BmcCommands {
   Message answer(Message request, Optional<BmcSession> session, BmcFaults faults) {
     byte[] data = request.requestData();
     return switch (request.networkFunction()) {
-      case Codes.APPLICATION -> application(request, data, session, faults);
-      case Codes.CHASSIS ->
+      case IpmiCodes.APPLICATION -> application(request, data, session, faults);
+      case IpmiCodes.CHASSIS ->
           session.isPresent()
               ? chassis(request, data, session.get(), faults)
-              : request.response(Codes.INSUFFICIENT_PRIVILEGE);
-      case Codes.SENSOR, Codes.STORAGE ->
+              : request.response(IpmiCodes.INSUFFICIENT_PRIVILEGE);
+      case IpmiCodes.SENSOR, IpmiCodes.STORAGE ->
           session.isPresent()
               ? sensors.answer(request)
-              : request.response(Codes.INSUFFICIENT_PRIVILEGE);
-      default -> request.response(Codes.INVALID_COMMAND);
+              : request.response(IpmiCodes.INSUFFICIENT_PRIVILEGE);
+      default -> request.response(IpmiCodes.INVALID_COMMAND);
     };
   }
 
   private Message application(
       Message request, byte[] data, Optional<BmcSession> session, BmcFaults faults) {
     return switch (request.command()) {
-      case Codes.GET_CHANNEL_AUTHENTICATION ->
+      case IpmiCodes.GET_CHANNEL_AUTHENTICATION ->
           // IPMI 2.0 only: no 1.5 authentication type, named accounts, RMCP+ sessions.
-          request.response(Codes.OK, Bytes.of(LAN_CHANNEL, 0x80, 0x04, 0x02, 0, 0, 0, 0));
-      case Codes.GET_CHANNEL_CIPHER_SUITES -> suites(request, data, faults);
-      case Codes.GET_SYSTEM_GUID -> request.response(Codes.OK, guid);
+          request.response(IpmiCodes.OK, Bytes.of(LAN_CHANNEL, 0x80, 0x04, 0x02, 0, 0, 0, 0));
+      case IpmiCodes.GET_CHANNEL_CIPHER_SUITES -> suites(request, data, faults);
+      case IpmiCodes.GET_SYSTEM_GUID -> request.response(IpmiCodes.OK, guid);
       default ->
           session.isPresent()
               ? inSession(request, data, session.get(), faults)
-              : request.response(Codes.INSUFFICIENT_PRIVILEGE);
+              : request.response(IpmiCodes.INSUFFICIENT_PRIVILEGE);
     };
   }
 
   private Message inSession(Message request, byte[] data, BmcSession session, BmcFaults faults) {
     return switch (request.command()) {
-      case Codes.GET_DEVICE_ID ->
+      case IpmiCodes.GET_DEVICE_ID ->
           // Device 0x20 rev 1, firmware 1.0, IPMI 2.0, chassis, SDR and sensors, no manufacturer.
-          request.response(Codes.OK, Bytes.of(0x20, 1, 1, 0, 0x02, 0x83, 0, 0, 0, 0, 0));
-      case Codes.GET_SELF_TEST_RESULTS -> request.response(Codes.OK, Bytes.of(0x55, 0));
-      case Codes.SET_SESSION_PRIVILEGE -> privilege(request, data, session, faults);
-      case Codes.CLOSE_SESSION -> request.response(Codes.OK);
+          request.response(IpmiCodes.OK, Bytes.of(0x20, 1, 1, 0, 0x02, 0x83, 0, 0, 0, 0, 0));
+      case IpmiCodes.GET_SELF_TEST_RESULTS -> request.response(IpmiCodes.OK, Bytes.of(0x55, 0));
+      case IpmiCodes.SET_SESSION_PRIVILEGE -> privilege(request, data, session, faults);
+      case IpmiCodes.CLOSE_SESSION -> request.response(IpmiCodes.OK);
       default -> users.answer(request, data, session);
     };
   }
@@ -87,19 +87,19 @@ final class BmcCommands {
   private static Message privilege(
       Message request, byte[] data, BmcSession session, BmcFaults faults) {
     if (data.length < 1) {
-      return request.response(Codes.BAD_LENGTH);
+      return request.response(IpmiCodes.BAD_LENGTH);
     }
     int asked = data[0] & 0x0f;
     if (asked > session.most.number() || faults.codes.containsKey(Reply.PRIVILEGE_REFUSED)) {
-      return request.response(faults.code(Reply.PRIVILEGE_REFUSED, Codes.PRIVILEGE_EXCEEDS_LIMIT));
+      return request.response(faults.code(Reply.PRIVILEGE_REFUSED, IpmiCodes.PRIVILEGE_EXCEEDS_LIMIT));
     }
     Privilege.of(asked).ifPresent(p -> session.privilege = p);
-    return request.response(Codes.OK, Bytes.of(session.privilege.number()));
+    return request.response(IpmiCodes.OK, Bytes.of(session.privilege.number()));
   }
 
   private static Message suites(Message request, byte[] data, BmcFaults faults) {
     if (data.length < 3) {
-      return request.response(Codes.BAD_LENGTH);
+      return request.response(IpmiCodes.BAD_LENGTH);
     }
     byte[] records = Bytes.of(LAN_CHANNEL);
     for (CipherSuite suite : CipherSuite.values()) {
@@ -114,45 +114,45 @@ final class BmcCommands {
         records = Bytes.join(records, entry);
       }
     }
-    return request.response(Codes.OK, records);
+    return request.response(IpmiCodes.OK, records);
   }
 
   private Message chassis(Message request, byte[] data, BmcSession session, BmcFaults faults) {
     if (busy.getAndUpdate(n -> Math.max(0, n - 1)) > 0) {
-      return request.response(Codes.NODE_BUSY);
+      return request.response(IpmiCodes.NODE_BUSY);
     }
     block(faults);
     return switch (request.command()) {
-      case Codes.GET_CHASSIS_CAPABILITIES ->
-          request.response(Codes.OK, Bytes.of(0, 0x20, 0x20, 0x20, 0x20));
-      case Codes.GET_CHASSIS_STATUS -> {
-        int code = faults.code(Reply.POWER_STATE, Codes.OK);
-        yield code == Codes.OK
+      case IpmiCodes.GET_CHASSIS_CAPABILITIES ->
+          request.response(IpmiCodes.OK, Bytes.of(0, 0x20, 0x20, 0x20, 0x20));
+      case IpmiCodes.GET_CHASSIS_STATUS -> {
+        int code = faults.code(Reply.POWER_STATE, IpmiCodes.OK);
+        yield code == IpmiCodes.OK
             ? request.response(code, Bytes.of(power.isOn() ? 1 : 0, 0, 0))
             : request.response(code);
       }
-      case Codes.CHASSIS_CONTROL -> {
+      case IpmiCodes.CHASSIS_CONTROL -> {
         if (session.privilege.number() < Privilege.OPERATOR.number()) {
-          yield request.response(Codes.INSUFFICIENT_PRIVILEGE);
+          yield request.response(IpmiCodes.INSUFFICIENT_PRIVILEGE);
         }
         if (data.length < 1) {
-          yield request.response(Codes.BAD_LENGTH);
+          yield request.response(IpmiCodes.BAD_LENGTH);
         }
         yield request.response(
             faults.chassisCompletion != 0
                 ? faults.chassisCompletion
                 : control(data[0] & 0x0f, faults));
       }
-      default -> request.response(Codes.INVALID_COMMAND);
+      default -> request.response(IpmiCodes.INVALID_COMMAND);
     };
   }
 
   private int control(int control, BmcFaults faults) {
-    if (control == Codes.POWER_UP && refusedUps.getAndUpdate(n -> Math.max(0, n - 1)) > 0) {
+    if (control == IpmiCodes.POWER_UP && refusedUps.getAndUpdate(n -> Math.max(0, n - 1)) > 0) {
       return upRefusal;
     }
     int code = power.accept(control, faults);
-    return control == Codes.POWER_DOWN ? faults.code(Reply.POWER_DOWN, code) : code;
+    return control == IpmiCodes.POWER_DOWN ? faults.code(Reply.POWER_DOWN, code) : code;
   }
 
   private static void block(BmcFaults faults) {

@@ -1,6 +1,6 @@
 package ha.fencing.ipmi.sim;
 
-import ha.fencing.ipmi.wire.Codes;
+import ha.fencing.ipmi.wire.IpmiCodes;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -40,23 +40,23 @@ final class BmcPower implements AutoCloseable {
 
   /** Accepts a chassis control command and returns the completion code. */
   int accept(int control, BmcFaults faults) {
-    if (control < Codes.POWER_DOWN || control > Codes.SOFT_SHUTDOWN) {
-      return Codes.BAD_FIELD;
+    if (control < IpmiCodes.POWER_DOWN || control > IpmiCodes.SOFT_SHUTDOWN) {
+      return IpmiCodes.BAD_FIELD;
     }
     commands.incrementAndGet();
     if (faults.lying) {
-      return Codes.OK;
+      return IpmiCodes.OK;
     }
     Duration delay = faults.powerDropDelay;
     switch (control) {
-      case Codes.POWER_DOWN, Codes.SOFT_SHUTDOWN -> {
+      case IpmiCodes.POWER_DOWN, IpmiCodes.SOFT_SHUTDOWN -> {
         int number = newestOff.incrementAndGet();
         run(delay, () -> off(number, faults.restartDrop));
       }
-      case Codes.POWER_UP -> run(Duration.ZERO, this::on);
-      case Codes.POWER_CYCLE, Codes.HARD_RESET -> {
+      case IpmiCodes.POWER_UP -> run(Duration.ZERO, this::on);
+      case IpmiCodes.POWER_CYCLE, IpmiCodes.HARD_RESET -> {
         if (!power.isOn()) {
-          return Codes.NOT_IN_THIS_STATE;
+          return IpmiCodes.NOT_IN_THIS_STATE;
         }
         run(
             delay,
@@ -66,10 +66,10 @@ final class BmcPower implements AutoCloseable {
             });
       }
       default -> {
-        return Codes.BAD_FIELD; // A diagnostic interrupt is not simulated.
+        return IpmiCodes.BAD_FIELD; // A diagnostic interrupt is not simulated.
       }
     }
-    return Codes.OK;
+    return IpmiCodes.OK;
   }
 
   private void run(Duration delay, Runnable change) {

@@ -2,7 +2,7 @@ package ha.fencing.ipmi.sim;
 
 import ha.fencing.ipmi.sim.SimulatedSensors.Part;
 import ha.fencing.ipmi.wire.Bytes;
-import ha.fencing.ipmi.wire.Codes;
+import ha.fencing.ipmi.wire.IpmiCodes;
 import ha.fencing.ipmi.wire.Message;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -32,22 +32,22 @@ final class BmcSensorCommands {
 
   Message answer(Message request) {
     byte[] data = request.requestData();
-    if (request.networkFunction() == Codes.SENSOR) {
-      return (request.command() == Codes.GET_SENSOR_READING && data.length == 1)
+    if (request.networkFunction() == IpmiCodes.SENSOR) {
+      return (request.command() == IpmiCodes.GET_SENSOR_READING && data.length == 1)
           ? reading(request, data[0])
-          : request.response(Codes.INVALID_COMMAND);
+          : request.response(IpmiCodes.INVALID_COMMAND);
     }
     return switch (request.command()) {
-      case Codes.GET_SDR_REPOSITORY_INFO ->
+      case IpmiCodes.GET_SDR_REPOSITORY_INFO ->
           request.response(
-              Codes.OK, Bytes.join(Bytes.of(0x51, RECORDS.size()), new byte[11], Bytes.of(0x02)));
-      case Codes.RESERVE_SDR_REPOSITORY -> {
+              IpmiCodes.OK, Bytes.join(Bytes.of(0x51, RECORDS.size()), new byte[11], Bytes.of(0x02)));
+      case IpmiCodes.RESERVE_SDR_REPOSITORY -> {
         reservation = reservation % 255 + 1;
-        yield request.response(Codes.OK, Bytes.of(reservation, 0));
+        yield request.response(IpmiCodes.OK, Bytes.of(reservation, 0));
       }
-      case Codes.GET_SDR ->
-          data.length == 6 ? chunk(request, data) : request.response(Codes.BAD_LENGTH);
-      default -> request.response(Codes.INVALID_COMMAND);
+      case IpmiCodes.GET_SDR ->
+          data.length == 6 ? chunk(request, data) : request.response(IpmiCodes.BAD_LENGTH);
+      default -> request.response(IpmiCodes.INVALID_COMMAND);
     };
   }
 
@@ -56,17 +56,17 @@ final class BmcSensorCommands {
     int offset = Bytes.int8(data, 4);
     int end = offset + Bytes.int8(data, 5);
     if (id >= RECORDS.size()) {
-      return request.response(Codes.NOT_PRESENT);
+      return request.response(IpmiCodes.NOT_PRESENT);
     }
     if (offset > 0 && Bytes.int16(data, 0) != reservation) {
-      return request.response(Codes.RESERVATION_CANCELED);
+      return request.response(IpmiCodes.RESERVATION_CANCELED);
     }
     if (end - offset > MAX_CHUNK || end > RECORDS.get(id).length) {
       return request.response(CANNOT_RETURN_SO_MUCH);
     }
     byte[] next = id + 1 < RECORDS.size() ? Bytes.of(id + 1, 0) : Bytes.of(0xff, 0xff);
     return request.response(
-        Codes.OK, Bytes.join(next, Arrays.copyOfRange(RECORDS.get(id), offset, end)));
+        IpmiCodes.OK, Bytes.join(next, Arrays.copyOfRange(RECORDS.get(id), offset, end)));
   }
 
   private Message reading(Message request, int number) {
@@ -76,16 +76,16 @@ final class BmcSensorCommands {
       case 2 -> part(request, Part.FAN, sensors.fanRpm() / 100, 0xc0, 0xc3);
       case 3 -> part(request, Part.TEMPERATURE, sensors.celsius(), 0xc0, 0xd8);
       case 4 ->
-          request.response(Codes.OK, Bytes.of(0, ENABLED, sensors.hasRedundantPower() ? 1 : 2));
-      default -> request.response(Codes.NOT_PRESENT);
+          request.response(IpmiCodes.OK, Bytes.of(0, ENABLED, sensors.hasRedundantPower() ? 1 : 2));
+      default -> request.response(IpmiCodes.NOT_PRESENT);
     };
   }
 
   private Message part(Message request, Part part, int raw, int healthyBits, int failedBits) {
     return sensors.isRemoved(part)
-        ? request.response(Codes.NOT_PRESENT)
+        ? request.response(IpmiCodes.NOT_PRESENT)
         : request.response(
-            Codes.OK, Bytes.of(raw, ENABLED, sensors.hasFailed(part) ? failedBits : healthyBits));
+            IpmiCodes.OK, Bytes.of(raw, ENABLED, sensors.hasFailed(part) ? failedBits : healthyBits));
   }
 
   private static byte[] powerSupply(int id, int readingType, String name) {

@@ -3,8 +3,8 @@ package ha.fencing.ipmi.sim;
 import ha.fencing.ipmi.sim.BmcFaults.Reply;
 import ha.fencing.ipmi.wire.Bytes;
 import ha.fencing.ipmi.wire.CipherSuite;
-import ha.fencing.ipmi.wire.Codes;
-import ha.fencing.ipmi.wire.Frame;
+import ha.fencing.ipmi.wire.IpmiCodes;
+import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.fencing.ipmi.wire.Handshake;
 import ha.fencing.ipmi.wire.Privilege;
 import ha.fencing.ipmi.wire.Rakp;
@@ -51,21 +51,21 @@ final class BmcSessions {
   }
 
   /** Answers a handshake message. */
-  Optional<byte[]> answer(Frame.Plus frame, BmcFaults faults) {
+  Optional<byte[]> answer(RmcpPacket.Plus frame, BmcFaults faults) {
     byte[] in = frame.payload();
     return switch (frame.type()) {
-      case Codes.OPEN_SESSION_REQUEST ->
-          reply(in.length >= 32, Codes.OPEN_SESSION_RESPONSE, () -> Optional.of(open(in, faults)));
-      case Codes.RAKP_1 ->
-          reply(in.length >= 28, Codes.RAKP_2, () -> Optional.of(rakp2(in, faults)));
-      case Codes.RAKP_3 -> reply(in.length >= 8, Codes.RAKP_4, () -> rakp4(in, faults));
+      case IpmiCodes.OPEN_SESSION_REQUEST ->
+          reply(in.length >= 32, IpmiCodes.OPEN_SESSION_RESPONSE, () -> Optional.of(open(in, faults)));
+      case IpmiCodes.RAKP_1 ->
+          reply(in.length >= 28, IpmiCodes.RAKP_2, () -> Optional.of(rakp2(in, faults)));
+      case IpmiCodes.RAKP_3 -> reply(in.length >= 8, IpmiCodes.RAKP_4, () -> rakp4(in, faults));
       default -> Optional.empty();
     };
   }
 
   private static Optional<byte[]> reply(
       boolean wellFormed, int type, Supplier<Optional<byte[]>> payload) {
-    return wellFormed ? payload.get().map(p -> Frame.bare(type, p)) : Optional.empty();
+    return wellFormed ? payload.get().map(p -> RmcpPacket.bare(type, p)) : Optional.empty();
   }
 
   private byte[] open(byte[] in, BmcFaults faults) {
@@ -74,11 +74,11 @@ final class BmcSessions {
     Optional<CipherSuite> suite = Handshake.proposed(in).filter(faults.suites::contains);
     if (suite.isEmpty()) {
       return Handshake.refusal(
-          tag, faults.code(Reply.SUITE_REFUSED, Codes.NO_SUITE_MATCH), console);
+          tag, faults.code(Reply.SUITE_REFUSED, IpmiCodes.NO_SUITE_MATCH), console);
     }
     expire();
     if (table.size() >= Math.min(faults.sessionLimit, TABLE)) {
-      return Handshake.refusal(tag, Codes.NO_RESOURCES, console);
+      return Handshake.refusal(tag, IpmiCodes.NO_RESOURCES, console);
     }
     int id;
     do {
@@ -99,21 +99,21 @@ final class BmcSessions {
     int tag = in[0];
     BmcSession session = table.get(Bytes.int32(in, 4));
     if (session == null || session.cipher.isPresent()) {
-      return Handshake.refusal(tag, Codes.INVALID_SESSION, 0);
+      return Handshake.refusal(tag, IpmiCodes.INVALID_SESSION, 0);
     }
     int length = Bytes.int8(in, 27);
     if (length > 16 || in.length < 28 + length) {
-      return Handshake.refusal(tag, Codes.INVALID_NAME_LENGTH, session.console);
+      return Handshake.refusal(tag, IpmiCodes.INVALID_NAME_LENGTH, session.console);
     }
     int role = Bytes.int8(in, 24);
     byte[] name = Arrays.copyOfRange(in, 28, 28 + length);
     Optional<BmcUser> user = users.stream().filter(u -> Arrays.equals(u.name(), name)).findFirst();
     if (user.isEmpty()) {
-      return Handshake.refusal(tag, Codes.UNAUTHORIZED_NAME, session.console);
+      return Handshake.refusal(tag, IpmiCodes.UNAUTHORIZED_NAME, session.console);
     }
     int asked = role & 0x0f;
     if (asked > user.get().privilege().number()) {
-      return Handshake.refusal(tag, Codes.UNAUTHORIZED_ROLE, session.console);
+      return Handshake.refusal(tag, IpmiCodes.UNAUTHORIZED_ROLE, session.console);
     }
     byte[] random = new byte[Handshake.NONCE];
     RANDOM.nextBytes(random);
@@ -142,7 +142,7 @@ final class BmcSessions {
     int tag = in[0];
     BmcSession session = table.get(Bytes.int32(in, 4));
     if (session == null || session.exchange.isEmpty()) {
-      return Optional.of(Handshake.refusal(tag, Codes.INVALID_SESSION, 0));
+      return Optional.of(Handshake.refusal(tag, IpmiCodes.INVALID_SESSION, 0));
     }
     if (in[1] != 0) {
       remove(session); // The client aborted; the specification requires no response.
@@ -153,7 +153,7 @@ final class BmcSessions {
     byte[] code = Arrays.copyOfRange(in, 8, in.length);
     if (!MessageDigest.isEqual(exchange.rakp().code3(password), code)) {
       remove(session);
-      return Optional.of(Handshake.refusal(tag, Codes.INVALID_CHECK_VALUE, session.console));
+      return Optional.of(Handshake.refusal(tag, IpmiCodes.INVALID_CHECK_VALUE, session.console));
     }
     byte[] key = exchange.rakp().sessionKey(kg.length > 0 ? kg : password);
     if (session.cipher.isEmpty()) {

@@ -1,7 +1,7 @@
 package ha.fencing.ipmi.sim;
 
-import ha.fencing.ipmi.wire.Codes;
-import ha.fencing.ipmi.wire.Frame;
+import ha.fencing.ipmi.wire.IpmiCodes;
+import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.fencing.ipmi.wire.Message;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -172,33 +172,33 @@ public final class SimulatedBmc implements AutoCloseable {
   }
 
   private Optional<byte[]> answer(byte[] datagram, BmcFaults now) {
-    return Frame.parse(datagram)
+    return RmcpPacket.parse(datagram)
         .flatMap(frame ->
             switch (frame) {
-              case Frame.Ping(int tag) ->
-                  now.pingless ? Optional.empty() : Optional.of(Frame.pong(tag));
-              case Frame.Pong pong -> Optional.empty();
-              case Frame.Sessionless bare ->
+              case RmcpPacket.Ping(int tag) ->
+                  now.pingless ? Optional.empty() : Optional.of(RmcpPacket.pong(tag));
+              case RmcpPacket.Pong pong -> Optional.empty();
+              case RmcpPacket.Sessionless bare ->
                   Message.parse(bare.message())
                       .map(m -> commands.answer(m, Optional.empty(), now))
-                      .map(m -> Frame.sessionless(m.bytes()));
-              case Frame.Plus plus -> plus(plus, now);
+                      .map(m -> RmcpPacket.sessionless(m.bytes()));
+              case RmcpPacket.Plus plus -> plus(plus, now);
             });
   }
 
-  private Optional<byte[]> plus(Frame.Plus frame, BmcFaults now) {
-    if (frame.type() != Codes.IPMI) {
+  private Optional<byte[]> plus(RmcpPacket.Plus frame, BmcFaults now) {
+    if (frame.type() != IpmiCodes.IPMI) {
       return frame.bare() ? sessions.answer(frame, now) : Optional.empty();
     }
     if (frame.bare()) {
       return Message.parse(frame.payload())
           .map(m -> commands.answer(m, Optional.empty(), now))
-          .map(m -> Frame.bare(Codes.IPMI, m.bytes()));
+          .map(m -> RmcpPacket.bare(IpmiCodes.IPMI, m.bytes()));
     }
     return sessions.active(frame.session()).flatMap(session -> inSession(session, frame, now));
   }
 
-  private Optional<byte[]> inSession(BmcSession session, Frame.Plus frame, BmcFaults now) {
+  private Optional<byte[]> inSession(BmcSession session, RmcpPacket.Plus frame, BmcFaults now) {
     Optional<Message> request =
         session
             .cipher
@@ -211,14 +211,14 @@ public final class SimulatedBmc implements AutoCloseable {
     }
     session.lastUsedNanos = System.nanoTime();
     int function = request.get().networkFunction();
-    if (function == Codes.SENSOR || function == Codes.STORAGE) {
+    if (function == IpmiCodes.SENSOR || function == IpmiCodes.STORAGE) {
       sensorRequests.incrementAndGet();
       if (now.sensorsHang) {
         return Optional.empty();
       }
     }
     Message answer = commands.answer(request.get(), Optional.of(session), now);
-    if (function == Codes.APPLICATION && request.get().command() == Codes.CLOSE_SESSION) {
+    if (function == IpmiCodes.APPLICATION && request.get().command() == IpmiCodes.CLOSE_SESSION) {
       sessions.remove(session);
     }
     byte[] bytes = answer.bytes();
@@ -227,7 +227,7 @@ public final class SimulatedBmc implements AutoCloseable {
     }
     session.sequence++;
     return Optional.of(
-        session.cipher.orElseThrow().seal(Codes.IPMI, session.console, session.sequence, bytes));
+        session.cipher.orElseThrow().seal(IpmiCodes.IPMI, session.console, session.sequence, bytes));
   }
 
   private void send(byte[] answer, SocketAddress to, BmcFaults now) {

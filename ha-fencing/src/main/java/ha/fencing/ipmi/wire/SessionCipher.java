@@ -62,7 +62,7 @@ public final class SessionCipher {
   }
 
   /** Verifies and decrypts a packet; empty if it is invalid or unprotected. */
-  public Optional<byte[]> open(Frame.Plus frame) {
+  public Optional<byte[]> open(RmcpPacket.Plus frame) {
     byte[] datagram = frame.datagram();
     byte[] payload = frame.payload();
     int end = datagram.length - suite.checkLength();

@@ -4,12 +4,12 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /** A parsed RMCP packet, before authentication and decryption. */
-public sealed interface Frame {
+public sealed interface RmcpPacket {
   /** Longest payload that is read; IPMI over LAN needs far less. */
   int LONGEST = 1024;
 
   /** An IPMI 1.5 message outside a session, used only to query capabilities and the GUID. */
-  final class Sessionless implements Frame {
+  final class Sessionless implements RmcpPacket {
     private final byte[] message;
 
     private Sessionless(byte[] message) {
@@ -23,7 +23,7 @@ public sealed interface Frame {
   }
 
   /** An IPMI 2.0 (RMCP+) packet. */
-  final class Plus implements Frame {
+  final class Plus implements RmcpPacket {
     private final int type;
     private final boolean encrypted;
     private final boolean authenticated;
@@ -78,13 +78,13 @@ public sealed interface Frame {
   }
 
   /** An ASF presence ping, which needs no session. */
-  record Ping(int tag) implements Frame {}
+  record Ping(int tag) implements RmcpPacket {}
 
   /** The reply to the presence ping with this tag. It is unauthenticated and cannot be trusted. */
-  record Pong(int tag) implements Frame {}
+  record Pong(int tag) implements RmcpPacket {}
 
   /** Parses a packet; empty if it is malformed. */
-  static Optional<Frame> parse(byte[] d) {
+  static Optional<RmcpPacket> parse(byte[] d) {
     if (d.length < 4 || d[0] != 6) {
       return Optional.empty();
     }

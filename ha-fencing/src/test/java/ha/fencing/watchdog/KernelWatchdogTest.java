@@ -13,7 +13,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Watchdogs as Linux' drivers present them; no device is opened. */
-class KernelCountdownTest {
+class KernelWatchdogTest {
   private static final int SET_TIMEOUT = 0x0080;
   private static final int MAGIC_CLOSE = 0x0100;
   private static final int PRETIMEOUT = 0x0200;
@@ -86,8 +86,8 @@ class KernelCountdownTest {
       fedAt = now;
     }
 
-    KernelCountdown begin(boolean nowayout) throws IOException {
-      return KernelCountdown.begin(this, PATH, nowayout, TIMEOUT);
+    KernelWatchdog begin(boolean nowayout) throws IOException {
+      return KernelWatchdog.begin(this, PATH, nowayout, TIMEOUT);
     }
   }
 
@@ -95,7 +95,7 @@ class KernelCountdownTest {
   @Test
   void nothingHappensBeforeTheTimeIsOver() throws IOException {
     Driver driver = new Driver("HPE iLO2+ HW Watchdog Timer", USUAL | PRETIMEOUT, 1, 9);
-    KernelCountdown countdown = driver.begin(false);
+    KernelWatchdog countdown = driver.begin(false);
     assertThat(driver.timeout).isEqualTo(10);
     assertThat(driver.pretimeout).isZero();
     assertThat(countdown.disarm()).isTrue();
@@ -134,7 +134,7 @@ class KernelCountdownTest {
   @Test
   void theResetTimeCoversADaemonThatIsKilledJustBeforeTheTimeout() throws IOException {
     Driver driver = new Driver("Software Watchdog", USUAL, 1, 0);
-    KernelCountdown countdown = driver.begin(false);
+    KernelWatchdog countdown = driver.begin(false);
     driver.now = driver.timeout - 1;
     driver.close();
     assertThat(countdown.resetTime(TIMEOUT))

@@ -4,8 +4,8 @@ import ha.fencing.device.Cause;
 import ha.fencing.device.Secret;
 import ha.fencing.ipmi.wire.Bytes;
 import ha.fencing.ipmi.wire.CipherSuite;
-import ha.fencing.ipmi.wire.Codes;
-import ha.fencing.ipmi.wire.Frame;
+import ha.fencing.ipmi.wire.IpmiCodes;
+import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.fencing.ipmi.wire.Handshake;
 import ha.fencing.ipmi.wire.Privilege;
 import ha.fencing.ipmi.wire.Rakp;
@@ -23,14 +23,14 @@ import java.util.function.BooleanSupplier;
  * Opens sessions on one BMC. It retries the handshake until success, a permanent failure or the
  * deadline. Not thread-safe.
  */
-final class Login {
+final class IpmiLogin {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final Duration SHORT_PAUSE = Duration.ofMillis(20);
   private static final Duration LONG_PAUSE = Duration.ofMillis(250);
 
   private final BmcLink link;
   private final Bmc bmc;
-  private final SuiteChoice choice;
+  private final CipherSuitePolicy choice;
   private final Privilege privilege;
   private final byte[] user;
   private final Secret password;
@@ -38,7 +38,7 @@ final class Login {
   private int tag = RANDOM.nextInt(256);
 
   /** {@code kg} is the BMC key. If it is empty, the password is used instead. */
-  Login(BmcLink link, Bmc bmc, IpmiSettings settings, Secret password, Secret kg) {
+  IpmiLogin(BmcLink link, Bmc bmc, IpmiSettings settings, Secret password, Secret kg) {
     this.link = link;
     this.bmc = bmc;
     this.choice = settings.suite();
@@ -106,7 +106,7 @@ final class Login {
 
   private IpmiSession privileged(IpmiSession session) throws IpmiFailure {
     try {
-      session.call(Codes.APPLICATION, Codes.SET_SESSION_PRIVILEGE, privilege.number());
+      session.call(IpmiCodes.APPLICATION, IpmiCodes.SET_SESSION_PRIVILEGE, privilege.number());
       return session;
     } catch (IpmiFailure e) {
       session.close();
@@ -131,7 +131,7 @@ final class Login {
     int consoleSession = RANDOM.nextInt(1, Integer.MAX_VALUE);
     byte[] opened =
         ask(
-            Codes.OPEN_SESSION_REQUEST,
+            IpmiCodes.OPEN_SESSION_REQUEST,
             Handshake.openRequest(nextTag(), privilege, consoleSession, suite),
             consoleSession);
     if (opened.length < 36) {
@@ -146,7 +146,7 @@ final class Login {
     int role = privilege.number() | Handshake.NAME_ONLY;
     byte[] message2 =
         ask(
-            Codes.RAKP_1,
+            IpmiCodes.RAKP_1,
             Handshake.rakp1(nextTag(), bmcSession, random, role, user),
             consoleSession);
     if (message2.length < 40 + suite.macLength()) {
@@ -175,7 +175,7 @@ final class Login {
     try {
       message4 =
           ask(
-              Codes.RAKP_3,
+              IpmiCodes.RAKP_3,
               Handshake.rakp34(nextTag(), bmcSession, rakp.code3(password.bytes())),
               consoleSession);
     } catch (IpmiFailure e) {
@@ -199,18 +199,18 @@ final class Login {
   }
 
   private byte[] ask(int type, byte[] payload, int consoleSession) throws IpmiFailure {
-    byte[] datagram = Frame.bare(type, payload);
+    byte[] datagram = RmcpPacket.bare(type, payload);
     byte[] answer =
         link.exchange(
             () -> datagram,
             frame ->
-                frame instanceof Frame.Plus plus && plus.bare() && plus.type() == type + 1
+                frame instanceof RmcpPacket.Plus plus && plus.bare() && plus.type() == type + 1
                     ? Optional.of(plus.payload()).filter(p -> fits(p, payload[0], consoleSession))
                     : Optional.empty());
     if (answer[1] != 0) {
       IpmiFailure failure = refused(Bytes.int8(answer, 1));
       boolean forgotten =
-          type != Codes.OPEN_SESSION_REQUEST && failure.remedy() == IpmiFailure.Remedy.RESTART;
+          type != IpmiCodes.OPEN_SESSION_REQUEST && failure.remedy() == IpmiFailure.Recovery.RESTART;
       throw forgotten ? failure : failure.asRefusal();
     }
     return answer;
@@ -231,23 +231,23 @@ final class Login {
   private static IpmiFailure refused(int status) {
     String text = "RMCP+ status 0x%02x".formatted(status);
     return switch (status) {
-      case Codes.NO_RESOURCES, Codes.NO_RESOURCES_FOR_ROLE ->
+      case IpmiCodes.NO_RESOURCES, IpmiCodes.NO_RESOURCES_FOR_ROLE ->
           IpmiFailure.full("the BMC has no free session");
-      case Codes.INVALID_SESSION, Codes.INACTIVE_SESSION ->
+      case IpmiCodes.INVALID_SESSION, IpmiCodes.INACTIVE_SESSION ->
           IpmiFailure.restart("the BMC dropped the session: " + text);
-      case Codes.INVALID_AUTHENTICATION,
-          Codes.INVALID_INTEGRITY,
-          Codes.INVALID_CONFIDENTIALITY,
-          Codes.NO_SUITE_MATCH ->
+      case IpmiCodes.INVALID_AUTHENTICATION,
+          IpmiCodes.INVALID_INTEGRITY,
+          IpmiCodes.INVALID_CONFIDENTIALITY,
+          IpmiCodes.NO_SUITE_MATCH ->
           IpmiFailure.ended(Cause.CIPHER, "the BMC refuses the cipher suite: " + text);
-      case Codes.INVALID_ROLE, Codes.UNAUTHORIZED_ROLE ->
+      case IpmiCodes.INVALID_ROLE, IpmiCodes.UNAUTHORIZED_ROLE ->
           IpmiFailure.ended(
               Cause.PRIVILEGE,
               "the account does not have the privilege level that is configured in 'privilege': "
                   + text);
-      case Codes.INVALID_NAME_LENGTH, Codes.UNAUTHORIZED_NAME ->
+      case IpmiCodes.INVALID_NAME_LENGTH, IpmiCodes.UNAUTHORIZED_NAME ->
           IpmiFailure.ended(Cause.BAD_USER, "the BMC does not know the user: " + text);
-      case Codes.INVALID_CHECK_VALUE ->
+      case IpmiCodes.INVALID_CHECK_VALUE ->
           IpmiFailure.ended(Cause.BAD_PASSWORD, "wrong BMC password: " + text);
       default -> IpmiFailure.ended(Cause.FAILED, text);
     };

@@ -4,17 +4,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** A pipe to a program that resets the host: any byte feeds it, {@code V} ends the countdown. */
-final class PipeCountdown implements Countdown {
+final class FifoWatchdog implements ArmedWatchdog {
   private static final int WOULD_WAIT = 11;
 
   private final DeviceFile pipe;
 
-  private PipeCountdown(DeviceFile pipe) {
+  private FifoWatchdog(DeviceFile pipe) {
     this.pipe = pipe;
   }
 
-  static PipeCountdown begin(Path path) throws IOException {
-    PipeCountdown begun = new PipeCountdown(DeviceFile.openWithoutWaiting(path));
+  static FifoWatchdog begin(Path path) throws IOException {
+    FifoWatchdog begun = new FifoWatchdog(DeviceFile.openWithoutWaiting(path));
     begun.feed();
     return begun;
   }

@@ -1,7 +1,7 @@
 package ha.fencing.ipmi.wire;
 
 /** Constants from the IPMI 2.0 specification. */
-public final class Codes {
+public final class IpmiCodes {
   // Payload types (table 13-16).
   public static final int IPMI = 0x00;
   public static final int OPEN_SESSION_REQUEST = 0x10;
@@ -76,5 +76,5 @@ public final class Codes {
   public static final int INVALID_CONFIDENTIALITY = 0x10;
   public static final int NO_SUITE_MATCH = 0x11;
 
-  private Codes() {}
+  private IpmiCodes() {}
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the power-on of a fenced node whose BMC has become unreachable. */
-class SwitchedOnAgainTest {
+class PowerOnAfterFenceTest {
   private static final Duration NONE = Duration.ZERO;
   private static final Duration LONG = Duration.ofSeconds(30);
 
@@ -28,7 +28,7 @@ class SwitchedOnAgainTest {
   private final Rig rig;
   private final FenceDevice one;
 
-  SwitchedOnAgainTest(@TempDir Path directory) {
+  PowerOnAfterFenceTest(@TempDir Path directory) {
     rig = new Rig(directory);
     one =
         new IpmiDevice(
@@ -44,30 +44,30 @@ class SwitchedOnAgainTest {
 
   @Test
   void failedOnPhaseIsReportedAndNotFatal() {
-    Story story = losingItsBmcWhenOff(Duration.ofSeconds(5));
-    assertThat(story.end().confirmed()).isTrue();
-    assertThat(story.end().on()).isEqualTo(OnPhase.FAILED);
+    RecordingListener listener = losingItsBmcWhenOff(Duration.ofSeconds(5));
+    assertThat(listener.end().confirmed()).isTrue();
+    assertThat(listener.end().on()).isEqualTo(OnPhase.FAILED);
   }
 
   /** The BMC is unreachable for longer than the timeout of one attempt. */
   @Test
   void switchingOnIsRepeatedForAsLongAsTheFenceMayLast() {
-    Story story = losingItsBmcWhenOff(LONG);
-    story.off.join();
-    await().during(Duration.ofSeconds(4)).until(() -> !story.finished.isDone());
+    RecordingListener listener = losingItsBmcWhenOff(LONG);
+    listener.off.join();
+    await().during(Duration.ofSeconds(4)).until(() -> !listener.finished.isDone());
     rig.faults(BmcFaults.NONE);
-    assertThat(story.end().on()).isEqualTo(OnPhase.DONE);
+    assertThat(listener.end().on()).isEqualTo(OnPhase.DONE);
     assertThat(rig.power.isOn()).isTrue();
   }
 
   /** A node that had rejoined by then would lose power as a member. */
   @Test
-  void whatADeviceDoesAfterTheFenceHadToEndIsNoticed() {
+  void deviceActionAfterTheDeadlineIsNoticed() {
     rig.faults(BmcFaults.of(f -> f.powerDropDelay = Duration.ofSeconds(4)));
-    Story story = new Story();
+    RecordingListener listener = new RecordingListener();
     Duration tooShort = Duration.ofMillis(3500);
-    fencer.fence(Story.request(7, FenceMode.REBOOT, NONE, tooShort, List.of(one)), story);
-    assertThat(story.end().confirmed()).isTrue();
+    fencer.fence(RecordingListener.request(7, FenceMode.REBOOT, NONE, tooShort, List.of(one)), listener);
+    assertThat(listener.end().confirmed()).isTrue();
     int offs = rig.power.offs();
     await().during(Duration.ofSeconds(4)).until(() -> rig.power.isOn() && rig.power.offs() == offs);
   }
@@ -76,33 +76,33 @@ class SwitchedOnAgainTest {
   @Test
   void anOrderThatWasWithdrawnTooLateIsNotRepeated() {
     rig.faults(BmcFaults.lyingOne());
-    Story story = new Story();
+    RecordingListener listener = new RecordingListener();
     FenceHandle handle =
-        fencer.fence(Story.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)), story);
+        fencer.fence(RecordingListener.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)), listener);
     await().until(() -> rig.bmc.powerCommands() == 1);
     handle.cancel(new Incarnation(8));
 
-    assertThat(story.end().ending()).isEqualTo(Ending.CANCELLED);
+    assertThat(listener.end().ending()).isEqualTo(Ending.CANCELLED);
     rig.faults(BmcFaults.NONE);
     await().during(Duration.ofSeconds(1)).until(() -> rig.power.offs() == 0);
   }
 
-  private Story losingItsBmcWhenOff(Duration timeout) {
-    Story story = new Story();
+  private RecordingListener losingItsBmcWhenOff(Duration timeout) {
+    RecordingListener listener = new RecordingListener();
     fencer.fence(
-        Story.request(7, FenceMode.REBOOT, NONE, timeout, List.of(one)),
+        RecordingListener.request(7, FenceMode.REBOOT, NONE, timeout, List.of(one)),
         new FenceProgress() {
           @Override
           public void offConfirmed(FenceOutcome soFar) {
             rig.faults(BmcFaults.deadOne());
-            story.offConfirmed(soFar);
+            listener.offConfirmed(soFar);
           }
 
           @Override
           public void finished(FenceOutcome outcome) {
-            story.finished(outcome);
+            listener.finished(outcome);
           }
         });
-    return story;
+    return listener;
   }
 }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class CountdownTest {
+final class ArmedWatchdogTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   @TempDir private Path directory;
@@ -36,34 +36,34 @@ final class CountdownTest {
             return e.toString();
           }
         });
-    Countdown countdown = begunOnceItIsRead(pipe);
-    countdown.feed();
-    countdown.feed();
+    ArmedWatchdog watchdog = begunOnceItIsRead(pipe);
+    watchdog.feed();
+    watchdog.feed();
 
-    assertThat(countdown.disarm()).isTrue();
+    assertThat(watchdog.disarm()).isTrue();
     assertThat(read.get(30, TimeUnit.SECONDS)).isEqualTo("...V");
   }
 
   /** The other end is opened by another thread; until then nobody reads. */
-  private static Countdown begunOnceItIsRead(Path pipe) {
+  private static ArmedWatchdog begunOnceItIsRead(Path pipe) {
     return org.awaitility.Awaitility.await()
         .ignoreExceptions()
-        .until(() -> Countdown.begin(pipe, TIMEOUT), c -> true);
+        .until(() -> ArmedWatchdog.begin(pipe, TIMEOUT), c -> true);
   }
 
   @Test
   void pipeThatNobodyReadsIsRefusedAtOnce() throws Exception {
     Path pipe = pipe();
-    assertThatThrownBy(() -> Countdown.begin(pipe, TIMEOUT))
+    assertThatThrownBy(() -> ArmedWatchdog.begin(pipe, TIMEOUT))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("the pipe has no reader");
   }
 
   @Test
-  void whatIsMissingOrNoWatchdogIsRefusedWithWhatToDo() {
-    assertThatThrownBy(() -> Countdown.begin(directory.resolve("watchdog"), TIMEOUT))
+  void missingOrInvalidDeviceIsRefusedWithAdvice() {
+    assertThatThrownBy(() -> ArmedWatchdog.begin(directory.resolve("watchdog"), TIMEOUT))
         .hasMessageContaining("does not exist; load the driver");
-    assertThatThrownBy(() -> Countdown.begin(Path.of("/dev/null"), TIMEOUT))
+    assertThatThrownBy(() -> ArmedWatchdog.begin(Path.of("/dev/null"), TIMEOUT))
         .hasMessageContaining("not a watchdog device");
   }
 }

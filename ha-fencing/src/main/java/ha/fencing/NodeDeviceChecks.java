@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.List;
 
 /** The result of checking a node's fence devices without changing the power state. */
-public record NodeCheck(NodeName node, List<DeviceCheck> devices) {
-  public NodeCheck {
+public record NodeDeviceChecks(NodeName node, List<DeviceCheck> devices) {
+  public NodeDeviceChecks {
     devices = List.copyOf(devices);
   }
 
@@ -20,7 +20,7 @@ public record NodeCheck(NodeName node, List<DeviceCheck> devices) {
   public record DeviceCheck(int level, DeviceId device, FenceResult result, Duration took) {}
 
   /** Whether every device works. */
-  public boolean allWell() {
+  public boolean allWork() {
     return !devices.isEmpty() && devices.stream().allMatch(d -> d.result().success());
   }
 }

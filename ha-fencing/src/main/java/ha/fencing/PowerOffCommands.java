@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Tracks power-off commands that may still take effect, and the devices to power on afterward. */
-final class PowerOffOrders {
+final class PowerOffCommands {
   private final Set<DeviceId> told = new HashSet<>();
   private final Set<FenceDevice> open = new LinkedHashSet<>();
   private final Set<FenceDevice> toSwitchOn = new LinkedHashSet<>();
@@ -18,18 +18,18 @@ final class PowerOffOrders {
   private boolean effectUnseen;
   private MonoTime end;
 
-  PowerOffOrders(MonoTime now) {
+  PowerOffCommands(MonoTime now) {
     end = now;
   }
 
   /** Records permission to send a power-off, which may take effect until {@code latest}. */
-  void give(DeviceId device, MonoTime latest) {
+  void permit(DeviceId device, MonoTime latest) {
     mayRepeat |= !told.add(device);
     end = latest;
   }
 
   /** Records that the devices may have executed the command, or may still do so. */
-  void leaveOpen(List<FenceDevice> devices) {
+  void markPending(List<FenceDevice> devices) {
     open.addAll(devices);
   }
 
@@ -44,7 +44,7 @@ final class PowerOffOrders {
   }
 
   /** Records that these devices are needed to restore the power. */
-  void owePower(List<FenceDevice> devices) {
+  void addForPowerOn(List<FenceDevice> devices) {
     toSwitchOn.addAll(devices);
   }
 
@@ -54,7 +54,7 @@ final class PowerOffOrders {
    * @param isDone whether the earlier fence confirmed the node off
    * @param returns whether the earlier fence would have powered the node on again
    */
-  void takeOver(PowerOffOrders earlier, boolean isDone, boolean returns) {
+  void takeOver(PowerOffCommands earlier, boolean isDone, boolean returns) {
     takenOver = true;
     mayRepeat = earlier.mayRepeat || (!isDone && !earlier.open.isEmpty());
     effectUnseen = earlier.effectUnseen;
@@ -69,7 +69,7 @@ final class PowerOffOrders {
     return takenOver;
   }
 
-  boolean areNone() {
+  boolean isEmpty() {
     return told.isEmpty();
   }
 
@@ -77,7 +77,7 @@ final class PowerOffOrders {
     return List.copyOf(open);
   }
 
-  List<FenceDevice> toSwitchOn() {
+  List<FenceDevice> toPowerOn() {
     return List.copyOf(toSwitchOn);
   }
 

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Set;
 
 /** A watchdog of the Linux kernel. It runs from the moment that its file is opened. */
-final class KernelCountdown implements Countdown {
+final class KernelWatchdog implements ArmedWatchdog {
   /** The ioctl(2) request codes from linux/watchdog.h. */
   private static final long GET_SUPPORT = 0x80285700L;
 
@@ -40,12 +40,12 @@ final class KernelCountdown implements Countdown {
   private final WatchdogFile file;
   private final boolean canDisarm;
 
-  private KernelCountdown(WatchdogFile file, boolean canDisarm) {
+  private KernelWatchdog(WatchdogFile file, boolean canDisarm) {
     this.file = file;
     this.canDisarm = canDisarm;
   }
 
-  static KernelCountdown begin(Path path, Duration timeout) throws IOException {
+  static KernelWatchdog begin(Path path, Duration timeout) throws IOException {
     return begin(DeviceFile.open(path), path, isKeptAlive(path), timeout);
   }
 
@@ -54,7 +54,7 @@ final class KernelCountdown implements Countdown {
    *
    * @param keptAlive the result of {@link #isKeptAlive}
    */
-  static KernelCountdown begin(WatchdogFile file, Path path, boolean keptAlive, Duration timeout)
+  static KernelWatchdog begin(WatchdogFile file, Path path, boolean keptAlive, Duration timeout)
       throws IOException {
     try {
       int options = options(file);
@@ -75,7 +75,7 @@ final class KernelCountdown implements Countdown {
         file.control(SET_PRETIMEOUT, 0);
       }
       set(file, path, timeout);
-      KernelCountdown begun = new KernelCountdown(file, !keptAlive);
+      KernelWatchdog begun = new KernelWatchdog(file, !keptAlive);
       begun.feed();
       return begun;
     } catch (IOException e) {

@@ -7,13 +7,13 @@ import java.time.Duration;
 import java.util.List;
 
 /** Evaluates and schedules the power readings between the power-off attempts of a fence. */
-final class PowerWatch {
+final class PowerPolling {
   private final FencerSettings settings;
   private final OffReadings readings = new OffReadings();
   private boolean hasRead;
   private boolean off;
 
-  PowerWatch(FencerSettings settings) {
+  PowerPolling(FencerSettings settings) {
     this.settings = settings;
   }
 
@@ -27,7 +27,7 @@ final class PowerWatch {
   }
 
   /** Whether the power has stayed off. A power-off is then harmless and skips delays and limits. */
-  boolean saysOff() {
+  boolean isSustainedOff() {
     return off;
   }
 

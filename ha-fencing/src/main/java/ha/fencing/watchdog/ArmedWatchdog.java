@@ -11,7 +11,7 @@ import java.time.Duration;
  * <p>The path is either a Linux watchdog device (Documentation/watchdog/watchdog-api) or a named
  * pipe. The program that reads the pipe resets the host if no data arrives within the timeout.
  */
-public interface Countdown {
+public interface ArmedWatchdog {
   /**
    * Restarts the countdown.
    *
@@ -38,14 +38,14 @@ public interface Countdown {
    * @param timeout whole seconds, at least one
    * @throws IOException if the watchdog is missing, is in use, or does not support the timeout
    */
-  static Countdown begin(Path path, Duration timeout) throws IOException {
+  static ArmedWatchdog begin(Path path, Duration timeout) throws IOException {
     if (!Files.exists(path)) {
       throw new IOException(
           path
               + " does not exist; load the driver of this server's watchdog, or load softdog if the"
               + " server has none");
     }
-    return isPipe(path) ? PipeCountdown.begin(path) : KernelCountdown.begin(path, timeout);
+    return isPipe(path) ? FifoWatchdog.begin(path) : KernelWatchdog.begin(path, timeout);
   }
 
   /** Tests for the file type S_IFIFO; see inode(7). */
@@ -59,7 +59,7 @@ public interface Countdown {
    * @throws IOException as for {@link #begin}, or if the watchdog cannot be disarmed
    */
   static void probe(Path path, Duration timeout) throws IOException {
-    if (!Files.exists(path) || isPipe(path) || !KernelCountdown.isKeptAlive(path)) {
+    if (!Files.exists(path) || isPipe(path) || !KernelWatchdog.isKeptAlive(path)) {
       begin(path, timeout).disarm();
     }
   }

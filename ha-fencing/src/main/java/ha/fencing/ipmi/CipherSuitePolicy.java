@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** Which cipher suites the configuration allows. */
-public enum SuiteChoice {
+public enum CipherSuitePolicy {
   /** Prefers suite 17, and falls back to suite 3 if the BMC refuses it. */
   AUTO,
   ONLY_17,
   ONLY_3;
 
   /** Parses {@code auto}, {@code 17} or {@code 3}. */
-  static SuiteChoice of(String text) {
+  static CipherSuitePolicy of(String text) {
     return text.equals("auto") ? AUTO : text.equals("17") ? ONLY_17 : ONLY_3;
   }
 

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Polls this node's slot on one disk. It uses its own thread, so a hanging disk blocks nothing
  * else. Thread-safe.
  */
-public final class DiskWatch implements AutoCloseable {
+public final class DiskSlotPoller implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final Duration POLL = Duration.ofSeconds(1);
   private static final Duration DEFAULT_LOSS = Duration.ofSeconds(5);
@@ -43,7 +43,7 @@ public final class DiskWatch implements AutoCloseable {
    *
    * @param first the first incarnation of this process; messages for earlier ones are ignored
    */
-  public DiskWatch(Path path, NodeName self, Incarnation first) {
+  public DiskSlotPoller(Path path, NodeName self, Incarnation first) {
     this.path = path;
     this.self = self;
     this.first = first;
@@ -57,7 +57,7 @@ public final class DiskWatch implements AutoCloseable {
   }
 
   /** Describes the reset message, if one was seen. Clearing the slot does not revoke it. */
-  public Optional<String> order() {
+  public Optional<String> resetMessage() {
     return order.map(o -> o.from() + " wrote a fence message to " + path + ": " + o.reason());
   }
 
@@ -65,8 +65,8 @@ public final class DiskWatch implements AutoCloseable {
    * Promises that this node will act on reset messages. Other nodes rely on the promise as soon as
    * it is on disk. Call this again when the incarnation changes.
    */
-  public void promise(Incarnation life, Duration watchdog) {
-    wanted = Optional.of(new Promise(life, watchdog));
+  public void promise(Incarnation incarnation, Duration watchdog) {
+    wanted = Optional.of(new Promise(incarnation, watchdog));
   }
 
   private void run() {

@@ -1,12 +1,12 @@
 package ha.fencing.ipmi;
 
-import ha.fencing.ipmi.wire.Frame;
+import ha.fencing.ipmi.wire.RmcpPacket;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.OptionalLong;
 
 /** Tracks presence pings, which show whether the BMC is responsive. Not thread-safe. */
-final class Pings {
+final class PresencePings {
   private static final int TAGS = 255; // Tag 255 means that no reply is expected.
 
   private final BitSet ofMessage = new BitSet(TAGS);
@@ -30,7 +30,7 @@ final class Pings {
   byte[] next() {
     latest = (latest + 1) % TAGS;
     ofMessage.set(latest);
-    return Frame.ping(latest);
+    return RmcpPacket.ping(latest);
   }
 
   /** A ping was answered. */
