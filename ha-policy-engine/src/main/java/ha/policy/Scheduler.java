@@ -8,8 +8,8 @@ import ha.model.snapshot.Snapshot;
 import ha.model.vm.VmOperation.VmMigration;
 import ha.policy.actions.ActionGraph;
 import ha.policy.actions.BundleActions;
-import ha.policy.actions.ChangedDefinitions;
-import ha.policy.actions.Cleanup;
+import ha.policy.actions.ParameterChanges;
+import ha.policy.actions.HistoryCleanup;
 import ha.policy.actions.CollectiveActions;
 import ha.policy.actions.FenceActions;
 import ha.policy.actions.PrimitiveActions;
@@ -19,29 +19,29 @@ import ha.policy.actions.Reloads;
 import ha.policy.actions.Unfencing;
 import ha.policy.facts.DecisionFacts;
 import ha.policy.facts.DefinedResources;
-import ha.policy.facts.FormerResources;
+import ha.policy.facts.OrphanDefinitions;
 import ha.policy.facts.HistoryReader;
 import ha.policy.facts.LostTickets;
-import ha.policy.facts.NodeStandings;
+import ha.policy.facts.NodeStateReader;
 import ha.policy.facts.RecordedOperations;
-import ha.policy.ordering.Circles;
+import ha.policy.ordering.CycleBreaker;
 import ha.policy.ordering.ColocationOrderings;
 import ha.policy.ordering.ConstraintOrderings;
 import ha.policy.ordering.ContainerOrderings;
-import ha.policy.ordering.FormerOrderings;
+import ha.policy.ordering.OrphanOrderings;
 import ha.policy.ordering.HandoverOrderings;
 import ha.policy.ordering.LoadOrderings;
 import ha.policy.ordering.Migrations;
 import ha.policy.ordering.Notifications;
 import ha.policy.ordering.PendingStarts;
 import ha.policy.ordering.ProbeOrderings;
-import ha.policy.ordering.Propagation;
+import ha.policy.ordering.FlagPropagation;
 import ha.policy.ordering.RemoteOrderings;
 import ha.policy.ordering.SpareStops;
 import ha.policy.ordering.VolumesInUse;
 import ha.policy.placement.ColocationReader;
 import ha.policy.placement.Locations;
-import ha.policy.placement.NodeCriteria;
+import ha.policy.placement.NodeScoring;
 import ha.policy.placement.Placements;
 import ha.policy.placement.Placer;
 import ha.policy.placement.RemotePlacement;
@@ -102,10 +102,10 @@ public final class Scheduler {
       Set<NodeName> ignoredStandby,
       Set<VmMigration> endangered) {
     DecisionFacts facts = new DecisionFacts(definitions, snapshot, now);
-    NodeStandings.read(facts);
-    NodeStandings.ignoreStandby(facts, ignoredStandby);
+    NodeStateReader.read(facts);
+    NodeStateReader.ignoreStandby(facts, ignoredStandby);
     DefinedResources.read(facts);
-    FormerResources.read(facts);
+    OrphanDefinitions.read(facts);
     HistoryReader.read(facts);
     RecordedOperations.read(facts, endangered);
     LostTickets.read(facts);
@@ -117,8 +117,8 @@ public final class Scheduler {
   private static Placements place(DecisionFacts facts, List<CannotRun> bans, RetryPermits permits) {
     Placements places = new Placements(facts);
     Locations.apply(places);
-    NodeCriteria.apply(places, permits);
-    NodeCriteria.ban(places, bans);
+    NodeScoring.apply(places, permits);
+    NodeScoring.ban(places, bans);
     ShutdownLocks.apply(places);
     Tickets.apply(places);
     RemotePlacement.apply(places);
@@ -145,21 +145,21 @@ public final class Scheduler {
   /** Creates and orders the actions that reach the placement. */
   private static ActionGraph act(Placements places) {
     ActionGraph graph = new ActionGraph(places);
-    Cleanup.outdated(graph);
-    ChangedDefinitions.apply(graph);
-    List<FormerOrderings> former =
+    HistoryCleanup.outdated(graph);
+    ParameterChanges.apply(graph);
+    List<OrphanOrderings> former =
         graph.facts.snapshot.formerConfigurations().stream()
-            .map(definitions -> new FormerOrderings(graph, formerGraph(definitions, graph.facts)))
+            .map(definitions -> new OrphanOrderings(graph, formerGraph(definitions, graph.facts)))
             .toList();
-    former.forEach(FormerOrderings::restartUsers);
+    former.forEach(OrphanOrderings::restartUsers);
     PrimitiveActions.create(graph);
     Reloads.create(graph);
-    Cleanup.create(graph);
+    HistoryCleanup.create(graph);
     Probes.create(graph);
     BundleActions.orderProbes(graph);
     CollectiveActions.create(graph);
     ConstraintOrderings.apply(graph);
-    former.forEach(FormerOrderings::apply);
+    former.forEach(OrphanOrderings::apply);
     ContainerOrderings.apply(graph);
     RecurringActions.create(graph);
     Reloads.order(graph);
@@ -170,7 +170,7 @@ public final class Scheduler {
     ContainerOrderings.afterStops(graph);
     ProbeOrderings.apply(graph);
     Migrations.mark(graph);
-    Propagation.run(graph);
+    FlagPropagation.run(graph);
     VolumesInUse.keep(graph);
     HandoverOrderings.excludeRestarts(graph);
     PendingStarts.mark(graph);
@@ -181,7 +181,7 @@ public final class Scheduler {
     SpareStops.create(graph);
     Notifications.create(graph);
     ContainerOrderings.untangle(graph);
-    Circles.open(graph);
+    CycleBreaker.breakCycles(graph);
     return graph;
   }
 }

@@ -48,7 +48,6 @@ import ha.cli.setup.InitCommand;
 import ha.cli.setup.JoinCommand;
 import ha.cli.situation.ExplainCommand;
 import ha.cli.situation.SimulateCommand;
-import ha.policy.actions.Cleanup;
 import java.util.List;
 
 /** The built-in commands of {@code hactl}. Each is created on demand. */

@@ -18,7 +18,7 @@ import ha.model.snapshot.Snapshot;
 import ha.model.snapshot.Standing;
 import ha.model.snapshot.TicketState;
 import ha.policy.facts.HistoryReader;
-import ha.policy.facts.NodeStandings;
+import ha.policy.facts.NodeStateReader;
 import ha.policy.facts.ParameterComparison;
 import ha.policy.options.OptionValues;
 import java.time.Duration;
@@ -74,9 +74,9 @@ record CibStatus(XmlElement cib, boolean fencing) {
     boolean shutdown = !attributes.getOrDefault("shutdown", "0").matches("0+");
     Standing standing = remote ? remote(e, shutdown) : standing(e, shutdown, attributes);
     boolean stillMember = e.attribute("in_ccm").map(CibStatus::since).orElse(false);
-    attributes.put(NodeStandings.STILL_MEMBER, Boolean.toString(stillMember));
+    attributes.put(NodeStateReader.STILL_MEMBER, Boolean.toString(stillMember));
     if (OptionValues.flag(cib.value("no-quorum-panic"), false)) {
-      attributes.put(NodeStandings.HAD_QUORUM, "true");
+      attributes.put(NodeStateReader.HAD_QUORUM, "true");
     }
     return new NodeState(name, standing, attributes, history(e), failures, false);
   }
@@ -117,7 +117,7 @@ record CibStatus(XmlElement cib, boolean fencing) {
     if (shutdown) {
       return peer ? Standing.LEAVING : Standing.LEFT;
     }
-    boolean terminate = NodeStandings.asksForFence(attributes.get("terminate"));
+    boolean terminate = NodeStateReader.asksForFence(attributes.get("terminate"));
     if (membership.isEmpty() || join.equals("banned")) {
       return Standing.LOST;
     }

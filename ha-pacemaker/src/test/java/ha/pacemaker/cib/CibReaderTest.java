@@ -9,7 +9,7 @@ import ha.model.definition.Definitions;
 import ha.model.definition.OperationDefinition;
 import ha.policy.facts.DecisionFacts;
 import ha.policy.facts.DefinedResources;
-import ha.policy.facts.NodeStandings;
+import ha.policy.facts.NodeStateReader;
 import ha.policy.facts.Resource;
 import ha.policy.options.AttributeSets;
 import ha.policy.options.RuleContext;
@@ -214,7 +214,7 @@ class CibReaderTest {
             </rsc_defaults>
             """);
     DecisionFacts s = new DecisionFacts(cib.definitions(), cib.snapshot(), Instant.EPOCH);
-    NodeStandings.read(s);
+    NodeStateReader.read(s);
     DefinedResources.read(s);
 
     assertThat(s.all.stream().filter(Resource::isPrimitive).map(r -> r + " " + r.stickiness))

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.policy.facts.DecisionFacts;
 import ha.policy.facts.DefinedResources;
 import ha.policy.facts.HistoryReader;
-import ha.policy.facts.NodeStandings;
+import ha.policy.facts.NodeStateReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -72,7 +72,7 @@ class HistoryInContainersTest {
     byte[] text = CIB.replace("STARTED", STARTED).getBytes(StandardCharsets.UTF_8);
     Cib cib = CibReader.read("cib.xml", text);
     DecisionFacts s = new DecisionFacts(cib.definitions(), cib.snapshot(), Instant.EPOCH);
-    NodeStandings.read(s);
+    NodeStateReader.read(s);
     DefinedResources.read(s);
 
     HistoryReader.read(s);

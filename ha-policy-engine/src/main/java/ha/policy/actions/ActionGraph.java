@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class ActionGraph {
   public final Placements places;
   public final DecisionFacts facts;
-  public final Redefinitions redefinitions;
+  public final ParameterChangeActions redefinitions;
 
   /** The resources that migrate live. */
   public final Set<Resource> migrating = new LinkedHashSet<>();
@@ -36,7 +36,7 @@ public final class ActionGraph {
     this.places = places;
     this.facts = places.facts;
     this.withdrawn = new Reason[facts.all.size()];
-    this.redefinitions = new Redefinitions(facts.repeated);
+    this.redefinitions = new ParameterChangeActions(facts.repeated);
   }
 
   /** Revokes the placement of a resource that turns out to be unable to run there. */

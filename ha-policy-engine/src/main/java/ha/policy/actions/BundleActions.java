@@ -49,7 +49,7 @@ public final class BundleActions {
   }
 
   private static void afterContainer(ActionGraph graph, Resource container, Action probe) {
-    Action start = Starts.of(graph, container);
+    Action start = StartActions.of(graph, container);
     if (container.active.isEmpty() || start.runnable) {
       graph.order(start, probe, Flag.NEEDS_FIRST);
     }
@@ -58,7 +58,7 @@ public final class BundleActions {
   private static void beforeOthers(ActionGraph graph, BundleReplica replica) {
     for (Action probe : graph.actions(replica.container(), "monitor")) {
       for (BundleReplica other : graph.facts.bundles.of(replica.bundle())) {
-        Action start = Starts.of(graph, other.container());
+        Action start = StartActions.of(graph, other.container());
         boolean same = start.node == probe.node || start.node == null;
         if (other.number() != replica.number() && same) {
           graph.order(probe, start);

@@ -33,7 +33,7 @@ public final class CollectiveActions {
       }
       case BUNDLE -> {
         milestones(graph, r, r.promotable);
-        r.children.stream().filter(Resource::isPrimitive).forEach(part -> Starts.of(graph, part));
+        r.children.stream().filter(Resource::isPrimitive).forEach(part -> StartActions.of(graph, part));
         copies(graph, r, "container");
         BundleActions.order(graph, r);
       }
@@ -62,7 +62,7 @@ public final class CollectiveActions {
     Resource previous = null;
     Resource lastActive = null;
     for (Resource member : group.children) {
-      Starts.of(graph, member);
+      StartActions.of(graph, member);
       up(graph, group, member, "start", Flag.NEEDS_FIRST);
       down(graph, group, member, "stop");
       if (group.inPromotable()) {
@@ -86,7 +86,7 @@ public final class CollectiveActions {
   private static void chain(ActionGraph graph, Resource group, Resource previous, Resource member) {
     String id = group.definition.id().value();
     graph.order(
-        List.of(Starts.of(graph, previous)),
+        List.of(StartActions.of(graph, previous)),
         graph.actions(member, "start"),
         id,
         group.position(),

@@ -110,7 +110,7 @@ public final class Probes {
     Resource whole = r.unique ? r.cloneOf().orElse(r) : r.top();
     Flag[] flags = probe.runnable || whole.isActive() ? NO_FLAG : NEEDS_FIRST;
     if (whole.isPrimitive()) {
-      Starts.of(graph, whole);
+      StartActions.of(graph, whole);
       for (Action start : graph.actions(whole, "start")) {
         graph.order(probe, start, flags);
       }

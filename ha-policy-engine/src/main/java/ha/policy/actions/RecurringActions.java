@@ -139,7 +139,7 @@ public final class RecurringActions {
             && active.node().available()
             && graph.facts.options.stopOrphanOperations()) {
           cancel(active, name + " is no longer configured", "stop");
-          Cleanup.changed(graph, r, active.node());
+          HistoryCleanup.changed(graph, r, active.node());
         }
       } else if (!active.begun() && forAnotherRole(r, active.node(), definition.get())) {
         cancel(active, name + " is configured for another role", "start", "promote", "demote");

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 /** Explains the state of resources and nodes, using one plan and its inputs. */
 public final class Explainer {
   private final PlanFacts known;
-  private final ResourceAnswers resources;
-  private final NodeAnswers nodes;
+  private final ResourceExplainer resources;
+  private final NodeExplainer nodes;
 
   /**
    * Creates an explainer for one plan.
@@ -35,8 +35,8 @@ public final class Explainer {
       Map<String, String> orders,
       Set<NodeName> witnesses) {
     this.known = new PlanFacts(definitions, snapshot, now, plan, orders, witnesses);
-    this.resources = new ResourceAnswers(known);
-    this.nodes = new NodeAnswers(known, resources);
+    this.resources = new ResourceExplainer(known);
+    this.nodes = new NodeExplainer(known, resources);
   }
 
   /**
@@ -49,7 +49,7 @@ public final class Explainer {
     List<Decision> decisions = known.decisions(name);
     if (!decisions.isEmpty()) {
       return resources.of(decisions).stream()
-          .map(a -> on.map(node -> ResourceAnswers.only(a, node)).orElse(a))
+          .map(a -> on.map(node -> ResourceExplainer.only(a, node)).orElse(a))
           .toList();
     }
     if (known.witnesses.stream().anyMatch(witness -> witness.value().equals(name))) {

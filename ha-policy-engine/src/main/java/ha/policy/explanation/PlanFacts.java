@@ -19,7 +19,7 @@ import ha.model.snapshot.NodeState;
 import ha.model.snapshot.Snapshot;
 import ha.model.snapshot.Standing;
 import ha.policy.facts.BundleParts;
-import ha.policy.facts.NodeStandings;
+import ha.policy.facts.NodeStateReader;
 import ha.policy.options.AttributeSets;
 import ha.policy.options.RuleContext;
 import java.time.Instant;
@@ -246,14 +246,14 @@ final class PlanFacts {
 
   /** An attribute that agents or overrides set on the node. */
   Optional<String> transientAttribute(NodeName name, String key) {
-    return state(name).map(state -> NodeStandings.transientAttributes(state).get(key));
+    return state(name).map(state -> NodeStateReader.transientAttributes(state).get(key));
   }
 
   /** The node's attributes. Transient values take precedence over configured ones. */
   SortedMap<String, String> attributes(NodeName name) {
     SortedMap<String, String> all = new TreeMap<>();
     node(name).ifPresent(d -> all.putAll(values(d.attributes())));
-    state(name).ifPresent(state -> all.putAll(NodeStandings.transientAttributes(state)));
+    state(name).ifPresent(state -> all.putAll(NodeStateReader.transientAttributes(state)));
     all.put("#uname", name.value());
     return all;
   }

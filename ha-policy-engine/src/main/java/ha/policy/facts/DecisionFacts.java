@@ -67,7 +67,7 @@ public final class DecisionFacts {
   /** The histories and failures to delete. */
   public final List<Obsolete> obsolete = new ArrayList<>();
 
-  public final Fingerprints fingerprints = new Fingerprints();
+  public final FingerprintCache fingerprints = new FingerprintCache();
 
   /** The history of each resource on each node, in reading order. */
   public final List<History> histories = new ArrayList<>();
@@ -168,7 +168,7 @@ public final class DecisionFacts {
     return quorate
         || options.quorumPolicy() == ClusterOptions.QuorumPolicy.IGNORE
         || node.online
-        || OptionValues.flag(node.attributes, NodeStandings.STILL_MEMBER, false);
+        || OptionValues.flag(node.attributes, NodeStateReader.STILL_MEMBER, false);
   }
 
   /** A guest is fenced by stopping its container, so each host must be online or fenceable. */

@@ -43,12 +43,12 @@ public final class HistoryReader {
   public static final String ALL_KEPT = "#history-of-each-operation";
 
   private final DecisionFacts facts;
-  private final Instances instances;
+  private final InstanceResolver instances;
   private final List<Runnable> readLast = new ArrayList<>();
 
   private HistoryReader(DecisionFacts facts) {
     this.facts = facts;
-    this.instances = new Instances(facts);
+    this.instances = new InstanceResolver(facts);
   }
 
   public static void read(DecisionFacts facts) {
@@ -79,7 +79,7 @@ public final class HistoryReader {
       if (mayHold) {
         reader.node(node);
       } else if (node.remote()) {
-        NodeStandings.forgetFormerLife(facts, node);
+        NodeStateReader.forgetFormerLife(facts, node);
       }
     }
     reader.readLast.forEach(Runnable::run);

@@ -14,7 +14,7 @@ public final class ReportedMemory {
   public static final String KIND = "memory";
 
   /** A node's memory is in bytes from this value on: no node has a PiB, or less than a GiB. */
-  public static final long LEAST_IN_BYTES = 1L << 30;
+  public static final long MIN_IN_BYTES = 1L << 30;
 
   private static final long MEBIBYTE = 1L << 20;
 
@@ -39,7 +39,7 @@ public final class ReportedMemory {
     if (told.isEmpty() || least.isEmpty()) {
       return OptionalLong.empty();
     }
-    return least.getAsLong() >= LEAST_IN_BYTES
+    return least.getAsLong() >= MIN_IN_BYTES
         ? told
         : OptionalLong.of(Math.ceilDiv(told.getAsLong(), MEBIBYTE));
   }

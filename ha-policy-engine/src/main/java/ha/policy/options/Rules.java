@@ -37,8 +37,8 @@ public final class Rules {
       case Expression.DateRange range ->
           range.start().map(s -> !context.now().isBefore(s)).orElse(true)
               && range.end().map(e -> context.now().isBefore(e)).orElse(true);
-      case Expression.DateDuration duration -> Calendars.within(duration, context.now());
-      case Expression.DateSpec spec -> Calendars.matches(spec, context.now());
+      case Expression.DateDuration duration -> DateConditions.within(duration, context.now());
+      case Expression.DateSpec spec -> DateConditions.matches(spec, context.now());
       case Expression.Window window -> context.isOpen(window);
       case Expression.ResourceMatch match ->
           context.agent().map(agent -> matches(match, agent)).orElse(false);

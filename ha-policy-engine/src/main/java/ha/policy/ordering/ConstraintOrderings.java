@@ -9,7 +9,7 @@ import ha.model.plan.Reason;
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
 import ha.policy.actions.Ordering.Flag;
-import ha.policy.actions.Starts;
+import ha.policy.actions.StartActions;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
 import java.time.Duration;
@@ -330,7 +330,7 @@ public final class ConstraintOrderings {
       return List.of(milestone);
     }
     if (action.equals("start") || action.equals("promote")) {
-      Starts.of(graph, r, action);
+      StartActions.of(graph, r, action);
     }
     return graph.actions(r, action);
   }

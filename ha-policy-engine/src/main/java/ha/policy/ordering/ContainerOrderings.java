@@ -4,7 +4,7 @@ import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
 import ha.policy.actions.Ordering;
 import ha.policy.actions.Ordering.Flag;
-import ha.policy.actions.Starts;
+import ha.policy.actions.StartActions;
 import ha.policy.facts.Resource;
 import java.util.List;
 
@@ -22,7 +22,7 @@ public final class ContainerOrderings {
     String id = container.id.value();
     for (Action start : graph.actions(filler, "start")) {
       graph.order(
-          Starts.of(graph, container),
+          StartActions.of(graph, container),
           start,
           id,
           container.position(),
@@ -66,7 +66,7 @@ public final class ContainerOrderings {
       if (fence.kind == Action.Kind.FENCE && fence.pseudo && fence.planned()) {
         for (Ordering ordering : List.copyOf(fence.incoming)) {
           if (ordering.binds() && ordering.first.operation.equals("stop")) {
-            Waits.bypass(graph, ordering.first, fence);
+            ActionReachability.bypass(graph, ordering.first, fence);
           }
         }
       }

@@ -25,7 +25,7 @@ public final class HandoverOrderings {
       }
     }
     if (changed) {
-      Propagation.run(graph);
+      FlagPropagation.run(graph);
     }
   }
 

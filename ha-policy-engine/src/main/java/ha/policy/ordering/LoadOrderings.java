@@ -32,7 +32,7 @@ public final class LoadOrderings {
       }
       for (Action stop : leaving) {
         for (Action begin : coming) {
-          if (stop.resource != begin.resource && !Waits.after(begin).contains(stop)) {
+          if (stop.resource != begin.resource && !ActionReachability.after(begin).contains(stop)) {
             graph.order(stop, begin);
           }
         }

@@ -5,7 +5,7 @@ import ha.model.snapshot.Standing;
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
 import ha.policy.actions.Ordering.Flag;
-import ha.policy.actions.Starts;
+import ha.policy.actions.StartActions;
 import ha.policy.facts.Node;
 import ha.policy.facts.RemoteFailures;
 import ha.policy.facts.Resource;
@@ -89,7 +89,7 @@ public final class RemoteOrderings {
   private void leaveLate(Resource r, Node node, Resource connection) {
     for (Action stop : graph.actions(r, "stop")) {
       if (stop.node != node) {
-        graph.order(Starts.of(graph, connection), stop);
+        graph.order(StartActions.of(graph, connection), stop);
       }
     }
   }
@@ -177,7 +177,7 @@ public final class RemoteOrderings {
     Flag[] flags =
         anew ? new Flag[] {Flag.NEEDS_FIRST, Flag.THEN_TOO} : new Flag[] {Flag.NEEDS_FIRST};
     graph.order(
-        Starts.of(graph, connection), action, connection.id.value(), connection.position(), flags);
+        StartActions.of(graph, connection), action, connection.id.value(), connection.position(), flags);
   }
 
   private void beforeStop(Action action, Resource connection, Flag... flags) {

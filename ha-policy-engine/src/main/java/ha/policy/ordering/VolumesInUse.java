@@ -34,7 +34,7 @@ public final class VolumesInUse {
     if (!demotions.isEmpty()) {
       ResourceDependencies dependencies = new ResourceDependencies(graph.facts.definitions);
       demotions.forEach(demote -> keep(graph, demote, unmanaged, dependencies));
-      Propagation.run(graph);
+      FlagPropagation.run(graph);
     }
   }
 

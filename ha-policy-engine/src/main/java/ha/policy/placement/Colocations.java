@@ -40,7 +40,7 @@ final class Colocations {
     boolean leads = true;
     for (Resource up = r.parent; up != null; up = up.parent) {
       if (up.isGroup()) {
-        boolean counts = places.of(up).begun();
+        boolean counts = places.of(up).isStarted();
         leads = up.children.getFirst() == below && counts;
         for (Colocation c : places.of(up).colocatedWith) {
           if (leads || (counts && up.together && c.mandatory())) {
@@ -68,7 +68,7 @@ final class Colocations {
     boolean ends = true;
     for (Resource up = r.parent; up != null && ends; up = up.parent) {
       if (up.isGroup()) {
-        ends = up.children.getLast() == below && places.of(up).begun();
+        ends = up.children.getLast() == below && places.of(up).isStarted();
         if (ends) {
           list.addAll(places.of(up).dependents);
         }
@@ -95,7 +95,7 @@ final class Colocations {
    */
   private static int times(Placements places, Resource instance) {
     Place place = places.of(instance);
-    return Math.max(place.attempts, place.begun() ? 1 : 0);
+    return Math.max(place.attempts, place.isStarted() ? 1 : 0);
   }
 
   /**

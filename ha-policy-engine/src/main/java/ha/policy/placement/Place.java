@@ -83,7 +83,7 @@ final class Place {
   }
 
   /** Whether placement is in progress or complete. */
-  boolean begun() {
+  boolean isStarted() {
     return assigning || !provisional;
   }
 }

@@ -59,7 +59,7 @@ final class PreferenceMerger {
       if (r.isGroup() && !r.children.isEmpty()) {
         Resource first = r.children.getFirst();
         Scores work = add(first, table, c, sign, onlyNonNegative, rollback, upward);
-        boolean apart = upward && !places.of(r).begun(); // otherwise the first member has them
+        boolean apart = upward && !places.of(r).isStarted(); // otherwise the first member has them
         return apart ? settled(others(r, work, factor, onlyNonNegative, rollback, true)) : work;
       }
       Scores work = table.workingCopy();

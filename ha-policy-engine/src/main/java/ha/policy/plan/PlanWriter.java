@@ -13,7 +13,7 @@ import ha.policy.actions.ActionGraph;
 import ha.policy.actions.Ordering;
 import ha.policy.facts.Node;
 import ha.policy.facts.Resource;
-import ha.policy.ordering.FormerOrderings;
+import ha.policy.ordering.OrphanOrderings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -41,7 +41,7 @@ public final class PlanWriter {
 
   public static Plan write(ActionGraph graph) {
     PlanWriter writer = new PlanWriter(graph);
-    List<Action> planned = Pruning.planned(graph);
+    List<Action> planned = PseudoActionPruning.planned(graph);
     int[] number = new int[graph.actions().size()];
     Arrays.fill(number, -1);
     List<PlannedAction> actions = new ArrayList<>(planned.size());
@@ -85,7 +85,7 @@ public final class PlanWriter {
 
   private List<Placement> placement() {
     List<Placement> placement = new ArrayList<>();
-    AfterState afterwards = new AfterState(graph);
+    StateAfterPlan afterwards = new StateAfterPlan(graph);
     for (Resource r : graph.facts.primitives) {
       Map<Node, Role> after = afterwards.of(r);
       after.forEach((node, role) ->
@@ -99,7 +99,7 @@ public final class PlanWriter {
 
   private List<Decision> decisions() {
     List<Decision> decisions = new ArrayList<>();
-    for (Resource r : FormerOrderings.inStopOrder(graph)) {
+    for (Resource r : OrphanOrderings.inStopOrder(graph)) {
       if (!(r.orphan && r.active.isEmpty())) {
         Decision decision = Decisions.of(graph, r, verdicts);
         decisions.add(decision);

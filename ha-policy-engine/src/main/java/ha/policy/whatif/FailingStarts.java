@@ -87,7 +87,7 @@ public record FailingStarts(Definitions definitions, Snapshot snapshot, Plan pla
                 .flatMap(_ -> number(vm.utilization(), ReportedMemory.KIND))
                 .orElseGet(() ->
                     ReportedMemory.of(vm.id(), attributes, List.of(capacity.get())).orElse(0));
-    int shift = capacity.get() >= ReportedMemory.LEAST_IN_BYTES ? 20 : 0;
+    int shift = capacity.get() >= ReportedMemory.MIN_IN_BYTES ? 20 : 0;
     long free = Math.max(0, capacity.get() - staying.stream().mapToLong(size).sum());
     List<CannotRun> failing = new ArrayList<>();
     arriving.sort(

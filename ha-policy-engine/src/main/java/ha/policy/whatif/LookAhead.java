@@ -22,7 +22,7 @@ import java.util.function.Function;
  */
 public final class LookAhead {
   /** More plans than any cluster needs to become stable. */
-  private static final int MOST_PLANS = 12;
+  private static final int MAX_PLANS = 12;
 
   private final Definitions definitions;
   private final Instant now;
@@ -74,7 +74,7 @@ public final class LookAhead {
   /** The snapshot once there is nothing left to do. */
   public Snapshot settled(Snapshot snapshot) {
     Snapshot reached = snapshot;
-    for (int i = 0; i < MOST_PLANS; i++) {
+    for (int i = 0; i < MAX_PLANS; i++) {
       Plan plan = Scheduler.decide(definitions, reached, now);
       if (plan.actions().isEmpty()) {
         break;

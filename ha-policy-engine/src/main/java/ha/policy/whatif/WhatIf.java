@@ -224,7 +224,7 @@ public final class WhatIf {
   }
 
   private void result(Injection.Result result) {
-    Optional<ImaginedResult> imagined = ImaginedResult.of(definitions, result, unknown);
+    Optional<InjectedResult> imagined = InjectedResult.of(definitions, result, unknown);
     imagined.ifPresent(made -> change(result.node(), state -> made.addedTo(state, now)));
   }
 }

@@ -111,7 +111,7 @@ class ExplainerTest {
   }
 
   @Test
-  void whatNobodyKnowsIsNotExplained() {
+  void unknownNameIsNotExplained() {
     Scenario scenario = new Scenario("test");
     List.of("node alice", "primitive web").forEach(scenario::read);
 

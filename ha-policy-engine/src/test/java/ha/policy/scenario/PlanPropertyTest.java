@@ -12,7 +12,7 @@ import ha.model.plan.PlannedAction.FenceMode;
 import ha.model.snapshot.OperationRecord;
 import ha.model.snapshot.OperationRecord.Status;
 import ha.model.snapshot.Standing;
-import ha.policy.Endless;
+import ha.policy.Deadlocks;
 import ha.policy.Scheduler;
 import ha.policy.whatif.SnapshotAfterPlan;
 import java.util.HashSet;
@@ -46,7 +46,7 @@ final class PlanPropertyTest {
   @Test
   void waitsInNoCircle() {
     for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-      assertThat(Endless.waits(decide(scenario(seed))))
+      assertThat(Deadlocks.waits(decide(scenario(seed))))
           .as("seed %d%n%s", seed, String.join("\n", RandomScenario.lines(seed)))
           .isEmpty();
     }
@@ -56,7 +56,7 @@ final class PlanPropertyTest {
   void waitsInNoCircleInTrouble() {
     for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
       List<String> lines = RandomScenario.troubled(seed);
-      assertThat(Endless.waits(decide(scenario(seed, lines))))
+      assertThat(Deadlocks.waits(decide(scenario(seed, lines))))
           .as("seed %d%n%s", seed, String.join("\n", lines))
           .isEmpty();
     }

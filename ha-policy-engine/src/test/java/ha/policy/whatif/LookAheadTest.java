@@ -61,7 +61,7 @@ class LookAheadTest {
   }
 
   @Test
-  void whatFollowsFromStartsIsPartOfThePlan() {
+  void consequencesOfStartsArePartOfThePlan() {
     Plan plan = ahead.plan(WhatIf.allUp(DEFINITIONS));
 
     assertThat(kinds(plan))
@@ -80,7 +80,7 @@ class LookAheadTest {
   }
 
   @Test
-  void whatIsKnownStays() {
+  void knownValuesAreKept() {
     ResourceId disk = new ResourceId("disk");
     Snapshot known =
         WhatIf.apply(

@@ -54,7 +54,7 @@ class WhatIfTest {
   }
 
   @Test
-  void whatWasOrderedOfANodeOutlivesItsBoot() {
+  void overridesOfANodeSurviveItsBoot() {
     Snapshot down = apply(new Injection.Standby(ALICE), new Injection.NodeDown(ALICE)).snapshot();
     Snapshot up =
         WhatIf.apply(DEFINITIONS, down, NOW, List.of(new Injection.NodeUp(ALICE))).snapshot();
