@@ -2,7 +2,7 @@ package ha.daemon;
 
 import ha.api.ExitReasonFile;
 import ha.daemon.runtime.CacheTraining;
-import ha.daemon.runtime.CannotStart;
+import ha.daemon.runtime.StartupException;
 import ha.daemon.runtime.Daemon;
 import ha.daemon.runtime.config.SetLinks;
 import ha.daemon.runtime.logging.LogBuffer;
@@ -53,7 +53,7 @@ public final class Had {
     int code = FAILED;
     try {
       code = run(List.of(args), System.out, System.err);
-    } catch (IOException | NodeConfigReader.InvalidNodeConfig | LinksException | CannotStart e) {
+    } catch (IOException | NodeConfigReader.InvalidNodeConfig | LinksException | StartupException e) {
       System.err.println("had: " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -67,7 +67,7 @@ public final class Had {
       throws IOException,
           NodeConfigReader.InvalidNodeConfig,
           LinksException,
-          CannotStart,
+          StartupException,
           InterruptedException {
     Path config = Path.of(NodeConfig.USUAL_FILE);
     boolean witness = false;
@@ -129,11 +129,11 @@ public final class Had {
   }
 
   private static int serve(NodeConfig config, boolean witness)
-      throws CannotStart, InterruptedException {
+      throws StartupException, InterruptedException {
     LogBuffer log = LogBuffer.replaceStandardOutput();
     try {
       return Daemon.prepare(config, witness).serve(log::drain);
-    } catch (CannotStart e) {
+    } catch (StartupException e) {
       log.drain();
       ExitReasonFile.tell(config.socket(), String.valueOf(e.getMessage()));
       throw e;

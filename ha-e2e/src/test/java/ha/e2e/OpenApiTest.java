@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  */
 class OpenApiTest {
   private static final Path FILE = Path.of("../docs/reference/openapi.json");
-  static final String GENERATED = Json.pretty(OpenApi.generate(ApiHandler.ONE_NODES_OWN)) + "\n";
+  static final String GENERATED = Json.pretty(OpenApi.generate(ApiHandler.NODE_LOCAL)) + "\n";
 
   private final OpenApiValidator validator = new OpenApiValidator(GENERATED);
 

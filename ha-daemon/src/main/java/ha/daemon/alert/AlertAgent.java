@@ -51,7 +51,7 @@ final class AlertAgent implements Transport {
 
   @Override
   public void deliver(AlertMessage message, Duration timeout)
-      throws Undelivered, InterruptedException {
+      throws DeliveryException, InterruptedException {
     try (ClusterNameTool tool = ClusterNameTool.in(Path.of(System.getProperty("java.io.tmpdir")))) {
       for (Alert alert : message.alerts()) {
         SortedMap<String, String> variables = variables(message, alert, timeout);
@@ -62,7 +62,7 @@ final class AlertAgent implements Transport {
   }
 
   private SortedMap<String, String> variables(AlertMessage message, Alert alert, Duration timeout)
-      throws Undelivered, InterruptedException {
+      throws DeliveryException, InterruptedException {
     SortedMap<String, String> own = new TreeMap<>();
     own.put("kind", kind(alert));
     own.put("version", Product.version());
@@ -105,7 +105,7 @@ final class AlertAgent implements Transport {
         alert.kind() == AlertKind.FAILURE && !alert.over() ? AlertKind.RESOURCE : alert.kind());
   }
 
-  private SortedMap<String, String> parameters() throws Undelivered {
+  private SortedMap<String, String> parameters() throws DeliveryException {
     SortedMap<String, String> all = new TreeMap<>();
     for (Map.Entry<String, String> given : agent.parameters().entrySet()) {
       Optional<String> secret = SecretNames.heldByFile(given.getKey());
@@ -119,7 +119,7 @@ final class AlertAgent implements Transport {
   }
 
   /** Runs date(1), because the format uses its syntax. */
-  private String timestamp(Instant at, Duration timeout) throws Undelivered, InterruptedException {
+  private String timestamp(Instant at, Duration timeout) throws DeliveryException, InterruptedException {
     String moment =
         String.format(Locale.ROOT, "--date=@%d.%09d", at.getEpochSecond(), at.getNano());
     return programs

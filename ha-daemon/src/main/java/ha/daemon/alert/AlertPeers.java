@@ -106,21 +106,21 @@ final class AlertPeers {
   }
 
   /** Asks another node to deliver a message. Empty if it was delivered. Any thread. */
-  Optional<Undelivered> relay(NodeName node, AlertRelay relay) {
+  Optional<DeliveryException> relay(NodeName node, AlertRelay relay) {
     ApiReply reply = ask(Endpoints.RELAY_ALERTS, node, relay, LONGEST.plus(SHARING)).join();
     String why = "the delivery from " + node + " failed";
     if (reply.succeeded()) {
       return Optional.empty();
-    } else if (reply.status() == errorKind(Undelivered.Fault.MESSAGE).httpStatus()) {
-      return Optional.of(Undelivered.invalid(why));
-    } else if (reply.status() == errorKind(Undelivered.Fault.UNKNOWN).httpStatus()) {
-      return Optional.of(Undelivered.refused(why));
+    } else if (reply.status() == errorKind(DeliveryException.Fault.MESSAGE).httpStatus()) {
+      return Optional.of(DeliveryException.invalid(why));
+    } else if (reply.status() == errorKind(DeliveryException.Fault.UNKNOWN).httpStatus()) {
+      return Optional.of(DeliveryException.refused(why));
     }
-    return Optional.of(Undelivered.unreached(why));
+    return Optional.of(DeliveryException.unreached(why));
   }
 
   /** How a relay reports a failure. Older daemons always report {@code REFUSED}. */
-  static ApiError.Kind errorKind(Undelivered.Fault fault) {
+  static ApiError.Kind errorKind(DeliveryException.Fault fault) {
     return switch (fault) {
       case RECIPIENT -> ApiError.Kind.REFUSED;
       case UNKNOWN -> ApiError.Kind.INTERNAL;

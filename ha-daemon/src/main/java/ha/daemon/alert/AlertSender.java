@@ -139,7 +139,7 @@ final class AlertSender {
     private final List<Alert> alerts;
     private final AlertView view;
     private final AlertText words;
-    private Optional<Undelivered> ownFailure = Optional.empty();
+    private Optional<DeliveryException> ownFailure = Optional.empty();
     private Optional<NodeName> relay = Optional.empty();
     private boolean relayTried;
     private int accepted;
@@ -168,7 +168,7 @@ final class AlertSender {
     }
 
     private Optional<Duration> retryAfter() {
-      return ownFailure.flatMap(Undelivered::retryAfter);
+      return ownFailure.flatMap(DeliveryException::retryAfter);
     }
 
     private boolean sendAll() throws InterruptedException {
@@ -189,7 +189,7 @@ final class AlertSender {
         }
         DeliveryOrder.Batch batch = next.get();
         Alert first = batch.alerts().getFirst();
-        Optional<Undelivered> failure =
+        Optional<DeliveryException> failure =
             send(batch.brief() ? words.brief(first, view) : words.message(batch.alerts(), view));
         if (failure.isEmpty()) {
           if (batch.brief()) {
@@ -210,12 +210,12 @@ final class AlertSender {
     }
 
     /** The fault may be local, so another node also tries, and takes over if it does better. */
-    private Optional<Undelivered> send(AlertMessage message) throws InterruptedException {
+    private Optional<DeliveryException> send(AlertMessage message) throws InterruptedException {
       AlertRelay request = new AlertRelay(name, message);
       if (relay.isPresent()) {
         return context.peers().relay(relay.get(), request);
       }
-      Optional<Undelivered> own = deliver(message, definition.timeout());
+      Optional<DeliveryException> own = deliver(message, definition.timeout());
       if (own.isEmpty()) {
         return own;
       }
@@ -228,7 +228,7 @@ final class AlertSender {
       if (node.isEmpty()) {
         return own;
       }
-      Optional<Undelivered> other = context.peers().relay(node.get(), request);
+      Optional<DeliveryException> other = context.peers().relay(node.get(), request);
       if (other.isEmpty() || (isUnreachable(own.get()) && !isUnreachable(other.get()))) {
         relay = node;
         return other;
@@ -236,8 +236,8 @@ final class AlertSender {
       return own;
     }
 
-    private static boolean isUnreachable(Undelivered failure) {
-      return failure.fault() == Undelivered.Fault.RECIPIENT;
+    private static boolean isUnreachable(DeliveryException failure) {
+      return failure.fault() == DeliveryException.Fault.RECIPIENT;
     }
   }
 
@@ -274,7 +274,7 @@ final class AlertSender {
 
   /** Sends a test message synchronously and returns whether it was accepted. */
   boolean test(AlertMessage message) throws InterruptedException {
-    Optional<Undelivered> failure = deliver(message, patience());
+    Optional<DeliveryException> failure = deliver(message, patience());
     synchronized (this) {
       failure.ifPresentOrElse(e -> report(e, true), schedule::works);
     }
@@ -282,7 +282,7 @@ final class AlertSender {
   }
 
   /** Delivers a message for another node, which is responsible for reporting a failure. */
-  Optional<Undelivered> relayed(AlertMessage message) throws InterruptedException {
+  Optional<DeliveryException> relayed(AlertMessage message) throws InterruptedException {
     return deliver(message, patience());
   }
 
@@ -290,7 +290,7 @@ final class AlertSender {
     return Durations.min(definition.timeout(), AlertPeers.LONGEST);
   }
 
-  private synchronized void report(Undelivered failure, boolean ofTest) {
+  private synchronized void report(DeliveryException failure, boolean ofTest) {
     // Keep the first reason, because each change costs a log entry. A test always updates it.
     if (trouble.isEmpty() || ofTest) {
       Instant since = trouble.map(Trouble::since).orElseGet(context.wall()::instant);
@@ -303,16 +303,16 @@ final class AlertSender {
     }
   }
 
-  private Optional<Undelivered> deliver(AlertMessage message, Duration timeout)
+  private Optional<DeliveryException> deliver(AlertMessage message, Duration timeout)
       throws InterruptedException {
     try {
       transport.deliver(message, timeout);
-    } catch (Undelivered e) {
+    } catch (DeliveryException e) {
       return Optional.of(e);
     } catch (RuntimeException e) {
       // The status has to show that this recipient gets nothing.
       LOG.error("Bug: an alert to {} was not delivered", name, e);
-      return Optional.of(Undelivered.refused("internal error in the daemon; see its log"));
+      return Optional.of(DeliveryException.refused("internal error in the daemon; see its log"));
     }
     synchronized (this) {
       delivered = Optional.of(context.wall().instant());

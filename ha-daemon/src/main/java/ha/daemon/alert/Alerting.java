@@ -133,12 +133,12 @@ public final class Alerting {
   }
 
   /** Queues the alerts for an event. */
-  public void take(CoreEffect.ToTell told) {
+  public void take(CoreEffect.AlertInput told) {
     Instant now = context.wall().instant();
     List<Alert> alerts =
         switch (told) {
-          case CoreEffect.TellEntry e -> EventAlerts.of(e);
-          case CoreEffect.TellResult e ->
+          case CoreEffect.AlertEntry e -> EventAlerts.of(e);
+          case CoreEffect.AlertResult e ->
               EventAlerts.of(e.result(), self, id(life + " results"), now).stream().toList();
         };
     told.definitions()
@@ -148,7 +148,7 @@ public final class Alerting {
               alerts.stream()
                   .filter(a -> wants(recipient, a) && !DroppedAlerts.isExpired(recipient, a, now))
                   .toList();
-          if (!wanted.isEmpty() && told instanceof CoreEffect.TellResult) {
+          if (!wanted.isEmpty() && told instanceof CoreEffect.AlertResult) {
             store.changeOwn(boxes -> boxes.with(name, box -> DroppedAlerts.add(name, box, wanted)));
           } else if (!wanted.isEmpty()) {
             store.changeShared(

@@ -123,7 +123,7 @@ final class DeliveryOrder {
   }
 
   /** The recipient did not accept the batch. Returns true if another message is worth a try now. */
-  boolean failed(Batch batch, List<Alert> pending, Undelivered failure) {
+  boolean failed(Batch batch, List<Alert> pending, DeliveryException failure) {
     if (!mayDependOnMessage(failure)) {
       if (failure.retryAfter().isEmpty()) {
         shortened = Optional.empty(); // After an outage, the full text may get through.
@@ -147,7 +147,7 @@ final class DeliveryOrder {
     return true;
   }
 
-  private boolean mayDependOnMessage(Undelivered failure) {
+  private boolean mayDependOnMessage(DeliveryException failure) {
     return switch (failure.fault()) {
       case RECIPIENT -> false;
       case UNKNOWN -> agent || ++doubts > MAX_DOUBTS;

@@ -36,14 +36,14 @@ final class EventAlerts {
   /** Further outages that end with one entry share an alert, so they cannot flood a recipient. */
   private static final int MAX_OUTAGES = 5;
 
-  private final CoreEffect.TellEntry told;
+  private final CoreEffect.AlertEntry told;
   private final List<Alert> alerts = new ArrayList<>();
 
-  private EventAlerts(CoreEffect.TellEntry told) {
+  private EventAlerts(CoreEffect.AlertEntry told) {
     this.told = told;
   }
 
-  static List<Alert> of(CoreEffect.TellEntry told) {
+  static List<Alert> of(CoreEffect.AlertEntry told) {
     EventAlerts found = new EventAlerts(told);
     told.after().nodes().forEach(found::standing);
     switch (told.entry()) {

@@ -54,7 +54,7 @@ final class ProxySettings {
   }
 
   /** Empty for a direct connection, and if Java's own proxy properties are set. */
-  Optional<HttpProxy> proxyFor(URL url) throws Undelivered {
+  Optional<HttpProxy> proxyFor(URL url) throws DeliveryException {
     String name = url.getProtocol() + "_proxy";
     Optional<String> value = variable(name);
     if (value.isEmpty()
@@ -65,7 +65,7 @@ final class ProxySettings {
     Matcher proxy = PROXY_URL.matcher(value.get());
     int port = proxy.matches() ? Integer.parseInt(group(proxy, "port").orElse("80")) : 0;
     if (port < 1 || port > MAX_PORT) {
-      throw Undelivered.unreached(
+      throw DeliveryException.unreached(
           name
               + " in the daemon's environment does not have the form"
               + " http://[USER:PASSWORD@]HOST:PORT");

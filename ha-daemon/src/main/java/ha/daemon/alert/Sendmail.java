@@ -24,7 +24,7 @@ record Sendmail(AlertDefinition.ByMail mail, UserPrograms programs) implements T
 
   @Override
   public void deliver(AlertMessage message, Duration timeout)
-      throws Undelivered, InterruptedException {
+      throws DeliveryException, InterruptedException {
     List<String> arguments =
         new ArrayList<>(
             List.of(

@@ -11,7 +11,7 @@ import java.time.Duration;
 /** Delivers messages to a recipient. Thread-safe and blocking. */
 interface Transport {
   /** Returns after the recipient has accepted the message. */
-  void deliver(AlertMessage message, Duration timeout) throws Undelivered, InterruptedException;
+  void deliver(AlertMessage message, Duration timeout) throws DeliveryException, InterruptedException;
 
   /** False if these alerts have to be split over several messages. */
   default boolean fits(AlertMessage message) {
@@ -38,11 +38,11 @@ interface Transport {
   }
 
   /** Reads a file that must be readable only by its owner. */
-  static String secret(Path file) throws Undelivered {
+  static String secret(Path file) throws DeliveryException {
     try {
       return new String(SecretFile.read(file), StandardCharsets.UTF_8);
     } catch (SecretFile.Unusable e) {
-      throw Undelivered.unreached(String.valueOf(e.getMessage()));
+      throw DeliveryException.unreached(String.valueOf(e.getMessage()));
     }
   }
 }

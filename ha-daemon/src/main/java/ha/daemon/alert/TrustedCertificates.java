@@ -32,7 +32,7 @@ final class TrustedCertificates {
   }
 
   /** Sockets that trust only the certificates in a PEM file. */
-  static SSLSocketFactory sockets(Path file) throws Undelivered {
+  static SSLSocketFactory sockets(Path file) throws DeliveryException {
     try (InputStream in = Files.newInputStream(file)) {
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);
@@ -47,7 +47,7 @@ final class TrustedCertificates {
       context.init(null, trust.getTrustManagers(), null);
       return context.getSocketFactory();
     } catch (IOException | GeneralSecurityException e) {
-      throw Undelivered.unreached("no certificates can be read from " + file + ": " + e);
+      throw DeliveryException.unreached("no certificates can be read from " + file + ": " + e);
     }
   }
 }

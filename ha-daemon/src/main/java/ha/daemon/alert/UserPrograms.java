@@ -29,9 +29,9 @@ record UserPrograms(String user, Commands commands) {
    */
   String run(
       String name, List<String> arguments, SortedMap<String, String> variables, Duration timeout)
-      throws Undelivered, InterruptedException {
+      throws DeliveryException, InterruptedException {
     if (Tools.find(name).isEmpty()) {
-      throw Undelivered.unreached(name + " does not exist or is not executable");
+      throw DeliveryException.unreached(name + " does not exist or is not executable");
     }
     RunAs other = new RunAs(user, Optional.empty());
     boolean root = isRoot();
@@ -48,25 +48,25 @@ record UserPrograms(String user, Commands commands) {
     return switch (outcome) {
       case CommandOutcome.Exited e when e.code() == 0 -> e.output();
       case CommandOutcome.Exited e ->
-          throw Undelivered.refused(
+          throw DeliveryException.refused(
               name
                   + (root ? ", run as " + user + "," : "")
                   + " exited with code "
                   + e.code()
                   + Tools.said(masked(e.output(), variables)));
       case CommandOutcome.Signalled e ->
-          throw Undelivered.refused(name + " was killed by signal " + e.signal());
+          throw DeliveryException.refused(name + " was killed by signal " + e.signal());
       case CommandOutcome.Expired _ ->
-          throw Undelivered.unreached(name + " timed out after " + Durations.text(timeout));
-      case CommandOutcome.NotStarted e -> throw Undelivered.unreached(e.reason());
+          throw DeliveryException.unreached(name + " timed out after " + Durations.text(timeout));
+      case CommandOutcome.NotStarted e -> throw DeliveryException.unreached(e.reason());
     };
   }
 
-  private static boolean isRoot() throws Undelivered {
+  private static boolean isRoot() throws DeliveryException {
     try {
       return FileOwner.processUser() == 0;
     } catch (IOException e) {
-      throw Undelivered.unreached("cannot determine the user of the daemon: " + e.getMessage());
+      throw DeliveryException.unreached("cannot determine the user of the daemon: " + e.getMessage());
     }
   }
 

@@ -96,7 +96,7 @@ final class Webhook implements Transport {
 
   @Override
   public void deliver(AlertMessage message, Duration timeout)
-      throws Undelivered, InterruptedException {
+      throws DeliveryException, InterruptedException {
     String url = url();
     formatHint = webhook.isCustomized() ? "" : formatHint(url);
     String token =
@@ -106,14 +106,14 @@ final class Webhook implements Transport {
     try {
       new Post(WebhookRequest.of(webhook, url, token, message), timeout).run();
     } catch (MalformedURLException | IllegalArgumentException e) {
-      throw Undelivered.unreached(
+      throw DeliveryException.unreached(
           "the URL or the token for "
               + host(url)
               + " contains characters that HTTP does not allow");
     }
   }
 
-  private String url() throws Undelivered {
+  private String url() throws DeliveryException {
     if (webhook.url().isPresent()) {
       return webhook.url().get();
     }
@@ -121,7 +121,7 @@ final class Webhook implements Transport {
     return Optional.of(Transport.secret(file).strip())
         .filter(AlertDefinition.ByWebhook::isUrl)
         .orElseThrow(() ->
-            Undelivered.unreached(
+            DeliveryException.unreached(
                 file + " must contain an HTTP or HTTPS URL without a user name or password"));
   }
 
@@ -137,7 +137,7 @@ final class Webhook implements Transport {
     private final String target;
     private volatile boolean connected;
 
-    Post(WebhookRequest request, Duration timeout) throws MalformedURLException, Undelivered {
+    Post(WebhookRequest request, Duration timeout) throws MalformedURLException, DeliveryException {
       this.request = request;
       this.timeout = timeout;
       this.url = URI.create(request.url()).toURL();
@@ -150,27 +150,27 @@ final class Webhook implements Transport {
       this.target = host(request.url()) + proxy.map(via -> " (via proxy " + via + ")").orElse("");
     }
 
-    void run() throws Undelivered, InterruptedException {
+    void run() throws DeliveryException, InterruptedException {
       Response response;
       try {
         response = await(connection());
       } catch (SocketTimeoutException | TimeoutException e) {
-        throw Undelivered.unreached(target + " did not respond within " + Durations.text(timeout));
+        throw DeliveryException.unreached(target + " did not respond within " + Durations.text(timeout));
       } catch (UnknownHostException e) {
         String name = proxy.map(via -> "proxy " + via).orElse(target);
-        throw Undelivered.unreached("cannot resolve the host name of " + name);
+        throw DeliveryException.unreached("cannot resolve the host name of " + name);
       } catch (IOException e) {
         // Some servers close the connection on a request that they dislike.
-        throw connected ? Undelivered.refused(describe(e)) : Undelivered.unreached(describe(e));
+        throw connected ? DeliveryException.refused(describe(e)) : DeliveryException.unreached(describe(e));
       }
       if (response.status() / 100 != 2) {
         String why = target + " returned HTTP status " + response.status() + formatHint;
         throw switch (response.status()) {
-          case 400, 413, 422 -> Undelivered.invalid(why);
-          case 429, 503 -> Undelivered.busy(why, response.retryAfter());
+          case 400, 413, 422 -> DeliveryException.invalid(why);
+          case 429, 503 -> DeliveryException.busy(why, response.retryAfter());
           case 301, 302, 307, 308, 401, 404, 405, 407, 408, 410, 502, 504 ->
-              Undelivered.unreached(why);
-          default -> Undelivered.refused(why);
+              DeliveryException.unreached(why);
+          default -> DeliveryException.refused(why);
         };
       }
     }
@@ -193,7 +193,7 @@ final class Webhook implements Transport {
       return target + " did not return a valid HTTP response: " + e.getClass().getSimpleName();
     }
 
-    private HttpURLConnection connection() throws IOException, Undelivered {
+    private HttpURLConnection connection() throws IOException, DeliveryException {
       HttpURLConnection connection = ProxySettings.open(url, proxy);
       connection.setRequestMethod("POST");
       connection.setDoOutput(true);

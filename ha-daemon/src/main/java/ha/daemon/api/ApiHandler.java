@@ -56,7 +56,7 @@ public final class ApiHandler {
   private static final int MOST_TRIES = 5;
 
   /** Endpoints that are handled by the node named in the URL. */
-  public static final List<Endpoint<?, ?>> ONE_NODES_OWN =
+  public static final List<Endpoint<?, ?>> NODE_LOCAL =
       List.of(
           Endpoints.NODE_FACTS,
           Endpoints.NODE_CHECKUP,
@@ -140,13 +140,13 @@ public final class ApiHandler {
       if (endpoint.filter(AT_THE_NODE_ASKED::contains).isPresent()) {
         return Optional.of(call.askedAt());
       }
-      return endpoint.filter(ONE_NODES_OWN::contains).map(e -> nodeNamed(e, call.query()));
+      return endpoint.filter(NODE_LOCAL::contains).map(e -> nodeNamed(e, call.query()));
     } catch (IllegalArgumentException e) {
       return Optional.empty(); // The handler reports the error.
     }
   }
 
-  /** The target node of a call to one of {@link #ONE_NODES_OWN}. */
+  /** The target node of a call to one of {@link #NODE_LOCAL}. */
   static NodeName nodeNamed(Endpoint<?, ?> endpoint, String query) {
     if (endpoint.equals(VmEndpoints.NODE_GUEST)) {
       return QueryString.read(query, OfGuest.class).node();

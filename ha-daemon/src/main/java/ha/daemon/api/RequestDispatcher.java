@@ -184,7 +184,7 @@ final class RequestDispatcher {
       return new FenceView(s, naming(node, s).orElseThrow(() -> noNode(node))).checks(node);
     } else if (endpoint.equals(Endpoints.WHY_REBOOTED)) {
       return lastEnd(ApiHandler.nodeNamed(endpoint, query), s);
-    } else if (ApiHandler.ONE_NODES_OWN.contains(endpoint)) {
+    } else if (ApiHandler.NODE_LOCAL.contains(endpoint)) {
       // A call for an existing node would have been routed to that node.
       throw noNode(ApiHandler.nodeNamed(endpoint, query));
     } else if (endpoint.equals(Endpoints.METRIC_FACTS)) {

@@ -28,11 +28,11 @@ public sealed interface ApiEffect {
   record Bug(String text) implements ApiEffect {}
 
   /** An administrator confirms that a node is off while there is no leader. */
-  record VouchOff(NodeName node, String author, String reason) implements ApiEffect {}
+  record ConfirmNodeOff(NodeName node, String author, String reason) implements ApiEffect {}
 
   /** Shut down this node, which has no leader. */
   record ShutDownAlone(ShutdownRequest request) implements ApiEffect {}
 
   /** An administrator forces quorum on this node. */
-  record LeadAlone(String author, String reason) implements ApiEffect {}
+  record ForceQuorum(String author, String reason) implements ApiEffect {}
 }

@@ -10,7 +10,7 @@ import ha.daemon.controller.event.Step;
 import ha.daemon.controller.leader.Leadership;
 import ha.daemon.controller.leader.MemberState;
 import ha.daemon.controller.leader.OverrideExpiry;
-import ha.daemon.controller.leader.RedefinedFailures;
+import ha.daemon.controller.leader.ObsoleteFailures;
 import ha.daemon.controller.leader.StartupHold;
 import ha.daemon.controller.member.EarlyMessages;
 import ha.daemon.controller.member.FencingPriority;
@@ -72,7 +72,7 @@ public final class Controller {
   private final UncleanExit exitUnclean = new UncleanExit();
   private final OverrideExpiry overrideLifter = new OverrideExpiry();
   private final RecheckTimer recheck = new RecheckTimer();
-  private final ClockSteps clockSteps = new ClockSteps();
+  private final ClockJumpDetector clockJumps = new ClockJumpDetector();
   private final EarlyMessages early = new EarlyMessages();
   private final UnrecordedPowerOns powerOns = new UnrecordedPowerOns();
   private ControllerView view;
@@ -187,8 +187,8 @@ public final class Controller {
   }
 
   /** Whether any resource may be active on this node. */
-  public NodeActivity holding() {
-    return local.holding(view.indexed());
+  public NodeActivity activity() {
+    return local.activity(view.indexed());
   }
 
   /** Whether this node leads and there is nothing left to do. */
@@ -211,7 +211,7 @@ public final class Controller {
     boolean awaitsLeader = leader.isEmpty() && now.pledged();
     if (leadership != null) {
       leadership.advance(view, step);
-      overrideLifter.keep(leadership, view, pendingPlans, step);
+      overrideLifter.update(leadership, view, pendingPlans, step);
       receiveOwn(step);
       if (leadership.isReadyToReceive()) {
         leadership.advance(view, step); // Its own confirmation causes no further event.
@@ -249,13 +249,13 @@ public final class Controller {
       case CoreEvent.ControllerSaid e -> received(e.from(), e.message(), step);
       case CoreEvent.OperationEnded e -> {
         local.ended(e, step);
-        withAlerts().ifPresent(d -> step.add(new CoreEffect.TellResult(e.result(), d)));
+        withAlerts().ifPresent(d -> step.add(new CoreEffect.AlertResult(e.result(), d)));
       }
       case CoreEvent.Inherited e -> local.inherit(e, step);
       case CoreEvent.OperationRemarked e -> local.remarked(e.remark(), step);
       case CoreEvent.StopForced e -> local.forced(e.resource(), e.why(), step);
       case CoreEvent.AttributeSet e -> local.attribute(e, step);
-      case CoreEvent.AttributeOrdered e -> local.order(e, step);
+      case CoreEvent.AttributeOrdered e -> local.requestAttributeChange(e, step);
       case CoreEvent.FenceProgressed e -> {
         if (leadership != null) {
           leadership.fences().progressed(e.request(), e.progress(), step);
@@ -274,8 +274,8 @@ public final class Controller {
         }
       }
       case CoreEvent.WokenUp ignored -> {
-        recheck.rang();
-        somethingChanged();
+        recheck.fired();
+        invalidatePlan();
       }
       case CoreEvent.LeaveRequested ignored -> local.leave(step);
       case CoreEvent.Decided e -> pendingPlans.answered(e, view, step);
@@ -290,16 +290,16 @@ public final class Controller {
       case AgreementEffect.Committed e ->
           committed(new Position(e.term(), e.index()), e.entry(), step);
       case AgreementEffect.Restored e -> restored(e, step);
-      case AgreementEffect.NewIncarnation e -> local.reborn(e.incarnation());
+      case AgreementEffect.NewIncarnation e -> local.newIncarnation(e.incarnation());
       case AgreementEffect.Evicted ignored -> {
-        withoutLeader.disowned();
+        withoutLeader.evicted();
         local.leave(step);
       }
     }
   }
 
-  private void somethingChanged() {
-    ifLeading(Leadership::somethingChanged);
+  private void invalidatePlan() {
+    ifLeading(Leadership::invalidatePlan);
   }
 
   private void ifLeading(Consumer<Leadership> action) {
@@ -311,13 +311,13 @@ public final class Controller {
   /** The pending wake-up and the plan were calculated for the time before the step. */
   private void clockWasSet(Duration by, Step step) {
     String direction = by.isNegative() ? "back" : "forward";
-    step.say("the system clock was set " + direction + " by " + Durations.rounded(by.abs()));
-    recheck.rang();
-    somethingChanged();
+    step.log("the system clock was set " + direction + " by " + Durations.rounded(by.abs()));
+    recheck.fired();
+    invalidatePlan();
   }
 
   private void tick(Step step) {
-    clockSteps.since(step.now()).ifPresent(by -> clockWasSet(by, step));
+    clockJumps.since(step.now()).ifPresent(by -> clockWasSet(by, step));
     local.tick(step);
     shutdown.tick(view, step);
     claim.changed(local, view.indexed()).ifPresent(step::add);
@@ -339,7 +339,7 @@ public final class Controller {
     for (var ended : powerOns.take(event.members().keySet(), view.record())) {
       leadership.fences().powerEnded(ended.node(), ended.staysOff(), step);
     }
-    step.say("this node leads term " + term + " with " + event.members().keySet());
+    step.log("this node leads term " + term + " with " + event.members().keySet());
     receiveEarly(step);
   }
 
@@ -351,7 +351,7 @@ public final class Controller {
     viewOnDisk = Optional.empty();
     withoutLeader.end();
     local.follow(term, event.leader(), view.record(), step);
-    step.say("this node follows " + event.leader() + " in term " + term);
+    step.log("this node follows " + event.leader() + " in term " + term);
     receiveEarly(step);
   }
 
@@ -367,13 +367,13 @@ public final class Controller {
     leadership = null;
     pendingPlans.drop();
     leader = Optional.empty();
-    step.say("no authority: " + event.reason());
+    step.log("no authority: " + event.reason());
   }
 
   private void committed(Position position, LedgerEntry entry, Step step) {
     ClusterRecord was = view.record();
     view = new ControllerView(was.apply(position, entry), view.indexed(), view.former());
-    withAlerts().ifPresent(d -> step.add(new CoreEffect.TellEntry(entry, was, view.record(), d)));
+    withAlerts().ifPresent(d -> step.add(new CoreEffect.AlertEntry(entry, was, view.record(), d)));
     switch (entry) {
       case LedgerEntry.DefinitionsApplied ignored -> {
         Optional<IndexedDefinitions> before = view.indexed();
@@ -382,13 +382,13 @@ public final class Controller {
           leadership
               .entries()
               .append(
-                  RedefinedFailures.forgets(
+                  ObsoleteFailures.entries(
                       before.get(), view.indexed().orElseThrow(), view.record(), step.wall()),
                   step);
         }
       }
       case LedgerEntry.TermBegan e -> {
-        if (local.isLife(e.members().get(self))) {
+        if (local.isCurrent(e.members().get(self))) {
           hold.saw(e.members().keySet());
         }
       }
@@ -405,7 +405,7 @@ public final class Controller {
       case LedgerEntry.FenceConfirmed e -> {
         step.add(new CoreEffect.NodeOff(e.node()));
         if (leadership != null && e.device().isEmpty()) {
-          leadership.fences().vouchedOff(e, step);
+          leadership.fences().confirmedByAdmin(e, step);
         }
       }
       case LedgerEntry.OverrideSet e -> checkReplicas(e.override(), step);
@@ -428,7 +428,7 @@ public final class Controller {
       }
       case LedgerEntry ignored -> {}
     }
-    somethingChanged();
+    invalidatePlan();
   }
 
   /** The agents confirm a new mark, or restore a lifted one, without waiting for their interval. */
@@ -449,7 +449,7 @@ public final class Controller {
             ? ClusterRecord.EMPTY
             : EntryLimits.FIELDS.clamp(Json.read(state, ClusterRecord.class)),
         step);
-    somethingChanged();
+    invalidatePlan();
   }
 
   /** Adopts a cluster state whose configuration may have changed. */
@@ -468,7 +468,7 @@ public final class Controller {
     }
     boolean fromLeader = leader.get().equals(from);
     switch (message) {
-      case ControllerMessage.MemberCommand m when fromLeader -> local.take(m, step);
+      case ControllerMessage.MemberCommand m when fromLeader -> local.execute(m, step);
       case ControllerMessage.ReportReceived m when fromLeader ->
           local.acknowledged(
               m.version(),

@@ -31,7 +31,7 @@ final class RecheckTimer {
     seen = Optional.empty();
   }
 
-  void rang() {
+  void fired() {
     set = Optional.empty();
     seen = Optional.empty();
   }

@@ -19,20 +19,20 @@ record CallRouter(
     NodeName self,
     Agreement agreement,
     Controller controller,
-    Calls calls,
+    OpenCalls calls,
     Supplier<ApiView> situation) {
   /** Returns false if this node's {@link ApiHandler} must answer the call. */
-  boolean divert(Calls.Origin origin, ApiCall call, MonoTime now, List<CoreEffect> out) {
+  boolean divert(OpenCalls.Origin origin, ApiCall call, MonoTime now, List<CoreEffect> out) {
     NodeName cameIn = origin.from().orElse(self);
     boolean witness = agreement.isWitness(cameIn);
     Optional<ApiError> refusal = origin.refusal(call, cameIn, witness, controller.definitions());
     if (refusal.isPresent()) {
-      calls.answer(calls.take(origin), ApiReply.failed(refusal.get()), out);
+      calls.answer(calls.register(origin), ApiReply.failed(refusal.get()), out);
       return true;
     }
     Optional<NodeName> asked = ApiHandler.nodeThatKnows(call);
     if (asked.equals(Optional.of(self))) {
-      long number = calls.take(origin);
+      long number = calls.register(origin);
       ApiHandler.refusal(call, situation)
           .ifPresentOrElse(
               reply -> calls.answer(number, reply, out),
@@ -48,7 +48,7 @@ record CallRouter(
     }
     Optional<NodeName> leader = controller.leader().filter(node -> !node.equals(self));
     boolean elsewhere = leader.isPresent() && asked.isEmpty() && ApiHandler.needsLeader(call);
-    if (elsewhere && origin.isHere() && !(witness && WitnessRights.answersItself(call))) {
+    if (elsewhere && origin.isHere() && !(witness && WitnessFilter.answersItself(call))) {
       calls.forward(leader.get(), true, origin.number(), call, now, out);
       return true;
     }

@@ -57,16 +57,16 @@ public final class NodeCore {
   private final Agreement agreement;
   private final Controller controller;
   private final ApiHandler handler;
-  private final Calls calls = new Calls();
+  private final OpenCalls calls = new OpenCalls();
   private final UnrecordedConfirmations confirmations = new UnrecordedConfirmations();
-  private final Fencings fencings = new Fencings();
+  private final OpenFences fences = new OpenFences();
   private final CompletedFences completed = new CompletedFences();
   private final FenceHandover handover;
-  private final LedgerUpkeep ledgerUpkeep;
-  private final DetectionReview detectionReview = new DetectionReview();
-  private final RecordWatch recordWatch;
-  private final LinkWatch linkWatch;
-  private final LossWatch losses = new LossWatch();
+  private final LedgerMaintenance ledgerUpkeep;
+  private final DetectionTuner detectionReview = new DetectionTuner();
+  private final ClusterStateNotifier notifier;
+  private final LinkOutageRecorder linkOutages;
+  private final NodeLossTracker losses = new NodeLossTracker();
   private final MetricCounters counters;
   private final MonoTime began;
   private final Optional<LedgerOnDisk> onDisk;
@@ -102,8 +102,8 @@ public final class NodeCore {
       Instant wall) {
     this.self = config.self();
     this.life = incarnation;
-    this.recordWatch = new RecordWatch(self);
-    this.linkWatch = new LinkWatch(self);
+    this.notifier = new ClusterStateNotifier(self);
+    this.linkOutages = new LinkOutageRecorder(self);
     this.handover = new FenceHandover(self);
     this.decider = decider;
     this.handler = handler;
@@ -124,7 +124,7 @@ public final class NodeCore {
     agreement.takeoverFrom(new TakeoverVolumes(self, controller, reader));
     agreement.awaitRestarts(new VmRestartPolicy(controller));
     handler.feed().busyFrom(controller::busy);
-    this.ledgerUpkeep = new LedgerUpkeep(seed, controller.record());
+    this.ledgerUpkeep = new LedgerMaintenance(seed, controller.record());
   }
 
   /** Whether this node may act at {@code at}. Executors check this immediately before acting. */
@@ -134,17 +134,17 @@ public final class NodeCore {
 
   /** The reason, if the cluster has decided to fence this node's current incarnation. */
   public Optional<String> fenceOrdered() {
-    return recordWatch.fenceOrdered(life);
+    return notifier.fenceOrdered(life);
   }
 
   /** The current incarnation. */
-  public Incarnation life() {
+  public Incarnation incarnation() {
     return life;
   }
 
   /** Whether any resource may be active on this node. */
-  public NodeActivity holding() {
-    return controller.holding();
+  public NodeActivity activity() {
+    return controller.activity();
   }
 
   /** The lease expiry, which other threads compare with the clock. */
@@ -176,15 +176,15 @@ public final class NodeCore {
     now = at;
     wall = wallClock;
     out.clear();
-    WitnessRights.admitted(event, agreement).ifPresent(this::handle);
+    WitnessFilter.admitted(event, agreement).ifPresent(this::handle);
     handover
-        .consider(fencings.targetsOfLeader(), false, controller, now)
+        .consider(fences.targetsOfLeader(), false, controller, now)
         .ifPresent(this::agreement);
     confirmations.record(controller).ifPresent(this::agreement);
-    fencings.keepOff(controller.record(), confirmations, out);
-    fencings.changed().ifPresent(this::agreement);
-    keepUpLedger();
-    recordWatch.tell(controller.record(), life, out);
+    fences.keepOff(controller.record(), confirmations, out);
+    fences.changed().ifPresent(this::agreement);
+    maintainLedger();
+    notifier.update(controller.record(), life, out);
     handler.feed().settled(controller.isSettled());
     if (handler.isAwaited()) {
       handler(handler.afterStep(now));
@@ -198,7 +198,7 @@ public final class NodeCore {
         agreement(new AgreementEvent.Tick());
         controller(e);
         calls.tick(now, out);
-        linkWatch.tick(controller.isLeading(), wall).ifPresent(this::agreement);
+        linkOutages.tick(controller.isLeading(), wall).ifPresent(this::agreement);
         detectionReview.tick(controller, agreement.format(), now, wall).ifPresent(this::agreement);
       }
       case CoreEvent.ForAgreement e -> agreement(e.event());
@@ -214,18 +214,18 @@ public final class NodeCore {
       }
       case CoreEvent.AttributeOrdered e -> controller(EntryLimits.FIELDS.clamp(e));
       case CoreEvent.ForController e -> controller(e);
-      case CoreEvent.Called e -> called(Calls.Origin.here(e.number()), e.call());
+      case CoreEvent.Called e -> called(OpenCalls.Origin.here(e.number()), e.call());
       case CoreEvent.CallConsidered e -> {
         Precondition ground =
             new Precondition(controller.term(), controller.leader(), controller.record());
         handler(handler.considered(e.number(), e.what(), ground, this::situation, now));
       }
       case CoreEvent.FactsGathered e -> calls.answer(e.number(), e.reply(), out);
-      case CoreEvent.CallForwarded e -> called(Calls.Origin.of(e.from(), e.number()), e.call());
+      case CoreEvent.CallForwarded e -> called(OpenCalls.Origin.of(e.from(), e.number()), e.call());
       case CoreEvent.CallAnswered e -> calls.answered(e, out);
       case CoreEvent.LinksSeen e -> {
         links = e.links();
-        linkWatch.seen(links, wall);
+        linkOutages.seen(links, wall);
       }
     }
   }
@@ -243,22 +243,22 @@ public final class NodeCore {
     }
     carryingOut = true;
     while (!forAgreement.isEmpty()) {
-      agreement.step(forAgreement.remove(), now, wall).forEach(this::carryOut);
+      agreement.step(forAgreement.remove(), now, wall).forEach(this::execute);
     }
     carryingOut = false;
   }
 
-  private void carryOut(AgreementEffect effect) {
+  private void execute(AgreementEffect effect) {
     switch (effect) {
       case AgreementEffect.Io e -> out.add(new CoreEffect.OfAgreement(e));
       case AgreementEffect.FencePeer e ->
-          fencings
+          fences
               .begin(e, peerFencing(), out)
               .ifPresentOrElse(this::agreement, () -> losses.fenceBegan(e.node(), wall));
       case AgreementEffect.RestorePeer e ->
-          fencings.restore(e, peerFencing(), out).ifPresent(this::agreement);
-      case AgreementEffect.CancelFence e -> fencings.cancel(e, controller.record(), out);
-      case AgreementEffect.AbortFence e -> fencings.breakOff(e, out);
+          fences.restore(e, peerFencing(), out).ifPresent(this::agreement);
+      case AgreementEffect.CancelFence e -> fences.cancel(e, controller.record(), out);
+      case AgreementEffect.AbortFence e -> fences.abort(e, out);
       case AgreementEffect.Notification e -> {
         agreed(e);
         controller(new ControllerEvent.Agreed(e));
@@ -269,7 +269,7 @@ public final class NodeCore {
       case AgreementEffect.AppendFailed e -> appended(e.token(), false, e.why());
       case AgreementEffect.GapsMeasured e -> detectionReview.ended(e.silences());
       case AgreementEffect.PeerLost e -> {
-        say(e.node() + " is lost: " + e.how());
+        log(e.node() + " is lost: " + e.how());
         losses.lost(agreement.loss(e.node(), e.incarnation()));
       }
       case AgreementEffect.Left e -> out.add(new CoreEffect.Exit(e.recorded(), e.detail()));
@@ -282,31 +282,31 @@ public final class NodeCore {
       case AgreementEffect.Following e -> following(e);
       case AgreementEffect.Suspended e -> suspended(e);
       case AgreementEffect.NewIncarnation e -> {
-        say(
+        log(
             "this daemon continues with the new incarnation (run ID) "
                 + e.incarnation()
                 + ": "
                 + e.reason());
         life = e.incarnation();
-        fencings.wasExcluded();
+        fences.wasExcluded();
       }
-      case AgreementEffect.Evicted e -> out.add(new CoreEffect.EndEverything(e.reason()));
+      case AgreementEffect.Evicted e -> out.add(new CoreEffect.StopAllAndExit(e.reason()));
       case AgreementEffect.Committed e -> counters.committed(e.entry());
       case AgreementEffect.Restored ignored -> {}
     }
   }
 
   private void noted(Note.Kind kind, String text) {
-    out.add(new CoreEffect.Noted(kind, text));
+    out.add(new CoreEffect.BlackBoxNote(kind, text));
   }
 
-  private void say(String sentence) {
-    out.add(new CoreEffect.Say(sentence));
+  private void log(String sentence) {
+    out.add(new CoreEffect.Log(sentence));
   }
 
   private void leading(AgreementEffect.Leading e) {
-    fencings.callOff(out);
-    fencings.termBegan(now);
+    fences.cancelLeaderFences(out);
+    fences.termBegan(now);
     losses.clear();
     handler.feed().termBegan(e.term());
     out.add(new CoreEffect.TermBegan(e.term(), true));
@@ -315,7 +315,7 @@ public final class NodeCore {
 
   private void following(AgreementEffect.Following e) {
     endLeadership();
-    fencings.termBegan(now);
+    fences.termBegan(now);
     losses
         .handOver(agreement.format())
         .forEach(n -> controller(new CoreEvent.OperationRemarked(n)));
@@ -333,7 +333,7 @@ public final class NodeCore {
 
   private void endLeadership() {
     if (controller.isLeading()) {
-      fencings.callOff(out);
+      fences.cancelLeaderFences(out);
       handler(handler.leadershipEnded());
     }
   }
@@ -348,27 +348,27 @@ public final class NodeCore {
     controller(new ControllerEvent.AppendEnded(token));
   }
 
-  private void keepUpLedger() {
+  private void maintainLedger() {
     ClusterRecord record = controller.record();
     ledgerUpkeep.seed(controller.isLeading(), record, wall).ifPresent(this::agreement);
     if (ledgerUpkeep.isDue(record, () -> agreement.view().entriesSinceSnapshot())) {
-      out.add(LedgerUpkeep.snapshot(record));
+      out.add(LedgerMaintenance.snapshot(record));
     }
   }
 
   private void fenceProgressed(CoreEvent.FenceProgressed e) {
-    fencings.powerEnded(e).ifPresent(this::controller);
-    var target = fencings.target(e.request());
+    fences.powerEnded(e).ifPresent(this::controller);
+    var target = fences.target(e.request());
     target.ifPresent(fenced -> losses.fenceProgressed(fenced.node(), e.progress(), wall));
     target.flatMap(fenced -> completed.note(fenced, e)).ifPresent(this::controller);
-    Set<NodeName> targets = fencings.targetsOfLeader();
-    Optional<AgreementEvent> news = fencings.progressed(e, out);
-    if (Fencings.isOfLeader(e.request())) {
+    Set<NodeName> targets = fences.targetsOfLeader();
+    Optional<AgreementEvent> news = fences.progressed(e, out);
+    if (OpenFences.isOfLeader(e.request())) {
       controller(e);
     }
     news.ifPresent(this::agreement);
     if (e.progress() instanceof FenceProgress.Failed) {
-      targets.removeAll(fencings.targetsOfLeader());
+      targets.removeAll(fences.targetsOfLeader());
       handover.consider(targets, true, controller, now).ifPresent(this::agreement);
     }
     leaveIfDone();
@@ -376,7 +376,7 @@ public final class NodeCore {
 
   /** Waits for open fences, because leaving ends the process and would abandon their power-on. */
   private void leaveIfDone() {
-    if (mayLeave && !fencings.owesPower()) {
+    if (mayLeave && !fences.hasPendingPowerOn()) {
       mayLeave = false;
       agreement(new AgreementEvent.LeaveRequested());
     }
@@ -388,24 +388,24 @@ public final class NodeCore {
 
   private void controller(ControllerEvent event) {
     List<ControllerEffect> effects = controller.step(event, moment());
-    effects.forEach(this::carryOut);
+    effects.forEach(this::execute);
   }
 
-  private void carryOut(ControllerEffect effect) {
+  private void execute(ControllerEffect effect) {
     switch (effect) {
       case CoreEffect.Fence e -> fence(e);
-      case CoreEffect.BreakOffFence e -> fencings.breakOff(e, out);
+      case CoreEffect.AbortFence e -> fences.abort(e, out);
       case CoreEffect.DefinitionsChanged e -> {
         detectionReview.redefined();
         out.add(e);
       }
-      case CoreEffect.ShuttingDown e -> fencings.shuttingDown(e, out);
+      case CoreEffect.ShuttingDown e -> fences.shuttingDown(e, out);
       case CoreEffect.OfController e -> out.add(e);
       case ControllerEffect.ForAgreement e -> agreement(e.event());
       case ControllerEffect.Decide e -> {
         counters.asked(e.number(), now);
         out.add(
-            new CoreEffect.Elsewhere(
+            new CoreEffect.RunOnWorker(
                 Lane.PLAN, () -> new CoreEvent.Decided(e.number(), e.answer(decider))));
       }
       case ControllerEffect.Leave ignored -> {
@@ -421,14 +421,14 @@ public final class NodeCore {
     Optional<String> needless =
         agreement.isJoining(e.node())
             ? Optional.of(e.node() + " is reachable again, so it will not be fenced")
-            : fencings.isFulfilling(e);
+            : fences.isFulfilling(e);
     List<FenceProgress> known =
         needless.isPresent()
             ? List.of(new FenceProgress.Withdrawn(needless.get()))
             : completed.repeat(e);
     known.forEach(progress -> controller(new CoreEvent.FenceProgressed(e.request(), progress)));
     if (known.isEmpty()) {
-      fencings.begin(e, peerFencing(), now, out);
+      fences.begin(e, peerFencing(), now, out);
     }
   }
 
@@ -438,10 +438,10 @@ public final class NodeCore {
 
   // ---- the API -------------------------------------------------------------------------------
 
-  private void called(Calls.Origin origin, ApiCall call) {
+  private void called(OpenCalls.Origin origin, ApiCall call) {
     CallRouter router = new CallRouter(self, agreement, controller, calls, this::situation);
     if (!router.divert(origin, call, now, out)) {
-      handler(handler.call(calls.take(origin), call, this::situation, now));
+      handler(handler.call(calls.register(origin), call, this::situation, now));
     }
   }
 
@@ -451,7 +451,7 @@ public final class NodeCore {
         case ApiEffect.Answer e -> calls.answer(e.number(), e.reply(), out);
         case ApiEffect.Consider e ->
             out.add(
-                new CoreEffect.Elsewhere(
+                new CoreEffect.RunOnWorker(
                     e.lane(), () -> new CoreEvent.CallConsidered(e.number(), e.work().get())));
         case ApiEffect.AskNodes e -> out.add(new CoreEffect.AskNodes(e.number(), e.what()));
         case ApiEffect.Commit e -> {
@@ -460,11 +460,11 @@ public final class NodeCore {
           }
           agreement(new AgreementEvent.Append(e.token(), e.entries()));
         }
-        case ApiEffect.Bug e -> say(e.text());
-        case ApiEffect.VouchOff e ->
+        case ApiEffect.Bug e -> log(e.text());
+        case ApiEffect.ConfirmNodeOff e ->
             agreement(confirmations.add(e, agreement.view(), controller.record(), wall));
         case ApiEffect.ShutDownAlone e -> controller(new CoreEvent.ShutdownRequested(e.request()));
-        case ApiEffect.LeadAlone e ->
+        case ApiEffect.ForceQuorum e ->
             agreement(new AgreementEvent.LeadAloneOrdered(e.author(), e.reason()));
       }
     }
@@ -491,6 +491,6 @@ public final class NodeCore {
         agreement.format(),
         counters.counts(),
         losses.unrecorded(quorum, controller.record()),
-        fencings.poweringOn());
+        fences.poweringOn());
   }
 }

@@ -201,7 +201,7 @@ final class QuorumText {
   }
 
   /** The newer of the node's last seen and recorded incarnations. */
-  static Incarnation newestLife(NodeName node, AgreementView view, ClusterRecord record) {
+  static Incarnation latestIncarnation(NodeName node, AgreementView view, ClusterRecord record) {
     Incarnation recorded = record.node(node).incarnation();
     return view.peers().stream()
         .filter(p -> p.node().equals(node) && p.incarnation().newerThan(recorded))

@@ -130,7 +130,7 @@ public final class Listeners implements AutoCloseable {
 
   /** Generates the description at the first request. */
   private static final class LazyOpenApi {
-    static final ApiReply REPLY = ApiReply.ok(OpenApi.generate(ApiHandler.ONE_NODES_OWN));
+    static final ApiReply REPLY = ApiReply.ok(OpenApi.generate(ApiHandler.NODE_LOCAL));
   }
 
   private synchronized WebConsole console() {

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param other the second node that {@code kind} refers to, or else the level's own node
  * @param order present for {@link Kind#STOPPED_SENDER}
  */
-public record DeviceFault(Kind kind, NodeName other, Optional<FatalOrder> order) {
+public record DeviceFault(Kind kind, NodeName other, Optional<FatalPowerOff> order) {
   /** The observation. */
   public enum Kind {
     /** The level reported off while its node was online. */

@@ -47,7 +47,7 @@ final class AlertAdapter implements AutoCloseable {
   private final NodeConfig config;
   private final FailoverWatch failover;
   private final Loop loop;
-  private final BlockingQueue<CoreEffect.ToTell> happened = new LinkedBlockingQueue<>(FLOOD);
+  private final BlockingQueue<CoreEffect.AlertInput> happened = new LinkedBlockingQueue<>(FLOOD);
   private final BlockingQueue<ApiView> views = new LinkedBlockingQueue<>(1);
   private final AtomicLong missed = new AtomicLong();
   private final Semaphore news = new Semaphore(0);
@@ -71,7 +71,7 @@ final class AlertAdapter implements AutoCloseable {
   }
 
   /** Called by the loop's thread. */
-  void tell(CoreEffect.ToTell told) {
+  void tell(CoreEffect.AlertInput told) {
     if (happened.offer(told)) {
       news.release();
     } else {
@@ -157,7 +157,7 @@ final class AlertAdapter implements AutoCloseable {
   private void look(Alerting here, Optional<ApiView> view) {
     try {
       here.use(definitions);
-      for (CoreEffect.ToTell told = happened.poll(); told != null; told = happened.poll()) {
+      for (CoreEffect.AlertInput told = happened.poll(); told != null; told = happened.poll()) {
         here.take(told);
       }
       long count = missed.getAndSet(0);

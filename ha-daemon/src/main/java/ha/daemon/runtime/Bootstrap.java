@@ -43,9 +43,9 @@ public record Bootstrap(
   /**
    * Reads the configuration.
    *
-   * @throws CannotStart if it is missing or invalid
+   * @throws StartupException if it is missing or invalid
    */
-  static Bootstrap read(NodeConfig config, PersistentState stored) throws CannotStart {
+  static Bootstrap read(NodeConfig config, PersistentState stored) throws StartupException {
     Optional<String> recorded = stored.definitions();
     if (recorded.isPresent()) {
       return of(recorded.get(), "stored configuration", false, RestoredStorage.NONE);
@@ -59,7 +59,7 @@ public record Bootstrap(
     } catch (NotText e) {
       throw erroneous(List.of(Finding.of(config.clusterFile().toString(), e)));
     } catch (IOException e) {
-      throw new CannotStart(
+      throw new StartupException(
           "cannot read the cluster file "
               + config.clusterFile()
               + " ("
@@ -68,14 +68,14 @@ public record Bootstrap(
     }
   }
 
-  private static RestoredStorage restored(NodeConfig config) throws CannotStart {
+  private static RestoredStorage restored(NodeConfig config) throws StartupException {
     Path file = config.stateDirectory().resolve(RestoredStorage.FILE);
     try {
       return Files.notExists(file)
           ? RestoredStorage.NONE
           : Json.read(Files.readAllBytes(file), RestoredStorage.class);
     } catch (IOException | IllegalArgumentException e) {
-      throw new CannotStart(
+      throw new StartupException(
           "cannot read the restored volume records in "
               + file
               + " ("
@@ -85,7 +85,7 @@ public record Bootstrap(
   }
 
   private static Bootstrap of(String yaml, String label, boolean fromFile, RestoredStorage storage)
-      throws CannotStart {
+      throws StartupException {
     ReadResult read =
         fromFile ? ConfigLoader.read(label, yaml) : ConfigLoader.readRecorded(label, yaml);
     if (read.definitions().isEmpty()) {
@@ -95,8 +95,8 @@ public record Bootstrap(
     return new Bootstrap(yaml, read.definitions().get(), fromFile, storage);
   }
 
-  private static CannotStart erroneous(List<Finding> findings) {
-    return new CannotStart(
+  private static StartupException erroneous(List<Finding> findings) {
+    return new StartupException(
         "the configuration has errors:\n"
             + findings.stream().map(Finding::toString).collect(Collectors.joining("\n")));
   }
@@ -127,9 +127,9 @@ public record Bootstrap(
   }
 
   /** Checks that the node is configured, and is a witness if it was started as one. */
-  void checkName(NodeName node, boolean witness) throws CannotStart {
+  void checkName(NodeName node, boolean witness) throws StartupException {
     if (!definitions.nodes().containsKey(node)) {
-      throw new CannotStart(
+      throw new StartupException(
           "this node is called "
               + node
               + ", but the configuration lists only "
@@ -137,7 +137,7 @@ public record Bootstrap(
               + "; correct 'node' in had.yaml");
     }
     if (witness && !definitions.witnesses().contains(node)) {
-      throw new CannotStart(
+      throw new StartupException(
           "the configuration does not list "
               + node
               + " as a witness; set 'kind: witness' for that node, or start the daemon without"

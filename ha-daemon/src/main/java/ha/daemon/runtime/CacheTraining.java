@@ -63,7 +63,7 @@ public final class CacheTraining {
       throws IOException,
           LinksException,
           NodeConfigReader.InvalidNodeConfig,
-          CannotStart,
+          StartupException,
           InterruptedException {
     Path stage = Files.createTempDirectory("had-rehearsal-");
     try {

@@ -11,7 +11,7 @@ import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.core.NodeCore;
 import ha.daemon.http.Listeners;
 import ha.daemon.runtime.agent.AgentAdapter;
-import ha.daemon.runtime.config.Addresses;
+import ha.daemon.runtime.config.ActiveLinkAddresses;
 import ha.daemon.runtime.config.ConfigLoader;
 import ha.daemon.runtime.config.LinkCorrection;
 import ha.daemon.runtime.config.LinkOverrides;
@@ -100,7 +100,7 @@ public final class Daemon implements AutoCloseable {
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("definitions").factory());
 
   /** Confined to {@link #definitionsThread} once the loop runs. */
-  private Addresses addresses;
+  private ActiveLinkAddresses addresses;
 
   /** A witness is not trusted to stop this daemon. */
   private final Set<NodeName> witnesses;
@@ -108,7 +108,7 @@ public final class Daemon implements AutoCloseable {
   private volatile int exitCode = OK;
 
   private Daemon(NodeConfig config, boolean witness)
-      throws CannotStart, IOException, LinksException {
+      throws StartupException, IOException, LinksException {
     this.config = config;
     hostShutdown = new HostShutdown(config);
     PrivateFiles.makeDirectory(config.stateDirectory());
@@ -122,7 +122,7 @@ public final class Daemon implements AutoCloseable {
     bootstrap.checkName(config.node(), witness);
     witnesses = definitions.witnesses();
     LinkOverrides overrides = LinkOverrides.read(config.stateDirectory());
-    addresses = Addresses.at(definitions, config.node(), overrides);
+    addresses = ActiveLinkAddresses.at(definitions, config.node(), overrides);
     quartz = new QuartzClock(config.node().value());
     blackBox = BlackBox.open(config.stateDirectory(), store.incarnation(), InstantSource.system());
     selfFence = new SelfFenceAdapter(config, store.incarnation(), blackBox);
@@ -186,7 +186,7 @@ public final class Daemon implements AutoCloseable {
 
   private void loopIsAlive(NodeCore core, MonoTime now) {
     systemd.loopIsAlive(now);
-    blackBox.beat(core.life());
+    blackBox.beat(core.incarnation());
     host.tick(core.agreement().format(), now);
     doors.know(core.consoleAccess());
     alerts.loopIsAlive(core);
@@ -195,10 +195,10 @@ public final class Daemon implements AutoCloseable {
     fences.loopIsAlive(core, now);
     hardware.loopIsAlive(core, now);
     if (core.mayAct(now)) {
-      fences.joined(core.life());
+      fences.joined(core.incarnation());
       ClusterRecord record = core.controller().record();
       linkCorrection.tick(record.revision(), now);
-      if (SnapshotKeeper.isRecent(record, config.node(), core.life())) {
+      if (SnapshotKeeper.isRecent(record, config.node(), core.incarnation())) {
         core.controller().definitions().ifPresent(all -> formerNodeKeys.tick(all, record, now));
       }
     }
@@ -236,11 +236,11 @@ public final class Daemon implements AutoCloseable {
   }
 
   /** Builds the daemon without starting it. With {@code witness}, it must be configured as one. */
-  public static Daemon prepare(NodeConfig config, boolean witness) throws CannotStart {
+  public static Daemon prepare(NodeConfig config, boolean witness) throws StartupException {
     try {
       return new Daemon(config, witness);
     } catch (IOException | LinksException | IllegalArgumentException e) {
-      throw new CannotStart(String.valueOf(e.getMessage()));
+      throw new StartupException(String.valueOf(e.getMessage()));
     }
   }
 
@@ -354,7 +354,7 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.ForwardCall e -> messages.send(e);
       case CoreEffect.ForwardAnswer e -> messages.send(e);
       case CoreEffect.Answer e -> loop.answer(e);
-      case CoreEffect.Elsewhere e -> lanes.work(e);
+      case CoreEffect.RunOnWorker e -> lanes.work(e);
       case CoreEffect.OfAgreement(AgreementEffect.Persist e) -> disk.persist(e);
       case CoreEffect.TermBegan e -> {
         agents.tell(executor -> executor.termBegan(e.term()));
@@ -370,16 +370,16 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.OfAgreement(AgreementEffect.CheckPeerPower e) -> fences.checkPeer(e);
       case CoreEffect.Fence e -> fences.fence(e);
       case CoreEffect.CancelFence e -> fences.cancel(e);
-      case CoreEffect.BreakOffFence e -> fences.breakOff(e);
+      case CoreEffect.AbortFence e -> fences.breakOff(e);
       case CoreEffect.GatherFacts e when Listeners.takes(e.call()) ->
           doors.answer(
               e.call(), reply -> loop.post(new CoreEvent.FactsGathered(e.number(), reply)));
-      case CoreEffect.ToTell e -> alerts.tell(e);
-      case CoreEffect.OfFacts e -> facts.find(e);
+      case CoreEffect.AlertInput e -> alerts.tell(e);
+      case CoreEffect.FactsRequest e -> facts.find(e);
       case CoreEffect.CheckFencing e -> fences.rounds().now(e.node());
       case CoreEffect.DefinitionsChanged e -> use(e.definitions());
       case CoreEffect.WakeAt e -> quartz.set(e.moment(), () -> loop.post(new CoreEvent.WokenUp()));
-      case CoreEffect.EndEverything e -> endEverything(e.reason());
+      case CoreEffect.StopAllAndExit e -> endEverything(e.reason());
       case CoreEffect.WatchdogsKnown e -> fences.know(e);
       case CoreEffect.ShuttingDown e -> {
         hostShutdown.request(e.powerOffAt());
@@ -393,11 +393,11 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.MonitorNow e -> agents.tell(executor -> executor.monitorNow(e.resource()));
       case CoreEffect.NodeOff e -> agents.tell(executor -> executor.nodeIsOff(e.node()));
       case CoreEffect.StopsFailed e -> stopsFailed(e);
-      case CoreEffect.GiveUp ignored ->
+      case CoreEffect.ExitUncleanly ignored ->
           leave(false, "waiting to be fenced: some resources could not be stopped");
-      case CoreEffect.Noted e -> blackBox.note(e.kind(), e.text());
+      case CoreEffect.BlackBoxNote e -> blackBox.note(e.kind(), e.text());
       case CoreEffect.OfAgreement(AgreementEffect.Log e) -> LOG.info(e.sentence());
-      case CoreEffect.Say e -> LOG.info(e.sentence());
+      case CoreEffect.Log e -> LOG.info(e.sentence());
     }
   }
 
@@ -413,7 +413,7 @@ public final class Daemon implements AutoCloseable {
       try {
         doors.admit();
         fences.use(definitions);
-        Addresses next = addresses.after(definitions);
+        ActiveLinkAddresses next = addresses.after(definitions);
         next.needRestart().forEach(LOG::warn);
         messages.links().reconfigure(next.peers());
         addresses = next;

@@ -30,9 +30,9 @@ final class DuplicateMarker {
     }
   }
 
-  void requireAbsent() throws CannotStart {
+  void requireAbsent() throws StartupException {
     if (Files.exists(file)) {
-      throw new CannotStart(explanation());
+      throw new StartupException(explanation());
     }
   }
 

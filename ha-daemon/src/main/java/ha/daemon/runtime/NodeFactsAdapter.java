@@ -109,7 +109,7 @@ final class NodeFactsAdapter implements AutoCloseable {
    * Runs on a separate thread, because a disk or another node may hang. Viewer requests read only
    * memory and use virtual threads, so that the loop need not start a platform thread for each.
    */
-  void find(CoreEffect.OfFacts wanted) {
+  void find(CoreEffect.FactsRequest wanted) {
     boolean light =
         wanted instanceof CoreEffect.GatherFacts(long _, ApiCall call)
             && Endpoints.isForViewers(call.method(), call.path());
@@ -119,7 +119,7 @@ final class NodeFactsAdapter implements AutoCloseable {
         .start(() -> loop.post(new CoreEvent.FactsGathered(wanted.number(), reply(wanted))));
   }
 
-  private ApiReply reply(CoreEffect.OfFacts wanted) {
+  private ApiReply reply(CoreEffect.FactsRequest wanted) {
     try {
       return switch (wanted) {
         case CoreEffect.AskNodes(long _, Considered.Asking what) ->

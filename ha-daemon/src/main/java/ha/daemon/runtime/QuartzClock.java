@@ -29,7 +29,7 @@ final class QuartzClock implements AutoCloseable {
   private final Scheduler scheduler;
   private long jobs;
 
-  QuartzClock(String name) throws CannotStart {
+  QuartzClock(String name) throws StartupException {
     Properties settings = new Properties();
     settings.setProperty("org.quartz.scheduler.instanceName", "had-" + name);
     settings.setProperty("org.quartz.scheduler.skipUpdateCheck", "true");
@@ -42,7 +42,7 @@ final class QuartzClock implements AutoCloseable {
       scheduler = new StdSchedulerFactory(settings).getScheduler();
       scheduler.start();
     } catch (SchedulerException e) {
-      throw new CannotStart("cannot start the scheduler for time-based rules: " + e.getMessage());
+      throw new StartupException("cannot start the scheduler for time-based rules: " + e.getMessage());
     }
   }
 

@@ -48,7 +48,7 @@ final class SelfFenceAdapter {
   private Optional<MonoTime> searchedAt = Optional.empty();
 
   SelfFenceAdapter(NodeConfig config, Incarnation incarnation, BlackBox blackBox)
-      throws CannotStart {
+      throws StartupException {
     node = config.node();
     this.blackBox = blackBox;
     search =
@@ -63,7 +63,7 @@ final class SelfFenceAdapter {
   }
 
   private static Optional<NodeWatchdog> watchdog(
-      NodeConfig config, WatchdogSearch search, BlackBox blackBox) throws CannotStart {
+      NodeConfig config, WatchdogSearch search, BlackBox blackBox) throws StartupException {
     try {
       Optional<NodeConfig.Watchdog> known =
           config.watchdog().isPresent() ? config.watchdog() : search.earlier();
@@ -74,7 +74,7 @@ final class SelfFenceAdapter {
       return Optional.of(
           NodeWatchdog.open(wanted.path(), wanted.timeout(), config.runDirectory(), blackBox));
     } catch (IOException e) {
-      throw new CannotStart("the watchdog cannot be used: " + e.getMessage());
+      throw new StartupException("the watchdog cannot be used: " + e.getMessage());
     }
   }
 
@@ -134,11 +134,11 @@ final class SelfFenceAdapter {
           now,
           new WatchdogFacts(
               core.mayAct(now),
-              core.holding(),
+              core.activity(),
               disks.readable(),
               core.fenceOrdered(),
               disks.message()));
-      w.resetTime().ifPresent(time -> disks.promise(core.life(), time));
+      w.resetTime().ifPresent(time -> disks.promise(core.incarnation(), time));
       Optional<Duration> within = w.resetWithin();
       if (!within.equals(reportedResetTime)) {
         reportedResetTime = within;

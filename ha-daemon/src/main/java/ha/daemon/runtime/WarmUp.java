@@ -180,7 +180,7 @@ final class WarmUp {
         .anyMatch(core ->
             core.controller().isSettled()
                 && core.situation().leading().isPresent()
-                && Objects.requireNonNull(actors.get(STAYS)).core().holding()
+                && Objects.requireNonNull(actors.get(STAYS)).core().activity()
                     == NodeActivity.SOMETHING);
   }
 
@@ -243,7 +243,7 @@ final class WarmUp {
           send(name, e.to(), new DaemonMessage.Call(e.number(), e.call(), List.of()));
       case CoreEffect.ForwardAnswer e ->
           send(name, e.to(), new DaemonMessage.Reply(e.number(), e.reply()));
-      case CoreEffect.Elsewhere e -> later(name, e.work().get());
+      case CoreEffect.RunOnWorker e -> later(name, e.work().get());
       case CoreEffect.Answer e -> answers += e.reply().succeeded() ? 1 : 0;
       case CoreEffect.OfAgreement(AgreementEffect.Persist e) -> {
         persist(actor, e);
@@ -280,7 +280,7 @@ final class WarmUp {
   /** Exercises the parsing of entries and reports that a failover with three nodes needs. */
   private static void asIfToAThird(Actor actor, List<LogEntry> entries) {
     PeerMessage append = new PeerMessage.Append(Term.NONE, Position.START, entries, 0);
-    MessageAdapter.read(Json.bytes(new DaemonMessage.Peer(actor.core().life(), append)));
+    MessageAdapter.read(Json.bytes(new DaemonMessage.Peer(actor.core().incarnation(), append)));
     NodeReport.of(JsonText.of(actor.core().controller().report()));
   }
 

@@ -50,12 +50,12 @@ public final class NodeWatchdog {
   /** An armed watchdog. */
   private static final class Running {
     final ArmedWatchdog watchdog;
-    final Feeding feeding;
+    final WatchdogFeeder feeder;
     MonoTime fed;
 
     Running(ArmedWatchdog watchdog, Duration timeout, MonoTime now) {
       this.watchdog = watchdog;
-      this.feeding = new Feeding(timeout, now);
+      this.feeder = new WatchdogFeeder(timeout, now);
       this.fed = now;
     }
   }
@@ -140,7 +140,7 @@ public final class NodeWatchdog {
     }
     Running r = running.get();
     mayHold = facts.holding().mayHold(suspicious);
-    Feeding.Verdict verdict =
+    WatchdogFeeder.Verdict verdict =
         r.feeder.at(now, facts.resetReason(promise, mayHold), facts.spared());
     verdict
         .sentence()

@@ -56,7 +56,7 @@ final class AlertScene implements AutoCloseable {
   volatile BiPredicate<NodeName, AlertMessage> takes = (_, _) -> true;
 
   /** Sees each message before {@link #takes}, and may fail in any way. */
-  volatile BiFunction<NodeName, AlertMessage, Optional<Undelivered>> errors =
+  volatile BiFunction<NodeName, AlertMessage, Optional<DeliveryException>> errors =
       (_, _) -> Optional.empty();
 
   /** Also send through the transport that the configuration names. */
@@ -74,7 +74,7 @@ final class AlertScene implements AutoCloseable {
   private final Definitions definitions;
   private final SortedMap<NodeName, Alerting> nodes = new ConcurrentSkipListMap<>();
   private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
-  private final List<CoreEffect.TellEntry> ledger = new ArrayList<>();
+  private final List<CoreEffect.AlertEntry> ledger = new ArrayList<>();
   private final AtomicLong seconds = new AtomicLong();
   private ClusterRecord record = ClusterRecord.EMPTY;
   private Term term = new Term(1);
@@ -146,7 +146,7 @@ final class AlertScene implements AutoCloseable {
   void commit(LedgerEntry entry) {
     ClusterRecord before = record;
     record = before.apply(new Position(term, before.position().index() + 1), entry);
-    ledger.add(new CoreEffect.TellEntry(entry, before, record, definitions));
+    ledger.add(new CoreEffect.AlertEntry(entry, before, record, definitions));
     nodes.values().forEach(node -> node.take(ledger.getLast()));
   }
 
@@ -172,7 +172,7 @@ final class AlertScene implements AutoCloseable {
   }
 
   void ended(NodeName node, OperationRecord result) {
-    Objects.requireNonNull(nodes.get(node)).take(new CoreEffect.TellResult(result, definitions));
+    Objects.requireNonNull(nodes.get(node)).take(new CoreEffect.AlertResult(result, definitions));
   }
 
   /** Advances the time without running any node. */
@@ -257,9 +257,9 @@ final class AlertScene implements AutoCloseable {
 
     @Override
     public void deliver(AlertMessage message, Duration timeout)
-        throws Undelivered, InterruptedException {
+        throws DeliveryException, InterruptedException {
       offered.add(message);
-      Optional<Undelivered> error = errors.apply(from, message);
+      Optional<DeliveryException> error = errors.apply(from, message);
       if (error.isPresent()) {
         throw error.get();
       }
@@ -267,7 +267,7 @@ final class AlertScene implements AutoCloseable {
         real().get().deliver(message, timeout);
       }
       if (!takes.test(from, message)) {
-        throw Undelivered.refused("no");
+        throw DeliveryException.refused("no");
       }
       taken.add(message);
     }

@@ -49,8 +49,8 @@ class RejectedAlertsTest {
         .toList();
   }
 
-  private static Optional<Undelivered> invalidIf(boolean rejected) {
-    return rejected ? Optional.of(Undelivered.invalid("status 400")) : Optional.empty();
+  private static Optional<DeliveryException> invalidIf(boolean rejected) {
+    return rejected ? Optional.of(DeliveryException.invalid("status 400")) : Optional.empty();
   }
 
   private static void rejects(AlertScene scene, Predicate<AlertMessage> which) {
@@ -135,7 +135,7 @@ class RejectedAlertsTest {
           (_, message) ->
               used.add(scene.wall())
                   ? invalidIf(message.alerts().size() > 2 || message.text().contains("vm3 "))
-                  : Optional.of(Undelivered.busy("status 429", Duration.ofSeconds(1)));
+                  : Optional.of(DeliveryException.busy("status 429", Duration.ofSeconds(1)));
       names(8).forEach(scene::fails);
       scene.pass(60);
 
@@ -146,7 +146,7 @@ class RejectedAlertsTest {
   @Test
   void aRequestedPauseIsKeptByAllNodes() throws InterruptedException {
     try (AlertScene scene = scene()) {
-      scene.errors = (_, _) -> Optional.of(Undelivered.busy("429", Duration.ofSeconds(30)));
+      scene.errors = (_, _) -> Optional.of(DeliveryException.busy("429", Duration.ofSeconds(30)));
       scene.fails("web");
       scene.pass(30);
       assertThat(scene.offered).hasSize(1);
@@ -161,7 +161,7 @@ class RejectedAlertsTest {
       scene.errors =
           (from, message) ->
               from.equals(ALICE)
-                  ? Optional.of(Undelivered.unreached("no route"))
+                  ? Optional.of(DeliveryException.unreached("no route"))
                   : invalidIf(message.alerts().size() > 3);
       names(12).forEach(scene::fails);
       scene.pass(5);
@@ -195,7 +195,7 @@ class RejectedAlertsTest {
       scene.errors =
           (_, message) ->
               random.nextInt(3) == 0
-                  ? Optional.of(Undelivered.busy("429", Duration.ofSeconds(1)))
+                  ? Optional.of(DeliveryException.busy("429", Duration.ofSeconds(1)))
                   : invalidIf(message.alerts().size() > 4 || message.text().contains("7 on bob"));
       for (String name : names(50)) {
         scene.fails(name);
@@ -212,7 +212,7 @@ class RejectedAlertsTest {
   void expiredAlertsAreLoggedAndAnnouncedOnce() throws InterruptedException {
     try (AlertScene scene = new AlertScene(directory, "{mail: root, give-up: 1min}");
         Log log = new Log()) {
-      scene.errors = (_, _) -> Optional.of(Undelivered.unreached("down"));
+      scene.errors = (_, _) -> Optional.of(DeliveryException.unreached("down"));
       scene.fails("expiring");
       scene.pass(5);
       scene.skip(60);

@@ -304,8 +304,8 @@ final class ApiHandlerTest extends HandlerScene {
         .contains("the voters are alice, bob, carol");
 
     inForce = read(YAML.replace("127.0.0.3]", "127.0.0.3], votes: 0"));
-    assertThat(order(confirm, alone())).hasAtLeastOneElementOfType(ApiEffect.VouchOff.class);
-    assertThat(order(leadAlone, alone())).hasAtLeastOneElementOfType(ApiEffect.LeadAlone.class);
+    assertThat(order(confirm, alone())).hasAtLeastOneElementOfType(ApiEffect.ConfirmNodeOff.class);
+    assertThat(order(leadAlone, alone())).hasAtLeastOneElementOfType(ApiEffect.ForceQuorum.class);
   }
 
   /** A client that follows the progress of a confirmation does not get earlier events. */

@@ -48,7 +48,7 @@ final class EvacuationScene {
       resources:
       """;
 
-  final Together cluster;
+  final ConnectedControllers cluster;
   PlanSummary preview = PlanSummary.EMPTY;
   final SortedMap<NodeName, List<NodeStatus.LinkStatus>> links = new TreeMap<>();
   private final Evacuator evacuator = new Evacuator(Scheduler::decide, _ -> preview);
@@ -57,7 +57,7 @@ final class EvacuationScene {
 
   EvacuationScene(String resources) {
     yaml = CLUSTER + resources;
-    cluster = new Together(yaml, List.of(ALICE, BOB));
+    cluster = new ConnectedControllers(yaml, List.of(ALICE, BOB));
     for (NodeName node : List.of(ALICE, BOB)) {
       powerSupply(node, Condition.OK);
       report(node, Source.KERNEL, SensorReport.of(List.of()));
@@ -149,7 +149,7 @@ final class EvacuationScene {
   List<String> operations() {
     List<String> all =
         cluster.story.stream()
-            .map(Together.Happening::text)
+            .map(ConnectedControllers.Happening::text)
             .filter(text -> text.matches("(start|stop|migrate_to|promote|demote) .*"))
             .toList();
     cluster.story.clear();

@@ -365,8 +365,8 @@ final class FencingTest {
 
     List<ControllerEffect> effects = alice.commit(word(new Incarnation(1)));
 
-    assertThat(Stage.of(CoreEffect.BreakOffFence.class, effects))
-        .extracting(CoreEffect.BreakOffFence::request)
+    assertThat(Stage.of(CoreEffect.AbortFence.class, effects))
+        .extracting(CoreEffect.AbortFence::request)
         .containsExactly(fence.request());
     assertThat(Stage.entries(effects))
         .filteredOn(LedgerEntry.Noted.class::isInstance)
@@ -385,7 +385,7 @@ final class FencingTest {
 
     List<ControllerEffect> effects = alice.commit(word(new Incarnation(1)));
 
-    assertThat(Stage.of(CoreEffect.BreakOffFence.class, effects)).isEmpty();
+    assertThat(Stage.of(CoreEffect.AbortFence.class, effects)).isEmpty();
     assertThat(Stage.of(Fence.class, alice.pass(Duration.ofMinutes(5)))).isEmpty();
   }
 

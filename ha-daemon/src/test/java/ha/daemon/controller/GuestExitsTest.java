@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 
 /** The leader's reaction to a VM that has disappeared from its node. */
 final class GuestExitsTest {
-  private Together cluster = cluster("");
+  private ConnectedControllers cluster = cluster("");
 
-  private static Together cluster(String parameters) {
+  private static ConnectedControllers cluster(String parameters) {
     String resources =
         """
         resources:
@@ -31,8 +31,8 @@ final class GuestExitsTest {
           - order: [web, app]
         """
             .formatted(parameters);
-    Together cluster =
-        new Together(Samples.yaml(List.of(ALICE, BOB), resources), List.of(ALICE, BOB));
+    ConnectedControllers cluster =
+        new ConnectedControllers(Samples.yaml(List.of(ALICE, BOB), resources), List.of(ALICE, BOB));
     cluster.on(ALICE).add(WEB);
     cluster.lead(ALICE, BOB);
     cluster.pass(Duration.ofSeconds(1));
@@ -56,7 +56,7 @@ final class GuestExitsTest {
   private List<String> actions() {
     cluster.pass(Duration.ofSeconds(1));
     return cluster.story.stream()
-        .map(Together.Happening::text)
+        .map(ConnectedControllers.Happening::text)
         .filter(text -> text.startsWith("st"))
         .toList();
   }

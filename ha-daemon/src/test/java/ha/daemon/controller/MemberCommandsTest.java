@@ -357,13 +357,13 @@ final class MemberCommandsTest {
             Optional.empty(), Samples.result(START_ON_ALICE, OcfExitCode.OK, EPOCH)));
 
     alice.hear(BOB, new ControllerMessage.Forget(alice.term(), "1.1", WEB));
-    assertThat(alice.controller().holding().mayHold(false)).isTrue();
+    assertThat(alice.controller().activity().mayHold(false)).isTrue();
 
     PlannedAction.Operation probe = Samples.operation(WEB, "monitor", ALICE);
     alice.step(
         new CoreEvent.OperationEnded(
             Optional.empty(), Samples.result(probe, OcfExitCode.NOT_RUNNING, EPOCH)));
-    assertThat(alice.controller().holding().mayHold(false)).isFalse();
+    assertThat(alice.controller().activity().mayHold(false)).isFalse();
   }
 
   @Test
@@ -375,7 +375,7 @@ final class MemberCommandsTest {
 
     alice.hear(BOB, new ControllerMessage.Forget(alice.term(), "1.2", WEB));
 
-    assertThat(alice.controller().holding().mayHold(false)).isTrue();
+    assertThat(alice.controller().activity().mayHold(false)).isTrue();
   }
 
   @Test

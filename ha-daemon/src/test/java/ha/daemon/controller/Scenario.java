@@ -52,7 +52,7 @@ final class Scenario {
   private final List<String> constraints = new ArrayList<>();
   private String settings = "";
   private List<NodeName> names = List.of();
-  private Together cluster = new Together("", List.of());
+  private ConnectedControllers cluster = new ConnectedControllers("", List.of());
   private long began;
 
   /** Executes one line. Every line of the output ends with a line break. */
@@ -84,7 +84,7 @@ final class Scenario {
       case "swap" -> swap(words[1], words[2]);
       case "restart" -> restart(words);
       case "reboot" -> reboot(new NodeName(words[1]));
-      case "holding" -> names.forEach(n -> say(n + ": " + cluster.node(n).holding()));
+      case "holding" -> names.forEach(n -> say(n + ": " + cluster.node(n).activity()));
       case "lead" -> lead(names(words, 1));
       case "alone" -> step(words[1], new AgreementEffect.Suspended("the others are not heard"));
       case "promised" -> cluster.pledged = rest.equals("yes");
@@ -100,7 +100,7 @@ final class Scenario {
       case "lift" -> commit(new LedgerEntry.OverrideLifted(wall(), rest, "root", ""));
       case "cleanup" -> cleanup(new ResourceId(words[1]));
       case "exits" -> exits(words);
-      case "timeout" -> cluster.exits.put(rest, Together.TIMES_OUT); // timeout stop web on bob
+      case "timeout" -> cluster.exits.put(rest, ConnectedControllers.TIMES_OUT); // timeout stop web on bob
       case "mended" -> cluster.exits.clear();
       case "during" -> during(rest.split(": ", 2));
       case "ahead" -> cluster.ahead.put(new NodeName(words[1]), time(words[2]));
@@ -128,7 +128,7 @@ final class Scenario {
 
   private void nodes(List<NodeName> all) {
     names = all;
-    cluster = new Together(yaml(), all);
+    cluster = new ConnectedControllers(yaml(), all);
   }
 
   private String yaml() {
@@ -320,13 +320,13 @@ final class Scenario {
 
   /** {@code former alice bob}: in earlier incarnations, alice led both, and bob was fenced. */
   private void former(List<NodeName> both) {
-    Incarnation life = new Incarnation(0);
+    Incarnation incarnation = new Incarnation(0);
     TreeMap<NodeName, Incarnation> lives = new TreeMap<>();
-    both.forEach(node -> lives.put(node, life));
+    both.forEach(node -> lives.put(node, incarnation));
     commit(new LedgerEntry.TermBegan(wall(), new Term(1), both.getFirst(), lives));
     commit(
         new LedgerEntry.FenceConfirmed(
-            wall(), both.getLast(), life, "pdu", "cluster", "read back"));
+            wall(), both.getLast(), incarnation, "pdu", "cluster", "read back"));
   }
 
   /** Records the node as lost. */
@@ -335,11 +335,11 @@ final class Scenario {
   }
 
   private void gone(NodeName node, boolean off) {
-    Incarnation life = cluster.incarnation(node);
+    Incarnation incarnation = cluster.incarnation(node);
     commit(
         off
-            ? new LedgerEntry.FenceConfirmed(wall(), node, life, "pdu", "cluster", "read back")
-            : new LedgerEntry.NodeLeft(wall(), node, life));
+            ? new LedgerEntry.FenceConfirmed(wall(), node, incarnation, "pdu", "cluster", "read back")
+            : new LedgerEntry.NodeLeft(wall(), node, incarnation));
   }
 
   /** {@code fencing bob fails}: ends the current fence attempt of the leader bob. */
@@ -375,10 +375,10 @@ final class Scenario {
   }
 
   private void say(String text) {
-    cluster.story.add(new Together.Happening(-1, text));
+    cluster.story.add(new ConnectedControllers.Happening(-1, text));
   }
 
-  private String shown(Together.Happening one) {
+  private String shown(ConnectedControllers.Happening one) {
     double seconds = (one.nanos() - began) / 1e9;
     return (one.nanos() < 0 ? "" : "%-8s".formatted("%.1fs".formatted(seconds)))
         + one.text()

@@ -87,7 +87,7 @@ final class Bus {
   }
 
   /** Starts a daemon, replacing the previous one. */
-  void boot(NodeName name, Incarnation life, PersistentState stored) {
+  void boot(NodeName name, Incarnation incarnation, PersistentState stored) {
     cores.put(
         name,
         new NodeCore(
@@ -98,7 +98,7 @@ final class Bus {
                 Electorate.of(definitions),
                 text -> known(text).map(Electorate::of),
                 text -> known(text).map(d -> d.cluster().lease())),
-            life,
+            incarnation,
             stored,
             (d, snapshot, at) -> decider.decide(d, snapshot, at),
             this::known,
@@ -227,7 +227,7 @@ final class Bus {
         passedBack.add(e.reply());
         send(from, e.to(), new CoreEvent.CallAnswered(from, e.number(), e.reply()));
       }
-      case CoreEffect.Elsewhere e -> waiting.add(() -> step(from, e.work().get()));
+      case CoreEffect.RunOnWorker e -> waiting.add(() -> step(from, e.work().get()));
       case CoreEffect.Answer e -> answers(e.number()).add(e.reply());
       case CoreEffect.AskNodes e -> {
         ApiReply reply = ApiReply.ok(e.what().answer().apply(List.of()));
@@ -240,10 +240,10 @@ final class Bus {
       }
       case CoreEffect.Fence e -> fenced.add(e);
       case CoreEffect.CancelFence e -> calledOff.add(e.request());
-      case CoreEffect.BreakOffFence e -> brokenOff.add(e.request());
+      case CoreEffect.AbortFence e -> brokenOff.add(e.request());
       case CoreEffect.RunAgent e -> waiting.add(() -> step(from, ended(from, e.request())));
       case CoreEffect.Exit ignored -> left.add(from);
-      case CoreEffect.Say e -> said.add(from + ": " + e.sentence());
+      case CoreEffect.Log e -> said.add(from + ": " + e.sentence());
       case CoreEffect ignored -> {}
     }
   }

@@ -129,7 +129,7 @@ final class CallBudgetTest {
 
   private void carryOut(CoreEffect effect) {
     switch (effect) {
-      case CoreEffect.Elsewhere e -> waiting.add(e.work().get());
+      case CoreEffect.RunOnWorker e -> waiting.add(e.work().get());
       case CoreEffect.OfAgreement(AgreementEffect.Persist e) ->
           waiting.add(new CoreEvent.ForAgreement(new AgreementEvent.Persisted(e.ticket())));
       case CoreEffect.GatherFacts e ->

@@ -208,8 +208,8 @@ final class PowerControlTest {
     bus.pass(A_WHILE);
     long request =
         bus.fenced.stream().filter(f -> f.node().equals(BOB)).findFirst().orElseThrow().request();
-    Incarnation life = bus.core(ALICE).controller().record().node(BOB).incarnation();
-    var off = new FenceProgress.OffConfirmed("pdu", "off", life, true);
+    Incarnation incarnation = bus.core(ALICE).controller().record().node(BOB).incarnation();
+    var off = new FenceProgress.OffConfirmed("pdu", "off", incarnation, true);
     bus.step(ALICE, new CoreEvent.FenceProgressed(request, off));
     order(bus, new Order.FenceConfirmOrder(BOB, "I am working on it"));
     assertThat(bus.brokenOff).contains(request);
@@ -308,7 +308,7 @@ final class PowerControlTest {
             Position.START, new LedgerEntry.FenceConfirmed(NOW, BOB, LIFE, "", "root@alice", "x"));
     List<CoreEffect> out = new ArrayList<>();
     var restore = new AgreementEffect.RestorePeer(BOB, LIFE, List.of());
-    assertThat(new Fencings().restore(restore, new PeerFencing(Optional.empty(), record, NOW), out))
+    assertThat(new OpenFences().restore(restore, new PeerFencing(Optional.empty(), record, NOW), out))
         .contains(new AgreementEvent.PowerRestored(BOB, false));
     assertThat(out).isEmpty();
   }
@@ -319,14 +319,14 @@ final class PowerControlTest {
   void theTenthPowerOffInAnHourIsFinal(int earlier, int minutes, FenceMode expected) {
     ClusterRecord record = ClusterRecord.EMPTY;
     Instant then = NOW.minus(Duration.ofMinutes(minutes));
-    for (int life = 1; life <= earlier; life++) {
+    for (int incarnation = 1; incarnation <= earlier; incarnation++) {
       var off =
           new LedgerEntry.FenceConfirmed(
-              then, BOB, new Incarnation(life), "pdu", "cluster", FenceFact.SWITCHED);
+              then, BOB, new Incarnation(incarnation), "pdu", "cluster", FenceFact.SWITCHED);
       record = record.apply(Position.START, off);
     }
     List<CoreEffect> out = new ArrayList<>();
-    new Fencings()
+    new OpenFences()
         .begin(
             new AgreementEffect.FencePeer(
                 BOB, new Incarnation(99), Duration.ZERO, Turns.ANY_TIME, "lost"),

@@ -218,8 +218,8 @@ final class TroubledClusters {
     Bus bus = cluster(THREE, ALICE, BOB, CAROL);
     bus.silent.add(CAROL);
     bus.pass(Duration.ofSeconds(2));
-    var life = bus.fenced.getLast().incarnation();
-    fence(bus, bus.leader(), new FenceProgress.OffConfirmed("pdu", "read back", life, true));
+    var incarnation = bus.fenced.getLast().incarnation();
+    fence(bus, bus.leader(), new FenceProgress.OffConfirmed("pdu", "read back", incarnation, true));
     fence(bus, bus.leader(), new FenceProgress.OnEnded(true, "on"));
     return bus;
   }

@@ -80,11 +80,11 @@ final class TwoNodesAdviceTest {
   @ValueSource(longs = {0, 1})
   void definitionsOnTheDiskAreShownFromTheFirstMoment(long commit) {
     Bus bus = running(ALICE);
-    Incarnation life = new Incarnation(2);
-    PersistentState empty = PersistentState.fresh(life);
+    Incarnation incarnation = new Incarnation(2);
+    PersistentState empty = PersistentState.fresh(incarnation);
     LedgerEntry applied = new LedgerEntry.DefinitionsApplied(Instant.EPOCH, YAML, "root", "");
     List<LogEntry> log = List.of(new LogEntry(1, new Term(1), applied));
-    bus.boot(ALICE, life, new PersistentState(empty.meta(), empty.snapshot(), log, commit));
+    bus.boot(ALICE, incarnation, new PersistentState(empty.meta(), empty.snapshot(), log, commit));
 
     ClusterStatus beforeAnyTick = status(bus);
     bus.pass(Duration.ofSeconds(1));

@@ -154,7 +154,7 @@ class DeviceIdentityTest {
     @Override
     public void close() {
       members.remove(this);
-      edge.breakOff(new CoreEffect.BreakOffFence(request, "the test has ended"));
+      edge.breakOff(new CoreEffect.AbortFence(request, "the test has ended"));
       edge.close();
       box.close();
     }

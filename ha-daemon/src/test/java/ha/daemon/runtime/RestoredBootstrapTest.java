@@ -44,7 +44,7 @@ class RestoredBootstrapTest {
 
     Files.writeString(file, "{");
     assertThatThrownBy(() -> Bootstrap.read(config, empty))
-        .isInstanceOf(CannotStart.class)
+        .isInstanceOf(StartupException.class)
         .hasMessageContaining(RestoredStorage.FILE);
   }
 }

@@ -17,7 +17,7 @@ final class ResetDevices {
   private final SimulatedDaemon daemon;
   private final SharedDisk disk;
   private final Incarnation first;
-  private Map<NodeName, CoreEffect.Watched> watched = Map.of();
+  private Map<NodeName, CoreEffect.WatchdogInfo> watched = Map.of();
 
   ResetDevices(SimulatedDaemon daemon) {
     this.daemon = daemon;
@@ -69,6 +69,6 @@ final class ResetDevices {
     boolean any = target.incarnation().equals(Incarnation.UNKNOWN);
     return Optional.ofNullable(watched.get(target.node()))
         .filter(known -> any || known.incarnation().equals(target.incarnation()))
-        .map(CoreEffect.Watched::resetWithin);
+        .map(CoreEffect.WatchdogInfo::resetWithin);
   }
 }

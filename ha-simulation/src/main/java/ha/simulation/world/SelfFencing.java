@@ -97,7 +97,7 @@ final class SelfFencing {
   }
 
   private NodeActivity holding(NodeCore core) {
-    NodeActivity holding = core.holding();
+    NodeActivity holding = core.activity();
     boolean ignored = daemon.world().has(Weakness.WATCHDOG_IGNORES_ARRIVALS);
     return ignored && holding == NodeActivity.UNVERIFIED ? NodeActivity.UNKNOWN : holding;
   }

@@ -13,7 +13,7 @@ import java.util.Optional;
 final class SimulatedBlackBox {
   private Optional<Note> last = Optional.empty();
 
-  void write(CoreEffect.Noted line, Incarnation life, Instant at) {
+  void write(CoreEffect.BlackBoxNote line, Incarnation life, Instant at) {
     last = Optional.of(new Note(1, at, life, "", line.kind(), line.text()));
   }
 

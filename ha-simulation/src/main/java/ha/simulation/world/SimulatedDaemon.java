@@ -321,7 +321,7 @@ public final class SimulatedDaemon {
           waiting.accept(e.reply());
         }
       }
-      case CoreEffect.Elsewhere e -> elsewhere(e);
+      case CoreEffect.RunOnWorker e -> elsewhere(e);
       case CoreEffect.OfAgreement(AgreementEffect.Persist e) -> disk.persist(e);
       case CoreEffect.TermBegan e -> executor.termBegan(e.term());
       case CoreEffect.RunAgent e -> executor.run(e);
@@ -332,28 +332,28 @@ public final class SimulatedDaemon {
       case CoreEffect.OfAgreement(AgreementEffect.CheckPeerPower e) -> fences.checkPeer(e);
       case CoreEffect.Fence e -> fences.fence(spoilt(e));
       case CoreEffect.CancelFence e -> fences.cancel(e);
-      case CoreEffect.BreakOffFence e -> fences.breakOff(e);
+      case CoreEffect.AbortFence e -> fences.breakOff(e);
       case CoreEffect.AskNodes e -> {
         ApiReply reply = ApiReply.ok(e.what().answer().apply(List.of()));
         later(Duration.ZERO, () -> step(new CoreEvent.FactsGathered(e.number(), reply)));
       }
       case CoreEffect.MonitorNow _ -> executor.monitorReplicaNow();
-      case CoreEffect.GatherFacts _, CoreEffect.ToTell _, CoreEffect.NodeOff _ -> {}
+      case CoreEffect.GatherFacts _, CoreEffect.AlertInput _, CoreEffect.NodeOff _ -> {}
       case CoreEffect.DefinitionsChanged e -> use(e.definitions());
       case CoreEffect.CheckFencing e -> fences.check(e);
       case CoreEffect.WatchdogsKnown e -> fences.know(e);
-      case CoreEffect.Noted e -> machine.blackBox().write(e, life, machine.wall());
+      case CoreEffect.BlackBoxNote e -> machine.blackBox().write(e, life, machine.wall());
       case CoreEffect.WakeAt e -> wakeAt(e.moment());
-      case CoreEffect.EndEverything e -> {
+      case CoreEffect.StopAllAndExit e -> {
         disowned = true;
         machine.note("is disowned: " + e.reason());
       }
       case CoreEffect.ShuttingDown e -> powersOff = e.powerOff();
       case CoreEffect.Exit e -> exit(e);
       case CoreEffect.StopsFailed e -> machine.note("could not be stopped: " + e.resources());
-      case CoreEffect.GiveUp ignored -> giveUp();
+      case CoreEffect.ExitUncleanly ignored -> giveUp();
       case CoreEffect.OfAgreement(AgreementEffect.Log e) -> machine.note("| " + e.sentence());
-      case CoreEffect.Say e -> machine.note("| " + e.sentence());
+      case CoreEffect.Log e -> machine.note("| " + e.sentence());
     }
   }
 
@@ -378,7 +378,7 @@ public final class SimulatedDaemon {
     }
   }
 
-  private void elsewhere(CoreEffect.Elsewhere effect) {
+  private void elsewhere(CoreEffect.RunOnWorker effect) {
     CoreEvent done = effect.work().get();
     Duration took =
         effect.lane() == Lane.PLAN ? thinking.millis(0, longestPlanMillis) : dice.millis(1, 300);

@@ -181,7 +181,7 @@ final class SimulatedFencing {
   }
 
   /** Stops calling the BMC, which still executes the commands that it has received. */
-  void breakOff(CoreEffect.BreakOffFence order) {
+  void breakOff(CoreEffect.AbortFence order) {
     step(new FenceEvent.Aborted(order.request(), order.why()));
   }
 

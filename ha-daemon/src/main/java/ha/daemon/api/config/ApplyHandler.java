@@ -14,7 +14,7 @@ import ha.daemon.api.view.PlanSummaries;
 import ha.daemon.api.view.WrongVolumes;
 import ha.daemon.api.whatif.FailoverCheck;
 import ha.daemon.call.Considered;
-import ha.daemon.controller.leader.RedefinedFailures;
+import ha.daemon.controller.leader.ObsoleteFailures;
 import ha.daemon.controller.plan.Decider;
 import ha.membership.agreement.Build;
 import ha.model.NodeName;
@@ -367,7 +367,7 @@ public final class ApplyHandler {
     List<LedgerEntry> follows = new ArrayList<>(NodeChanges.newcomers(s, definitions));
     s.definitions()
         .ifPresent(
-            now -> follows.addAll(RedefinedFailures.forgets(now, definitions, s.record(), s.at())));
+            now -> follows.addAll(ObsoleteFailures.entries(now, definitions, s.record(), s.at())));
     List<String> warnings =
         s.definitions()
             .map(now -> new ResourceChanges(s, now, definitions).warnings(definitions))

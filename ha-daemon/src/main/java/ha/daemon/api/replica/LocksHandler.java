@@ -99,7 +99,7 @@ final class LocksHandler {
     boolean brokenHere = state(node).equals(Optional.of(State.FAILED));
     boolean goesOn =
         brokenThere == brokenHere
-            ? new Claims(situation, definitions).goesOn(node, peer)
+            ? new ReplicaTiebreaker(situation, definitions).wins(node, peer)
             : brokenThere;
     return goesOn
         ? fence(

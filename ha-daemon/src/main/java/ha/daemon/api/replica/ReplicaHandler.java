@@ -232,7 +232,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
           Fix.advice("reconnect the replicas"),
           Fix.hactl("maintenance", "off"));
     }
-    if (!new Claims(situation, definitions).keepsVolume(resource, node, peer)) {
+    if (!new ReplicaTiebreaker(situation, definitions).keepsVolume(resource, node, peer)) {
       throw new Refusal(
           Kind.REFUSED,
           preparesMigration(resource, node)

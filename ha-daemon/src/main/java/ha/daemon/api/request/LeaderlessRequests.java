@@ -99,7 +99,7 @@ public record LeaderlessRequests(ApiView situation, String author) {
                   + " is powered off, then add --off "
                   + left.getFirst()));
     }
-    effects.add(new ApiEffect.LeadAlone(author, order.reason()));
+    effects.add(new ApiEffect.ForceQuorum(author, order.reason()));
     return new Considered.Leaderless(effects, author + " forced quorum on " + situation.self());
   }
 
@@ -126,7 +126,7 @@ public record LeaderlessRequests(ApiView situation, String author) {
           node + " is not powered off: it still responds",
           Fix.hactl("status").after("check the logs of both nodes, and run"));
     }
-    return new ApiEffect.VouchOff(node, author, reason);
+    return new ApiEffect.ConfirmNodeOff(node, author, reason);
   }
 
   /** Refuses the confirmation if the node's daemon is known to run but is unreachable. */

@@ -7,7 +7,7 @@ import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.CurrentState;
 import ha.daemon.blackbox.FormerEnd;
 import ha.daemon.blackbox.Note;
-import ha.daemon.identity.FatalOrder;
+import ha.daemon.identity.FatalPowerOff;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.ledger.ClusterRecord;
@@ -99,7 +99,7 @@ public final class LastEndHandler {
     Optional<Definitions> definitions = situation.definitions();
     boolean explained =
         definitions.isPresent()
-            && FatalOrder.of(node, end)
+            && FatalPowerOff.of(node, end)
                 .filter(order -> order.isExplained(situation.record(), definitions.get()))
                 .isPresent();
     return explained ? Optional.empty() : end.fatalOrder();

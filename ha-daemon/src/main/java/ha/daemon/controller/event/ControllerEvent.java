@@ -7,21 +7,21 @@ import java.util.Optional;
 
 /** An input of the controller, from the runtime or another part of the core. */
 public sealed interface ControllerEvent
-    permits CoreEvent.ForController, ControllerEvent.OfOtherParts {
+    permits CoreEvent.ForController, ControllerEvent.Internal {
   /** An event from another part of the core. */
-  sealed interface OfOtherParts extends ControllerEvent {}
+  sealed interface Internal extends ControllerEvent {}
 
   /** A change of leader, a committed entry or a new incarnation. */
-  record Agreed(AgreementEffect.Notification news) implements OfOtherParts {}
+  record Agreed(AgreementEffect.Notification news) implements Internal {}
 
   /** A standby or move was accepted, and is not committed yet. {@link AppendEnded} follows. */
-  record MoveAppended(long token) implements OfOtherParts {}
+  record MoveAppended(long token) implements Internal {}
 
   /** A log append was committed or has failed. */
-  record AppendEnded(long token) implements OfOtherParts {}
+  record AppendEnded(long token) implements Internal {}
 
   /** The survivor in a two-node cluster has powered its peer on, or failed with this reason. */
-  record PowerEnded(NodeName node, Optional<String> staysOff) implements OfOtherParts {}
+  record PowerEnded(NodeName node, Optional<String> staysOff) implements Internal {}
 
   /** The progress of a fence request. */
   sealed interface FenceProgress {

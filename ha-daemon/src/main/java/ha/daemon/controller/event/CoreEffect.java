@@ -78,7 +78,7 @@ public sealed interface CoreEffect {
   }
 
   /** Aborts a fence in any state, because an administrator has confirmed that the node is off. */
-  record BreakOffFence(long request, String why) implements OfController {}
+  record AbortFence(long request, String why) implements OfController {}
 
   /** A node is recorded as off, so agents can stop waiting for it. */
   record NodeOff(NodeName node) implements OfController {}
@@ -100,7 +100,7 @@ public sealed interface CoreEffect {
   }
 
   /** Exits without a clean shutdown, as in a crash. The other nodes must fence this node. */
-  record GiveUp() implements OfController {}
+  record ExitUncleanly() implements OfController {}
 
   /**
    * A cluster shutdown has started on this node, or its settings have changed.
@@ -116,21 +116,21 @@ public sealed interface CoreEffect {
   }
 
   /** An input for alerts. Emitted only if alerts are configured. */
-  sealed interface ToTell extends OfController {
+  sealed interface AlertInput extends OfController {
     /** The configuration that was active at the time. */
     Definitions definitions();
   }
 
   /** An entry was committed. A daemon that starts or rejoins also emits this for old entries. */
-  record TellEntry(
+  record AlertEntry(
       LedgerEntry entry, ClusterRecord before, ClusterRecord after, Definitions definitions)
-      implements ToTell {}
+      implements AlertInput {}
 
   /** An operation has ended here. */
-  record TellResult(OperationRecord result, Definitions definitions) implements ToTell {}
+  record AlertResult(OperationRecord result, Definitions definitions) implements AlertInput {}
 
   /** One sentence for the log. */
-  record Say(String sentence) implements OfController {}
+  record Log(String sentence) implements OfController {}
 
   // ---- of the rest of the core ---------------------------------------------------------------
 
@@ -144,31 +144,31 @@ public sealed interface CoreEffect {
   record Answer(long number, ApiReply reply) implements CoreEffect {}
 
   /** Collects node-local information; {@link CoreEvent.FactsGathered} follows. */
-  sealed interface OfFacts extends CoreEffect {
+  sealed interface FactsRequest extends CoreEffect {
     /** The number of the API call. */
     long number();
   }
 
   /** Collects information about this node. */
-  record GatherFacts(long number, ApiCall call) implements OfFacts {}
+  record GatherFacts(long number, ApiCall call) implements FactsRequest {}
 
   /** Queries nodes for missing prerequisites. */
-  record AskNodes(long number, Considered.Asking what) implements OfFacts {}
+  record AskNodes(long number, Considered.Asking what) implements FactsRequest {}
 
   /**
    * Slow work without side effects. It runs sequentially on its lane's thread, and the returned
    * event is delivered to the core.
    */
-  record Elsewhere(Lane lane, Supplier<CoreEvent> work) implements CoreEffect {}
+  record RunOnWorker(Lane lane, Supplier<CoreEvent> work) implements CoreEffect {}
 
   /** Operations of older terms are refused from now on. */
   record TermBegan(Term term, boolean leads) implements CoreEffect {}
 
   /** The nodes recorded as protected by a watchdog. Replaces the previous set. */
-  record WatchdogsKnown(SortedMap<NodeName, Watched> nodes) implements CoreEffect {}
+  record WatchdogsKnown(SortedMap<NodeName, WatchdogInfo> nodes) implements CoreEffect {}
 
   /** An incarnation, and the maximum time from the loss of its lease to its watchdog reset. */
-  record Watched(Incarnation incarnation, Duration resetWithin) {}
+  record WatchdogInfo(Incarnation incarnation, Duration resetWithin) {}
 
   /** Checks a node's fence devices immediately. */
   record CheckFencing(NodeName node) implements CoreEffect {}
@@ -184,11 +184,11 @@ public sealed interface CoreEffect {
    * The cluster may be running this node's resources elsewhere. Other effects stop them all, and
    * the daemon then exits with a failure status.
    */
-  record EndEverything(String reason) implements CoreEffect {}
+  record StopAllAndExit(String reason) implements CoreEffect {}
 
   /** The daemon may exit. If {@code recorded}, the other nodes know that nothing runs here. */
   record Exit(boolean recorded, String detail) implements CoreEffect {}
 
   /** One line for the black box of this node. */
-  record Noted(Note.Kind kind, String text) implements CoreEffect {}
+  record BlackBoxNote(Note.Kind kind, String text) implements CoreEffect {}
 }

@@ -131,7 +131,7 @@ public sealed interface CoreEvent {
   /** The reply to a forwarded call. */
   record CallAnswered(NodeName from, long number, ApiReply reply) implements CoreEvent {}
 
-  /** The result of {@link CoreEffect.OfFacts}. */
+  /** The result of {@link CoreEffect.FactsRequest}. */
   record FactsGathered(long number, ApiReply reply) implements CoreEvent {}
 
   /** The state of the links, for the status. */

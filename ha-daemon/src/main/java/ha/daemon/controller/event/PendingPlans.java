@@ -14,19 +14,19 @@ import java.util.function.Supplier;
  * callback.
  */
 public final class PendingPlans {
-  private final List<Asked> open = new ArrayList<>();
+  private final List<PlanRequest> open = new ArrayList<>();
   private long count;
 
   /** The callback for a finished plan. */
   @FunctionalInterface
-  public interface Then {
+  public interface Callback {
     void decided(PreparedPlan plan, ControllerView view, Step step);
   }
 
-  private record Asked(long number, Object by, Then then) {}
+  private record PlanRequest(long number, Object by, Callback then) {}
 
-  public void ask(Object by, Supplier<PlanInputs> inputs, Then then, Step step) {
-    open.add(new Asked(++count, by, then));
+  public void request(Object by, Supplier<PlanInputs> inputs, Callback then, Step step) {
+    open.add(new PlanRequest(++count, by, then));
     step.add(new ControllerEffect.Decide(count, inputs));
   }
 
@@ -41,7 +41,7 @@ public final class PendingPlans {
   }
 
   public void answered(CoreEvent.Decided event, ControllerView view, Step step) {
-    Optional<Asked> asked = open.stream().filter(a -> a.number() == event.number()).findFirst();
+    Optional<PlanRequest> asked = open.stream().filter(a -> a.number() == event.number()).findFirst();
     open.removeIf(a -> a.number() == event.number());
     asked.ifPresent(a -> a.then().decided(event.plan(), view, step));
   }

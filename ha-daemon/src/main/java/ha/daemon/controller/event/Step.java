@@ -88,8 +88,8 @@ public final class Step {
     return toSelf;
   }
 
-  public void say(String sentence) {
-    add(new CoreEffect.Say(sentence));
+  public void log(String sentence) {
+    add(new CoreEffect.Log(sentence));
   }
 
   public void progress(

@@ -55,7 +55,7 @@ record ArrivalNotes(SortedMap<NodeName, MemberState> members) {
       for (IncomingMigration arrival : member.arrivals().list()) {
         boolean begun = !member.prepared().contains(arrival.resource());
         if (begun && !canSourceTell(arrival, node, record)) {
-          step.say(
+          step.log(
               arrival.resource()
                   + " may have migrated to "
                   + node

@@ -58,7 +58,7 @@ final class Execution {
   private final boolean withdraws;
   private final boolean recordsCauses;
   private final SortedMap<NodeName, MonoTime> released = new TreeMap<>();
-  private final LeaderFencings fences;
+  private final LeaderFences fences;
   private final PendingEntries entries;
   private final MigrationTracker migrations;
   private final PreNotifications preNotifications = new PreNotifications();
@@ -71,7 +71,7 @@ final class Execution {
       NodeName self,
       AgreementEffect.Leading leading,
       SortedMap<NodeName, MemberState> members,
-      LeaderFencings fences,
+      LeaderFences fences,
       PendingEntries entries,
       MigrationTracker migrations) {
     this.migrations = migrations;
@@ -128,7 +128,7 @@ final class Execution {
     madeAmidst = prepared.mayEnableMigration();
     held.clear();
     members.forEach((node, member) ->
-        member.inFlight().forEach(operation -> findAgain(node, operation, prepared)));
+        member.inFlight().forEach(operation -> adopt(node, operation, prepared)));
     fences.dropOthers(prepared.fenced(), members.keySet(), step);
     if (withdraws) {
       members.forEach(
@@ -147,7 +147,7 @@ final class Execution {
     members.values().forEach(member -> member.resend(step));
   }
 
-  private void findAgain(NodeName node, InFlight operation, PreparedPlan prepared) {
+  private void adopt(NodeName node, InFlight operation, PreparedPlan prepared) {
     for (int i : prepared.operationsOn(operation.resource())) {
       if (transition.action(i) instanceof PlannedAction.Operation o
           && o.node().equals(node)
@@ -210,7 +210,7 @@ final class Execution {
           queued.add(new MigrationStep(index, migration.get()));
         } else if (begin(index, view, preconditions, step)) {
           progressed = true;
-          limit.given(index);
+          limit.dispatched(index);
         }
       }
       // These come last, so that a migration keeps its slot from one of its steps to the next.
@@ -273,7 +273,7 @@ final class Execution {
       }
       case PlannedAction.CancelRecurring c -> member(c.node()).ifPresent(m -> m.cancel(c, step));
       case PlannedAction.ReleaseNode r -> {
-        if (!isOwnedUp(r.node(), view, step)) {
+        if (!areLeftoversRecorded(r.node(), view, step)) {
           return false;
         }
         release(r.node(), step);
@@ -347,12 +347,12 @@ final class Execution {
     if (member == null || !BRINGS_UP.contains(action.operation())) {
       return Optional.empty();
     }
-    if (fences.mayGoOff(where)) {
+    if (fences.hasPendingPowerOff(where)) {
       return Optional.of(
           new DeferredAction(
               action, "a fence of " + where + " is still in progress", Fix.hactl("status")));
     }
-    return Unfenced.is(where, member.incarnation(), view.definitions(), view.record())
+    return UnfencedAttribute.is(where, member.incarnation(), view.definitions(), view.record())
         ? Optional.empty()
         : Optional.of(
             new DeferredAction(
@@ -388,11 +388,11 @@ final class Execution {
    * recorded and become unmanaged. This happens if a stop failed without fencing (fencing is off,
    * or {@code on-fail} is block), or if a dependent resource may not be stopped.
    */
-  void letGo(ControllerView view, Step step) {
+  void releaseLeavingNodes(ControllerView view, Step step) {
     members.forEach((node, member) -> {
       boolean waits = member.isLeaving() && !released.containsKey(node);
-      if (waits && !transition.awaits(node) && isOwnedUp(node, view, step)) {
-        step.say(
+      if (waits && !transition.awaits(node) && areLeftoversRecorded(node, view, step)) {
+        step.log(
             node
                 + " is allowed to leave the cluster; resources keep running on that node if"
                 + " stopping them is not allowed or has failed");
@@ -407,7 +407,7 @@ final class Execution {
   }
 
   /** Whether the cluster state lists the resources that stay active on a leaving node. */
-  private boolean isOwnedUp(NodeName node, ControllerView view, Step step) {
+  private boolean areLeftoversRecorded(NodeName node, ControllerView view, Step step) {
     MemberState member = members.get(node);
     if (member == null) {
       return true;

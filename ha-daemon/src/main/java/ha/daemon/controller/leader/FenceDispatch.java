@@ -28,7 +28,7 @@ import java.util.SortedMap;
 record FenceDispatch(
     NodeName self,
     SortedMap<NodeName, MemberState> members,
-    LeaderFencings fences,
+    LeaderFences fences,
     PendingEntries entries,
     boolean recordsCauses,
     Transition transition) {
@@ -39,16 +39,16 @@ record FenceDispatch(
     boolean restarting =
         step.now().restarting().contains(node)
             && !members.containsKey(node)
-            && orderedMode(node, view, step.now()).isEmpty();
+            && requestedMode(node, view, step.now()).isEmpty();
     if (restarting || !areCausesRecorded(node, view, step)) {
       return false;
     }
     Optional<String> lost =
         LossCause.why(node, view.record(), step.wall()).filter(_ -> fence.isNodeLost());
-    String reason = lost.orElse(fence.cause()) + price(fence);
+    String reason = lost.orElse(fence.cause()) + interruptedResources(fence);
     if (node.equals(self)) {
       boolean said = LossCause.askedFor(node, view.record()).isPresent();
-      return condemnSelf(index, reason, said, step);
+      return requestOwnFence(index, reason, said, step);
     }
     Incarnation incarnation = view.record().node(node).incarnation();
     LedgerEntry order = new LedgerEntry.FenceOrdered(step.wall(), node, incarnation, reason);
@@ -62,14 +62,14 @@ record FenceDispatch(
       return false;
     }
     transition.running(index);
-    Optional<FenceMode> ordered = orderedMode(node, view, step.now());
+    Optional<FenceMode> ordered = requestedMode(node, view, step.now());
     if (ordered.isEmpty() && fences.isOff(node, incarnation)) {
       return true; // This plan was made before the device answered; the next one knows it.
     }
     // An expired request no longer causes a fence, but it still keeps the node off.
     boolean staysOff = StaysOff.isRequested(view.record(), node);
     FenceMode mode = staysOff ? FenceMode.OFF : ordered.orElse(fence.mode());
-    if (fences.want(node, incarnation, mode, reason, step)
+    if (fences.start(node, incarnation, mode, reason, step)
         && !view.record().isFenceOrdered(node, incarnation)) {
       entries.append(order, step);
     }
@@ -93,7 +93,7 @@ record FenceDispatch(
   }
 
   /** Lists the running resources that the fence will interrupt. */
-  private String price(PlannedAction.Fence fence) {
+  private String interruptedResources(PlannedAction.Fence fence) {
     List<String> running =
         Optional.ofNullable(members.get(fence.node())).stream()
             .flatMap(member -> member.history().active().stream())
@@ -103,7 +103,7 @@ record FenceDispatch(
   }
 
   /** The mode of a pending fence request; empty if there is none. */
-  private static Optional<FenceMode> orderedMode(NodeName node, ControllerView view, Now now) {
+  private static Optional<FenceMode> requestedMode(NodeName node, ControllerView view, Now now) {
     return view.record()
         .override("fence/" + node)
         .filter(order -> !FenceRequests.isFulfilled(view.record(), node, order))
@@ -115,7 +115,7 @@ record FenceDispatch(
   }
 
   /** Asks the other members to fence this node, after its own fence actions have ended. */
-  private boolean condemnSelf(int index, String reason, boolean said, Step step) {
+  private boolean requestOwnFence(int index, String reason, boolean said, Step step) {
     if (members.size() > 1 && !fences.isIdle()) {
       return false;
     }
@@ -127,7 +127,7 @@ record FenceDispatch(
     }
     transition.running(index);
     if (members.size() == 1) {
-      step.say("this node will not be fenced, because no other member could power it on again");
+      step.log("this node will not be fenced, because no other member could power it on again");
     } else {
       step.add(new ControllerEffect.ForAgreement(new AgreementEvent.Condemned(reason)));
     }

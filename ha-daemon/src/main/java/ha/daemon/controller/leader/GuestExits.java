@@ -268,7 +268,7 @@ final class GuestExits {
   }
 
   private void note(Described event, ResourceId vm, NodeName node, Step step) {
-    step.say(event.text());
+    step.log(event.text());
     entries.append(
         LedgerEntry.Noted.of(step.wall(), event, Optional.of(vm), Optional.of(node)), step);
   }

@@ -33,7 +33,7 @@ final class InFlightLimit {
   }
 
   /** Call this after dispatching the action. */
-  void given(int action) {
+  void dispatched(int action) {
     if (plan.place(action) >= 0) {
       look(plan.place(action));
     }

@@ -55,7 +55,7 @@ public final class Leadership {
   private final SortedMap<NodeName, MemberState> members = new TreeMap<>();
   private final PendingEntries entries;
   private final MemberAttributes attributes;
-  private final LeaderFencings fences;
+  private final LeaderFences fences;
   private final Execution execution;
   private final MigrationTracker migrations;
   private final ArrivalNotes arrivals = new ArrivalNotes(members);
@@ -63,7 +63,7 @@ public final class Leadership {
   private final StartupHold hold;
   private final GuestExits exits;
   private final int format;
-  private final DecisionNotes notes = new DecisionNotes();
+  private final DecisionHistory notes = new DecisionHistory();
   private final SortedSet<Long> uncommittedMoves = new TreeSet<>();
   private boolean dirty = true;
   private boolean fresh;
@@ -73,9 +73,9 @@ public final class Leadership {
   private long commands;
 
   /** Reports that are deferred while a plan is computed or a move is committed. */
-  private final List<Said> said = new ArrayList<>();
+  private final List<DeferredReport> said = new ArrayList<>();
 
-  private record Said(NodeName from, ControllerMessage.Report report) {}
+  private record DeferredReport(NodeName from, ControllerMessage.Report report) {}
 
   public Leadership(
       NodeName self, AgreementEffect.Leading leading, PendingPlans pendingPlans, StartupHold hold) {
@@ -92,7 +92,7 @@ public final class Leadership {
             members.put(node, new MemberState(node, member, term, this::nextCommandId)));
     this.entries = new PendingEntries(term);
     this.attributes = new MemberAttributes(members, entries);
-    this.fences = new LeaderFencings(term, entries);
+    this.fences = new LeaderFences(term, entries);
     this.migrations = new MigrationTracker(format, members, entries);
     this.execution = new Execution(self, leading, members, fences, entries, migrations);
     this.services = new ServiceTracker(leading.format(), members, entries, execution::plan);
@@ -161,7 +161,7 @@ public final class Leadership {
     return isPlanCurrent()
         && execution.isComplete()
         && nothingInFlight(_ -> true)
-        && !fences.mayGoOff(members.keySet());
+        && !fences.hasPendingPowerOff(members.keySet());
   }
 
   /** Like {@link #isSettled}, but only for the resources that the plan leaves stopped. */
@@ -195,7 +195,7 @@ public final class Leadership {
     return entries;
   }
 
-  public LeaderFencings fences() {
+  public LeaderFences fences() {
     return fences;
   }
 
@@ -219,7 +219,7 @@ public final class Leadership {
     return own != null && !own.prepared().isEmpty();
   }
 
-  public void somethingChanged() {
+  public void invalidatePlan() {
     dirty = true;
   }
 
@@ -232,7 +232,7 @@ public final class Leadership {
   public void reported(
       NodeName from, ControllerMessage.Report report, ControllerView view, Step step) {
     if (isHearingNobody(step.now())) {
-      said.add(new Said(from, report));
+      said.add(new DeferredReport(from, report));
       return;
     }
     MemberState member = members.get(from);
@@ -267,11 +267,11 @@ public final class Leadership {
       case Change.AttributeOrdered c when members.containsKey(c.node()) || isKnown(c, view) ->
           attributes.record(view.record(), c.node(), c.attribute(), c.value(), step);
       case Change.AttributeOrdered c ->
-          step.say("cannot set attribute " + c.attribute() + ": " + c.node() + " is not a member");
+          step.log("cannot set attribute " + c.attribute() + ": " + c.node() + " is not a member");
       case Change.LeaveAsked ignored -> {
         member.leave();
         dirty = true;
-        step.say(from + " asks to leave");
+        step.log(from + " asks to leave");
       }
     }
   }
@@ -303,7 +303,7 @@ public final class Leadership {
     migrations.advance(result.resource(), view.record(), step);
     dirty |= prepared().awaitingMigration().contains(result.resource());
     RemovedResources.stopped(result, member, view, step);
-    step.say(
+    step.log(
         result.operation()
             + " of "
             + result.resource()
@@ -348,12 +348,12 @@ public final class Leadership {
 
   /** Requests a new plan if the state has changed, or starts the actions that are ready. */
   public void advance(ControllerView view, Step step) {
-    goOn(view, step);
+    continuePlan(view, step);
     if (!said.isEmpty() && !isHearingNobody(step.now())) {
-      List<Said> waited = List.copyOf(said);
+      List<DeferredReport> waited = List.copyOf(said);
       said.clear();
       waited.forEach(s -> reported(s.from(), s.report(), view, step));
-      goOn(view, step);
+      continuePlan(view, step);
     }
   }
 
@@ -365,7 +365,7 @@ public final class Leadership {
     return pendingPlans.isWaiting(this) || !uncommittedMoves.isEmpty();
   }
 
-  private void goOn(ControllerView view, Step step) {
+  private void continuePlan(ControllerView view, Step step) {
     if (isPaused()) {
       return;
     }
@@ -375,7 +375,7 @@ public final class Leadership {
     // Do not replace a plan that is stuck from the start, or planning would loop forever.
     dirty |= !fresh && (execution.isStuck() || execution.isOutgrown());
     // A plan that may be outdated starts no more actions. The next plan follows shortly.
-    boolean begins = !dirty || (fresh && replanLimit.makesDo(view.record(), step.mono()));
+    boolean begins = !dirty || (fresh && replanLimit.acceptsStalePlan(view.record(), step.mono()));
     if (begins) {
       replanLimit.over();
       begin(view, step);
@@ -387,7 +387,7 @@ public final class Leadership {
     // Process deferred reports before the next plan, or they could be deferred forever.
     boolean hearsFirst = begins && !said.isEmpty();
     if (wanted && entries.isEmpty() && !hearsFirst) {
-      ask(view, step);
+      requestPlan(view, step);
     }
   }
 
@@ -395,7 +395,7 @@ public final class Leadership {
     if (step.mayAct()) {
       fences.restorePower(view, members.keySet(), step);
       execution.advance(view, step);
-      execution.letGo(view, step);
+      execution.releaseLeavingNodes(view, step);
     }
     if (fresh) {
       fresh = false;
@@ -406,14 +406,14 @@ public final class Leadership {
     }
   }
 
-  private void ask(ControllerView view, Step step) {
+  private void requestPlan(ControllerView view, Step step) {
     dirty = false;
     fresh = false;
     replanLimit.asked(view.record());
     migrations.review(view.record(), step);
     arrivals.forgetWhatMayHaveArrived(view.record(), step);
     members.values().forEach(member -> member.adoptLeftovers(view.indexed().orElseThrow()));
-    pendingPlans.ask(
+    pendingPlans.request(
         this,
         inputs(view, Optional.empty(), step.wall()),
         (plan, now, then) -> decided(plan, now, then),
@@ -437,7 +437,7 @@ public final class Leadership {
     migrations.planned(plan, view.record(), step);
     services.planChanged();
     if (!plan.plan().actions().isEmpty() && !plan.summary().equals(saidLast)) {
-      step.say(plan.summary());
+      step.log(plan.summary());
     }
     saidLast = plan.summary();
     fresh = true;

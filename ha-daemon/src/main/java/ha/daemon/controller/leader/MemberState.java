@@ -43,7 +43,7 @@ public final class MemberState {
    * The maximum number of outstanding operations of one kind. It exceeds the node's concurrency
    * (see {@code ExecutorSettings}), but is small enough for linear searches.
    */
-  private static final int MOST_AT_ONCE = 200;
+  private static final int MAX_CONCURRENT = 200;
 
   static final Duration RESEND = Duration.ofSeconds(1);
 
@@ -298,7 +298,7 @@ public final class MemberState {
    * delay changes.
    */
   boolean hasRoomFor(boolean look) {
-    return (look ? looks : inFlight.size() - looks) < MOST_AT_ONCE;
+    return (look ? looks : inFlight.size() - looks) < MAX_CONCURRENT;
   }
 
   /** Whether a non-recurring operation is in flight, whose result will show the state. */

@@ -34,12 +34,12 @@ import java.util.function.Supplier;
 
 /** Removes overrides that are fulfilled or expired, so that a move leaves no constraint behind. */
 public final class OverrideExpiry {
-  private Optional<Seen> judged = Optional.empty();
+  private Optional<CheckInputs> judged = Optional.empty();
 
   /** The inputs of the check for finished moves. It is repeated only when they change. */
-  private record Seen(Term term, long decisions, Position position) {}
+  private record CheckInputs(Term term, long decisions, Position position) {}
 
-  public void keep(
+  public void update(
       Leadership leadership, ControllerView view, PendingPlans pendingPlans, Step step) {
     if (pendingPlans.isWaiting(this)
         || !view.isDefined()
@@ -47,7 +47,7 @@ public final class OverrideExpiry {
         || !leadership.entries().isEmpty()) {
       return;
     }
-    Seen seen = seen(leadership, view);
+    CheckInputs seen = seen(leadership, view);
     boolean news = leadership.isSettled() && !judged.equals(Optional.of(seen));
     if (news) {
       judged = Optional.of(seen);
@@ -66,14 +66,14 @@ public final class OverrideExpiry {
             && !move.evacuates()
             && !mayBePulledBack(move, leadership, view)) {
           Supplier<PlanInputs> without = leadership.inputs(view, Optional.of(fact), step.wall());
-          pendingPlans.ask(this, without, judge(fact, move, seen, leadership), step);
+          pendingPlans.request(this, without, judge(fact, move, seen, leadership), step);
         }
       }
     }
   }
 
-  private static Seen seen(Leadership leadership, ControllerView view) {
-    return new Seen(leadership.term(), leadership.decisions(), view.record().position());
+  private static CheckInputs seen(Leadership leadership, ControllerView view) {
+    return new CheckInputs(leadership.term(), leadership.decisions(), view.record().position());
   }
 
   private static LedgerEntry lifted(OverrideFact fact, String why, Now now) {
@@ -95,8 +95,8 @@ public final class OverrideExpiry {
   }
 
   /** A move is finished once a plan without the override changes nothing. */
-  private static PendingPlans.Then judge(
-      OverrideFact fact, OperatorOverride.Move move, Seen seen, Leadership leadership) {
+  private static PendingPlans.Callback judge(
+      OverrideFact fact, OperatorOverride.Move move, CheckInputs seen, Leadership leadership) {
     return (without, view, step) -> {
       if (step.mayAct() && seen.equals(seen(leadership, view)) && stays(without.plan())) {
         String why = arrived(move, leadership.plan());

@@ -15,13 +15,13 @@ import java.util.SortedMap;
  */
 final class PreNotifications {
   /** The recipient and content of a notification. */
-  private record Given(ResourceId resource, NodeName node, SortedMap<String, String> environment) {
-    static Given of(PlannedAction.Operation notify) {
-      return new Given(notify.resource(), notify.node(), notify.environment());
+  private record Delivered(ResourceId resource, NodeName node, SortedMap<String, String> environment) {
+    static Delivered of(PlannedAction.Operation notify) {
+      return new Delivered(notify.resource(), notify.node(), notify.environment());
     }
   }
 
-  private final Set<Given> given = new HashSet<>();
+  private final Set<Delivered> given = new HashSet<>();
 
   /** Keeps the pre-notifications of the ending transition whose operations have not finished. */
   void keep(Transition ending) {
@@ -31,14 +31,14 @@ final class PreNotifications {
           && announces(o)
           && ending.progress(i) == Progress.DONE
           && !ending.hasEndedAfter(i)) {
-        given.add(Given.of(o));
+        given.add(Delivered.of(o));
       }
     }
   }
 
   /** Returns true, once, if this notification was already delivered. */
   boolean use(PlannedAction.Operation action) {
-    return announces(action) && given.remove(Given.of(action));
+    return announces(action) && given.remove(Delivered.of(action));
   }
 
   private static boolean announces(PlannedAction.Operation action) {

@@ -38,7 +38,7 @@ final class ReplanLimit {
   }
 
   /** Whether the computed plan may be used although it lacks the latest changes. */
-  boolean makesDo(ClusterRecord record, MonoTime now) {
+  boolean acceptsStalePlan(ClusterRecord record, MonoTime now) {
     return isTooLong(now)
         && record.overrides().equals(ground.overrides())
         && record.nodes().equals(ground.nodes())

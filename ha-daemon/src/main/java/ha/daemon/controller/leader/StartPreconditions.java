@@ -65,14 +65,14 @@ final class StartPreconditions {
             : Fix.hactl("cleanup", action.base().base());
     return why(action)
         .map(why -> new DeferredAction(action, why, remedy))
-        .or(() -> failedBeside(action))
+        .or(() -> failedProbeOnSameNode(action))
         .or(() -> removed.objection(action));
   }
 
   private Optional<String> why(PlannedAction.Operation action) {
     return switch (action.operation()) {
       case "start" ->
-          unplanned(action).or(() -> isOfCopies(action) ? Optional.empty() : elsewhere(action));
+          unplanned(action).or(() -> isCloneInstance(action) ? Optional.empty() : elsewhere(action));
       case "promote" ->
           unplanned(action)
               .or(() -> unseen(action))
@@ -219,7 +219,7 @@ final class StartPreconditions {
    * A resource that runs on a node whose daemon is down is unmanaged. If its probe fails on another
    * node, it cannot be stopped there, and the plan mistakes it for a dependency that is running.
    */
-  private Optional<DeferredAction> failedBeside(PlannedAction.Operation action) {
+  private Optional<DeferredAction> failedProbeOnSameNode(PlannedAction.Operation action) {
     MemberState member = members.get(action.node());
     if (member == null || !action.operation().equals("start")) {
       return Optional.empty();
@@ -238,7 +238,7 @@ final class StartPreconditions {
                 Fix.hactl("cleanup", kept)));
   }
 
-  private boolean isOfCopies(PlannedAction.Operation action) {
+  private boolean isCloneInstance(PlannedAction.Operation action) {
     return transition.prepared().isOfCopies(action.resource());
   }
 

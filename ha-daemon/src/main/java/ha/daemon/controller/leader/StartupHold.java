@@ -55,7 +55,7 @@ public final class StartupHold {
     Set<NodeName> missing = waitingFor(view, members, step.mono());
     if (!missing.isEmpty() && !said) {
       said = true;
-      step.say(
+      step.log(
           "waiting up to "
               + view.definitions().cluster().startupWait().toSeconds()
               + " s after boot for "

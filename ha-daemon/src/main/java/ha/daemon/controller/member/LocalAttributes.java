@@ -18,17 +18,17 @@ final class LocalAttributes {
   /** The versions of the changes that may not be committed yet. */
   private final Map<String, Long> onTheWay = new TreeMap<>();
 
-  private Optional<String> said(String name) {
+  private Optional<String> localValue(String name) {
     return Optional.ofNullable(said.get(name));
   }
 
   /** Whether the value differs from the current one. */
-  boolean isNews(String name, Optional<String> value) {
-    return !changedByOthers.getOrDefault(name, said(name)).equals(value);
+  boolean differs(String name, Optional<String> value) {
+    return !changedByOthers.getOrDefault(name, localValue(name)).equals(value);
   }
 
   /** Stores a value that a local agent has set. */
-  void say(String name, Optional<String> value, long version) {
+  void set(String name, Optional<String> value, long version) {
     value.ifPresentOrElse(v -> said.put(name, v), () -> said.remove(name));
     changedByOthers.remove(name);
     onTheWay.put(name, version);
@@ -40,12 +40,12 @@ final class LocalAttributes {
         .entrySet()
         .removeIf(change ->
             change.getValue() <= upTo
-                && said(change.getKey()).equals(Optional.ofNullable(record.get(change.getKey()))));
+                && localValue(change.getKey()).equals(Optional.ofNullable(record.get(change.getKey()))));
   }
 
   /** Handles a committed value. A pending local change takes precedence over it. */
   void recorded(String name, Optional<String> value) {
-    if (value.equals(said(name))) {
+    if (value.equals(localValue(name))) {
       onTheWay.remove(name);
       changedByOthers.remove(name);
     } else if (!onTheWay.containsKey(name) && !LastingAttributes.is(name)) {
@@ -59,12 +59,12 @@ final class LocalAttributes {
    */
   SortedMap<String, Optional<String>> unsettled() {
     SortedMap<String, Optional<String>> unsettled = new TreeMap<>();
-    onTheWay.keySet().forEach(name -> unsettled.put(name, said(name)));
+    onTheWay.keySet().forEach(name -> unsettled.put(name, localValue(name)));
     return unsettled;
   }
 
   /** Starts a new incarnation. Values set by other nodes applied only to the previous one. */
-  void reborn() {
+  void newIncarnation() {
     changedByOthers.clear();
     onTheWay.clear();
   }

@@ -59,7 +59,7 @@ public final class LocalNode {
    */
   private static final int SAID_AGAIN = 3;
 
-  private static final int LONGEST_REPORT = 500;
+  private static final int MAX_REPORT = 500;
 
   private final NodeName self;
   private final NodeHistory history = new NodeHistory(List.of());
@@ -96,7 +96,7 @@ public final class LocalNode {
   }
 
   /** Whether this is the node's current incarnation. */
-  public boolean isLife(@Nullable Incarnation life) {
+  public boolean isCurrent(@Nullable Incarnation life) {
     return incarnation.equals(life);
   }
 
@@ -116,7 +116,7 @@ public final class LocalNode {
     attributes
         .unsettled()
         .forEach((name, value) -> {
-          attributes.say(name, value, ++version);
+          attributes.set(name, value, ++version);
           unacknowledged.add(new Change.AttributeSet(version, name, value));
         });
     report(step);
@@ -132,7 +132,7 @@ public final class LocalNode {
    * decision (safety rule S3). A probe cannot show that a stop is still required or that a
    * migration may still arrive, so these facts are kept.
    */
-  public void reborn(Incarnation next) {
+  public void newIncarnation(Incarnation next) {
     incarnation = next;
     history.records().forEach(former::add);
     List<OperationRecord> unresolved = new ArrayList<>();
@@ -149,7 +149,7 @@ public final class LocalNode {
     }
     history.clear();
     unresolved.forEach(this::restore);
-    attributes.reborn();
+    attributes.newIncarnation();
     unacknowledged.clear();
   }
 
@@ -157,7 +157,7 @@ public final class LocalNode {
   public void inherit(CoreEvent.Inherited inherited, Step step) {
     inherited.leftovers().forEach(leftovers::add);
     for (InterruptedOperation one : inherited.interrupted()) {
-      step.say(
+      step.log(
           one.operation()
               + " of "
               + one.resource()
@@ -221,7 +221,7 @@ public final class LocalNode {
   }
 
   /** Whether any resource may be active on this node. */
-  public NodeActivity holding(Optional<IndexedDefinitions> indexed) {
+  public NodeActivity activity(Optional<IndexedDefinitions> indexed) {
     boolean changing = inFlight.values().stream().anyMatch(f -> !f.operation().equals("monitor"));
     if (changing || !active().isEmpty()) {
       return NodeActivity.SOMETHING;
@@ -240,12 +240,12 @@ public final class LocalNode {
   }
 
   /** Executes a command at most once, but acknowledges every copy. */
-  public void take(ControllerMessage.MemberCommand command, Step step) {
-    if (isNews(command)) {
+  public void execute(ControllerMessage.MemberCommand command, Step step) {
+    if (isNew(command)) {
       switch (command) {
         case ControllerMessage.RunOperation o -> begin(o.commandId(), o.action(), false, step);
         case ControllerMessage.Withdraw o -> {
-          if (isNews(o.command())) {
+          if (isNew(o.command())) {
             refuse(o.command(), step);
           }
         }
@@ -261,7 +261,7 @@ public final class LocalNode {
     send(new ControllerMessage.CommandAccepted(term, command.commandId()), step);
   }
 
-  private boolean isNews(ControllerMessage.MemberCommand command) {
+  private boolean isNew(ControllerMessage.MemberCommand command) {
     boolean news = known.add(command.commandId());
     if (known.size() > REMEMBERED_COMMANDS) {
       known.removeFirst();
@@ -321,8 +321,8 @@ public final class LocalNode {
   }
 
   public void attribute(CoreEvent.AttributeSet set, Step step) {
-    if (attributes.isNews(set.attribute(), set.value())) {
-      attributes.say(set.attribute(), set.value(), ++version);
+    if (attributes.differs(set.attribute(), set.value())) {
+      attributes.set(set.attribute(), set.value(), ++version);
       changed(new Change.AttributeSet(version, set.attribute(), set.value()), step);
       if (set.attribute().startsWith(Replica.PREFIX)) {
         WriteFreeze.update(self, set.attribute(), attributes.all(), step.wall())
@@ -343,10 +343,10 @@ public final class LocalNode {
   }
 
   /** Forwards the request to the leader. The agent can see whether it was applied. */
-  public void order(CoreEvent.AttributeOrdered order, Step step) {
+  public void requestAttributeChange(CoreEvent.AttributeOrdered order, Step step) {
     version++;
     if (order.node().equals(self) && !LastingAttributes.is(order.attribute())) {
-      attributes.say(order.attribute(), order.value(), version);
+      attributes.set(order.attribute(), order.value(), version);
     }
     changed(
         new Change.AttributeOrdered(version, order.node(), order.attribute(), order.value()), step);
@@ -405,7 +405,7 @@ public final class LocalNode {
   private void report(Step step) {
     if (!unacknowledged.isEmpty()) {
       waitingSince = step.mono();
-      List<Change> first = unacknowledged.stream().limit(LONGEST_REPORT).toList();
+      List<Change> first = unacknowledged.stream().limit(MAX_REPORT).toList();
       send(new ControllerMessage.Report(term, incarnation, first), step);
     }
   }

@@ -41,7 +41,7 @@ public final class LocalShutdown {
     // After a boot, the log is replayed with the shutdown of an earlier incarnation.
     if (request.isPresent()
         && !request.equals(recorded)
-        && local.isLife(view.record().members().get(self))) {
+        && local.isCurrent(view.record().members().get(self))) {
       recorded = request;
       start(request.get(), view, step);
     }
@@ -56,7 +56,7 @@ public final class LocalShutdown {
     if (request.powerOff()) {
       powerOffAt = earlier(powerOffAt, step.mono().plus(request.deadline()));
     }
-    step.say(
+    step.log(
         "cluster shutdown: stopping all resources within " + Durations.text(request.deadline()));
     step.add(new CoreEffect.ShuttingDown(guestDeadline.orElseThrow(), powerOffAt));
     local.leave(step);
@@ -86,17 +86,17 @@ public final class LocalShutdown {
     }
     if (step.mono().before(powerOffAt.get())) {
       // A node without resources can still leave cleanly, however late the other nodes are.
-      if (!departing && local.holding(view.indexed()) == NodeActivity.NOTHING) {
+      if (!departing && local.activity(view.indexed()) == NodeActivity.NOTHING) {
         departing = true;
         step.add(new ControllerEffect.Leave());
       }
       return;
     }
     expired = true;
-    step.say("the deadline of the cluster shutdown has passed");
+    step.log("the deadline of the cluster shutdown has passed");
     if (!local.activeOrExpected().isEmpty()) {
       step.add(new CoreEffect.StopsFailed(local.activeOrExpected()));
     }
-    step.add(new CoreEffect.GiveUp());
+    step.add(new CoreEffect.ExitUncleanly());
   }
 }

@@ -75,7 +75,7 @@ public final class StopWithoutLeader {
   }
 
   /** Local resources may also be running elsewhere, so they must stop even in maintenance. */
-  public void disowned() {
+  public void evicted() {
     disowned = true;
   }
 
@@ -98,13 +98,13 @@ public final class StopWithoutLeader {
     } else if (!pendingPlans.isWaiting(this)) {
       long known = local.version();
       PlanInputs inputs = inputs(local, view, self, step.now());
-      pendingPlans.ask(
+      pendingPlans.request(
           this,
           () -> inputs.withFormer(view.former(), view.record()),
           (plan, _, then) -> {
             // Discard an outdated plan. A new one will be requested.
             if (known == local.version() && local.isIdle() && !then.now().pledged()) {
-              goOn(local, self, plan, then);
+              continuePlan(local, self, plan, then);
             }
           },
           step);
@@ -120,7 +120,7 @@ public final class StopWithoutLeader {
     nextLook = step.mono().plus(PAUSE);
     if (keeps(local).isEmpty() && leavesNow(local, step)) {
       left = true;
-      step.say("no resource runs here, and this node has no quorum, so the daemon is exiting");
+      step.log("no resource runs here, and this node has no quorum, so the daemon is exiting");
       step.add(new ControllerEffect.Leave());
     }
   }
@@ -156,10 +156,10 @@ public final class StopWithoutLeader {
     return new PlanInputs(meant, alone, now.wall());
   }
 
-  private void goOn(LocalNode local, NodeName self, PreparedPlan plan, Step step) {
+  private void continuePlan(LocalNode local, NodeName self, PreparedPlan plan, Step step) {
     List<PlannedAction.Operation> next = firstSteps(plan, self);
     next.forEach(action -> {
-      step.say("without quorum: " + action.operation() + " " + action.resource());
+      step.log("without quorum: " + action.operation() + " " + action.resource());
       local.runWithoutLeader(action, step);
     });
     if (next.isEmpty()) {

@@ -37,7 +37,7 @@ public final class UncleanExit {
     }
     if (since.isEmpty()) {
       since = Optional.of(step.mono());
-      step.say(
+      step.log(
           "this node cannot leave the cluster yet: "
               + stuck
               + " cannot be stopped, is in maintenance mode, or may still be migrating to this"
@@ -49,7 +49,7 @@ public final class UncleanExit {
     if (step.mono().since(since.get()).compareTo(patience) >= 0) {
       over = true;
       step.add(new CoreEffect.StopsFailed(stuck));
-      step.add(new CoreEffect.GiveUp());
+      step.add(new CoreEffect.ExitUncleanly());
     }
   }
 }

@@ -65,6 +65,6 @@ public final class CrashLoops {
   static Duration pause(int streak) {
     int doublings = Math.min(streak - FailureBan.CRASH_LOOP_FAILURES, 10);
     return Durations.min(
-        FailureRules.FIRST_RETRY.multipliedBy(1L << doublings), FailureRules.LONGEST_RETRY);
+        FailureRules.FIRST_RETRY.multipliedBy(1L << doublings), FailureRules.MAX_RETRY);
   }
 }

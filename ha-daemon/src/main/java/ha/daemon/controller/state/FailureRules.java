@@ -31,7 +31,7 @@ import java.util.TreeMap;
  */
 public final class FailureRules {
   static final Duration FIRST_RETRY = Duration.ofSeconds(10);
-  static final Duration LONGEST_RETRY = Duration.ofMinutes(5);
+  static final Duration MAX_RETRY = Duration.ofMinutes(5);
 
   /** The on-fail reactions that last until an administrator intervenes. */
   private static final Set<String> LASTING = Set.of("stop", "standby", "block");
@@ -166,7 +166,7 @@ public final class FailureRules {
             .flatMap(former -> former.retryAt().map(then -> Duration.between(former.last(), then)))
             .map(former -> former.multipliedBy(2))
             .orElse(FIRST_RETRY);
-    return Optional.of(at.plus(Durations.min(delay, LONGEST_RETRY)));
+    return Optional.of(at.plus(Durations.min(delay, MAX_RETRY)));
   }
 
   private static boolean startFailureIsFatal(Definitions definitions) {

@@ -31,12 +31,12 @@ public record FenceCheckResult(
   private static final String PREFIX = "#fence-check/";
   private static final String GOOD = "ok";
   private static final String BAD = "failed";
-  private static final int LONGEST_DETAIL = 300;
+  private static final int MAX_DETAIL = 300;
 
   public FenceCheckResult {
     at = at.truncatedTo(ChronoUnit.SECONDS);
     String line = detail.lines().findFirst().orElse("");
-    detail = line.length() <= LONGEST_DETAIL ? line : line.substring(0, LONGEST_DETAIL) + "…";
+    detail = line.length() <= MAX_DETAIL ? line : line.substring(0, MAX_DETAIL) + "…";
   }
 
   /** The detail without the cause code, which {@code hactl fence test} shows. */

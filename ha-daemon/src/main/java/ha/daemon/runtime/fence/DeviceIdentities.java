@@ -5,7 +5,7 @@ import ha.daemon.blackbox.Note;
 import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.identity.DeviceFault;
 import ha.daemon.identity.DeviceFault.Kind;
-import ha.daemon.identity.FatalOrder;
+import ha.daemon.identity.FatalPowerOff;
 import ha.daemon.identity.LevelEvidence;
 import ha.daemon.identity.PowerLevel;
 import ha.daemon.identity.SharedEvidence;
@@ -110,7 +110,7 @@ final class DeviceIdentities implements AutoCloseable {
     levels.stream()
         .filter(level -> key.equals(Optional.of(level.key())))
         .findFirst()
-        .ifPresent(level -> FatalOrder.of(self, end).ifPresent(o -> exchange.suspect(level, o)));
+        .ifPresent(level -> FatalPowerOff.of(self, end).ifPresent(o -> exchange.suspect(level, o)));
   }
 
   /** Checks the devices that lack evidence. Call this once the devices are built. */

@@ -2,7 +2,7 @@ package ha.daemon.runtime.fence;
 
 import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.identity.DeviceFault;
-import ha.daemon.identity.FatalOrder;
+import ha.daemon.identity.FatalPowerOff;
 import ha.daemon.identity.LevelEvidence;
 import ha.daemon.identity.PowerLevel;
 import ha.daemon.identity.SharedEvidence;
@@ -27,7 +27,7 @@ final class EvidenceExchange {
 
   private Optional<Suspicion> suspicion = Optional.empty();
 
-  private record Suspicion(PowerLevel level, FatalOrder order) {
+  private record Suspicion(PowerLevel level, FatalPowerOff order) {
     LevelEvidence applyTo(LevelEvidence evidence) {
       DeviceFault.Kind kind = DeviceFault.Kind.STOPPED_SENDER;
       return evidence.hasProof()
@@ -43,7 +43,7 @@ final class EvidenceExchange {
   }
 
   /** This node lost power right after it sent a power-off to the level. */
-  synchronized void suspect(PowerLevel level, FatalOrder order) {
+  synchronized void suspect(PowerLevel level, FatalPowerOff order) {
     suspicion = Optional.of(new Suspicion(level, order));
     store.update(level, suspicion.get()::applyTo);
   }

@@ -8,7 +8,7 @@ import ha.daemon.controller.event.ControllerEvent.FenceProgress.OnEnded;
 import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.CoreEvent;
 import ha.daemon.controller.event.FenceOutcomes;
-import ha.daemon.controller.leader.Unfenced;
+import ha.daemon.controller.leader.UnfencedAttribute;
 import ha.daemon.core.NodeCore;
 import ha.daemon.identity.PowerLevel;
 import ha.daemon.secret.FenceDevices;
@@ -88,7 +88,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
   private final Map<Long, FenceHandle> handles = new ConcurrentHashMap<>();
   private volatile Predicate<NodeName> speaks = _ -> false;
   private volatile Incarnation unfencing = Incarnation.UNKNOWN;
-  private volatile SortedMap<NodeName, CoreEffect.Watched> watched = new TreeMap<>();
+  private volatile SortedMap<NodeName, CoreEffect.WatchdogInfo> watched = new TreeMap<>();
   private volatile Devices devices;
   private volatile Map<DeviceId, BmcDevice> bmcs = Map.of();
   private volatile Supplier<MemberRole> cluster = () -> MemberRole.UNKNOWN;
@@ -241,7 +241,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
         .filter(w ->
             target.incarnation().equals(Incarnation.UNKNOWN)
                 || target.incarnation().equals(w.incarnation()))
-        .map(CoreEffect.Watched::resetWithin);
+        .map(CoreEffect.WatchdogInfo::resetWithin);
   }
 
   public Map<DeviceId, BmcDevice> bmcs() {
@@ -396,7 +396,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
     if (!ids.isEmpty()) {
       LOG.info("unfenced by {}", ids);
       loop.accept(
-          new CoreEvent.AttributeSet(Unfenced.ATTRIBUTE, Optional.of(Unfenced.write(life))));
+          new CoreEvent.AttributeSet(UnfencedAttribute.ATTRIBUTE, Optional.of(UnfencedAttribute.write(life))));
     }
     return true;
   }
@@ -455,7 +455,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
     }
   }
 
-  public void breakOff(CoreEffect.BreakOffFence order) {
+  public void breakOff(CoreEffect.AbortFence order) {
     FenceHandle handle = handles.get(order.request());
     if (handle != null) {
       handle.abort(order.why());

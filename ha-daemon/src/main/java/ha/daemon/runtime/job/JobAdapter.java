@@ -168,7 +168,7 @@ public final class JobAdapter implements AutoCloseable {
     reconciler.tick(
         core.mayAct(now) ? core.controller().definitions() : Optional.empty(), current, now);
     snapshots.tick(current, SnapshotWatch.mayDelete(core, self, now), now);
-    if (core.mayAct(now) && SnapshotKeeper.isRecent(current, self, core.life())) {
+    if (core.mayAct(now) && SnapshotKeeper.isRecent(current, self, core.incarnation())) {
       core.controller().definitions().ifPresent(all -> images.tick(all, current, now));
     }
     if (!current.jobs().equals(handedOver) || (active && !now.before(nextPoll))) {

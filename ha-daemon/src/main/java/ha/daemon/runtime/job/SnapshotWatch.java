@@ -57,7 +57,7 @@ public final class SnapshotWatch {
     Optional<Definitions> definitions = core.controller().definitions();
     return !record.volumes().isEmpty()
         && core.mayAct(now)
-        && SnapshotKeeper.isRecent(record, self, core.life())
+        && SnapshotKeeper.isRecent(record, self, core.incarnation())
         && definitions.isPresent()
         && !EffectiveConfig.inMaintenance(definitions.get(), record)
         && record.override("maintenance/" + self).isEmpty();

@@ -75,7 +75,7 @@ public final class Loop {
 
   private final Map<Long, CompletableFuture<ApiReply>> calls = new ConcurrentHashMap<>();
   private final AtomicInteger waitingBeats = new AtomicInteger();
-  private final LoopLateness lateness = new LoopLateness();
+  private final LoopStallDetector stalls = new LoopStallDetector();
   private final AtomicLong callNumbers = new AtomicLong();
   private volatile Duration tick;
   private volatile long leaseUntilNanos;
@@ -202,7 +202,7 @@ public final class Loop {
         take(core, event);
       }
       if (!now().before(nextTick)) {
-        lateness.ticked(due.nanos(), nanos.getAsLong(), tick).ifPresent(LOG::warn);
+        stalls.ticked(due.nanos(), nanos.getAsLong(), tick).ifPresent(LOG::warn);
         nextTick = now().plus(tick);
         drain(core);
         step(core, new CoreEvent.Tick(), now());
@@ -253,7 +253,7 @@ public final class Loop {
     term = core.controller().term();
     state = core.controller().record();
     effects.forEach(edges);
-    lateness.stepped(event, began, nanos.getAsLong());
+    stalls.stepped(event, began, nanos.getAsLong());
   }
 
   private MonoTime now() {

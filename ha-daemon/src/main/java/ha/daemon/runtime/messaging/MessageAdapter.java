@@ -8,7 +8,7 @@ import ha.daemon.api.view.LinkDiagnosis;
 import ha.daemon.call.ApiReply;
 import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.CoreEvent;
-import ha.daemon.runtime.config.ReadAhead;
+import ha.daemon.runtime.config.BackgroundParser;
 import ha.daemon.runtime.loop.WorkThread;
 import ha.fencing.watchdog.RealTimePriority;
 import ha.membership.agreement.AgreementEffect;
@@ -62,7 +62,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
   private final KeysAdapter keys;
   private final Links links;
   private final CountDownLatch open = new CountDownLatch(1);
-  private final ReadAhead definitions;
+  private final BackgroundParser definitions;
 
   /** Serializes and sends messages in order, off the main loop because they may be large. */
   private final WorkThread sender;
@@ -101,7 +101,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
     this.keys = keys;
     this.loop = loop;
     this.duplicate = duplicate;
-    this.definitions = new ReadAhead(loop);
+    this.definitions = new BackgroundParser(loop);
     this.links = Links.open(config, RealTimePriority.threads("links"), this);
     this.announcer = new WorkThread(RealTimePriority.preferredThreads("announce"), fatal);
     this.defense =

@@ -70,7 +70,7 @@ public final class MetricServer implements AutoCloseable {
     connector.setIdleTimeout(SILENCE.toMillis());
     server.addConnector(connector);
     server.addBean(new NetworkConnectionLimit(MOST_CONNECTIONS, connector));
-    server.setHandler(new Door(new MetricPage(loop, node, threads, System::nanoTime)));
+    server.setHandler(new MetricHandler(new MetricPage(loop, node, threads, System::nanoTime)));
     return new MetricServer(server, connector);
   }
 
@@ -108,10 +108,10 @@ public final class MetricServer implements AutoCloseable {
     }
   }
 
-  private static final class Door extends Handler.Abstract.NonBlocking {
+  private static final class MetricHandler extends Handler.Abstract.NonBlocking {
     private final MetricPage page;
 
-    Door(MetricPage page) {
+    MetricHandler(MetricPage page) {
       this.page = page;
     }
 

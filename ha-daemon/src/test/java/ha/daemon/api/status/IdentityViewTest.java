@@ -10,7 +10,7 @@ import ha.daemon.blackbox.FormerEnd;
 import ha.daemon.blackbox.Note;
 import ha.daemon.controller.state.FenceCheckResult;
 import ha.daemon.identity.DeviceFault;
-import ha.daemon.identity.FatalOrder;
+import ha.daemon.identity.FatalPowerOff;
 import ha.daemon.identity.LevelEvidence;
 import ha.daemon.identity.PowerLevel;
 import ha.daemon.identity.SharedEvidence;
@@ -163,7 +163,7 @@ final class IdentityViewTest extends HandlerScene {
   }
 
   private boolean isExplained(boolean alone) {
-    return new FatalOrder(ALICE, BOB, LIFE, AT, alone).isExplained(record, inForce.orElseThrow());
+    return new FatalPowerOff(ALICE, BOB, LIFE, AT, alone).isExplained(record, inForce.orElseThrow());
   }
 
   @Test

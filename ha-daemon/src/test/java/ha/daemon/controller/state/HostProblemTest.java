@@ -5,7 +5,7 @@ import static ha.daemon.controller.Samples.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.daemon.controller.Samples;
-import ha.daemon.controller.Together;
+import ha.daemon.controller.ConnectedControllers;
 import ha.daemon.controller.event.CoreEvent;
 import ha.model.MonoTime;
 import java.util.List;
@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 final class HostProblemTest {
   @Test
   void theLeaderLearnsOfAProblemWithoutALedgerEntry() {
-    Together cluster =
-        new Together(
+    ConnectedControllers cluster =
+        new ConnectedControllers(
             Samples.yaml(List.of(ALICE, BOB), "resources:\n  web: {agent: dummy}\n"),
             List.of(ALICE, BOB));
     cluster.lead(ALICE, BOB);

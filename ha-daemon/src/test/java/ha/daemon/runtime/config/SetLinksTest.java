@@ -77,8 +77,8 @@ final class SetLinksTest {
     return out.toString(UTF_8);
   }
 
-  private Addresses atStartWith(String yaml) throws IOException {
-    return Addresses.at(
+  private ActiveLinkAddresses atStartWith(String yaml) throws IOException {
+    return ActiveLinkAddresses.at(
         ConfigLoader.recorded(yaml).orElseThrow(), ALICE, LinkOverrides.read(directory));
   }
 
@@ -89,7 +89,7 @@ final class SetLinksTest {
     setLinks("alice=127.1.0.1");
     assertThat(setLinks("bob=127.1.0.2")).contains("alice=127.1.0.1  (was 127.0.0.1)");
 
-    Addresses addresses = atStartWith(YAML);
+    ActiveLinkAddresses addresses = atStartWith(YAML);
     assertThat(addresses.own()).hasToString("[/127.1.0.1:7000]");
     assertThat(addresses.peers().get(BOB)).hasToString("[/127.1.0.2:7000]");
     assertThat(addresses.after(ConfigLoader.recorded(YAML).orElseThrow()).needRestart()).isEmpty();

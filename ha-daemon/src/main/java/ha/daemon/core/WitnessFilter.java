@@ -1,0 +1,162 @@
+package ha.daemon.core;
+
+import ha.api.ApiError;
+import ha.api.Endpoint;
+import ha.api.Endpoints;
+import ha.api.RequestError;
+import ha.daemon.api.ApiHandler;
+import ha.daemon.api.view.ApiView;
+import ha.daemon.blackbox.FormerEnd;
+import ha.daemon.call.ApiCall;
+import ha.daemon.controller.event.ControllerMessage;
+import ha.daemon.controller.event.ControllerMessage.Change;
+import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.NodeReport;
+import ha.membership.agreement.Agreement;
+import ha.membership.agreement.AgreementEvent;
+import ha.membership.agreement.PeerMessage;
+import ha.model.NodeName;
+import ha.model.definition.AccessRole;
+import ha.model.json.JsonText;
+import ha.model.message.Fix;
+import ha.model.snapshot.Standing;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Filters all input from a witness before the core sees it, because a witness may be stolen. It may
+ * only vote, store the log, report its own daemon's state, and make viewer requests.
+ */
+final class WitnessFilter {
+  /** The attributes that a witness may set. They are only displayed and affect no plan. */
+  private static final Set<String> ATTRIBUTES = Set.of(FormerEnd.ATTRIBUTE, ApiView.INSTALLED);
+
+  private WitnessFilter() {}
+
+  /** The permitted part of an event. Empty if it is dropped. */
+  static Optional<CoreEvent> admitted(CoreEvent event, Agreement agreement) {
+    if (event instanceof CoreEvent.ForAgreement(AgreementEvent.PeerSaid said)
+        && agreement.isWitness(said.from())) {
+      return admitted(said.message(), agreement.hasPromised())
+          .map(message ->
+              new CoreEvent.ForAgreement(
+                  new AgreementEvent.PeerSaid(said.from(), said.incarnation(), message)));
+    }
+    if (event instanceof CoreEvent.ControllerSaid said && agreement.isWitness(said.from())) {
+      return admitted(said.message()).map(m -> new CoreEvent.ControllerSaid(said.from(), m));
+    }
+    return Optional.of(event);
+  }
+
+  private static Optional<PeerMessage> admitted(PeerMessage message, boolean inTerm) {
+    return switch (message) {
+      case PeerMessage.Beat beat ->
+          beat.lastMan()
+                  || beat.role() == PeerMessage.Role.LEADING
+                  || beat.role() == PeerMessage.Role.PROPOSING
+              ? Optional.empty()
+              : Optional.of(beat);
+      case PeerMessage.Promise p ->
+          Optional.of(
+              new PeerMessage.Promise(
+                  p.term(), p.beat(), p.last(), p.commit(), p.leases(), p.rank(), own(p.report())));
+      // A node that is declared fenced stops all resources. A witness may only make it start a new
+      // incarnation, and only outside a term. A leader then decides what may run there.
+      case PeerMessage.Outcast o ->
+          inTerm
+              ? Optional.empty()
+              : Optional.of(new PeerMessage.Outcast(o.incarnation(), Standing.LOST, o.newest()));
+      // CatchUp trusts fetched entries only if a leader has authenticated them.
+      case PeerMessage.Fetched _,
+          PeerMessage.Refuse _,
+          PeerMessage.Appended _,
+          PeerMessage.Mismatch _,
+          PeerMessage.Farewell _ ->
+          Optional.of(message);
+      case PeerMessage.Propose _,
+          PeerMessage.Noticed _,
+          PeerMessage.TakeOver _,
+          PeerMessage.Fetch _,
+          PeerMessage.Append _,
+          PeerMessage.Install _ ->
+          Optional.empty();
+    };
+  }
+
+  private static JsonText own(JsonText text) {
+    try {
+      NodeReport said = NodeReport.of(text);
+      SortedMap<String, String> attributes = new TreeMap<>(said.attributes());
+      attributes.keySet().retainAll(ATTRIBUTES);
+      return JsonText.of(
+          new NodeReport(
+              said.version(), List.of(), List.of(), attributes, said.leaving(), List.of()));
+    } catch (IllegalArgumentException e) {
+      return JsonText.of(NodeReport.EMPTY);
+    }
+  }
+
+  private static Optional<ControllerMessage> admitted(ControllerMessage message) {
+    return switch (message) {
+      case ControllerMessage.Report r ->
+          Optional.of(
+              new ControllerMessage.Report(
+                  r.term(),
+                  r.incarnation(),
+                  r.changes().stream().map(WitnessFilter::own).toList()));
+      case ControllerMessage.CommandAccepted _ -> Optional.of(message);
+      case ControllerMessage.MemberCommand _,
+          ControllerMessage.ReportReceived _,
+          ControllerMessage.Released _ ->
+          Optional.empty();
+    };
+  }
+
+  /** Replaces a forbidden change with a no-op, because versions must have no gaps. */
+  private static Change own(Change change) {
+    return switch (change) {
+      case Change.LeaveAsked _ -> change;
+      case Change.AttributeSet set when ATTRIBUTES.contains(set.attribute()) -> change;
+      case Change.AttributeSet _,
+          Change.AttributeOrdered _,
+          Change.OperationEnded _,
+          Change.Remarked _ ->
+          new Change.AttributeSet(change.version(), "", Optional.empty());
+    };
+  }
+
+  /** A witness answers local configuration requests from its own copy. */
+  static boolean answersItself(ApiCall call) {
+    return call.isTo(Endpoints.CONFIG);
+  }
+
+  /**
+   * The error for a forbidden call that a witness received. Empty if it is allowed.
+   *
+   * @param here true on the witness itself, false on a node that it forwarded the call to
+   */
+  static Optional<ApiError> refusal(ApiCall call, NodeName witness, boolean here) {
+    Optional<Endpoint<?, ?>> endpoint = call.endpoint();
+    boolean looks = endpoint.map(e -> e.role() == AccessRole.VIEWER).orElse(true);
+    boolean forAll =
+        endpoint
+            .filter(e ->
+                e.equals(Endpoints.RENEW_KEY)
+                    || e.equals(Endpoints.FENCE_PASSWORD)
+                    || e.equals(Endpoints.SET_UP_BACKUP))
+            .isPresent();
+    boolean ownAffair =
+        answersItself(call) || ApiHandler.nodeThatKnows(call).equals(Optional.of(witness));
+    return looks || (here && ownAffair && !forAll)
+        ? Optional.empty()
+        : Optional.of(
+            ApiError.of(
+                ApiError.Kind.DENIED,
+                RequestError.PERMISSION_DENIED,
+                witness + " is a witness, which allows only read-only commands",
+                Fix.advice("run the command on a node that is not a witness")));
+  }
+}
