@@ -2,8 +2,8 @@ package ha.daemon;
 
 import ha.api.ExitReasonFile;
 import ha.daemon.runtime.CacheTraining;
-import ha.daemon.runtime.StartupException;
 import ha.daemon.runtime.Daemon;
+import ha.daemon.runtime.StartupException;
 import ha.daemon.runtime.config.SetLinks;
 import ha.daemon.runtime.logging.LogBuffer;
 import ha.membership.links.KeyFile;
@@ -53,7 +53,10 @@ public final class Had {
     int code = FAILED;
     try {
       code = run(List.of(args), System.out, System.err);
-    } catch (IOException | NodeConfigReader.InvalidNodeConfig | LinksException | StartupException e) {
+    } catch (IOException
+        | NodeConfigReader.InvalidNodeConfig
+        | LinksException
+        | StartupException e) {
       System.err.println("had: " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -218,7 +218,8 @@ final class Fence {
       return false;
     }
     former.ifPresent(f ->
-        commands.takeOver(f.commands, f.confirmed.isPresent(), f.requests.mode() == FenceMode.REBOOT));
+        commands.takeOver(
+            f.commands, f.confirmed.isPresent(), f.requests.mode() == FenceMode.REBOOT));
     if (isOnOnly()) {
       beginPowerOn(PowerOnPhase.powerLevels(request.levels()).orElse(request.levels()));
     } else if (request.levels().isEmpty()) {
@@ -234,7 +235,8 @@ final class Fence {
     report.confirmedBy(devices);
     requests.settleMode();
     boolean returns = !requests.areOverruled() && requests.mode() == FenceMode.REBOOT;
-    FenceOutcome soFar = report.off(incarnation(), returns ? OnPhase.PENDING : OnPhase.NOT_ASKED, "", now);
+    FenceOutcome soFar =
+        report.off(incarnation(), returns ? OnPhase.PENDING : OnPhase.NOT_ASKED, "", now);
     confirmed = Optional.of(soFar);
     effects.accept(new FenceEffect.OffConfirmed(requests.numbers(), soFar));
     if (returns) {
@@ -248,7 +250,8 @@ final class Fence {
   private void finishUnconfirmed() {
     commands.addForPowerOn(commands.open());
     requests.settleMode();
-    boolean returns = report.unconfirmedEnding() == Ending.CANCELLED && requests.mode() != FenceMode.OFF;
+    boolean returns =
+        report.unconfirmedEnding() == Ending.CANCELLED && requests.mode() != FenceMode.OFF;
     if (returns && !commands.toPowerOn().isEmpty()) {
       beginPowerOn(List.of(commands.toPowerOn()));
     } else {

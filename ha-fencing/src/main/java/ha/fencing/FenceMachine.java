@@ -73,7 +73,9 @@ public final class FenceMachine {
     FenceRequest request = requested.request();
     Node node =
         nodes.computeIfAbsent(request.node(), name -> new Node(new PowerOffLimit(settings)));
-    node.latest.filter(Fence::isConfirmed).ifPresent(fence -> node.confirmedOff = fence.incarnation());
+    node.latest
+        .filter(Fence::isConfirmed)
+        .ifPresent(fence -> node.confirmedOff = fence.incarnation());
     Optional<Fence> latest = node.latest.filter(fence -> !fence.isFinished());
     Incarnation newest =
         latest.filter(fence -> !fence.isOnOnly()).map(Fence::incarnation).orElse(node.confirmedOff);

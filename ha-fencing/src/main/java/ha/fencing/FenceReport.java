@@ -125,7 +125,10 @@ final class FenceReport {
               ? "; it stays off: " + requests.whyStopped()
               : "; the power-on failed: " + failures();
       return off(
-          incarnation, on ? OnPhase.DONE : OnPhase.FAILED, on ? "; powered on again" : failure, now);
+          incarnation,
+          on ? OnPhase.DONE : OnPhase.FAILED,
+          on ? "; powered on again" : failure,
+          now);
     }
     if (request.mode() != FenceMode.ON) {
       return unconfirmed(incarnation, whyUnconfirmed() + "; " + failures(), now);

@@ -124,10 +124,12 @@ public final class Fencer implements AutoCloseable {
         }
       }
       case FenceEffect.OffConfirmed(List<Long> numbers, FenceOutcome soFar) ->
-          numbers.forEach(number -> notifyListener(listeners.get(number), l -> l.offConfirmed(soFar)));
+          numbers.forEach(
+              number -> notifyListener(listeners.get(number), l -> l.offConfirmed(soFar)));
       case FenceEffect.Finished(List<Long> numbers, FenceOutcome outcome) -> {
         LOG.info("{}", outcome.summary());
-        numbers.forEach(number -> notifyListener(listeners.remove(number), l -> l.finished(outcome)));
+        numbers.forEach(
+            number -> notifyListener(listeners.remove(number), l -> l.finished(outcome)));
       }
       case FenceEffect.WakeAt(MonoTime moment) ->
           CompletableFuture.delayedExecutor(
@@ -136,7 +138,8 @@ public final class Fencer implements AutoCloseable {
     }
   }
 
-  private static void notifyListener(@Nullable FenceProgress listener, Consumer<FenceProgress> what) {
+  private static void notifyListener(
+      @Nullable FenceProgress listener, Consumer<FenceProgress> what) {
     try {
       if (listener != null) {
         what.accept(listener);

@@ -40,7 +40,8 @@ final class PowerOffLimit {
               + next(spent.getFirst().plus(window), now));
     }
     return unconfirmed
-        .filter(last -> anew && last.life.equals(incarnation) && now.before(last.at.plus(pause(last))))
+        .filter(
+            last -> anew && last.life.equals(incarnation) && now.before(last.at.plus(pause(last))))
         .map(last -> last.result + next(last.at.plus(pause(last)), now));
   }
 

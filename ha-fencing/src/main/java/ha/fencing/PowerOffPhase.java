@@ -191,7 +191,8 @@ final class PowerOffPhase {
     if (calls.any(cause -> cause == Cause.ALREADY_OFF)) {
       commands.effectWasNotSeen();
     }
-    commands.addForPowerOn(devices.stream().filter(d -> calls.has(d, Cause.OFF_CONFIRMED)).toList());
+    commands.addForPowerOn(
+        devices.stream().filter(d -> calls.has(d, Cause.OFF_CONFIRMED)).toList());
     if (!commands.isEmpty() && calls.any(Cause::mayHaveActed)) {
       commands.markPending(devices);
       budget.record(life, report.failures(), now);

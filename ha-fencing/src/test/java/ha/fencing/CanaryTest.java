@@ -89,17 +89,17 @@ class CanaryTest {
           device("fence_dummy", Map.of("status_file-file", "state-name"), directory);
       for (boolean refused : List.of(false, true)) {
         rig.faults(BmcFaults.of(f -> f.wrongPassword = refused));
-        RecordingListener listener = new RecordingListener();
+        FenceSpy spy = new FenceSpy();
         fencer.fence(
-            RecordingListener.request(
+            FenceSpy.request(
                 said.length() + 1,
                 FenceMode.REBOOT,
                 Duration.ZERO,
                 // A refused fence is retried until the timeout; an accepted one returns early.
                 Duration.ofSeconds(refused ? 3 : 45),
                 List.of(ipmi, dummy)),
-            listener);
-        said.append(listener.end());
+            spy);
+        said.append(spy.end());
       }
       said.append(ipmi).append(dummy);
     } finally {

@@ -83,42 +83,43 @@ class FencerTest {
   void runningAttemptIsAbortedImmediately() {
     first.faults(BmcFaults.lyingOne());
     FenceDevice patient = new IpmiDevice(new DeviceId("patient"), first.settings("admin"));
-    RecordingListener listener = new RecordingListener();
+    FenceSpy spy = new FenceSpy();
     FenceHandle handle =
-        fencer.fence(RecordingListener.request(7, FenceMode.REBOOT, NONE, LONG, List.of(patient)), listener);
+        fencer.fence(FenceSpy.request(7, FenceMode.REBOOT, NONE, LONG, List.of(patient)), spy);
     await().until(() -> first.bmc.powerCommands() == 1);
     assertThat(handle.cancel(Incarnation.UNKNOWN)).isFalse();
 
     long from = System.nanoTime();
     handle.abort("ann says that bob is off");
 
-    FenceOutcome end = listener.end();
+    FenceOutcome end = spy.end();
     assertThat(Duration.ofNanos(System.nanoTime() - from)).isLessThan(Duration.ofSeconds(5));
     assertThat(end.ending()).isEqualTo(Ending.BROKEN_OFF);
     assertThat(end.summary()).contains("ann says that bob is off");
     assertThat(end.attempts().getLast().result().detail()).contains("interrupted");
     first.power.powerOff();
-    assertThat(listener.off).isNotDone();
+    assertThat(spy.off).isNotDone();
     // The BMC is available immediately, and the node's next incarnation can be fenced.
     first.faults(BmcFaults.NONE);
     first.power.powerOn();
-    assertThat(fence(RecordingListener.request(8, FenceMode.OFF, NONE, LONG, List.of(one))).end().confirmed())
+    assertThat(
+            fence(FenceSpy.request(8, FenceMode.OFF, NONE, LONG, List.of(one))).end().confirmed())
         .isTrue();
   }
 
-  private RecordingListener fence(FenceRequest request) {
-    RecordingListener listener = new RecordingListener();
-    fencer.fence(request, listener);
-    return listener;
+  private FenceSpy fence(FenceRequest request) {
+    FenceSpy spy = new FenceSpy();
+    fencer.fence(request, spy);
+    return spy;
   }
 
   @Test
   void rebootConfirmsOffBeforeItSwitchesOn() {
-    RecordingListener listener = fence(RecordingListener.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)));
-    FenceOutcome off = listener.off.join();
+    FenceSpy spy = fence(FenceSpy.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)));
+    FenceOutcome off = spy.off.join();
     assertThat(off.on()).isEqualTo(OnPhase.PENDING);
     assertThat(off.confirmedBy()).containsExactly(one.id());
-    FenceOutcome end = listener.end();
+    FenceOutcome end = spy.end();
     assertThat(end.confirmed()).isTrue();
     assertThat(end.on()).isEqualTo(OnPhase.DONE);
     assertThat(first.power.offs()).isEqualTo(1);
@@ -136,7 +137,7 @@ class FencerTest {
                 (proxy, method, arguments) ->
                     method.getName().equals("unfences") ? true : method.invoke(two, arguments));
     FenceOutcome end =
-        fence(RecordingListener.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one, fabric))).end();
+        fence(FenceSpy.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one, fabric))).end();
     assertThat(end.confirmed()).isTrue();
     assertThat(first.power.isOn()).isTrue();
     assertThat(second.power.isOn()).isFalse();
@@ -144,7 +145,7 @@ class FencerTest {
 
   @Test
   void offStaysOff() {
-    FenceOutcome end = fence(RecordingListener.request(7, FenceMode.OFF, NONE, LONG, List.of(one))).end();
+    FenceOutcome end = fence(FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of(one))).end();
     assertThat(end.confirmed()).isTrue();
     assertThat(end.on()).isEqualTo(OnPhase.NOT_ASKED);
     assertThat(first.power.isOn()).isFalse();
@@ -153,9 +154,9 @@ class FencerTest {
   @Test
   void onSwitchesOn() {
     first.power.powerOff();
-    RecordingListener listener = fence(RecordingListener.request(7, FenceMode.ON, NONE, LONG, List.of(one)));
-    assertThat(listener.end().confirmed()).isTrue();
-    assertThat(listener.off).isNotDone();
+    FenceSpy spy = fence(FenceSpy.request(7, FenceMode.ON, NONE, LONG, List.of(one)));
+    assertThat(spy.end().confirmed()).isTrue();
+    assertThat(spy.off).isNotDone();
     assertThat(first.power.isOn()).isTrue();
   }
 
@@ -164,20 +165,20 @@ class FencerTest {
   void onIsTriedUntilTheDeadline() {
     first.power.powerOff();
     first.faults(BmcFaults.deadOne());
-    RecordingListener listener = fence(RecordingListener.request(7, FenceMode.ON, NONE, LONG, List.of(one)));
-    await().during(Duration.ofMillis(1300)).until(() -> !listener.finished.isDone());
+    FenceSpy spy = fence(FenceSpy.request(7, FenceMode.ON, NONE, LONG, List.of(one)));
+    await().during(Duration.ofMillis(1300)).until(() -> !spy.finished.isDone());
     first.faults(BmcFaults.NONE);
-    assertThat(listener.end().confirmed()).isTrue();
+    assertThat(spy.end().confirmed()).isTrue();
     assertThat(first.power.isOn()).isTrue();
   }
 
   @Test
   void severalSuppliesAreAllOffThenAllOn() {
-    RecordingListener listener = fence(RecordingListener.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one, two)));
-    FenceOutcome off = listener.off.join();
+    FenceSpy spy = fence(FenceSpy.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one, two)));
+    FenceOutcome off = spy.off.join();
     assertThat(off.confirmedBy()).containsExactly(one.id(), two.id());
     assertThat(off.attempts()).extracting(FenceAttempt::step).contains(Step.VERIFY);
-    assertThat(listener.end().on()).isEqualTo(OnPhase.DONE);
+    assertThat(spy.end().on()).isEqualTo(OnPhase.DONE);
     assertThat(first.power.offs() + second.power.offs()).isEqualTo(2);
     assertThat(first.power.isOn() && second.power.isOn()).isTrue();
   }
@@ -186,7 +187,7 @@ class FencerTest {
   void oneSupplyOfTwoIsNotEnough() {
     second.faults(BmcFaults.lyingOne());
     FenceOutcome end =
-        fence(RecordingListener.request(7, FenceMode.OFF, NONE, Duration.ofSeconds(2), List.of(one, two)))
+        fence(FenceSpy.request(7, FenceMode.OFF, NONE, Duration.ofSeconds(2), List.of(one, two)))
             .end();
     assertThat(end.confirmed()).isFalse();
     assertThat(end.confirmedBy()).isEmpty();
@@ -196,7 +197,7 @@ class FencerTest {
   void nextLevelIsTriedAfterAFailure() {
     first.faults(BmcFaults.deadOne());
     FenceOutcome end =
-        fence(RecordingListener.request(7, FenceMode.OFF, NONE, LONG, List.of(one), List.of(two))).end();
+        fence(FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of(one), List.of(two))).end();
     assertThat(end.confirmedBy()).containsExactly(two.id());
     assertThat(end.attempts())
         .extracting(a -> a.result().cause())
@@ -206,17 +207,17 @@ class FencerTest {
   @Test
   void aBmcThatComesBackIsTriedAgainUntilTheDeadline() {
     first.faults(BmcFaults.deadOne());
-    RecordingListener listener = fence(RecordingListener.request(7, FenceMode.OFF, NONE, LONG, List.of(one)));
-    await().during(Duration.ofMillis(1300)).until(() -> !listener.finished.isDone());
+    FenceSpy spy = fence(FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of(one)));
+    await().during(Duration.ofMillis(1300)).until(() -> !spy.finished.isDone());
     first.faults(BmcFaults.NONE);
-    assertThat(listener.end().confirmed()).isTrue();
+    assertThat(spy.end().confirmed()).isTrue();
   }
 
   @Test
   void failureSaysWhyPerDevice() {
     first.faults(BmcFaults.of(f -> f.wrongPassword = true));
     FenceOutcome end =
-        fence(RecordingListener.request(7, FenceMode.OFF, NONE, Duration.ofSeconds(4), List.of(one))).end();
+        fence(FenceSpy.request(7, FenceMode.OFF, NONE, Duration.ofSeconds(4), List.of(one))).end();
     assertThat(end.ending()).isEqualTo(Ending.FAILED);
     // The last attempt may have been cut short.
     assertThat(end.summary())
@@ -233,7 +234,7 @@ class FencerTest {
   void onlyPowerCommandsCountAsOffs() {
     first.faults(BmcFaults.answering(Reply.POWER_STATE, IpmiCodes.UNSPECIFIED));
     FenceRequest request =
-        RecordingListener.request(7, FenceMode.OFF, NONE, Duration.ofSeconds(2), List.of(one));
+        FenceSpy.request(7, FenceMode.OFF, NONE, Duration.ofSeconds(2), List.of(one));
     FenceOutcome end = fence(request).end();
     assertThat(end.ending()).isEqualTo(Ending.FAILED);
     assertThat(end.attempts()).hasSizeGreaterThan(3);
@@ -245,7 +246,7 @@ class FencerTest {
   void alreadyOffEndsTheDelay() {
     first.power.powerOff();
     FenceOutcome end =
-        fence(RecordingListener.request(7, FenceMode.OFF, Duration.ofSeconds(20), LONG, List.of(one))).end();
+        fence(FenceSpy.request(7, FenceMode.OFF, Duration.ofSeconds(20), LONG, List.of(one))).end();
     assertThat(end.confirmed()).isTrue();
     assertThat(end.took()).isLessThan(Duration.ofSeconds(10));
     assertThat(end.summary()).contains(FenceFact.OFF_BEFORE);
@@ -254,14 +255,14 @@ class FencerTest {
 
   @Test
   void nothingIsSwitchedDuringTheDelayAndItCanBeCancelled() {
-    RecordingListener listener = new RecordingListener();
+    FenceSpy spy = new FenceSpy();
     FenceHandle handle =
         fencer.fence(
-            RecordingListener.request(7, FenceMode.OFF, Duration.ofSeconds(20), LONG, List.of(one)), listener);
+            FenceSpy.request(7, FenceMode.OFF, Duration.ofSeconds(20), LONG, List.of(one)), spy);
     await().during(Duration.ofMillis(300)).until(() -> first.bmc.powerCommands() == 0);
     assertThat(handle.cancel(Incarnation.UNKNOWN)).isTrue();
-    assertThat(listener.end().ending()).isEqualTo(Ending.CANCELLED);
-    assertThat(listener.off).isNotDone();
+    assertThat(spy.end().ending()).isEqualTo(Ending.CANCELLED);
+    assertThat(spy.off).isNotDone();
     assertThat(handle.cancel(Incarnation.UNKNOWN)).isFalse();
     assertThat(first.power.isOn()).isTrue();
   }
@@ -269,28 +270,28 @@ class FencerTest {
   @Test
   void afterTheDelayCancelComesTooLate() {
     first.faults(BmcFaults.lyingOne());
-    RecordingListener listener = new RecordingListener();
+    FenceSpy spy = new FenceSpy();
     FenceHandle handle =
         fencer.fence(
-            RecordingListener.request(
+            FenceSpy.request(
                 7, FenceMode.OFF, Duration.ofMillis(100), Duration.ofSeconds(3), List.of(one)),
-            listener);
+            spy);
     await().until(() -> first.bmc.powerCommands() == 1);
     assertThat(handle.cancel(Incarnation.UNKNOWN)).isFalse();
-    assertThat(listener.end().ending()).isEqualTo(Ending.CANCELLED);
+    assertThat(spy.end().ending()).isEqualTo(Ending.CANCELLED);
   }
 
   /** The node returned while its BMC was unreachable, and must not be fenced later. */
   @Test
   void cancelDuringAttemptsThatReachNothingEndsThem() {
     first.faults(BmcFaults.deadOne());
-    RecordingListener listener = new RecordingListener();
+    FenceSpy spy = new FenceSpy();
     FenceHandle handle =
-        fencer.fence(RecordingListener.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)), listener);
+        fencer.fence(FenceSpy.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)), spy);
     await().pollDelay(Duration.ofMillis(500)).until(() -> true);
     handle.cancel(Incarnation.UNKNOWN);
 
-    assertThat(listener.end().ending()).isEqualTo(Ending.CANCELLED);
+    assertThat(spy.end().ending()).isEqualTo(Ending.CANCELLED);
     first.faults(BmcFaults.NONE);
     await().during(Duration.ofSeconds(1)).until(() -> first.power.offs() == 0);
   }
@@ -300,14 +301,14 @@ class FencerTest {
   @ValueSource(ints = {1, 2})
   void newRequestIsServedHoweverOftenTheFirstWasWithdrawn(int times) {
     first.faults(BmcFaults.deadOne());
-    FenceRequest request = RecordingListener.request(7, FenceMode.OFF, NONE, LONG, List.of(one));
-    RecordingListener once = new RecordingListener();
+    FenceRequest request = FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of(one));
+    FenceSpy once = new FenceSpy();
     FenceHandle handle = fencer.fence(request, once);
     await().pollDelay(Duration.ofMillis(300)).until(() -> true);
     for (int i = 0; i < times; i++) {
       assertThat(handle.cancel(Incarnation.UNKNOWN)).isEqualTo(i == 0);
     }
-    RecordingListener again = fence(request);
+    FenceSpy again = fence(request);
     assertThat(once.end().ending()).isEqualTo(Ending.CANCELLED);
     first.faults(BmcFaults.NONE);
 
@@ -318,12 +319,12 @@ class FencerTest {
   @Test
   void returnedNodeIsNotPoweredOffWhenItsBmcAnswersAgain() {
     first.faults(BmcFaults.deadOne());
-    FenceRequest request = RecordingListener.request(7, FenceMode.OFF, NONE, LONG, List.of(one));
-    RecordingListener once = new RecordingListener();
+    FenceRequest request = FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of(one));
+    FenceSpy once = new FenceSpy();
     FenceHandle handle = fencer.fence(request, once);
     await().pollDelay(Duration.ofMillis(300)).until(() -> true);
     handle.cancel(Incarnation.UNKNOWN);
-    RecordingListener twice = new RecordingListener();
+    FenceSpy twice = new FenceSpy();
     FenceHandle again = fencer.fence(request, twice);
     again.cancel(Incarnation.UNKNOWN);
     first.faults(BmcFaults.NONE);
@@ -335,9 +336,9 @@ class FencerTest {
 
   @Test
   void sameIncarnationIsMergedAndTheShorterDelayHolds() {
-    RecordingListener patient =
-        fence(RecordingListener.request(7, FenceMode.REBOOT, Duration.ofSeconds(20), LONG, List.of(one)));
-    RecordingListener hasty = fence(RecordingListener.request(7, FenceMode.OFF, NONE, LONG, List.of(one)));
+    FenceSpy patient =
+        fence(FenceSpy.request(7, FenceMode.REBOOT, Duration.ofSeconds(20), LONG, List.of(one)));
+    FenceSpy hasty = fence(FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of(one)));
     assertThat(hasty.end().confirmed()).isTrue();
     assertThat(patient.end().confirmed()).isTrue();
     // OFF takes precedence, so that a caller who requested it never finds the node on.
@@ -348,23 +349,23 @@ class FencerTest {
 
   @Test
   void oneOfTwoMergedRequestsIsWithdrawnAlone() {
-    RecordingListener listener = new RecordingListener();
+    FenceSpy spy = new FenceSpy();
     FenceRequest request =
-        RecordingListener.request(7, FenceMode.OFF, Duration.ofMillis(500), LONG, List.of(one));
-    fencer.fence(request, listener);
-    RecordingListener other = new RecordingListener();
+        FenceSpy.request(7, FenceMode.OFF, Duration.ofMillis(500), LONG, List.of(one));
+    fencer.fence(request, spy);
+    FenceSpy other = new FenceSpy();
     FenceHandle handle = fencer.fence(request, other);
     assertThat(handle.cancel(Incarnation.UNKNOWN)).isTrue();
     assertThat(other.end().ending()).isEqualTo(Ending.CANCELLED);
-    assertThat(listener.end().confirmed()).isTrue();
+    assertThat(spy.end().confirmed()).isTrue();
   }
 
   @Test
   void laterIncarnationTakesOverAndIsProvedByItself() {
     first.faults(BmcFaults.of(f -> f.powerDropDelay = Duration.ofMillis(800)));
-    RecordingListener old = fence(RecordingListener.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)));
+    FenceSpy old = fence(FenceSpy.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)));
     await().until(() -> first.bmc.powerCommands() == 1);
-    RecordingListener young = fence(RecordingListener.request(8, FenceMode.OFF, NONE, LONG, List.of(one)));
+    FenceSpy young = fence(FenceSpy.request(8, FenceMode.OFF, NONE, LONG, List.of(one)));
     assertThat(young.end().confirmed()).isTrue();
     assertThat(young.end().incarnation().number()).isEqualTo(8);
     assertThat(old.end().incarnation().number()).isEqualTo(7);
@@ -374,9 +375,12 @@ class FencerTest {
   @Test
   void earlierIncarnationIsRefused() {
     assertThat(
-            fence(RecordingListener.request(8, FenceMode.REBOOT, NONE, LONG, List.of(one))).end().confirmed())
+            fence(FenceSpy.request(8, FenceMode.REBOOT, NONE, LONG, List.of(one)))
+                .end()
+                .confirmed())
         .isTrue();
-    FenceOutcome stale = fence(RecordingListener.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one))).end();
+    FenceOutcome stale =
+        fence(FenceSpy.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one))).end();
     assertThat(stale.ending()).isEqualTo(Ending.STALE);
     assertThat(first.power.offs()).isEqualTo(1);
   }
@@ -388,12 +392,12 @@ class FencerTest {
       names = {"OFF", "REBOOT"})
   void returnedNodeThatIsPoweredOffIsPoweredOnAgain(FenceMode mode) {
     first.faults(BmcFaults.of(f -> f.powerDropDelay = Duration.ofMillis(800)));
-    RecordingListener listener = new RecordingListener();
-    FenceHandle handle = fencer.fence(RecordingListener.request(7, mode, NONE, LONG, List.of(one)), listener);
+    FenceSpy spy = new FenceSpy();
+    FenceHandle handle = fencer.fence(FenceSpy.request(7, mode, NONE, LONG, List.of(one)), spy);
     await().until(() -> first.bmc.powerCommands() == 1);
     assertThat(handle.cancel(new Incarnation(8))).isFalse();
 
-    FenceOutcome end = listener.end();
+    FenceOutcome end = spy.end();
     assertThat(end.confirmed()).isTrue();
     assertThat(end.incarnation()).as("the life that was heard before").hasToString("8");
     assertThat(end.on()).isEqualTo(OnPhase.DONE);
@@ -404,11 +408,11 @@ class FencerTest {
   @Test
   void nextRequestPowersOnAfterASupersededOne() {
     first.faults(BmcFaults.of(f -> f.powerDropDelay = Duration.ofMillis(800)));
-    fence(RecordingListener.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)));
+    fence(FenceSpy.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)));
     await().until(() -> first.bmc.powerCommands() == 1);
-    RecordingListener next = new RecordingListener();
+    FenceSpy next = new FenceSpy();
     FenceHandle handle =
-        fencer.fence(RecordingListener.request(8, FenceMode.REBOOT, NONE, LONG, List.of(one)), next);
+        fencer.fence(FenceSpy.request(8, FenceMode.REBOOT, NONE, LONG, List.of(one)), next);
     handle.cancel(new Incarnation(8));
 
     assertThat(next.end().ending()).isEqualTo(Ending.CANCELLED);
@@ -419,10 +423,10 @@ class FencerTest {
   @Test
   void offsPerHourAreLimited() {
     for (int i = 1; i <= 3; i++) {
-      FenceRequest request = RecordingListener.request(i, FenceMode.REBOOT, NONE, LONG, List.of(one));
+      FenceRequest request = FenceSpy.request(i, FenceMode.REBOOT, NONE, LONG, List.of(one));
       assertThat(fence(request).end().confirmed()).isTrue();
     }
-    FenceOutcome end = fence(RecordingListener.request(4, FenceMode.REBOOT, NONE, LONG, List.of(one))).end();
+    FenceOutcome end = fence(FenceSpy.request(4, FenceMode.REBOOT, NONE, LONG, List.of(one))).end();
     assertThat(end.ending()).isEqualTo(Ending.LIMITED);
     assertThat(first.power.offs()).isEqualTo(3);
   }
@@ -432,7 +436,7 @@ class FencerTest {
   void fenceWaitsForItsTurnIfTheDeviceDidNotAnswerAtFirst() {
     first.faults(BmcFaults.deadOne());
     Duration hour = Duration.ofHours(1);
-    RecordingListener listener = new RecordingListener();
+    FenceSpy spy = new FenceSpy();
     FenceHandle handle =
         fencer.fence(
             new FenceRequest(
@@ -444,19 +448,19 @@ class FencerTest {
                 new Turns(hour, hour, hour, Turns.PROMPT),
                 LONG,
                 "a test"),
-            listener);
+            spy);
     await().during(Turns.PROMPT).until(() -> first.power.offs() == 0);
     first.faults(BmcFaults.NONE);
     await().during(Duration.ofSeconds(1)).until(() -> first.bmc.powerCommands() == 0);
 
     assertThat(handle.cancel(new Incarnation(7))).isTrue();
-    assertThat(listener.end().ending()).isEqualTo(Ending.CANCELLED);
+    assertThat(spy.end().ending()).isEqualTo(Ending.CANCELLED);
     assertThat(first.power.offs()).isZero();
   }
 
   @Test
   void noDeviceMeansNoFence() {
-    FenceOutcome end = fence(RecordingListener.request(7, FenceMode.OFF, NONE, LONG, List.of())).end();
+    FenceOutcome end = fence(FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of())).end();
     assertThat(end.ending()).isEqualTo(Ending.FAILED);
     assertThat(end.summary()).contains("no fence device");
   }
@@ -464,8 +468,8 @@ class FencerTest {
   @Test
   void oneSlowTargetDoesNotHoldUpAnother() {
     first.faults(BmcFaults.deadOne());
-    RecordingListener slow = fence(RecordingListener.request(7, FenceMode.OFF, NONE, LONG, List.of(one)));
-    RecordingListener quick = new RecordingListener();
+    FenceSpy slow = fence(FenceSpy.request(7, FenceMode.OFF, NONE, LONG, List.of(one)));
+    FenceSpy quick = new FenceSpy();
     fencer.fence(
         new FenceRequest(
             new NodeName("carol"),

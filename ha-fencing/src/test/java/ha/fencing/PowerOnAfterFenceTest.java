@@ -44,19 +44,19 @@ class PowerOnAfterFenceTest {
 
   @Test
   void failedOnPhaseIsReportedAndNotFatal() {
-    RecordingListener listener = losingItsBmcWhenOff(Duration.ofSeconds(5));
-    assertThat(listener.end().confirmed()).isTrue();
-    assertThat(listener.end().on()).isEqualTo(OnPhase.FAILED);
+    FenceSpy spy = losingItsBmcWhenOff(Duration.ofSeconds(5));
+    assertThat(spy.end().confirmed()).isTrue();
+    assertThat(spy.end().on()).isEqualTo(OnPhase.FAILED);
   }
 
   /** The BMC is unreachable for longer than the timeout of one attempt. */
   @Test
   void switchingOnIsRepeatedForAsLongAsTheFenceMayLast() {
-    RecordingListener listener = losingItsBmcWhenOff(LONG);
-    listener.off.join();
-    await().during(Duration.ofSeconds(4)).until(() -> !listener.finished.isDone());
+    FenceSpy spy = losingItsBmcWhenOff(LONG);
+    spy.off.join();
+    await().during(Duration.ofSeconds(4)).until(() -> !spy.finished.isDone());
     rig.faults(BmcFaults.NONE);
-    assertThat(listener.end().on()).isEqualTo(OnPhase.DONE);
+    assertThat(spy.end().on()).isEqualTo(OnPhase.DONE);
     assertThat(rig.power.isOn()).isTrue();
   }
 
@@ -64,10 +64,10 @@ class PowerOnAfterFenceTest {
   @Test
   void deviceActionAfterTheDeadlineIsNoticed() {
     rig.faults(BmcFaults.of(f -> f.powerDropDelay = Duration.ofSeconds(4)));
-    RecordingListener listener = new RecordingListener();
+    FenceSpy spy = new FenceSpy();
     Duration tooShort = Duration.ofMillis(3500);
-    fencer.fence(RecordingListener.request(7, FenceMode.REBOOT, NONE, tooShort, List.of(one)), listener);
-    assertThat(listener.end().confirmed()).isTrue();
+    fencer.fence(FenceSpy.request(7, FenceMode.REBOOT, NONE, tooShort, List.of(one)), spy);
+    assertThat(spy.end().confirmed()).isTrue();
     int offs = rig.power.offs();
     await().during(Duration.ofSeconds(4)).until(() -> rig.power.isOn() && rig.power.offs() == offs);
   }
@@ -76,33 +76,33 @@ class PowerOnAfterFenceTest {
   @Test
   void anOrderThatWasWithdrawnTooLateIsNotRepeated() {
     rig.faults(BmcFaults.lyingOne());
-    RecordingListener listener = new RecordingListener();
+    FenceSpy spy = new FenceSpy();
     FenceHandle handle =
-        fencer.fence(RecordingListener.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)), listener);
+        fencer.fence(FenceSpy.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)), spy);
     await().until(() -> rig.bmc.powerCommands() == 1);
     handle.cancel(new Incarnation(8));
 
-    assertThat(listener.end().ending()).isEqualTo(Ending.CANCELLED);
+    assertThat(spy.end().ending()).isEqualTo(Ending.CANCELLED);
     rig.faults(BmcFaults.NONE);
     await().during(Duration.ofSeconds(1)).until(() -> rig.power.offs() == 0);
   }
 
-  private RecordingListener losingItsBmcWhenOff(Duration timeout) {
-    RecordingListener listener = new RecordingListener();
+  private FenceSpy losingItsBmcWhenOff(Duration timeout) {
+    FenceSpy spy = new FenceSpy();
     fencer.fence(
-        RecordingListener.request(7, FenceMode.REBOOT, NONE, timeout, List.of(one)),
+        FenceSpy.request(7, FenceMode.REBOOT, NONE, timeout, List.of(one)),
         new FenceProgress() {
           @Override
           public void offConfirmed(FenceOutcome soFar) {
             rig.faults(BmcFaults.deadOne());
-            listener.offConfirmed(soFar);
+            spy.offConfirmed(soFar);
           }
 
           @Override
           public void finished(FenceOutcome outcome) {
-            listener.finished(outcome);
+            spy.finished(outcome);
           }
         });
-    return listener;
+    return spy;
   }
 }

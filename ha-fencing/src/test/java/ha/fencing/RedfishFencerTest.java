@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Complete fences over Redfish. */
 class RedfishFencerTest extends RedfishFixture {
   private final Fencer fencer = new Fencer(FencerSettings.DEFAULT, (_, _) -> {});
-  private final RecordingListener listener = new RecordingListener();
+  private final FenceSpy spy = new FenceSpy();
 
   @AfterEach
   void stop() {
@@ -23,14 +23,14 @@ class RedfishFencerTest extends RedfishFixture {
   }
 
   private FenceHandle fence(FenceMode mode, Duration timeout) {
-    return fencer.fence(RecordingListener.request(7, mode, Duration.ZERO, timeout, List.of(device())), listener);
+    return fencer.fence(FenceSpy.request(7, mode, Duration.ZERO, timeout, List.of(device())), spy);
   }
 
   @Test
   void aRebootEndsWithThePowerOn() {
     enable(RedfishQuirk.REFUSES_EARLY_POWER_ON);
     fence(FenceMode.REBOOT, LONG);
-    assertThat(listener.end().confirmed()).isTrue();
+    assertThat(spy.end().confirmed()).isTrue();
     assertThat(bmc.commands()).containsExactly("ForceOff", "On", "On");
     assertThat(power.isOn()).isTrue();
   }
@@ -39,7 +39,7 @@ class RedfishFencerTest extends RedfishFixture {
   void aCommandThatActsAfterTheTimeoutIsNoticed() {
     bmc.behavior.powerOffDelay = SHORT;
     fence(FenceMode.OFF, SHORT);
-    assertThat(listener.end().confirmed()).isTrue();
+    assertThat(spy.end().confirmed()).isTrue();
     assertThat(power.isOn()).isFalse();
   }
 
@@ -51,7 +51,7 @@ class RedfishFencerTest extends RedfishFixture {
     await().atMost(LONG).until(() -> bmc.requests() > before);
     handle.cancel(new Incarnation(8));
     bmc.behavior.responseTime = Duration.ZERO;
-    assertThat(listener.end().ending()).isEqualTo(FenceOutcome.Ending.CANCELLED);
+    assertThat(spy.end().ending()).isEqualTo(FenceOutcome.Ending.CANCELLED);
     await().during(Duration.ofSeconds(2)).until(() -> bmc.commands().isEmpty());
   }
 }

@@ -98,7 +98,12 @@ final class VirtualFencer {
   }
 
   void request(
-      long number, long incarnation, FenceMode mode, Duration delay, Turns turns, String... levels) {
+      long number,
+      long incarnation,
+      FenceMode mode,
+      Duration delay,
+      Turns turns,
+      String... levels) {
     List<List<FenceDevice>> devices = new ArrayList<>();
     for (String level : levels) {
       devices.add(List.of(level.split(" ")).stream().map(this::device).toList());

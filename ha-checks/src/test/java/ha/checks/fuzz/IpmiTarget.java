@@ -3,10 +3,10 @@ package ha.checks.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.fencing.ipmi.wire.CipherSuite;
-import ha.fencing.ipmi.wire.IpmiCodes;
-import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.fencing.ipmi.wire.Handshake;
+import ha.fencing.ipmi.wire.IpmiCodes;
 import ha.fencing.ipmi.wire.Message;
+import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.fencing.ipmi.wire.SessionCipher;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,8 @@ final class IpmiTarget implements FuzzTarget {
   public boolean accepts(byte[] input) {
     boolean sealed = Tagged.tag(input, 2) == 1;
     byte[] body = Tagged.body(input);
-    Optional<RmcpPacket> frame = RmcpPacket.parse(sealed ? cipher.seal(IpmiCodes.IPMI, 4, 1, body) : body);
+    Optional<RmcpPacket> frame =
+        RmcpPacket.parse(sealed ? cipher.seal(IpmiCodes.IPMI, 4, 1, body) : body);
     return switch (frame.orElse(null)) {
       case null -> false;
       case RmcpPacket.Ping _, RmcpPacket.Pong _ -> true;

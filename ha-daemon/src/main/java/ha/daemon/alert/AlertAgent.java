@@ -119,7 +119,8 @@ final class AlertAgent implements Transport {
   }
 
   /** Runs date(1), because the format uses its syntax. */
-  private String timestamp(Instant at, Duration timeout) throws DeliveryException, InterruptedException {
+  private String timestamp(Instant at, Duration timeout)
+      throws DeliveryException, InterruptedException {
     String moment =
         String.format(Locale.ROOT, "--date=@%d.%09d", at.getEpochSecond(), at.getNano());
     return programs

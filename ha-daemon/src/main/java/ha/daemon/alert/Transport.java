@@ -11,7 +11,8 @@ import java.time.Duration;
 /** Delivers messages to a recipient. Thread-safe and blocking. */
 interface Transport {
   /** Returns after the recipient has accepted the message. */
-  void deliver(AlertMessage message, Duration timeout) throws DeliveryException, InterruptedException;
+  void deliver(AlertMessage message, Duration timeout)
+      throws DeliveryException, InterruptedException;
 
   /** False if these alerts have to be split over several messages. */
   default boolean fits(AlertMessage message) {

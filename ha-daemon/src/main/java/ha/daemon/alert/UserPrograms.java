@@ -66,7 +66,8 @@ record UserPrograms(String user, Commands commands) {
     try {
       return FileOwner.processUser() == 0;
     } catch (IOException e) {
-      throw DeliveryException.unreached("cannot determine the user of the daemon: " + e.getMessage());
+      throw DeliveryException.unreached(
+          "cannot determine the user of the daemon: " + e.getMessage());
     }
   }
 

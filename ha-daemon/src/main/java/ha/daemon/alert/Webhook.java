@@ -155,13 +155,16 @@ final class Webhook implements Transport {
       try {
         response = await(connection());
       } catch (SocketTimeoutException | TimeoutException e) {
-        throw DeliveryException.unreached(target + " did not respond within " + Durations.text(timeout));
+        throw DeliveryException.unreached(
+            target + " did not respond within " + Durations.text(timeout));
       } catch (UnknownHostException e) {
         String name = proxy.map(via -> "proxy " + via).orElse(target);
         throw DeliveryException.unreached("cannot resolve the host name of " + name);
       } catch (IOException e) {
         // Some servers close the connection on a request that they dislike.
-        throw connected ? DeliveryException.refused(describe(e)) : DeliveryException.unreached(describe(e));
+        throw connected
+            ? DeliveryException.refused(describe(e))
+            : DeliveryException.unreached(describe(e));
       }
       if (response.status() / 100 != 2) {
         String why = target + " returned HTTP status " + response.status() + formatHint;

@@ -1,7 +1,7 @@
 package ha.daemon.core;
 
-import ha.membership.ledger.PersistentState;
 import ha.membership.ledger.LogEntry;
+import ha.membership.ledger.PersistentState;
 import ha.model.definition.Definitions;
 import ha.model.json.Json;
 import ha.model.ledger.ClusterRecord;

@@ -177,9 +177,7 @@ public final class NodeCore {
     wall = wallClock;
     out.clear();
     WitnessFilter.admitted(event, agreement).ifPresent(this::handle);
-    handover
-        .consider(fences.targetsOfLeader(), false, controller, now)
-        .ifPresent(this::agreement);
+    handover.consider(fences.targetsOfLeader(), false, controller, now).ifPresent(this::agreement);
     confirmations.record(controller).ifPresent(this::agreement);
     fences.keepOff(controller.record(), confirmations, out);
     fences.changed().ifPresent(this::agreement);
@@ -383,7 +381,8 @@ public final class NodeCore {
   }
 
   private Now moment() {
-    return new Now(now, wall, agreement.mayAct(now), agreement.hasPromised(), agreement.restarting());
+    return new Now(
+        now, wall, agreement.mayAct(now), agreement.hasPromised(), agreement.restarting());
   }
 
   private void controller(ControllerEvent event) {

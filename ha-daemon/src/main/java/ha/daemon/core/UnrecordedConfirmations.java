@@ -29,7 +29,8 @@ final class UnrecordedConfirmations {
   private Term appendedIn = Term.NONE;
 
   /** Keeps the confirmation, and returns it as an event for the agreement. */
-  AgreementEvent add(ApiEffect.ConfirmNodeOff e, AgreementView view, ClusterRecord record, Instant at) {
+  AgreementEvent add(
+      ApiEffect.ConfirmNodeOff e, AgreementView view, ClusterRecord record, Instant at) {
     Incarnation off = QuorumText.latestIncarnation(e.node(), view, record);
     pending.put(
         e.node(), new LedgerEntry.FenceConfirmed(at, e.node(), off, "", e.author(), e.reason()));

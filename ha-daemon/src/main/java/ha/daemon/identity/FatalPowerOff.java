@@ -34,7 +34,8 @@ public record FatalPowerOff(
         .flatMap(note ->
             note.order()
                 .map(order ->
-                    new FatalPowerOff(sender, order.target(), end.life(), note.at(), wasAlone(end))));
+                    new FatalPowerOff(
+                        sender, order.target(), end.life(), note.at(), wasAlone(end))));
   }
 
   private static boolean wasAlone(FormerEnd end) {

@@ -42,7 +42,8 @@ final class QuartzClock implements AutoCloseable {
       scheduler = new StdSchedulerFactory(settings).getScheduler();
       scheduler.start();
     } catch (SchedulerException e) {
-      throw new StartupException("cannot start the scheduler for time-based rules: " + e.getMessage());
+      throw new StartupException(
+          "cannot start the scheduler for time-based rules: " + e.getMessage());
     }
   }
 

@@ -180,7 +180,8 @@ class WebhookFormatTest {
     try (StandInService service = new StandInService(WebhookFormat.TEAMS)) {
       assertThat(failure(service, 400, "", "").fault()).isEqualTo(DeliveryException.Fault.MESSAGE);
       assertThat(failure(service, 500, "", "").fault()).isEqualTo(DeliveryException.Fault.UNKNOWN);
-      assertThat(failure(service, 401, "", "").fault()).isEqualTo(DeliveryException.Fault.RECIPIENT);
+      assertThat(failure(service, 401, "", "").fault())
+          .isEqualTo(DeliveryException.Fault.RECIPIENT);
       assertThat(failure(service, 429, "2.5", "").retryAfter()).contains(Duration.ofSeconds(3));
       assertThat(failure(service, 429, "soon", "").retryAfter()).isEmpty();
       assertThat(failure(service, 200, "", "Microsoft Teams endpoint returned HTTP error 413"))
@@ -188,7 +189,8 @@ class WebhookFormatTest {
     }
   }
 
-  private DeliveryException failure(StandInService service, int status, String retryAfter, String body) {
+  private DeliveryException failure(
+      StandInService service, int status, String retryAfter, String body) {
     service.forced = new StandInService.Response(status, retryAfter, body);
     return catchThrowableOfType(
         DeliveryException.class, () -> webhook(service, "format: teams").deliver(TEST, TIMEOUT));

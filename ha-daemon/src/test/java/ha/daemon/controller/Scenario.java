@@ -92,7 +92,8 @@ final class Scenario {
       case "reborn" ->
           step(
               words[1],
-              new AgreementEffect.NewIncarnation(cluster.incarnation(new NodeName(words[1])), "lost"));
+              new AgreementEffect.NewIncarnation(
+                  cluster.incarnation(new NodeName(words[1])), "lost"));
       case "leave" -> leave(words[1]);
       case "run" -> cluster.pass(time(rest));
       case "clock" -> cluster.setClock(time(rest)); // clock -1h
@@ -100,7 +101,8 @@ final class Scenario {
       case "lift" -> commit(new LedgerEntry.OverrideLifted(wall(), rest, "root", ""));
       case "cleanup" -> cleanup(new ResourceId(words[1]));
       case "exits" -> exits(words);
-      case "timeout" -> cluster.exits.put(rest, ConnectedControllers.TIMES_OUT); // timeout stop web on bob
+      case "timeout" ->
+          cluster.exits.put(rest, ConnectedControllers.TIMES_OUT); // timeout stop web on bob
       case "mended" -> cluster.exits.clear();
       case "during" -> during(rest.split(": ", 2));
       case "ahead" -> cluster.ahead.put(new NodeName(words[1]), time(words[2]));
@@ -338,7 +340,8 @@ final class Scenario {
     Incarnation incarnation = cluster.incarnation(node);
     commit(
         off
-            ? new LedgerEntry.FenceConfirmed(wall(), node, incarnation, "pdu", "cluster", "read back")
+            ? new LedgerEntry.FenceConfirmed(
+                wall(), node, incarnation, "pdu", "cluster", "read back")
             : new LedgerEntry.NodeLeft(wall(), node, incarnation));
   }
 

@@ -16,8 +16,8 @@ import ha.membership.agreement.AgreementEvent;
 import ha.membership.agreement.Build;
 import ha.membership.agreement.PeerMessage;
 import ha.membership.ledger.DiskWrite;
-import ha.membership.ledger.PersistentState;
 import ha.membership.ledger.Electorate;
+import ha.membership.ledger.PersistentState;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -83,7 +83,8 @@ final class Bus {
   Bus(String yaml, List<NodeName> names) {
     definitions = known(yaml).orElseThrow();
     this.yaml = yaml;
-    names.forEach(name -> boot(name, new Incarnation(1), PersistentState.fresh(new Incarnation(1))));
+    names.forEach(
+        name -> boot(name, new Incarnation(1), PersistentState.fresh(new Incarnation(1))));
   }
 
   /** Starts a daemon, replacing the previous one. */

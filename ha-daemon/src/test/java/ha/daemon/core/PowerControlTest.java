@@ -308,7 +308,8 @@ final class PowerControlTest {
             Position.START, new LedgerEntry.FenceConfirmed(NOW, BOB, LIFE, "", "root@alice", "x"));
     List<CoreEffect> out = new ArrayList<>();
     var restore = new AgreementEffect.RestorePeer(BOB, LIFE, List.of());
-    assertThat(new OpenFences().restore(restore, new PeerFencing(Optional.empty(), record, NOW), out))
+    assertThat(
+            new OpenFences().restore(restore, new PeerFencing(Optional.empty(), record, NOW), out))
         .contains(new AgreementEvent.PowerRestored(BOB, false));
     assertThat(out).isEmpty();
   }

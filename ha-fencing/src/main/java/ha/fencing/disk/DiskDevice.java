@@ -96,7 +96,8 @@ final class DiskDevice implements FenceDevice {
     } catch (Refused e) {
       return e.result;
     } catch (IOException e) {
-      Cause nothingDone = e instanceof UnusableDiskException ? Cause.BAD_CONFIGURATION : Cause.UNREACHABLE;
+      Cause nothingDone =
+          e instanceof UnusableDiskException ? Cause.BAD_CONFIGURATION : Cause.UNREACHABLE;
       return FenceResult.failed(written.getAsBoolean() ? Cause.FAILED : nothingDone, text(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

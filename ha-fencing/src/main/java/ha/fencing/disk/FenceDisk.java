@@ -141,7 +141,8 @@ public final class FenceDisk implements AutoCloseable {
                         + " "
                         + node));
     if (!found.node().equals(node)) {
-      throw new UnusableDiskException("the slot of " + node + " on " + path + " is " + found.node() + "'s");
+      throw new UnusableDiskException(
+          "the slot of " + node + " on " + path + " is " + found.node() + "'s");
     }
     return found;
   }

@@ -107,7 +107,8 @@ final class BmcLink implements AutoCloseable {
    * @param accept extracts the response from a frame, if the frame matches
    * @throws IpmiFailure on a timeout, at the deadline, or if the socket is unusable
    */
-  <T> T exchange(Supplier<byte[]> message, Function<RmcpPacket, Optional<T>> accept) throws IpmiFailure {
+  <T> T exchange(Supplier<byte[]> message, Function<RmcpPacket, Optional<T>> accept)
+      throws IpmiFailure {
     Duration limit = patience;
     try {
       return exchange(message, accept, deadline, limit);

@@ -4,11 +4,11 @@ import ha.fencing.device.Cause;
 import ha.fencing.device.Secret;
 import ha.fencing.ipmi.wire.Bytes;
 import ha.fencing.ipmi.wire.CipherSuite;
-import ha.fencing.ipmi.wire.IpmiCodes;
-import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.fencing.ipmi.wire.Handshake;
+import ha.fencing.ipmi.wire.IpmiCodes;
 import ha.fencing.ipmi.wire.Privilege;
 import ha.fencing.ipmi.wire.Rakp;
+import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.fencing.ipmi.wire.SessionCipher;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -210,7 +210,8 @@ final class IpmiLogin {
     if (answer[1] != 0) {
       IpmiFailure failure = refused(Bytes.int8(answer, 1));
       boolean forgotten =
-          type != IpmiCodes.OPEN_SESSION_REQUEST && failure.remedy() == IpmiFailure.Recovery.RESTART;
+          type != IpmiCodes.OPEN_SESSION_REQUEST
+              && failure.remedy() == IpmiFailure.Recovery.RESTART;
       throw forgotten ? failure : failure.asRefusal();
     }
     return answer;

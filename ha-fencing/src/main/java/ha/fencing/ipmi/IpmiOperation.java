@@ -7,9 +7,9 @@ import ha.fencing.device.PowerState;
 import ha.fencing.device.Secret;
 import ha.fencing.ipmi.wire.Bytes;
 import ha.fencing.ipmi.wire.IpmiCodes;
-import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.fencing.ipmi.wire.Message;
 import ha.fencing.ipmi.wire.Privilege;
+import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.model.Durations;
 import ha.model.Turns;
 import java.time.Duration;
@@ -103,7 +103,8 @@ final class IpmiOperation implements AutoCloseable {
    * even with a wrong password.
    */
   Optional<byte[]> systemGuid() {
-    Message request = Message.request(IpmiCodes.APPLICATION, IpmiCodes.GET_SYSTEM_GUID, 1, Bytes.of());
+    Message request =
+        Message.request(IpmiCodes.APPLICATION, IpmiCodes.GET_SYSTEM_GUID, 1, Bytes.of());
     try {
       Message answer =
           link.exchange(

@@ -37,7 +37,8 @@ final class IpmiSensors {
   private static Optional<SensorState> state(IpmiSession session, SensorRecord sensor)
       throws IpmiFailure {
     Message response =
-        session.askOnce(sensor.lun(), IpmiCodes.SENSOR, IpmiCodes.GET_SENSOR_READING, sensor.number());
+        session.askOnce(
+            sensor.lun(), IpmiCodes.SENSOR, IpmiCodes.GET_SENSOR_READING, sensor.number());
     return switch (response.completion()) {
       case IpmiCodes.OK -> SensorBits.decode(sensor, response.responseData());
       case IpmiCodes.NOT_PRESENT -> Optional.empty();

@@ -4,8 +4,8 @@ import ha.fencing.device.Cause;
 import ha.fencing.ipmi.wire.Bytes;
 import ha.fencing.ipmi.wire.CipherSuite;
 import ha.fencing.ipmi.wire.IpmiCodes;
-import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.fencing.ipmi.wire.Message;
+import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.fencing.ipmi.wire.SequenceWindow;
 import ha.fencing.ipmi.wire.SessionCipher;
 import java.time.Duration;
@@ -99,7 +99,8 @@ final class IpmiSession {
    * @return the completion code; only a power reading shows whether the command took effect
    */
   int powerUp() throws IpmiFailure {
-    int code = askOnce(0, IpmiCodes.CHASSIS, IpmiCodes.CHASSIS_CONTROL, IpmiCodes.POWER_UP).completion();
+    int code =
+        askOnce(0, IpmiCodes.CHASSIS, IpmiCodes.CHASSIS_CONTROL, IpmiCodes.POWER_UP).completion();
     if (code == IpmiCodes.INSUFFICIENT_PRIVILEGE) {
       throw refused(IpmiCodes.CHASSIS_CONTROL, code);
     }
@@ -206,14 +207,17 @@ final class IpmiSession {
   }
 
   private static boolean busy(int code) {
-    return code == IpmiCodes.NODE_BUSY || code == IpmiCodes.COMMAND_TIMEOUT || code == IpmiCodes.INITIALIZING;
+    return code == IpmiCodes.NODE_BUSY
+        || code == IpmiCodes.COMMAND_TIMEOUT
+        || code == IpmiCodes.INITIALIZING;
   }
 
   private static IpmiFailure refused(int command, int code) {
     String text = "command 0x%02x failed with completion code 0x%02x".formatted(command, code);
     boolean denied =
         command == IpmiCodes.SET_SESSION_PRIVILEGE
-            && (code == IpmiCodes.PRIVILEGE_NOT_AVAILABLE || code == IpmiCodes.PRIVILEGE_EXCEEDS_LIMIT);
+            && (code == IpmiCodes.PRIVILEGE_NOT_AVAILABLE
+                || code == IpmiCodes.PRIVILEGE_EXCEEDS_LIMIT);
     return denied || code == IpmiCodes.INSUFFICIENT_PRIVILEGE
         ? IpmiFailure.ended(
             Cause.PRIVILEGE, text + ": the account needs operator privilege to control the power")

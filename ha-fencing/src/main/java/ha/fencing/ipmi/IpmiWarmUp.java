@@ -34,7 +34,8 @@ public final class IpmiWarmUp {
     FenceResult result = FenceResult.failed(Cause.TIMEOUT, "no time");
     try (Secret password = Secret.of(random);
         Secret kg = Secret.none()) {
-      for (CipherSuitePolicy choice : new CipherSuitePolicy[] {CipherSuitePolicy.ONLY_3, CipherSuitePolicy.ONLY_17}) {
+      for (CipherSuitePolicy choice :
+          new CipherSuitePolicy[] {CipherSuitePolicy.ONLY_3, CipherSuitePolicy.ONLY_17}) {
         BmcUser user = new BmcUser("warm-up", random, Privilege.OPERATOR);
         try (SimulatedBmc bmc = SimulatedBmc.of(new MemoryPower(true), user).start()) {
           IpmiSettings settings =
@@ -44,7 +45,9 @@ public final class IpmiWarmUp {
           try (BmcLink link = new BmcLink(address, deadline, settings.connectTimeout());
               IpmiOperation operation =
                   new IpmiOperation(
-                      link, new IpmiLogin(link, new Bmc(), settings, password, kg), Duration.ZERO)) {
+                      link,
+                      new IpmiLogin(link, new Bmc(), settings, password, kg),
+                      Duration.ZERO)) {
             result = operation.off(() -> true);
           }
         }

@@ -90,7 +90,9 @@ final class SdrCache {
   private void reserve(IpmiSession session) throws IpmiFailure {
     Message response = session.askOnce(0, IpmiCodes.STORAGE, IpmiCodes.RESERVE_SDR_REPOSITORY);
     reservation =
-        response.completion() == IpmiCodes.INVALID_COMMAND ? 0 : Bytes.int16(require(response, 2), 0);
+        response.completion() == IpmiCodes.INVALID_COMMAND
+            ? 0
+            : Bytes.int16(require(response, 2), 0);
   }
 
   private static byte[] require(Message response, int length) throws IpmiFailure {

@@ -52,7 +52,13 @@ class BmcQuirksTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {IpmiCodes.NOT_IN_THIS_STATE, IpmiCodes.OK, IpmiCodes.UNSPECIFIED, IpmiCodes.NODE_BUSY})
+  @ValueSource(
+      ints = {
+        IpmiCodes.NOT_IN_THIS_STATE,
+        IpmiCodes.OK,
+        IpmiCodes.UNSPECIFIED,
+        IpmiCodes.NODE_BUSY
+      })
   void powerUpThatIsRefusedOrForgottenIsRepeated(int code) {
     rig.power.powerOff();
     rig.bmc.refuseUps(1, code);

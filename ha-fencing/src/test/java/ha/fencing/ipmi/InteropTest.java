@@ -152,7 +152,8 @@ class InteropTest {
       assertThat(device.on(Rig.TARGET, soon()).cause()).isEqualTo(Cause.ON_CONFIRMED);
       assertThat(device.status(Rig.TARGET, soon()).power()).isEqualTo(PowerState.ON);
       assertThat(device.status(Rig.TARGET, soon()).detail()).contains("suite 3");
-      assertThat(rig.device(settings.with(CipherSuitePolicy.ONLY_17)).off(Rig.TARGET, soon()).cause())
+      assertThat(
+              rig.device(settings.with(CipherSuitePolicy.ONLY_17)).off(Rig.TARGET, soon()).cause())
           .isEqualTo(Cause.CIPHER);
     }
   }

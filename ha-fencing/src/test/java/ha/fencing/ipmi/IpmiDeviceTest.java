@@ -88,7 +88,8 @@ class IpmiDeviceTest {
   void noCommonSuiteIsSaid() {
     rig.faults(BmcFaults.of(f -> f.suites = Set.of(CipherSuite.SUITE_3)));
     FenceResult result =
-        rig.device(rig.settings("admin").with(CipherSuitePolicy.ONLY_17)).off(Rig.TARGET, seconds(20));
+        rig.device(rig.settings("admin").with(CipherSuitePolicy.ONLY_17))
+            .off(Rig.TARGET, seconds(20));
     assertThat(result.cause()).isEqualTo(Cause.CIPHER);
     assertThat(rig.power.isOn()).isTrue();
   }

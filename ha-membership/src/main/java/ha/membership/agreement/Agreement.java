@@ -1,7 +1,9 @@
 package ha.membership.agreement;
 
-import ha.membership.ledger.PersistentState;
+import ha.membership.agreement.FailureDetector.Peer;
+import ha.membership.agreement.PeerMessage.Outcast;
 import ha.membership.ledger.MembershipRecord;
+import ha.membership.ledger.PersistentState;
 import ha.model.Durations;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
@@ -230,8 +232,7 @@ public final class Agreement {
         state.disk.persisted(done.ticket());
         state.role.acknowledge();
       }
-      case AgreementEvent.PersistFailed failed ->
-          state.disk.failed(failed.ticket(), failed.cause());
+      case AgreementEvent.PersistFailed e -> state.disk.failed(e.ticket(), e.cause());
       case AgreementEvent.Append append -> append(append);
       case AgreementEvent.FenceConfirmed confirmed -> state.twoNodes.fenceConfirmed(confirmed);
       case AgreementEvent.FenceFailed failed -> state.twoNodes.fenceFailed(failed);
@@ -244,9 +245,8 @@ public final class Agreement {
         state.power.underWay(under.nodes());
       }
       case AgreementEvent.ClaimChanged changed -> state.fencingPriority = changed.claim();
-      case AgreementEvent.SettingsChanged changed -> state.detectionChange.apply(changed.settings());
-      case AgreementEvent.RecordWritten written ->
-          state.log.compact(written.index(), written.term(), written.state());
+      case AgreementEvent.SettingsChanged e -> state.detectionChange.apply(e.settings());
+      case AgreementEvent.RecordWritten e -> state.log.compact(e.index(), e.term(), e.state());
       case AgreementEvent.LeaveRequested ignored -> state.shutdown.request();
       case AgreementEvent.Condemned condemned -> state.awaitingFence.begin(condemned.reason());
       case AgreementEvent.LeadAloneOrdered ordered -> {
@@ -276,7 +276,7 @@ public final class Agreement {
   private void received(AgreementEvent.PeerSaid said) {
     NodeName from = said.from();
     Incarnation life = said.incarnation();
-    FailureDetector.Peer peer = state.detector.of(from);
+    Peer peer = state.detector.of(from);
     if (state.awaitingFence.isSilent()
         || from.equals(state.self)
         || state.grace.excludes(from, life)) {
@@ -286,7 +286,7 @@ public final class Agreement {
     if (newest.newerThan(life)) {
       // The message is delayed, or the sender lost its incarnation number when its disk was
       // replaced.
-      state.send(from, new PeerMessage.Outcast(life, Standing.LOST, newest));
+      state.send(from, new Outcast(life, Standing.LOST, newest));
       return;
     }
     if (hasEnded(from, life)) {
@@ -302,7 +302,7 @@ public final class Agreement {
   /** Rejects an incarnation that has ended according to the log or a local fence result. */
   private boolean hasEnded(NodeName from, Incarnation life) {
     if (state.twoNodes.confirmedOff(from, life) && !state.unsafe(Unsafe.WELCOME_THE_DEAD)) {
-      state.send(from, new PeerMessage.Outcast(life, Standing.FENCED, state.latestIncarnation(from)));
+      state.send(from, new Outcast(life, Standing.FENCED, state.latestIncarnation(from)));
       return true;
     }
     return hasEnded(from, life, state.log.committedMembership());
@@ -316,18 +316,18 @@ public final class Agreement {
         || state.unsafe(Unsafe.WELCOME_THE_DEAD)) {
       return false;
     }
-    state.send(from, new PeerMessage.Outcast(life, known.standing(), state.latestIncarnation(from)));
+    state.send(from, new Outcast(life, known.standing(), state.latestIncarnation(from)));
     return true;
   }
 
-  private void message(NodeName from, Incarnation life, FailureDetector.Peer peer, PeerMessage message) {
+  private void message(NodeName from, Incarnation life, Peer peer, PeerMessage message) {
     switch (message) {
       case PeerMessage.Beat beat -> beat(from, life, peer, beat);
       case PeerMessage.Propose propose -> state.role.proposed(from, life, propose);
       case PeerMessage.Append append -> state.role.append(from, life, append);
       case PeerMessage.Install install -> state.role.install(from, life, install);
       case PeerMessage.Fetch fetch -> CatchUp.answer(state, from, life, fetch);
-      case PeerMessage.Outcast outcast -> outcast(from, outcast);
+      case Outcast outcast -> outcast(from, outcast);
       case PeerMessage.Farewell farewell -> state.shutdown.farewell(farewell);
       case PeerMessage.Noticed noticed -> state.gaps.reported(noticed);
       case PeerMessage.TakeOver takeOver -> state.election.nominated(takeOver);
@@ -351,7 +351,7 @@ public final class Agreement {
     }
   }
 
-  private void beat(NodeName from, Incarnation life, FailureDetector.Peer peer, PeerMessage.Beat beat) {
+  private void beat(NodeName from, Incarnation life, Peer peer, PeerMessage.Beat beat) {
     if (!state.detector.heard(peer, beat)) {
       return;
     }
@@ -391,7 +391,7 @@ public final class Agreement {
     }
   }
 
-  private void outcast(NodeName from, PeerMessage.Outcast outcast) {
+  private void outcast(NodeName from, Outcast outcast) {
     if (!outcast.incarnation().equals(state.incarnation) || state.needsNewIncarnation) {
       return;
     }
@@ -446,7 +446,7 @@ public final class Agreement {
   private void noteLost() {
     for (var life : state.log.tailMembership().lives().entrySet()) {
       NodeName node = life.getKey();
-      FailureDetector.Peer peer = state.detector.of(node);
+      Peer peer = state.detector.of(node);
       boolean member =
           life.getValue().standing() == Standing.MEMBER
               && life.getValue().incarnation().equals(peer.incarnation);
@@ -463,7 +463,7 @@ public final class Agreement {
     TermRole role = state.role;
     List<AgreementView.PeerView> peers = new ArrayList<>();
     for (NodeName node : state.others()) {
-      FailureDetector.Peer peer = state.detector.of(node);
+      Peer peer = state.detector.of(node);
       boolean heard = state.detector.isHeard(node);
       PeerMessage.Role theirs = peer.beat == null ? PeerMessage.Role.FREE : peer.beat.role();
       peers.add(

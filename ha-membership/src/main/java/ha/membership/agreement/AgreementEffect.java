@@ -30,8 +30,7 @@ public sealed interface AgreementEffect {
    * @param to the recipient; empty for all other configured nodes
    * @param life the sender's incarnation
    */
-  record Beat(Optional<NodeName> to, Incarnation life, PeerMessage.Beat message)
-      implements Io {
+  record Beat(Optional<NodeName> to, Incarnation life, PeerMessage.Beat message) implements Io {
     /** Whether {@code node}, which must not be the sender, is a recipient. */
     public boolean isFor(NodeName node) {
       return to.map(node::equals).orElse(true);
@@ -91,7 +90,8 @@ public sealed interface AgreementEffect {
    *
    * @param format the cluster's format, which all members support
    */
-  record Leading(Term term, SortedMap<NodeName, Member> members, int format) implements Notification {
+  record Leading(Term term, SortedMap<NodeName, Member> members, int format)
+      implements Notification {
     public Leading {
       members = FixedMap.copyOf(members);
     }

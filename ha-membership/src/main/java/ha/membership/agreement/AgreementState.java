@@ -1,10 +1,10 @@
 package ha.membership.agreement;
 
-import ha.membership.ledger.PersistentState;
 import ha.membership.ledger.Electorate;
 import ha.membership.ledger.LogEntry;
 import ha.membership.ledger.MembershipRecord;
 import ha.membership.ledger.Meta;
+import ha.membership.ledger.PersistentState;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
@@ -213,7 +213,8 @@ final class AgreementState {
       return true;
     }
     for (Electorate electorate : electorates()) {
-      if (!electorate.hasQuorum(present, node -> node.equals(self) && twoNodes.mayBeAlone(electorate))) {
+      if (!electorate.hasQuorum(
+          present, node -> node.equals(self) && twoNodes.mayBeAlone(electorate))) {
         return false;
       }
     }

@@ -88,8 +88,7 @@ final class CatchUp {
   private boolean isTrusted(PeerMessage.Fetched answer) {
     ReplicatedLog log = state.log;
     boolean back =
-        !taken
-            && answer.snapshot().filter(s -> s.position().index() <= log.commit()).isPresent();
+        !taken && answer.snapshot().filter(s -> s.position().index() <= log.commit()).isPresent();
     return !(back && state.electorate().isWitness(source))
         && answer.doubted().stream().allMatch(log::has);
   }

@@ -84,7 +84,9 @@ final class CleanShutdown {
     for (var member : leaderTerm.members().entrySet()) {
       NodeName node = member.getKey();
       Incarnation incarnation = member.getValue();
-      if (!node.equals(state.self) && state.twoNodes.announcedShutdown(node, incarnation) && isUnrecorded(node, incarnation)) {
+      if (!node.equals(state.self)
+          && state.twoNodes.announcedShutdown(node, incarnation)
+          && isUnrecorded(node, incarnation)) {
         entries.add(new LedgerEntry.NodeLeft(state.wall, node, incarnation));
       }
     }

@@ -111,7 +111,8 @@ final class DetectionChange {
                 one.entry() instanceof LedgerEntry.DefinitionsApplied next
                     ? state.config.leases().apply(next.yaml()).stream()
                     : Stream.empty());
-    return Stream.of(Stream.of(configured.lease()), pendingTimeouts().map(DetectionBounds::leaseOf), applied)
+    return Stream.of(
+            Stream.of(configured.lease()), pendingTimeouts().map(DetectionBounds::leaseOf), applied)
         .flatMap(leases -> leases)
         .max(Comparator.naturalOrder())
         .orElseThrow();
@@ -128,7 +129,8 @@ final class DetectionChange {
     ClusterSettings settings = state.settings;
     // The leader is the first to know of a commit, so its own pending entries leave no doubt.
     boolean led = state.log.tailMembership().leader().equals(Optional.of(state.self));
-    boolean expects = !led && settings.range().leaveChoice() && pendingTimeouts().findAny().isPresent();
+    boolean expects =
+        !led && settings.range().leaveChoice() && pendingTimeouts().findAny().isPresent();
     if (!behind && !expects) {
       return Duration.ZERO;
     }

@@ -327,7 +327,8 @@ final class Election {
         beat.term().equals(state.role.term())
             && beat.personal().filter(said -> said.misses().contains(leader)).isPresent();
     return state.detector.of(leader).incarnation.equals(beat.leaderIncarnation())
-        && (state.detector.gone(leader) == FailureDetector.DownEvidence.POWER || (missed && state.detector.lost(leader)));
+        && (state.detector.gone(leader) == FailureDetector.DownEvidence.POWER
+            || (missed && state.detector.lost(leader)));
   }
 
   /**
@@ -343,7 +344,8 @@ final class Election {
     SortedMap<NodeName, Incarnation> sparing =
         clique(
             candidates,
-            node -> !membership.isOneOf(node, state.detector.of(node).incarnation, Standing.MEMBER));
+            node ->
+                !membership.isOneOf(node, state.detector.of(node).incarnation, Standing.MEMBER));
     return state.hasQuorum(sparing.keySet()) ? sparing : clique(candidates, _ -> false);
   }
 

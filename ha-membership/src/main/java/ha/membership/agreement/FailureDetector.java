@@ -56,7 +56,9 @@ final class FailureDetector {
     /** When two-way contact was last established. */
     @Nullable MonoTime togetherSince;
 
-    /** The send time of the latest heartbeat that the peer echoed, plus {@link Hubs#idleInterval}. */
+    /**
+     * The send time of the latest heartbeat that the peer echoed, plus {@link Hubs#idleInterval}.
+     */
     @Nullable MonoTime anchor;
 
     /** The newest anchor, kept after a pause: two nodes count their fence turns from it. */
@@ -344,7 +346,8 @@ final class FailureDetector {
     }
     Peer peer = of(node);
     boolean unable = alive(node) && peer.beat != null && !peer.beat.able();
-    boolean begins = peer.beganAt != null && !state.hasElapsed(peer.beganAt, state.settings.detection());
+    boolean begins =
+        peer.beganAt != null && !state.hasElapsed(peer.beganAt, state.settings.detection());
     return unable || isGone(peer) || (canJudge(node) && !begins);
   }
 

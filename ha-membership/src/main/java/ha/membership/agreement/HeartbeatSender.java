@@ -72,7 +72,9 @@ final class HeartbeatSender {
     sent.put(
         seq,
         new Sent(
-            state.now, state.role.isBound() ? state.role.term() : Term.NONE, state.settings.lease()));
+            state.now,
+            state.role.isBound() ? state.role.term() : Term.NONE,
+            state.settings.lease()));
     Duration old = state.settings.detection().plus(state.settings.detection());
     while (state.now.since(sent.firstEntry().getValue().at).compareTo(old) > 0) {
       sent.pollFirstEntry();

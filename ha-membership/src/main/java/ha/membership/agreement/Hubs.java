@@ -71,7 +71,8 @@ final class Hubs {
       contentAt = state.now;
     }
     int place = inLine.indexOf(state.self);
-    overdue = place > 0 && state.hasElapsed(contentAt, state.settings.detection().multipliedBy(place));
+    overdue =
+        place > 0 && state.hasElapsed(contentAt, state.settings.detection().multipliedBy(place));
   }
 
   private boolean proposes(NodeName node) {

@@ -398,8 +398,7 @@ final class LeaderTerm {
   }
 
   private void openTerm() {
-    List<Pending> ready =
-        pending.stream().filter(one -> one.index <= state.log.commit()).toList();
+    List<Pending> ready = pending.stream().filter(one -> one.index <= state.log.commit()).toList();
     pending.removeAll(ready);
     ready.forEach(one -> state.out.add(new AgreementEffect.AppendDone(one.token)));
   }

@@ -53,7 +53,9 @@ final class PeerPower {
    * may still be a member, and a leader with a hanging disk must be able to fence it.
    */
   void underWay(Set<NodeName> nodes) {
-    note(nodes.stream().map(n -> new NodeIncarnation(n, state.latestIncarnation(n))).toList(), () -> {});
+    note(
+        nodes.stream().map(n -> new NodeIncarnation(n, state.latestIncarnation(n))).toList(),
+        () -> {});
   }
 
   private void note(List<NodeIncarnation> targets, Runnable then) {
@@ -145,8 +147,7 @@ final class PeerPower {
       left.remove(peer);
       left.add(peer);
       state.out.add(
-          new AgreementEffect.RestorePeer(
-              peer.node(), peer.incarnation(), state.log.pending()));
+          new AgreementEffect.RestorePeer(peer.node(), peer.incarnation(), state.log.pending()));
     });
   }
 

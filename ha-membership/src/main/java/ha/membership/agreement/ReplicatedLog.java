@@ -1,11 +1,11 @@
 package ha.membership.agreement;
 
 import ha.membership.ledger.DiskWrite;
-import ha.membership.ledger.PersistentState;
 import ha.membership.ledger.Electorate;
 import ha.membership.ledger.LedgerSnapshot;
 import ha.membership.ledger.LogEntry;
 import ha.membership.ledger.MembershipRecord;
+import ha.membership.ledger.PersistentState;
 import ha.membership.ledger.Survivor;
 import ha.model.Term;
 import ha.model.ledger.LedgerEntry;

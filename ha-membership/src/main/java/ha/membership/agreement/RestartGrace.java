@@ -65,7 +65,10 @@ final class RestartGrace {
     peer.portClosed = true;
     MonoTime heardAt = peer.heardAt;
     ClosedPort port = closed.get(node);
-    if (port == null && heardAt != null && isRecent(heardAt) && !state.twoNodes.isKnownEnded(node)) {
+    if (port == null
+        && heardAt != null
+        && isRecent(heardAt)
+        && !state.twoNodes.isKnownEnded(node)) {
       Duration period =
           policy
               .filter(_ -> state.log.committedMembership().format() >= Build.SINGLE_FAILURES)
@@ -212,7 +215,8 @@ final class RestartGrace {
 
   /** Whether the peer leaves the first turn of rank 2 unused. */
   boolean isSpareTurnFree(NodeName node) {
-    return lends(state.log.committedMembership()) && state.detectionChange.extraFenceDelay(node).isZero();
+    return lends(state.log.committedMembership())
+        && state.detectionChange.extraFenceDelay(node).isZero();
   }
 
   private boolean lends(MembershipRecord log) {

@@ -69,8 +69,8 @@ final class RoleAnnouncer {
   /** Why this node may not act, for the log. */
   String waitsFor() {
     return transition()
-        .orElseGet(
-            () -> state.role.why() + state.election.waitReason().map(w -> "; " + w.text()).orElse(""));
+        .orElseGet(() ->
+            state.role.why() + state.election.waitReason().map(w -> "; " + w.text()).orElse(""));
   }
 
   /** Why this node may not act. */

@@ -60,8 +60,7 @@ final class SurvivorQuorum {
         .filter(_ -> state.settings.lastMan())
         .filter(s ->
             forced.isPresent()
-                || (s.incarnation().equals(state.incarnation)
-                    && state.log.survivors().size() == 1))
+                || (s.incarnation().equals(state.incarnation) && state.log.survivors().size() == 1))
         .isPresent();
   }
 
@@ -108,7 +107,9 @@ final class SurvivorQuorum {
     }
     forced =
         forced.filter(f ->
-            !state.role.open() && !state.detector.isHeard(peer) && !state.hasElapsed(f.at(), FORCE_TIMEOUT));
+            !state.role.open()
+                && !state.detector.isHeard(peer)
+                && !state.hasElapsed(f.at(), FORCE_TIMEOUT));
     MembershipRecord committed = state.log.committedMembership();
     LeaderTerm term = state.leaderTerm;
     if (state.role.open() && state.role.members().containsKey(peer)) {

@@ -147,7 +147,8 @@ final class TakeoverRight {
           "The takeover window of %s has ended. This node resumes the writes to %s alone."
               .formatted(peer, Phrases.list(volumes));
       volumes.addAll(state.meta.writtenAlone());
-      state.saveMeta(state.meta.withWrittenAlone(List.copyOf(volumes)), () -> state.logMessage(text));
+      state.saveMeta(
+          state.meta.withWrittenAlone(List.copyOf(volumes)), () -> state.logMessage(text));
     }
   }
 
@@ -155,13 +156,17 @@ final class TakeoverRight {
   void powerChecked(AgreementEvent.PeerPowerChecked answer) {
     NodeName peer = answer.node();
     Optional<NodeName> lost =
-        state.twoNodes.companion().filter(node -> !state.twoNodes.announcedShutdown(node, state.latestIncarnation(node)));
+        state
+            .twoNodes
+            .companion()
+            .filter(node -> !state.twoNodes.announcedShutdown(node, state.latestIncarnation(node)));
     if (isExpired()
         && answer.power() == AgreementEvent.PeerPowerChecked.Power.OFF
         && lost.equals(Optional.of(peer))) {
       powerOnRequested = true;
       state.out.add(
-          new AgreementEffect.RestorePeer(peer, state.latestIncarnation(peer), state.log.pending()));
+          new AgreementEffect.RestorePeer(
+              peer, state.latestIncarnation(peer), state.log.pending()));
     }
   }
 

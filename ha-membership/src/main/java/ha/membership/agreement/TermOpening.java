@@ -63,7 +63,10 @@ final class TermOpening {
    * @param successor the incarnation that has joined in its place
    */
   static LedgerEntry.NodeLost lost(
-      AgreementState state, NodeName node, Incarnation incarnation, Optional<Incarnation> successor) {
+      AgreementState state,
+      NodeName node,
+      Incarnation incarnation,
+      Optional<Incarnation> successor) {
     FailureDetector.Peer peer = state.detector.of(node);
     NodeLoss.Cause cause = successor.isPresent() ? NodeLoss.Cause.RESTARTED : cause(state, node);
     Optional<Instant> lastHeartbeat =

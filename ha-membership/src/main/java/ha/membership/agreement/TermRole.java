@@ -210,7 +210,8 @@ final class TermRole {
   /** When the last lease expires that this node granted to a node outside {@code taking}. */
   private MonoTime leasesOfOthers(SortedMap<NodeName, Incarnation> taking) {
     MonoTime end = state.now;
-    Predicate<NodeName> isOut = node -> !taking.containsKey(node) && !state.twoNodes.isKnownEnded(node);
+    Predicate<NodeName> isOut =
+        node -> !taking.containsKey(node) && !state.twoNodes.isKnownEnded(node);
     if (state.log.tailMembership().members().keySet().stream().anyMatch(isOut)) {
       // A previous incarnation of this node may also have granted a lease.
       end = end.max(state.incarnationStart.plus(state.detectionChange.formerLease()));

@@ -101,7 +101,8 @@ final class TwoNodeQuorum {
     }
   }
 
-  private record PendingFence(NodeName node, Incarnation incarnation, Duration delay, boolean readsOff) {}
+  private record PendingFence(
+      NodeName node, Incarnation incarnation, Duration delay, boolean readsOff) {}
 
   TwoNodeQuorum(AgreementState state) {
     this.state = state;
@@ -200,7 +201,8 @@ final class TwoNodeQuorum {
     if (!left.node().equals(state.self)
         && before.isOneOf(state.self, state.incarnation, Standing.MEMBER)) {
       over.put(
-          left.node(), new EndEvidence(left.incarnation(), true, true, "", "cluster", CLEAN_SHUTDOWN));
+          left.node(),
+          new EndEvidence(left.incarnation(), true, true, "", "cluster", CLEAN_SHUTDOWN));
     }
   }
 
@@ -236,7 +238,8 @@ final class TwoNodeQuorum {
       state.lastManCheck.verified();
     }
     over.put(
-        node, new EndEvidence(event.incarnation(), false, false, event.device(), event.author(), how));
+        node,
+        new EndEvidence(event.incarnation(), false, false, event.device(), event.author(), how));
     if (!state.detector.of(node).incarnation.newerThan(event.incarnation())) {
       state.detector.of(node).forget();
     }
@@ -316,7 +319,10 @@ final class TwoNodeQuorum {
     NodeName node = peer.get();
     Incarnation incarnation = state.latestIncarnation(node);
     boolean silent = state.detector.lost(node);
-    if (silent && companions.contains(node) && announcedShutdown(node, incarnation) && !hasEnded(node)) {
+    if (silent
+        && companions.contains(node)
+        && announcedShutdown(node, incarnation)
+        && !hasEnded(node)) {
       over.put(node, new EndEvidence(incarnation, true, false, "", "cluster", CLEAN_SHUTDOWN));
     }
     // A configuration change can reduce the voters to two during an open term.
@@ -357,7 +363,14 @@ final class TwoNodeQuorum {
         order == null ? known.how() : known.how() + "; quorum was forced: " + order.reason();
     LastMan last =
         new LastMan(
-            state.wall, node, incarnation, known.left(), known.device(), known.author(), how, atLeast);
+            state.wall,
+            node,
+            incarnation,
+            known.left(),
+            known.device(),
+            known.author(),
+            how,
+            atLeast);
     state.logMessage("This node continues without " + node + " (last man standing): " + how + ".");
     state.saveMeta(state.meta.withLastMan(Optional.of(last)), () -> {});
   }

@@ -272,8 +272,7 @@ public final class LedgerStore implements AutoCloseable {
     if (index <= held.index()) {
       return;
     }
-    List<LogEntry> rest =
-        stored.entries().stream().filter(entry -> entry.index() > index).toList();
+    List<LogEntry> rest = stored.entries().stream().filter(entry -> entry.index() > index).toList();
     begin(snapshot, rest, Math.max(index, stored.commit()));
   }
 

@@ -54,7 +54,8 @@ public record MembershipRecord(
       case LedgerEntry.TermBegan began -> began(began);
       case LedgerEntry.NodeLeft left -> withStatus(left.node(), left.incarnation(), Standing.LEFT);
       case LedgerEntry.NodeLost lost -> withStatus(lost.node(), lost.incarnation(), Standing.LOST);
-      case LedgerEntry.FenceConfirmed off -> withStatus(off.node(), off.incarnation(), Standing.FENCED);
+      case LedgerEntry.FenceConfirmed off ->
+          withStatus(off.node(), off.incarnation(), Standing.FENCED);
       case LedgerEntry.DefinitionsApplied applied -> {
         Optional<Electorate> read = reader.read(applied.yaml());
         yield read.isEmpty() || read.equals(electorate)
@@ -106,7 +107,8 @@ public record MembershipRecord(
     SortedMap<NodeName, MemberStatus> next = new TreeMap<>(lives);
     began
         .members()
-        .forEach((node, incarnation) -> next.put(node, new MemberStatus(incarnation, Standing.MEMBER)));
+        .forEach(
+            (node, incarnation) -> next.put(node, new MemberStatus(incarnation, Standing.MEMBER)));
     return new MembershipRecord(
         began.term(),
         Optional.of(began.leader()),

@@ -14,7 +14,8 @@ import java.util.Optional;
  * @param entries the contiguous entries after the snapshot
  * @param commit the highest index known to be committed; at least the snapshot's index
  */
-public record PersistentState(Meta meta, LedgerSnapshot snapshot, List<LogEntry> entries, long commit) {
+public record PersistentState(
+    Meta meta, LedgerSnapshot snapshot, List<LogEntry> entries, long commit) {
   public PersistentState {
     entries = List.copyOf(entries);
   }

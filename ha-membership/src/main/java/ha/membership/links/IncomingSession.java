@@ -66,7 +66,8 @@ final class IncomingSession {
   int open(byte[] datagram, int length, byte[] plain) {
     BigEndian.putLong(nonce, 4, BigEndian.longAt(datagram, PacketFormat.COUNTER));
     try {
-      cipher.init(Cipher.DECRYPT_MODE, key, new GCMParameterSpec(PacketFormat.TAG * Byte.SIZE, nonce));
+      cipher.init(
+          Cipher.DECRYPT_MODE, key, new GCMParameterSpec(PacketFormat.TAG * Byte.SIZE, nonce));
       cipher.updateAAD(datagram, 0, PacketFormat.HEADER);
       return cipher.doFinal(datagram, PacketFormat.HEADER, length - PacketFormat.HEADER, plain, 0);
     } catch (GeneralSecurityException e) {

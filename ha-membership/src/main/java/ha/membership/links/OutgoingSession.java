@@ -95,7 +95,8 @@ final class OutgoingSession {
     BigEndian.putLong(nonce, 4, number);
     out[PacketFormat.HEADER] = type;
     try {
-      cipher.init(Cipher.ENCRYPT_MODE, with, new GCMParameterSpec(PacketFormat.TAG * Byte.SIZE, nonce));
+      cipher.init(
+          Cipher.ENCRYPT_MODE, with, new GCMParameterSpec(PacketFormat.TAG * Byte.SIZE, nonce));
       cipher.updateAAD(out, 0, PacketFormat.HEADER);
       int done = cipher.update(out, PacketFormat.HEADER, 1, out, PacketFormat.HEADER);
       int at = PacketFormat.HEADER + done;

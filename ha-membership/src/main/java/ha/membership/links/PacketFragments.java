@@ -73,7 +73,8 @@ final class PacketFragments {
     long counter = piece.getLong();
     int total = piece.getInt();
     int begin = piece.getInt();
-    boolean fits = total <= PacketFormat.MAX_LENGTH && begin >= 0 && begin <= total - piece.remaining();
+    boolean fits =
+        total <= PacketFormat.MAX_LENGTH && begin >= 0 && begin <= total - piece.remaining();
     if (counter >= own || !fits) {
       return Optional.empty();
     }

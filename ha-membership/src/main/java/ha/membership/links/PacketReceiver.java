@@ -287,7 +287,8 @@ final class PacketReceiver {
       return;
     }
     if (plain[0] == PacketFormat.PING) {
-      wire.sender().send(PacketFormat.PONG, Arrays.copyOfRange(plain, 1, datagram.length), peer, path);
+      wire.sender()
+          .send(PacketFormat.PONG, Arrays.copyOfRange(plain, 1, datagram.length), peer, path);
     } else {
       path.ponged(BigEndian.longAt(plain, 1), datagram.now);
     }
@@ -430,7 +431,8 @@ final class PacketReceiver {
         new Hello(
             cluster, self, answer, challenge, hello.challenge(), datagram.session.salt, Salt.NONE);
     wire.sender()
-        .send(null, PacketFormat.HELLO, reply.encode(), datagram.link().channel(), datagram.source());
+        .send(
+            null, PacketFormat.HELLO, reply.encode(), datagram.link().channel(), datagram.source());
   }
 
   private void duplicateName(Opened datagram, Hello hello) {

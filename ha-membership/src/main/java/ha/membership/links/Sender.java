@@ -129,7 +129,13 @@ final class Sender {
 
   private void seal(@Nullable PairSecret pair, byte type, byte[] body, int offset, int length) {
     int sealedLength =
-        session.seal(type == PacketFormat.KEY_ANNOUNCEMENT ? null : pair, type, body, offset, length, sealed);
+        session.seal(
+            type == PacketFormat.KEY_ANNOUNCEMENT ? null : pair,
+            type,
+            body,
+            offset,
+            length,
+            sealed);
     packet.clear();
     packet.put(sealed, 0, sealedLength).flip();
   }

@@ -3,14 +3,14 @@
  *
  * <p>{@link ha.membership.links.Links} is the entry point, and there are two layers below it.
  * {@code Wire} carries single packets. It encrypts and decrypts them, drops duplicates and replays,
- * and monitors the links. Heartbeats use it directly. {@code JGroupsChannel} runs JGroups on top of it to
- * retransmit and fragment all other messages.
+ * and monitors the links. Heartbeats use it directly. {@code JGroupsChannel} runs JGroups on top of
+ * it to retransmit and fragment all other messages.
  *
  * <p>Each process generates a random salt at startup, and derives its session key from the salt and
  * the cluster key. Packets have a sequence number and are encrypted with AES-256-GCM (see {@code
- * PacketFormat} for the layout). A session is accepted only after it has returned a random challenge,
- * which traffic recorded from an earlier process cannot do. Each sequence number is accepted once,
- * which drops both replays and the copies from other links.
+ * PacketFormat} for the layout). A session is accepted only after it has returned a random
+ * challenge, which traffic recorded from an earlier process cannot do. Each sequence number is
+ * accepted once, which drops both replays and the copies from other links.
  *
  * <p>The cluster key alone would let any node impersonate another. Each node therefore also has its
  * own key, and the session key of two such nodes includes their {@code PairSecret}. {@code

@@ -2,8 +2,8 @@ package ha.membership.agreement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.membership.ledger.PersistentState;
 import ha.membership.ledger.MembershipRecord;
+import ha.membership.ledger.PersistentState;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.json.Json;
@@ -149,7 +149,12 @@ final class FormatNegotiationTest {
             World.reader(),
             _ -> Optional.empty());
     Agreement fresh =
-        new Agreement(config, incarnation, PersistentState.fresh(incarnation), World::report, new MonoTime(0));
+        new Agreement(
+            config,
+            incarnation,
+            PersistentState.fresh(incarnation),
+            World::report,
+            new MonoTime(0));
     PeerMessage beat =
         fresh.step(new AgreementEvent.Tick(), new MonoTime(1), World.EPOCH).stream()
             .filter(AgreementEffect.Beat.class::isInstance)

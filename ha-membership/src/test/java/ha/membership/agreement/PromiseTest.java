@@ -3,11 +3,11 @@ package ha.membership.agreement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.membership.ledger.DiskWrite;
-import ha.membership.ledger.PersistentState;
 import ha.membership.ledger.LedgerSnapshot;
 import ha.membership.ledger.LogEntry;
 import ha.membership.ledger.MembershipRecord;
 import ha.membership.ledger.Meta;
+import ha.membership.ledger.PersistentState;
 import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;

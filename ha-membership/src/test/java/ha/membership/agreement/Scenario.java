@@ -226,7 +226,8 @@ final class Scenario {
   private void confirm(Host told, Host off) {
     Incarnation incarnation =
         off.running() ? off.incarnation() : new Incarnation(world.wall().toEpochMilli());
-    told.event(new AgreementEvent.FenceConfirmed(off.name, incarnation, "", "root", "looked at it"));
+    told.event(
+        new AgreementEvent.FenceConfirmed(off.name, incarnation, "", "root", "looked at it"));
   }
 
   /**

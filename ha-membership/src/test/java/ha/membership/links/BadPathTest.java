@@ -133,8 +133,12 @@ class BadPathTest {
         TestNode b = open("b", "a", toA)) {
       await().atMost(SOON).until(() -> a.hears("b") && b.hears("a"));
       toB.get(1).cut(true);
-      await().atMost(SOON).until(() -> ways(a).equals(List.of(Direction.BOTH, Direction.ONLY_THEIRS)));
-      await().atMost(SOON).until(() -> ways(b).equals(List.of(Direction.BOTH, Direction.ONLY_OURS)));
+      await()
+          .atMost(SOON)
+          .until(() -> ways(a).equals(List.of(Direction.BOTH, Direction.ONLY_THEIRS)));
+      await()
+          .atMost(SOON)
+          .until(() -> ways(b).equals(List.of(Direction.BOTH, Direction.ONLY_OURS)));
       toB.get(1).cut(false);
       await().atMost(SOON).until(() -> ways(a).equals(List.of(Direction.BOTH, Direction.BOTH)));
       await().atMost(SOON).until(() -> ways(b).equals(List.of(Direction.BOTH, Direction.BOTH)));
@@ -147,7 +151,9 @@ class BadPathTest {
     toB.forEach(relay -> relay.cut(true));
     try (TestNode a = open("a", "b", toB)) {
       try (TestNode b = open("b", "a", toA)) {
-        await().atMost(SOON).until(() -> ways(a).equals(List.of(Direction.ONLY_THEIRS, Direction.ONLY_THEIRS)));
+        await()
+            .atMost(SOON)
+            .until(() -> ways(a).equals(List.of(Direction.ONLY_THEIRS, Direction.ONLY_THEIRS)));
         assertThat(a.hears("b")).isFalse();
         assertThat(b.hears("a")).isFalse();
       }

@@ -40,7 +40,8 @@ class HaTransportTest implements WireEvents {
     LinksConfig config = TestNode.config("test", "a", nodes, TestNode.keys(1));
     PeerIdentity witness = identity("w");
     try (Wire wire = Wire.open(config, self, TestNode.THREADS, this);
-        JGroupsChannel stack = new JGroupsChannel(config, wire, self, TestNode.THREADS, this::received)) {
+        JGroupsChannel stack =
+            new JGroupsChannel(config, wire, self, TestNode.THREADS, this::received)) {
       stack.start();
       Peer peer = Objects.requireNonNull(wire.peers().get(witness.name()));
       IncomingSession.Id id = new IncomingSession.Id(Salt.draw(), 0, PacketFormat.BY_KEYLESS, null);

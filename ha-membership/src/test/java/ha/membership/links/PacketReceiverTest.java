@@ -1,5 +1,7 @@
 package ha.membership.links;
 
+import static ha.membership.links.PacketFormat.HELLO;
+import static ha.membership.links.PacketFormat.putHeader;
 import static ha.membership.links.TestPackets.encrypt;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -103,7 +105,7 @@ class PacketReceiverTest implements WireEvents {
     Salt challenge = peerB().challenge(now);
     Hello hello =
         new Hello("test", peer, false, Salt.draw(), challenge, wire().sender().salt(), Salt.NONE);
-    take(sealed, seal(PacketFormat.HELLO, hello.encode()));
+    take(sealed, seal(HELLO, hello.encode()));
     assertThat(peerB().identity()).isEqualTo(peer);
   }
 
@@ -117,7 +119,7 @@ class PacketReceiverTest implements WireEvents {
             new Hello("test", peer, true, Salt.draw(), Salt.draw(), ours, ours),
             new Hello("test", peer, true, Salt.draw(), challenge, Salt.draw(), ours),
             new Hello("other", peer, true, Salt.draw(), challenge, ours, ours))) {
-      take(sealed, seal(PacketFormat.HELLO, hello.encode()));
+      take(sealed, seal(HELLO, hello.encode()));
       assertThat(peerB().identity()).isNull();
     }
     take(sealed, seal(PacketFormat.BEAT, new byte[5]));
@@ -143,7 +145,7 @@ class PacketReceiverTest implements WireEvents {
       byte[] hello =
           new Hello("test", identity, false, challenge, echo, wire().sender().salt(), Salt.NONE)
               .encode();
-      take(sealed, own.seal(pairOf("b"), PacketFormat.HELLO, hello, 0, hello.length, sealed));
+      take(sealed, own.seal(pairOf("b"), HELLO, hello, 0, hello.length, sealed));
       return identity.equals(peerB().identity());
     }
   }
@@ -236,7 +238,7 @@ class PacketReceiverTest implements WireEvents {
     PeerIdentity other = PeerIdentity.draw(peer.name(), new Incarnation(incarnation));
     byte[] hello =
         new Hello("test", other, true, Salt.draw(), Salt.NONE, Salt.NONE, Salt.NONE).encode();
-    take(sealed, sessionOf("b").seal(pairOf("b"), PacketFormat.HELLO, hello, 0, hello.length, sealed));
+    take(sealed, sessionOf("b").seal(pairOf("b"), HELLO, hello, 0, hello.length, sealed));
     beatAfter(900);
     assertThat(duplicates).hasValue(0);
     beatAfter(200);
@@ -267,7 +269,7 @@ class PacketReceiverTest implements WireEvents {
     wire().receiver().keys(next);
     // The key ID is public, so the holder of the old key can put the new ID in the header.
     Salt salt = session.salt();
-    PacketFormat.putHeader(sealed, PacketFormat.FOR_PAIR, next.sealing().id, peerB().tag, salt, 1000);
+    putHeader(sealed, PacketFormat.FOR_PAIR, next.sealing().id, peerB().tag, salt, 1000);
     take(
         sealed,
         encrypt(sealed, pairOf("b").sealing(keys.sealing(), salt), PacketFormat.BEAT, new byte[5]));
@@ -322,7 +324,7 @@ class PacketReceiverTest implements WireEvents {
                   wire().sender().salt(),
                   Salt.NONE)
               .encode();
-      take(sealed, its.seal(pairOf("w"), PacketFormat.HELLO, hello, 0, hello.length, sealed));
+      take(sealed, its.seal(pairOf("w"), HELLO, hello, 0, hello.length, sealed));
       assertThat(named.identity()).isEqualTo(claimed.equals(own) ? own : null);
     }
   }
@@ -351,8 +353,8 @@ class PacketReceiverTest implements WireEvents {
                 Salt.NONE)
             .encode();
     Salt salt = Salt.draw();
-    PacketFormat.putHeader(sealed, (byte) 0, keys.sealing().id, PacketFormat.clusterTag("test"), salt, 0);
-    take(sealed, encrypt(sealed, keys.sealing().session(salt), PacketFormat.HELLO, hello));
+    putHeader(sealed, (byte) 0, keys.sealing().id, PacketFormat.clusterTag("test"), salt, 0);
+    take(sealed, encrypt(sealed, keys.sealing().session(salt), HELLO, hello));
   }
 
   @Test
@@ -361,7 +363,7 @@ class PacketReceiverTest implements WireEvents {
     now += 11_000_000_000L;
     Hello hello =
         new Hello("test", peer, true, Salt.draw(), challenge, wire().sender().salt(), Salt.NONE);
-    take(sealed, seal(PacketFormat.HELLO, hello.encode()));
+    take(sealed, seal(HELLO, hello.encode()));
     assertThat(peerB().identity()).isNull();
   }
 
@@ -409,7 +411,7 @@ class PacketReceiverTest implements WireEvents {
       byte type = (byte) random.nextInt(8);
       byte[] body = new byte[random.nextInt(150)];
       random.nextBytes(body);
-      if (type == PacketFormat.HELLO) {
+      if (type == HELLO) {
         body = Arrays.copyOf(hello, random.nextInt(hello.length + 5));
         for (int flips = random.nextInt(4); flips > 0 && body.length > 0; flips--) {
           body[random.nextInt(body.length)] = (byte) random.nextInt();
@@ -442,7 +444,7 @@ class PacketReceiverTest implements WireEvents {
     int sent = 5000;
     for (int i = 0; i < sent; i++) {
       byte[] datagram = new byte[100];
-      PacketFormat.putHeader(
+      putHeader(
           datagram,
           PacketFormat.FOR_ALL,
           keys.sealing().id,
@@ -458,7 +460,7 @@ class PacketReceiverTest implements WireEvents {
     prove();
     for (int i = 0; i < sent; i++) {
       byte[] datagram = new byte[100];
-      PacketFormat.putHeader(
+      putHeader(
           datagram,
           PacketFormat.FOR_ALL,
           keys.sealing().id,

@@ -47,8 +47,7 @@ class StreamTest {
   }
 
   private void toOutbox(byte[] frame) {
-    if (StreamFrame.decode(frame, 0, frame.length).orElseThrow()
-        instanceof StreamFrame.Ack taken) {
+    if (StreamFrame.decode(frame, 0, frame.length).orElseThrow() instanceof StreamFrame.Ack taken) {
       outbox.taken(taken, now);
     }
   }

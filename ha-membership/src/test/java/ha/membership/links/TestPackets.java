@@ -17,6 +17,7 @@ final class TestPackets {
     cipher.init(Cipher.ENCRYPT_MODE, key, new GCMParameterSpec(128, nonce));
     cipher.updateAAD(packet, 0, PacketFormat.HEADER);
     byte[] plain = ByteBuffer.allocate(1 + body.length).put(type).put(body).array();
-    return PacketFormat.HEADER + cipher.doFinal(plain, 0, plain.length, packet, PacketFormat.HEADER);
+    return PacketFormat.HEADER
+        + cipher.doFinal(plain, 0, plain.length, packet, PacketFormat.HEADER);
   }
 }

@@ -33,7 +33,9 @@ public final class CollectiveActions {
       }
       case BUNDLE -> {
         milestones(graph, r, r.promotable);
-        r.children.stream().filter(Resource::isPrimitive).forEach(part -> StartActions.of(graph, part));
+        r.children.stream()
+            .filter(Resource::isPrimitive)
+            .forEach(part -> StartActions.of(graph, part));
         copies(graph, r, "container");
         BundleActions.order(graph, r);
       }

@@ -238,7 +238,10 @@ final class DecisionExplainer {
           "remove 'maintenance: true' from 'cluster'");
     }
     for (NodeName node : d.activeOn()) {
-      if (known.attributes(node).getOrDefault(NodeStateExplainer.MAINTENANCE, "false").equals("true")) {
+      if (known
+          .attributes(node)
+          .getOrDefault(NodeStateExplainer.MAINTENANCE, "false")
+          .equals("true")) {
         Cause cause = nodes.cause(new Unavailable(node, Because.MAINTENANCE));
         return new Cause(node + " is in maintenance: " + text, cause.position(), cause.remedies());
       }

@@ -177,7 +177,11 @@ public final class RemoteOrderings {
     Flag[] flags =
         anew ? new Flag[] {Flag.NEEDS_FIRST, Flag.THEN_TOO} : new Flag[] {Flag.NEEDS_FIRST};
     graph.order(
-        StartActions.of(graph, connection), action, connection.id.value(), connection.position(), flags);
+        StartActions.of(graph, connection),
+        action,
+        connection.id.value(),
+        connection.position(),
+        flags);
   }
 
   private void beforeStop(Action action, Resource connection, Flag... flags) {

@@ -6,8 +6,7 @@ import ha.model.NodeName;
 import java.util.Optional;
 
 /** An input of the controller, from the runtime or another part of the core. */
-public sealed interface ControllerEvent
-    permits CoreEvent.ForController, ControllerEvent.Internal {
+public sealed interface ControllerEvent permits CoreEvent.ForController, ControllerEvent.Internal {
   /** An event from another part of the core. */
   sealed interface Internal extends ControllerEvent {}
 

@@ -41,7 +41,8 @@ public final class PendingPlans {
   }
 
   public void answered(CoreEvent.Decided event, ControllerView view, Step step) {
-    Optional<PlanRequest> asked = open.stream().filter(a -> a.number() == event.number()).findFirst();
+    Optional<PlanRequest> asked =
+        open.stream().filter(a -> a.number() == event.number()).findFirst();
     open.removeIf(a -> a.number() == event.number());
     asked.ifPresent(a -> a.then().decided(event.plan(), view, step));
   }

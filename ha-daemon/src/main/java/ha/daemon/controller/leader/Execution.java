@@ -127,8 +127,8 @@ final class Execution {
     overtaken = false;
     madeAmidst = prepared.mayEnableMigration();
     held.clear();
-    members.forEach((node, member) ->
-        member.inFlight().forEach(operation -> adopt(node, operation, prepared)));
+    members.forEach(
+        (node, member) -> member.inFlight().forEach(operation -> adopt(node, operation, prepared)));
     fences.dropOthers(prepared.fenced(), members.keySet(), step);
     if (withdraws) {
       members.forEach(

@@ -157,7 +157,10 @@ public final class LeaderFences {
     open.values().removeIf(f -> !f.running && !f.confirmed && !wanted.contains(f.node));
     for (Fencing fencing : open.values()) {
       NodeName node = fencing.node;
-      if (fencing.wanted && hasPendingPowerOff(node) && members.contains(node) && !wanted.contains(node)) {
+      if (fencing.wanted
+          && hasPendingPowerOff(node)
+          && members.contains(node)
+          && !wanted.contains(node)) {
         fencing.wanted = false;
         step.add(
             new CoreEffect.CancelFence(

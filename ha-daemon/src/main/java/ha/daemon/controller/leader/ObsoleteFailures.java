@@ -56,7 +56,8 @@ public final class ObsoleteFailures {
 
   private static boolean isAnother(
       FailureFact failure, IndexedDefinitions before, IndexedDefinitions now) {
-    Optional<ResourceSettings> then = before.primitive(failure.resource()).map(ResourceSettings::by);
+    Optional<ResourceSettings> then =
+        before.primitive(failure.resource()).map(ResourceSettings::by);
     return then.isPresent()
         && (!then.equals(now.primitive(failure.resource()).map(ResourceSettings::by))
             || !defaults(before).equals(defaults(now)));

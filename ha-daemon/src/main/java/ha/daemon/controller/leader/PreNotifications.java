@@ -15,7 +15,8 @@ import java.util.SortedMap;
  */
 final class PreNotifications {
   /** The recipient and content of a notification. */
-  private record Delivered(ResourceId resource, NodeName node, SortedMap<String, String> environment) {
+  private record Delivered(
+      ResourceId resource, NodeName node, SortedMap<String, String> environment) {
     static Delivered of(PlannedAction.Operation notify) {
       return new Delivered(notify.resource(), notify.node(), notify.environment());
     }

@@ -72,7 +72,8 @@ final class StartPreconditions {
   private Optional<String> why(PlannedAction.Operation action) {
     return switch (action.operation()) {
       case "start" ->
-          unplanned(action).or(() -> isCloneInstance(action) ? Optional.empty() : elsewhere(action));
+          unplanned(action)
+              .or(() -> isCloneInstance(action) ? Optional.empty() : elsewhere(action));
       case "promote" ->
           unplanned(action)
               .or(() -> unseen(action))

@@ -40,7 +40,8 @@ final class LocalAttributes {
         .entrySet()
         .removeIf(change ->
             change.getValue() <= upTo
-                && localValue(change.getKey()).equals(Optional.ofNullable(record.get(change.getKey()))));
+                && localValue(change.getKey())
+                    .equals(Optional.ofNullable(record.get(change.getKey()))));
   }
 
   /** Handles a committed value. A pending local change takes precedence over it. */

@@ -40,7 +40,8 @@ public record ActiveLinkAddresses(
    *
    * @throws IllegalArgumentException if a host name cannot be resolved
    */
-  public static ActiveLinkAddresses at(Definitions definitions, NodeName self, LinkOverrides overrides) {
+  public static ActiveLinkAddresses at(
+      Definitions definitions, NodeName self, LinkOverrides overrides) {
     int port = definitions.cluster().port();
     TreeMap<NodeName, List<InetSocketAddress>> all = all(definitions, port, overrides);
     List<InetSocketAddress> own = all.getOrDefault(self, List.of());

@@ -82,7 +82,8 @@ public final class BackgroundParser implements AutoCloseable {
             : null;
     return switch (message) {
       case PeerMessage.Append m -> entries(m.entries());
-      case PeerMessage.Fetched m -> m.snapshot().map(BackgroundParser::of).or(() -> entries(m.entries()));
+      case PeerMessage.Fetched m ->
+          m.snapshot().map(BackgroundParser::of).or(() -> entries(m.entries()));
       case PeerMessage.Promise m when m.report().text().length() > LONG_REPORT ->
           Optional.of(() -> NodeReport.of(m.report()));
       case PeerMessage.Install m -> Optional.of(of(m.snapshot()));

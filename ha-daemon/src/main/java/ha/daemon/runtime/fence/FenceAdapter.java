@@ -396,7 +396,8 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
     if (!ids.isEmpty()) {
       LOG.info("unfenced by {}", ids);
       loop.accept(
-          new CoreEvent.AttributeSet(UnfencedAttribute.ATTRIBUTE, Optional.of(UnfencedAttribute.write(life))));
+          new CoreEvent.AttributeSet(
+              UnfencedAttribute.ATTRIBUTE, Optional.of(UnfencedAttribute.write(life))));
     }
     return true;
   }

@@ -163,7 +163,8 @@ final class IdentityViewTest extends HandlerScene {
   }
 
   private boolean isExplained(boolean alone) {
-    return new FatalPowerOff(ALICE, BOB, LIFE, AT, alone).isExplained(record, inForce.orElseThrow());
+    return new FatalPowerOff(ALICE, BOB, LIFE, AT, alone)
+        .isExplained(record, inForce.orElseThrow());
   }
 
   @Test

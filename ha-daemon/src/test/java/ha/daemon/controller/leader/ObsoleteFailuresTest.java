@@ -4,8 +4,8 @@ import static ha.daemon.controller.Samples.ALICE;
 import static ha.daemon.controller.Samples.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.daemon.controller.Samples;
 import ha.daemon.controller.ConnectedControllers;
+import ha.daemon.controller.Samples;
 import ha.model.ledger.LedgerEntry;
 import ha.model.snapshot.OcfExitCode;
 import java.time.Duration;

@@ -160,7 +160,8 @@ class FenceCheckRoundsTest {
     FenceResult on = FenceResult.failed(Cause.ON_CONFIRMED, "on");
     NodeDeviceChecks check =
         new NodeDeviceChecks(
-            bob, List.of(new NodeDeviceChecks.DeviceCheck(1, new DeviceId("pdu"), on, Duration.ZERO)));
+            bob,
+            List.of(new NodeDeviceChecks.DeviceCheck(1, new DeviceId("pdu"), on, Duration.ZERO)));
     BlockingQueue<CoreEvent> answers = new LinkedBlockingQueue<>();
     long began = System.nanoTime();
     FenceCheckRounds tested =

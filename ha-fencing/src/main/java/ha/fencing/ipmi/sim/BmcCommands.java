@@ -91,7 +91,8 @@ final class BmcCommands {
     }
     int asked = data[0] & 0x0f;
     if (asked > session.most.number() || faults.codes.containsKey(Reply.PRIVILEGE_REFUSED)) {
-      return request.response(faults.code(Reply.PRIVILEGE_REFUSED, IpmiCodes.PRIVILEGE_EXCEEDS_LIMIT));
+      return request.response(
+          faults.code(Reply.PRIVILEGE_REFUSED, IpmiCodes.PRIVILEGE_EXCEEDS_LIMIT));
     }
     Privilege.of(asked).ifPresent(p -> session.privilege = p);
     return request.response(IpmiCodes.OK, Bytes.of(session.privilege.number()));

@@ -40,7 +40,8 @@ final class BmcSensorCommands {
     return switch (request.command()) {
       case IpmiCodes.GET_SDR_REPOSITORY_INFO ->
           request.response(
-              IpmiCodes.OK, Bytes.join(Bytes.of(0x51, RECORDS.size()), new byte[11], Bytes.of(0x02)));
+              IpmiCodes.OK,
+              Bytes.join(Bytes.of(0x51, RECORDS.size()), new byte[11], Bytes.of(0x02)));
       case IpmiCodes.RESERVE_SDR_REPOSITORY -> {
         reservation = reservation % 255 + 1;
         yield request.response(IpmiCodes.OK, Bytes.of(reservation, 0));
@@ -85,7 +86,8 @@ final class BmcSensorCommands {
     return sensors.isRemoved(part)
         ? request.response(IpmiCodes.NOT_PRESENT)
         : request.response(
-            IpmiCodes.OK, Bytes.of(raw, ENABLED, sensors.hasFailed(part) ? failedBits : healthyBits));
+            IpmiCodes.OK,
+            Bytes.of(raw, ENABLED, sensors.hasFailed(part) ? failedBits : healthyBits));
   }
 
   private static byte[] powerSupply(int id, int readingType, String name) {

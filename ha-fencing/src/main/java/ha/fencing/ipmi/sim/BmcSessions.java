@@ -3,11 +3,11 @@ package ha.fencing.ipmi.sim;
 import ha.fencing.ipmi.sim.BmcFaults.Reply;
 import ha.fencing.ipmi.wire.Bytes;
 import ha.fencing.ipmi.wire.CipherSuite;
-import ha.fencing.ipmi.wire.IpmiCodes;
-import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.fencing.ipmi.wire.Handshake;
+import ha.fencing.ipmi.wire.IpmiCodes;
 import ha.fencing.ipmi.wire.Privilege;
 import ha.fencing.ipmi.wire.Rakp;
+import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.fencing.ipmi.wire.SessionCipher;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -55,7 +55,10 @@ final class BmcSessions {
     byte[] in = frame.payload();
     return switch (frame.type()) {
       case IpmiCodes.OPEN_SESSION_REQUEST ->
-          reply(in.length >= 32, IpmiCodes.OPEN_SESSION_RESPONSE, () -> Optional.of(open(in, faults)));
+          reply(
+              in.length >= 32,
+              IpmiCodes.OPEN_SESSION_RESPONSE,
+              () -> Optional.of(open(in, faults)));
       case IpmiCodes.RAKP_1 ->
           reply(in.length >= 28, IpmiCodes.RAKP_2, () -> Optional.of(rakp2(in, faults)));
       case IpmiCodes.RAKP_3 -> reply(in.length >= 8, IpmiCodes.RAKP_4, () -> rakp4(in, faults));

@@ -1,8 +1,8 @@
 package ha.fencing.ipmi.sim;
 
 import ha.fencing.ipmi.wire.IpmiCodes;
-import ha.fencing.ipmi.wire.RmcpPacket;
 import ha.fencing.ipmi.wire.Message;
+import ha.fencing.ipmi.wire.RmcpPacket;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
@@ -227,7 +227,10 @@ public final class SimulatedBmc implements AutoCloseable {
     }
     session.sequence++;
     return Optional.of(
-        session.cipher.orElseThrow().seal(IpmiCodes.IPMI, session.console, session.sequence, bytes));
+        session
+            .cipher
+            .orElseThrow()
+            .seal(IpmiCodes.IPMI, session.console, session.sequence, bytes));
   }
 
   private void send(byte[] answer, SocketAddress to, BmcFaults now) {

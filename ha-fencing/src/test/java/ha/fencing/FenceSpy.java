@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Builds a fence request, and records the notifications of its listener. */
-final class RecordingListener implements FenceProgress {
+final class FenceSpy implements FenceProgress {
   final CompletableFuture<FenceOutcome> off = new CompletableFuture<>();
   final CompletableFuture<FenceOutcome> finished = new CompletableFuture<>();
 
