@@ -15,6 +15,7 @@ from stack.xen_tutorial import VM, Run
 REPOSITORY = "/mnt/nas/faults"
 SNAPSHOT = "before"
 ROLLBACK = f"vm snapshot rollback {VM} {SNAPSHOT} --confirm {VM}"
+REMOVE = f"vm snapshot remove {VM} {SNAPSHOT} --yes"
 ACTIVE = ("RUNNING", "ROLLING_BACK")
 Job = dict[str, Any]
 
@@ -53,11 +54,16 @@ def current_step(run: Run, node: Machine, number: int) -> str:
     return ""
 
 
-def await_failure(run: Run, node: Machine, number: int) -> None:
+def has_succeeded(run: Run, node: Machine, number: int) -> bool:
+    """Waits for the end of the job."""
     await_idle(run, node)
     job = next(job for job in list_jobs(run, node) if job["id"] == number)
     run.say(f"job {number} is {job['state']}: {job['failures']}")
-    if job["state"] == "DONE":
+    return bool(job["state"] == "DONE")
+
+
+def await_failure(run: Run, node: Machine, number: int) -> None:
+    if has_succeeded(run, node, number):
         raise LabError("the fault has not interrupted the job")
 
 
@@ -111,11 +117,16 @@ def take_snapshot(run: Run, primary: Machine) -> tuple[list[Records], str]:
     data = checksum(primary, [device(disk) for disk in DISKS])
     watch = PauseWatch(primary)
     hactl(run, primary, f"vm snapshot create {VM} {SNAPSHOT}")
+    return check_snapshot(run, watch.records()), data
+
+
+def check_snapshot(run: Run, before: Records) -> list[Records]:
+    """Returns the records in the snapshot."""
     saved, other = ([two_disks.read_records(node, path) for path in list_snapshots(node)] for node in run.lab.each())
     if saved != other or len(saved) != len(DISKS):
         raise LabError("the two nodes do not have the same snapshot of both disks")
-    two_disks.require_one_instant(saved, watch.records())
-    return saved, data
+    two_disks.require_one_instant(saved, before)
+    return saved
 
 
 def check_restored(run: Run, saved: list[Records], data: str) -> None:
@@ -139,7 +150,7 @@ def snapshot_rollback(run: Run) -> None:
     run.act("the VM is rolled back")
     hactl(run, source, ROLLBACK)
     check_restored(run, saved, data)
-    hactl(run, source, f"vm snapshot remove {VM} {SNAPSHOT}")
+    hactl(run, source, REMOVE)
     finish(run, None)
 
 
@@ -163,7 +174,7 @@ def rollback_power_loss(run: Run) -> None:
         raise LabError(f"expected a half-written volume and a stopped {VM}")
     hactl(run, secondary, ROLLBACK)
     check_restored(run, saved, data)
-    hactl(run, secondary, f"vm snapshot remove {VM} {SNAPSHOT}")
+    hactl(run, secondary, REMOVE)
     finish(run, None)
 
 
@@ -173,12 +184,15 @@ def snapshot_crash(run: Run) -> None:
     boot = records.latest(VM).boot
     watch = PauseWatch(primary, then="kill -KILL $(systemctl show --property MainPID --value had)")
     number = start_job(run, secondary, f"vm snapshot create {VM} {SNAPSHOT}")
-    watch.records()
+    before = watch.records()
     run.act(f"the daemon on {primary.name} has crashed")
     time.sleep(1)
     two_disks.await_writes(run)
     run.say(f"{VM} writes again")
-    await_failure(run, secondary, number)
+    # If the crash has interrupted the freeze, the next daemon repeats that step. A later crash fails the job.
+    if has_succeeded(run, secondary, number):
+        check_snapshot(run, before)
+        hactl(run, secondary, REMOVE)
     finish(run, boot)
 
 

@@ -7,18 +7,17 @@ import time
 from typing import Any
 
 from stack import records, two_disks
-from stack.backup_faults import SNAPSHOT, await_failure, finish, list_snapshots, set_up_repository, start_job
-from stack.lab import EMULATION
+from stack.backup_faults import SNAPSHOT, finish, has_succeeded, list_snapshots, set_up_repository, start_job
 from stack.machine import LabError, Machine, copy
 from stack.scenarios import STOCK, scenario
 from stack.stock import IMAGES, SCRIPTS, SHARE
 from stack.two_disks import MIB, PLATFORM, hactl
-from stack.vm_tutorial import set_timing
 from stack.volume_faults import PATIENCE
 from stack.xen_tutorial import VM, Run
 
 GUEST = "linux"
 OVERRIDE = "/run/systemd/system/had.service.d/lab.conf"
+REMOVE = f"vm snapshot remove {GUEST} {SNAPSHOT} --yes"
 FREEZE_STATUS = "guest-fsfreeze-status"
 
 
@@ -54,24 +53,28 @@ def create_guest(run: Run) -> tuple[Machine, Machine]:
     return node, other
 
 
-def check_frozen_snapshot(run: Run, node: Machine) -> None:
-    write_file(run, node, "unsynced")
-    if "(frozen;" not in hactl(run, node, f"vm snapshot create {GUEST} {SNAPSHOT}"):
-        raise LabError("the guest was not frozen")
+def check_clean(run: Run, name: str) -> None:
+    """The snapshot on each node has a clean file system, with a file from write_file()."""
     for each in run.lab.each():
         partition = f"'{list_snapshots(each)[0]}?offset={MIB}'"
         if "needs_recovery" in each.must(f"dumpe2fs -h {partition}"):
             raise LabError(f"the file system in the snapshot on {each.name} is not clean")
-        if "unsynced" not in each.must(f"debugfs -R 'cat /unsynced' {partition} 2>/dev/null"):
+        if name not in each.must(f"debugfs -R 'cat /{name}' {partition} 2>/dev/null"):
             raise LabError(f"the snapshot on {each.name} lacks a file that the guest had not flushed")
+
+
+def check_frozen_snapshot(run: Run, node: Machine) -> None:
+    write_file(run, node, "unsynced")
+    if "(frozen;" not in hactl(run, node, f"vm snapshot create {GUEST} {SNAPSHOT}"):
+        raise LabError("the guest was not frozen")
+    check_clean(run, "unsynced")
     write_file(run, node, "thawed")
-    hactl(run, node, f"vm snapshot remove {GUEST} {SNAPSHOT}")
+    hactl(run, node, REMOVE)
 
 
 def check_timer(run: Run, node: Machine, other: Machine) -> None:
     """The daemon crashes during the freeze, and systemd does not restart it."""
     lab = run.lab
-    set_timing(lab, ", ".join([*EMULATION, "restart-grace: 3min"]))
     node.must(f"printf '[Service]\\nRestart=no\\n' | install -D -m 644 /dev/stdin {OVERRIDE}; systemctl daemon-reload")
     daemon = node.must("systemctl show --property MainPID --value had").strip()
     watch = f"until {agent_command(FREEZE_STATUS)} | grep -q frozen; do :; done; kill -KILL {daemon}"
@@ -87,8 +90,9 @@ def check_timer(run: Run, node: Machine, other: Machine) -> None:
     write_file(run, node, "thawed-again")
     node.must(f"! systemctl --quiet is-active had && rm {OVERRIDE}")
     node.must("systemctl daemon-reload && systemctl start had", PATIENCE)
-    await_failure(run, other, number)
-    set_timing(lab, ", ".join(EMULATION))
+    if has_succeeded(run, other, number):  # The new daemon has repeated the interrupted freeze.
+        check_clean(run, "thawed-again")
+        hactl(run, node, REMOVE)
 
 
 def snapshot_freeze(run: Run) -> None:

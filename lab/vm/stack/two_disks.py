@@ -8,10 +8,11 @@ from collections.abc import Callable
 from typing import TypeVar
 
 from stack import layout, records
+from stack.lab import EMULATION
 from stack.machine import LabError, Machine
 from stack.scenarios import writes
 from stack.stock import GUESTS, SHARE, StockLab
-from stack.vm_tutorial import RECORDS_OFFSET, init_and_join
+from stack.vm_tutorial import RECORDS_OFFSET, init_and_join, set_timing
 from stack.volume_faults import PATIENCE, VOLUME, await_health
 from stack.xen_tutorial import TIMEOUT, VM, Run
 
@@ -21,6 +22,8 @@ MIB = 1 << 20
 RECORDS_MIB = 16  # enough for the records of two hours
 # Comparing all CPU models can exceed the time for the preflight checks on a busy machine.
 PLATFORM = "--hypervisor qemu --cpu-model qemu64"
+# A crashed daemon needs over 30 s to restart on a stock host, and one scenario keeps it stopped for a minute.
+TIMING = ", ".join([*EMULATION, "restart-grace: 3min"])
 
 # The boot ID of each record, by its number.
 Records = dict[int, str]
@@ -56,6 +59,7 @@ def create(run: Run) -> None:
     NAS.mkdir()
     lab.together(lambda node: node.must("virsh domcapabilities", TIMEOUT))
     init_and_join(lab)
+    set_timing(lab, TIMING)
     hardware = f"{GUESTS['tiny']} {PLATFORM} --disk /dev/vda"
     hactl(run, lab.alice, f"vm create {VM} --image /mnt/tiny.qcow2 {hardware} --no-start")
     hactl(run, lab.alice, f"vm disk add {VM} data --size 128M")
@@ -101,11 +105,14 @@ def read_records(node: Machine, path: str) -> Records:
 
 
 def acknowledged() -> Records:
-    """Without the records that a rollback has undone. The guest continues after the last record on its first disk."""
+    """Without the records that a rollback has undone. The guest continues after the last record on its first disk.
+
+    The snapshot may lack that record on the second disk. require_restored() checks it against the snapshot instead.
+    """
     current: Records = {}
     for record in records.told(VM):
         if current.get(record.number, record.boot) != record.boot:
-            current = {number: boot for number, boot in current.items() if number < record.number}
+            current = {number: boot for number, boot in current.items() if number < record.number - 1}
         current[record.number] = record.boot
     return current
 
