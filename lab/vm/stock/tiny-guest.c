@@ -212,7 +212,8 @@ static uint32_t last_number(void) {
   while (unused - used > 1) {
     uint32_t middle = (used + unused) / 2;
     if (!disk_request(disks, READ, middle)) continue;
-    if (frame.record[0]) used = middle;
+    /* The snapshot scenarios write random data behind the records. */
+    if (frame.record[0] == 'r' && frame.record[1] == 'e' && frame.record[2] == 'c' && frame.record[3] == ' ') used = middle;
     else unused = middle;
   }
   return used;
