@@ -137,11 +137,13 @@ final class PeerPower {
         || state.now.before(next)
         || !listened
         || leaderSeesToIt
-        || left.isEmpty()
-        || othersMayHaveQuorum()) {
+        || left.isEmpty()) {
       return;
     }
-    asked = left.stream().filter(peer -> !state.detector.usable(peer.node())).findFirst();
+    asked =
+        left.stream()
+            .filter(peer -> !state.detector.usable(peer.node()) && !mayBeKeptOff(peer.node()))
+            .findFirst();
     asked.ifPresent(peer -> {
       // Rotate the list, so that a node that cannot be powered on does not block the others.
       left.remove(peer);
@@ -159,11 +161,19 @@ final class PeerPower {
         && membership.isOneOf(node, membership.newest(node), Standing.FENCED);
   }
 
-  /** If the other nodes have quorum, an administrator may have asked them to keep a node off. */
-  private boolean othersMayHaveQuorum() {
+  /**
+   * Whether a quorum may have recorded, without this node, that {@code target} must stay off. Any
+   * other node may be part of it, including one that this node has fenced, unless its heartbeats
+   * show that its log is not ahead.
+   */
+  private boolean mayBeKeptOff(NodeName target) {
     SortedSet<NodeName> others = state.electorate().voters();
     others.remove(state.self);
-    others.removeIf(node -> isLeft(node) && !state.detector.isHeard(node));
+    others.remove(target);
+    others.removeIf(node ->
+        state.detector.isHeard(node)
+            && state.detector.says(
+                node, beat -> beat.position().compareTo(state.log.last()) <= 0));
     return state.electorate().hasQuorum(others, _ -> false);
   }
 
