@@ -79,7 +79,7 @@ final class HealthyVmTest {
 
   @Test
   void aDaemonRestartWithADisconnectedVolumeStopsNoVm() {
-    passing(fault(Kind.REPLICATION_CUT, 1, 0), restart(20), restart(30), restart(40));
+    passing(fault(Kind.REPLICATION_CUT, 1, 0), restart(20, 0), restart(30, 0), restart(40, 0));
   }
 
   @ParameterizedTest(name = "node {0} crashes during {1}")
@@ -108,9 +108,9 @@ final class HealthyVmTest {
     assertThat(withoutGrace.run().violation().map(Violation::rule)).contains("S16");
   }
 
-  private static Fault restart(int atSeconds) {
+  private static Fault restart(int atSeconds, int node) {
     return new Fault(
-        Kind.DAEMON_KILL, Duration.ofSeconds(atSeconds), 0, 0, Duration.ofSeconds(1), 0);
+        Kind.DAEMON_KILL, Duration.ofSeconds(atSeconds), node, node, Duration.ofSeconds(1), 0);
   }
 
   @Test
@@ -139,6 +139,27 @@ final class HealthyVmTest {
     passing(
         new Simulation.Order(
             12_278, 0, false, Variant.SOUND, false, Optional.empty(), RunKind.VMS));
+  }
+
+  /** By the target's second restart, the log no longer has the migration. */
+  @Test
+  void aSlowProbeDoesNotStopAVmThatArrivedBeforeTwoRestarts() {
+    List<Fault> faults =
+        List.of(
+            fault(Kind.SLOW_AGENTS, 1, 0),
+            fault(Kind.MIGRATE, 20, 1, 1),
+            fault(Kind.SLOW_HOST, 23, 1),
+            restart(23, 0),
+            restart(23, 1),
+            restart(29, 1));
+    Run run =
+        passing(
+            new Simulation.Order(
+                1, 2, false, Variant.SOUND, true, Optional.of(faults), RunKind.VMS));
+
+    assertThat(run.lines())
+        .as("the interrupted migration must succeed, which depends on the times of the faults")
+        .anyMatch(line -> line.endsWith("web goes on at bob"));
   }
 
   @Test

@@ -334,7 +334,7 @@ public final class Controller {
     hold.saw(event.members().keySet());
     pendingPlans.drop();
     leadership = new Leadership(self, event, pendingPlans, hold);
-    local.follow(term, self, view.record(), step);
+    local.follow(term, self, step);
     leadership.begin(view.record(), event.members(), step);
     for (var ended : powerOns.take(event.members().keySet(), view.record())) {
       leadership.fences().powerEnded(ended.node(), ended.staysOff(), step);
@@ -350,7 +350,7 @@ public final class Controller {
     pendingPlans.drop();
     viewOnDisk = Optional.empty();
     withoutLeader.end();
-    local.follow(term, event.leader(), view.record(), step);
+    local.follow(term, event.leader(), step);
     step.log("this node follows " + event.leader() + " in term " + term);
     receiveEarly(step);
   }

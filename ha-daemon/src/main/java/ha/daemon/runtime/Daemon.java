@@ -364,7 +364,7 @@ public final class Daemon implements AutoCloseable {
       case CoreEffect.RunAgent e -> agents.run(e.request());
       case CoreEffect.CancelRecurring e ->
           agents.tell(executor -> executor.cancelRecurring(e.operation()));
-      case CoreEffect.MayArrive e -> agents.tell(runner -> runner.inherit(List.of(e.resource())));
+      case CoreEffect.MayArrive e -> agents.mayArrive(e.resource());
       case CoreEffect.CancelQueued ignored -> agents.cancelQueued();
       case CoreEffect.OfAgreement(AgreementEffect.ReadPower e) -> fences.read(e);
       case CoreEffect.OfAgreement(AgreementEffect.CheckPeerPower e) -> fences.checkPeer(e);

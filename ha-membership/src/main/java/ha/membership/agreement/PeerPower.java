@@ -172,7 +172,7 @@ final class PeerPower {
     others.remove(target);
     others.removeIf(node ->
         state.detector.isHeard(node)
-            && state.detector.says(
+            && state.detector.reports(
                 node, beat -> beat.position().compareTo(state.log.last()) <= 0));
     return state.electorate().hasQuorum(others, _ -> false);
   }

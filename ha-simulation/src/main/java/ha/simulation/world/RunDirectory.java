@@ -1,6 +1,7 @@
 package ha.simulation.world;
 
 import ha.daemon.controller.event.CoreEvent;
+import ha.daemon.controller.state.IncomingMigrations;
 import ha.daemon.controller.state.InterruptedOperation;
 import ha.daemon.controller.state.OrphanedResource;
 import ha.membership.ledger.LastMan;
@@ -15,16 +16,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The notes that outlive a daemon but not a reboot. They follow the rules of the daemon's {@code
- * OperationJournal}, {@code StartParameters} and {@code LastManMarker}.
+ * OperationJournal}, {@code ArrivalJournal}, {@code StartParameters} and {@code LastManMarker}.
  */
 final class RunDirectory {
   private final Map<ResourceId, InterruptedOperation> unfinished = new TreeMap<>();
   private final Map<ResourceId, OrphanedResource> started = new TreeMap<>();
 
   private final Map<ResourceId, SortedMap<String, String>> parameters = new TreeMap<>();
+  private final Set<ResourceId> arriving = new TreeSet<>();
   private Optional<LastMan> lastMan = Optional.empty();
 
   void clear() {
@@ -32,6 +36,7 @@ final class RunDirectory {
     lastMan = Optional.empty();
     unfinished.clear();
     started.clear();
+    arriving.clear();
   }
 
   /** Keeps a copy of a last-man record that a daemon is about to store. */
@@ -51,8 +56,13 @@ final class RunDirectory {
         world.has(Weakness.APPLY_IGNORES_RENAME) ? List.of() : List.copyOf(started.values()));
   }
 
-  List<ResourceId> started() {
-    return List.copyOf(started.keySet());
+  void mayArrive(ResourceId resource) {
+    arriving.add(resource);
+  }
+
+  /** The resources that a new daemon expects to be active. */
+  List<ResourceId> leftActive() {
+    return Stream.concat(started.keySet().stream(), arriving.stream()).toList();
   }
 
   /** A stop or demote gets the parameters of the start, even if the resource was removed. */
@@ -81,6 +91,9 @@ final class RunDirectory {
             : OperationOutcome.of(result) == OperationOutcome.AS_EXPECTED;
     if (known) {
       unfinished.remove(result.resource());
+    }
+    if (IncomingMigrations.isSettledBy(result)) {
+      arriving.remove(result.resource());
     }
     boolean probe = action.key().probes();
     boolean absent = outcome.is(OcfExitCode.NOT_RUNNING) && action.resource().equals(action.base());

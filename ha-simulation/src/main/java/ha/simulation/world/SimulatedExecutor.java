@@ -45,7 +45,7 @@ final class SimulatedExecutor {
     this.world = world;
     this.daemon = daemon;
     this.dice = dice;
-    step(new ExecutorEvent.LeftActive(daemon.machine().runDirectory().started()));
+    step(new ExecutorEvent.LeftActive(daemon.machine().runDirectory().leftActive()));
   }
 
   void termBegan(Term term) {
@@ -59,6 +59,7 @@ final class SimulatedExecutor {
   }
 
   void mayArrive(ResourceId resource) {
+    daemon.machine().runDirectory().mayArrive(resource);
     step(new ExecutorEvent.LeftActive(List.of(resource)));
   }
 

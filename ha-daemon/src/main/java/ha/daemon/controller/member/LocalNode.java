@@ -26,11 +26,9 @@ import ha.model.NodeName;
 import ha.model.OperationKey;
 import ha.model.ResourceId;
 import ha.model.Term;
-import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LastingAttributes;
 import ha.model.plan.PlannedAction;
 import ha.model.snapshot.OperationRecord;
-import ha.model.vm.VmOperation;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -101,18 +99,10 @@ public final class LocalNode {
   }
 
   /** Enters a new term and cancels the queued commands of earlier terms. */
-  public void follow(Term newTerm, NodeName newLeader, ClusterRecord record, Step step) {
+  public void follow(Term newTerm, NodeName newLeader, Step step) {
     term = newTerm;
     leader = Optional.of(newLeader);
     step.add(new CoreEffect.CancelQueued());
-    // After a restart of both daemons, only the log knows that a VM may have arrived here.
-    for (VmOperation operation : record.operations()) {
-      if (operation instanceof VmOperation.VmMigration m
-          && m.holdsLock()
-          && m.target().equals(self)) {
-        step.add(new CoreEffect.MayArrive(m.resource()));
-      }
-    }
     attributes
         .unsettled()
         .forEach((name, value) -> {

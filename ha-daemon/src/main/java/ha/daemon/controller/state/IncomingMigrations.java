@@ -27,11 +27,17 @@ public final class IncomingMigrations {
     return List.copyOf(expected.values());
   }
 
-  /** Ends the expectation after an operation whose result establishes the resource's state. */
+  /** Whether the result establishes the resource's state, and so ends the expectation. */
+  public static boolean isSettledBy(OperationRecord result) {
+    return switch (result.operation()) {
+      case "start", "stop", "migrate_from" -> true;
+      case String ignored -> false;
+    };
+  }
+
   public void ended(OperationRecord result) {
-    switch (result.operation()) {
-      case "start", "stop", "migrate_from" -> expected.remove(result.resource());
-      case String ignored -> {}
+    if (isSettledBy(result)) {
+      expected.remove(result.resource());
     }
   }
 

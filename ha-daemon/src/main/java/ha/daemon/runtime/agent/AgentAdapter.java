@@ -61,6 +61,7 @@ public final class AgentAdapter implements AutoCloseable {
   private final ReloadableParameters reloadable;
   private final StartParameters startParameters;
   private final OperationJournal journal;
+  private final ArrivalJournal arrivals;
   private final Consumer<CoreEvent> loop;
 
   /** Platform threads: a validation reads files, and that can hang. */
@@ -106,6 +107,7 @@ public final class AgentAdapter implements AutoCloseable {
     startParameters =
         new StartParameters(config.runDirectory().resolve("agents").resolve("started-with"));
     journal = new OperationJournal(config.runDirectory().resolve("agents").resolve("unfinished"));
+    arrivals = new ArrivalJournal(config.runDirectory().resolve("agents").resolve("arriving"));
     List<OrphanedResource> leftovers = startParameters.leftovers();
     loop.accept(new CoreEvent.Inherited(journal.interrupted(), leftovers));
     prerequisites =
@@ -124,6 +126,7 @@ public final class AgentAdapter implements AutoCloseable {
                 this::told),
             request -> journal.beginning(request.action()));
     executor.inherit(leftovers.stream().map(OrphanedResource::resource).toList());
+    executor.inherit(arrivals.expected());
     long seconds = Prerequisites.RECHECK.toSeconds();
     var _ =
         validating.scheduleWithFixedDelay(
@@ -182,6 +185,14 @@ public final class AgentAdapter implements AutoCloseable {
     requests.execute(() -> what.accept(executor));
   }
 
+  /** A live migration may activate the resource on this node. */
+  public void mayArrive(ResourceId resource) {
+    requests.execute(() -> {
+      arrivals.expect(resource);
+      executor.inherit(List.of(resource));
+    });
+  }
+
   public void run(OperationRequest request) {
     requests.execute(() -> {
       if (!request.action().key().recurs()) {
@@ -223,6 +234,7 @@ public final class AgentAdapter implements AutoCloseable {
         .ifPresent(remark -> loop.accept(new CoreEvent.OperationRemarked(remark)));
     startParameters.ended(action, end.result());
     journal.ended(end.record());
+    arrivals.ended(end.record());
     return reloadable.noted(action, startParameters.checked(action, end.record()));
   }
 
