@@ -17,6 +17,7 @@ import ha.agents.WrongParameter;
 import ha.agents.command.Command;
 import ha.agents.command.Following;
 import ha.agents.drbd.Drbd.Found;
+import ha.model.plan.PlannedAction;
 import ha.model.snapshot.Standing;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,7 +73,10 @@ public final class DrbdAgent implements ResourceAgent {
     if (resource.isEmpty()) {
       return AgentResult.invalid(DrbdParameters.problem(call).orElse("parameter 'resource'"));
     }
-    Drbd drbd = drbd(call, resource.get());
+    return monitor(call, drbd(call, resource.get()));
+  }
+
+  private AgentResult monitor(AgentCall call, Drbd drbd) throws InterruptedException {
     ReplicaMarks marks = marks(call, drbd);
     Facts facts = settings.cluster().facts();
     return switch (drbd.look()) {
@@ -262,10 +266,8 @@ public final class DrbdAgent implements ResourceAgent {
           return said;
         }
         // Check even after the deadline: drbdadm waits for the fence-peer handler.
-        if (said instanceof Ok
-            && drbd.look() instanceof Found.There(DrbdState after)
-            && after.isPrimary()) {
-          return done(call);
+        if (said instanceof Ok && monitor(call, drbd) instanceof Promoted) {
+          return AgentResult.OK;
         }
         rule = said instanceof Ok ? Optional.empty() : Optional.of(said.reason());
       }
@@ -305,10 +307,16 @@ public final class DrbdAgent implements ResourceAgent {
     }
   }
 
-  /** A change of another replica can change this replica's promotion score. */
+  /**
+   * A start, stop or demotion of another replica can make this one promotable. Other notifications
+   * would only delay a failover or a migration, because a promotion checks the state itself.
+   */
   @Override
   public AgentResult notify(AgentCall call) throws InterruptedException {
-    return done(call);
+    boolean unneeded =
+        "pre".equals(call.environment().get(PlannedAction.Operation.NOTIFY_TYPE))
+            || "promote".equals(call.environment().get("OCF_RESKEY_CRM_meta_notify_operation"));
+    return unneeded ? AgentResult.OK : done(call);
   }
 
   /** Publishes the replica's current state, and returns success. */

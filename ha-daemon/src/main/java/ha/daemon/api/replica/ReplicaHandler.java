@@ -22,6 +22,7 @@ import ha.model.definition.Definitions;
 import ha.model.definition.MigrationVolumes;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.ResourceDefinition.Primitive;
+import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.OperatorOverride;
 import ha.model.ledger.OperatorOverride.ReplicaBehind;
@@ -219,8 +220,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     String reason = reason(peer, OutdatedCause.DISCONNECTED);
     if (!isWritable(resource, peer)) {
       return new Considered.ToRecord(
-          List.of(set(behind, reason)),
-          wait(behind.epoch(), "the replica of " + resource + " on " + peer + " is outdated"));
+          List.of(set(behind, reason)), false, (_, committed) -> marked(behind, committed));
     }
     if (situation.isHandsOff(peer, definitions)) {
       throw new Refusal(
@@ -258,6 +258,19 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
         wait(
             behind.epoch(),
             "both replicas of " + resource + " are promoted: " + peer + " will be fenced"));
+  }
+
+  /**
+   * The answer after the mark is committed. If the peer was fenced before and still is, the handler
+   * need not ask again, which shortens each promotion of a failover.
+   */
+  private FencePeerAnswer marked(ReplicaBehind mark, ClusterRecord committed) {
+    NodeName peer = mark.node();
+    return situation.standing(peer) == Standing.FENCED
+            && committed.node(peer).equals(situation.record().node(peer))
+            && committed.outdatedReplicas(mark.resource()).getOrDefault(peer, -1L) >= mark.epoch()
+        ? new FencePeerAnswer(Word.OFF, mark.epoch(), peer + " is off")
+        : wait(mark.epoch(), "the replica of " + mark.resource() + " on " + peer + " is outdated");
   }
 
   private static FencePeerAnswer wait(long epoch, String why) {

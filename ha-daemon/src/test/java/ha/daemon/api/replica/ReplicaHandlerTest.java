@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ha.api.FencePeerAnswer;
 import ha.api.FencePeerAnswer.Word;
 import ha.api.FencePeerRequest;
 import ha.api.Order;
@@ -121,6 +122,32 @@ final class ReplicaHandlerTest extends FencePeerScene {
 
     commit(new LedgerEntry.FenceConfirmed(AT, BOB, new Incarnation(1), "pdu", "alice", "read off"));
     assertThat(word(record.position().index() - 1)).isEqualTo(Word.OFF);
+  }
+
+  @Test
+  void aFencedPeerIsReportedOffWithTheCommitUnlessItHasReturned() {
+    reports(ALICE, done("disk:0", "start"));
+    commit(new LedgerEntry.NodeLost(AT, BOB, new Incarnation(1), "not heard"));
+    Considered whileLost = ask(ALICE, BOB);
+    commit(whileLost);
+    assertThat(wordAfterCommit(whileLost)).isEqualTo(Word.WAIT);
+
+    commit(new LedgerEntry.FenceConfirmed(AT, BOB, new Incarnation(1), "pdu", "alice", "read off"));
+    Considered whileOff = ask(ALICE, BOB);
+    assertThat(wordAfterCommit(whileOff)).as("an older mark").isEqualTo(Word.WAIT);
+    commit(whileOff);
+    assertThat(wordAfterCommit(whileOff)).isEqualTo(Word.OFF);
+
+    TreeMap<NodeName, Incarnation> both = new TreeMap<>();
+    both.put(ALICE, new Incarnation(1));
+    both.put(BOB, new Incarnation(2));
+    commit(new LedgerEntry.TermBegan(AT, new Term(2), ALICE, both));
+    assertThat(wordAfterCommit(whileOff)).as("rejoined").isEqualTo(Word.WAIT);
+  }
+
+  private Word wordAfterCommit(Considered considered) {
+    return ((FencePeerAnswer) ((Considered.ToRecord) considered).answer().apply("0.0", record))
+        .word();
   }
 
   @Test
