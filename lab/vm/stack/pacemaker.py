@@ -1,7 +1,7 @@
 """Runs the VM of the tutorial under Corosync and Pacemaker, with VirtualDomain and ocf:linbit:drbd."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from stack import layout
 from stack.lab import Lab
@@ -9,6 +9,7 @@ from stack.volume_faults import PATIENCE
 from stack.wire_bridges import CLIENT
 from stack.xen_tutorial import VM
 
+TIMEOUT_SECONDS = 120
 HANDLERS = 'fence-peer "/usr/lib/drbd/crm-fence-peer.sh"; after-resync-target "/usr/lib/drbd/crm-unfence-peer.sh";'
 
 # The handler of Debian 13 predates Pacemaker 3, which has no role "Master" and stores node states as timestamps.
@@ -61,8 +62,12 @@ def domain_file(vm: str) -> str:
     return f"/etc/{vm}.xml"
 
 
-def _resources(vm: str, suffix: str) -> str:
-    """The monitor intervals are those that the agents recommend."""
+def _resources(vm: str, suffix: str, interval: int) -> str:
+    """By default, VirtualDomain would also update three utilization attributes, which nothing uses here."""
+    no_utilization = "".join(
+        f'<nvpair id="vm-{name}{suffix}" name="autoset_utilization_{name}" value="false"/>'
+        for name in ("cpu", "host_memory", "hv_memory")
+    )
     return f"""\
   <clone id="volume{suffix}">
     <meta_attributes id="volume-options{suffix}">
@@ -74,17 +79,17 @@ def _resources(vm: str, suffix: str) -> str:
         <nvpair id="drbd-resource{suffix}" name="drbd_resource" value="{vm}-disk"/>
       </instance_attributes>
       <operations>
-        <op id="drbd-promoted{suffix}" name="monitor" interval="10s" role="Promoted"/>
-        <op id="drbd-unpromoted{suffix}" name="monitor" interval="20s" role="Unpromoted"/>
+        <op id="drbd-promoted{suffix}" name="monitor" interval="{interval}s" role="Promoted"/>
+        <op id="drbd-unpromoted{suffix}" name="monitor" interval="{2 * interval}s" role="Unpromoted"/>
       </operations>
     </primitive>
   </clone>
   <primitive id="vm{suffix}" class="ocf" provider="heartbeat" type="VirtualDomain">
     <instance_attributes id="vm-parameters{suffix}">
       <nvpair id="vm-config{suffix}" name="config" value="{domain_file(vm)}"/>
-      <nvpair id="vm-hypervisor{suffix}" name="hypervisor" value="qemu:///system"/>
+      <nvpair id="vm-hypervisor{suffix}" name="hypervisor" value="qemu:///system"/>{no_utilization}
     </instance_attributes>
-    <operations><op id="vm-monitor{suffix}" name="monitor" interval="10s"/></operations>
+    <operations><op id="vm-monitor{suffix}" name="monitor" interval="{interval}s"/></operations>
   </primitive>
 """
 
@@ -98,32 +103,32 @@ def _constraints(suffix: str) -> str:
 """
 
 
-def configuration(more_vms: Sequence[str] = ()) -> str:
-    """With the action "off", a failover does not wait for the power-on."""
-    suffixes = {VM: ""} | {vm: f"-{vm}" for vm in more_vms}
+def configuration(vms: Sequence[str], options: Mapping[str, str], monitor_seconds: int = 10) -> str:
+    """The agents recommend the default interval. With the action "off", a failover does not wait for the power-on."""
+    suffixes = {vm: "" if vm == VM else f"-{vm}" for vm in vms}
+    pairs = "".join(f'<nvpair id="{name}" name="{name}" value="{value}"/>' for name, value in options.items())
     return f"""\
 <configuration>
 <crm_config><cluster_property_set id="cib-bootstrap-options">
-  <nvpair id="action" name="stonith-action" value="off"/>
+  <nvpair id="action" name="stonith-action" value="off"/>{pairs}
 </cluster_property_set></crm_config>
 <nodes><node id="1" uname="alice"/><node id="2" uname="bob"/></nodes>
 <resources>
   {fence_device("alice")}{fence_device("bob")}
-{"".join(_resources(vm, suffix) for vm, suffix in suffixes.items())}</resources>
+{"".join(_resources(vm, suffix, monitor_seconds) for vm, suffix in suffixes.items())}</resources>
 <constraints>
 {"".join(map(_constraints, suffixes.values()))}</constraints>
 <rsc_defaults><meta_attributes id="resource-defaults">
   <nvpair id="stickiness" name="resource-stickiness" value="100"/>
 </meta_attributes></rsc_defaults>
 <op_defaults><meta_attributes id="operation-defaults">
-  <nvpair id="timeout" name="timeout" value="120s"/>
+  <nvpair id="timeout" name="timeout" value="{TIMEOUT_SECONDS}s"/>
 </meta_attributes></op_defaults>
 </configuration>
 """
 
 
 DOMAIN_FILE = domain_file(VM)
-CONFIGURATION = configuration()
 
 # The usual way to follow the network. The interval and the dampening are the agent's defaults.
 # Without a timeout, the agent derives one from the operation's timeout, and waits 36 s for a reply.
@@ -140,17 +145,11 @@ PING = f"""\
     <expression id="ping-fails" attribute="pingd" operation="eq" value="0"/>
   </rule></rsc_location>"""
 # On a slow host with one CPU, Pacemaker would otherwise run only one action at a time.
-NO_THROTTLING = '<nvpair id="load" name="load-threshold" value="1000%"/></cluster_property_set>'
+NO_THROTTLING = {"load-threshold": "1000%"}
+STOCK_CONFIGURATION = configuration([VM], NO_THROTTLING).replace("</resources>\n<constraints>", PING)
 
 
-def unthrottled(xml: str) -> str:
-    return xml.replace("</cluster_property_set>", NO_THROTTLING)
-
-
-STOCK_CONFIGURATION = unthrottled(CONFIGURATION.replace("</resources>\n<constraints>", PING))
-
-
-def start(lab: Lab, token_ms: int, xml: str = CONFIGURATION) -> None:
+def start(lab: Lab, token_ms: int, xml: str) -> None:
     script = f"""set -e
 cat >/etc/corosync/corosync.conf <<'END'
 {corosync_conf(token_ms)}END
@@ -160,10 +159,6 @@ systemctl enable --now pacemaker
 """
     lab.together(lambda node: node.must(script, PATIENCE))
     lab.wait("Pacemaker is idle", lambda: is_idle(lab), PATIENCE, pause=3)
-    configure(lab, xml)
-
-
-def configure(lab: Lab, xml: str) -> None:
     lab.alice.must(f"cibadmin --replace --scope configuration --xml-pipe <<'END'\n{xml}END")
 
 

@@ -132,15 +132,16 @@ class StockMachine(Machine):  # type: ignore[misc]
         script = 'cd "$0"; ssh-keygen -A -f .; mount -o loop,nobarrier "$1" mnt; cp -r etc mnt; umount mnt'
         run("unshare", "--mount", "sh", "-ec", script, files, root, timeout=300)
 
-    def add_packages(self, directory: Path) -> None:
-        """Installs packages while the host is powered off, which is much faster than on the running host."""
+    def add_packages(self, directory: Path, then: str = "") -> None:
+        """Installs packages and runs a script while the host is off, which is much faster than on the running host."""
         script = """mount -o loop,nobarrier "$0/root.raw" "$0/files/mnt"; cd "$0/files/mnt"
         mount -t proc proc proc; mount -t tmpfs tmpfs tmp; mount --bind /dev dev; cp "$1"/*.deb tmp
         printf '#!/bin/sh\\nexit 101\\n' | install /dev/stdin usr/sbin/policy-rc.d
         export DEBIAN_FRONTEND=noninteractive
         chroot . sh -c 'apt-get -qq -o Dpkg::Options::=--force-unsafe-io install /tmp/*.deb'
+        chroot . bash -ec "$2"
         rm usr/sbin/policy-rc.d; cd ..; umount --recursive mnt"""
-        run(*ISOLATED, "sh", "-ec", script, self.directory, directory, timeout=600)
+        run(*ISOLATED, "sh", "-ec", script, self.directory, directory, then, timeout=600)
 
     def set_disk(self, state: DiskState, disk: str = DISKS[0]) -> None:
         set_state(self.directory / f"{disk}.raw", state)
@@ -196,7 +197,9 @@ class StockLab(Lab):  # type: ignore[misc]
             if int(Path("/proc/sys/vm/max_map_count").read_text()) < MAPPINGS:
                 raise LabError(f"this guest needs more memory mappings; run: sysctl vm.max_map_count={MAPPINGS}")
 
-    def boot_fresh_hosts(self, packages_of_alice: Path | None = None) -> None:
+    def boot_fresh_hosts(
+        self, packages_of_alice: Path | None = None, before_boot: Callable[[StockMachine], None] = lambda _: None
+    ) -> None:
         self.end()
         SHARE.mkdir(exist_ok=True)
         if not layout.NODE_KEY.exists():
@@ -209,6 +212,7 @@ class StockLab(Lab):  # type: ignore[misc]
         self.together(StockMachine.fresh_disks)
         if packages_of_alice:
             self.alice.add_packages(packages_of_alice)
+        self.together(before_boot)
         for node in self.each():
             node.start_bmc()
         self.boot()
