@@ -8,7 +8,7 @@ import time
 from stack import layout, stock
 from stack.backup_faults import set_up_repository
 from stack.machine import LabError, Machine
-from stack.scenarios import STOCK, scenario
+from stack.scenarios import STOCK, is_up_again, scenario
 from stack.two_disks import NAS, PLATFORM, hactl
 from stack.vm_tutorial import init_and_join
 from stack.volume_faults import PATIENCE, VOLUME
@@ -83,14 +83,15 @@ def await_sync(run: Run, node: Machine) -> None:
 
 
 def prepare(run: Run) -> Machine:
-    """Creates the VM unless its cluster is still up, and returns its host."""
+    """Creates the cluster and the VM unless they are still up, and returns the VM's host."""
     lab = run.lab
-    if not (lab.alice.pid() and lab.alice.run(f"drbdadm sh-dev {VOLUME}/{VOLUMES - 1}")[0] == 0):
+    if not (lab.alice.pid() and lab.alice.run("command -v virt-fw-vars && systemctl is-active had")[0] == 0):
         lab.boot_fresh_hosts(packages_of_alice=CERTIFICATE_TOOL)
         shutil.rmtree(NAS, ignore_errors=True)
         NAS.mkdir()
         lab.together(lambda node: node.must("virsh domcapabilities", TIMEOUT))
         init_and_join(lab)
+    if lab.alice.run(f"drbdadm sh-dev {VOLUME}/{VOLUMES - 1}")[0] != 0:
         hardware = f"--memory 256M --cpus 1 {PLATFORM} --disk /dev/vda --secure-boot --tpm"
         hactl(run, lab.alice, f"vm create {VM} --image /mnt/{IMAGE.name} --no-cloud-init {hardware}")
     node = find_host(run)
@@ -128,7 +129,7 @@ def uefi_tpm(run: Run) -> None:
         run.say(f"{node.name} loses power")
         node.lose_power()
         state = require_secret(run, state, restarted=True)
-        lab.rejoin(node.name)
+        is_up_again(run, node.name)
 
 
 def uefi_tpm_restore(run: Run) -> None:

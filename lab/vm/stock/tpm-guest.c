@@ -1,6 +1,6 @@
 /*
  * The only program of the UEFI guest. It seals a random secret to PCR 7, and stores it in a UEFI variable too.
- * It prints "ready" on its console, and answers "report" and "renew" with one line.
+ * It prints "ready" on its console, and answers "report" and "renew" with one line. The power button shuts it down.
  */
 #include <fcntl.h>
 #include <poll.h>
@@ -12,7 +12,7 @@
 #include <sys/ioctl.h>
 #include <sys/mount.h>
 #include <sys/random.h>
-#include <sys/stat.h>
+#include <sys/reboot.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -95,16 +95,25 @@ static void report(const char *boot) {
          response + 26, response + 42);
 }
 
+static int count_button_presses(void) {
+  char text[64] = "";
+  int file = open("/sys/firmware/acpi/interrupts/ff_pwr_btn", O_RDONLY), length = read(file, text, sizeof text - 1);
+  close(file);
+  return length > 0 ? atoi(text) : 0;
+}
+
 int main(void) {
   char boot[9], line[64];
   uint8_t random[4];
   if (getrandom(random, sizeof random, GRND_INSECURE) < 0) abort();
   hex(random, sizeof random, boot);
-  mkdir("/efi", 0700);
   mount("none", "/dev", "devtmpfs", 0, "");
+  mount("none", "/sys", "sysfs", 0, "");
+  syscall(SYS_finit_module, open("/button.ko", O_RDONLY), "", 0);
   syscall(SYS_finit_module, open("/efivarfs.ko", O_RDONLY), "", 0);
   if (mount("none", "/efi", "efivarfs", 0, "")) perror("efivarfs");
   for (struct pollfd console = {0, POLLIN, 0};;) {
+    if (count_button_presses() > 0) reboot(RB_POWER_OFF);
     puts("ready");
     memset(line, 0, sizeof line);
     if (poll(&console, 1, 2000) < 1 || read(0, line, sizeof line - 1) < 0 || !strstr(line, "re")) continue;
