@@ -19,17 +19,24 @@ import ha.model.job.JobState;
 import ha.model.job.JobStep;
 import ha.model.vm.FirmwarePackage;
 import ha.model.vm.VmRecord;
+import ha.model.volume.ManagedVolume;
 import ha.model.yaml.read.VmExpansion;
 import ha.model.yaml.syntax.YamlEdit;
 import ha.storage.host.DrbdConfigFile;
+import ha.storage.restic.TestRepository;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The jobs for VMs with UEFI or a TPM, and their effects on the cluster state. */
 final class FirmwareJobsTest {
+  private static final String DRBDADM = "/lib/drbd/drbdadm-84";
   private static final String BACKUP = "backup: {repository: /mnt/nas}\n";
   private static final String PLAIN = "vms:\n  web:\n    disks: {root: {size: 4G}}\n";
   private static final String SECURE =
@@ -55,6 +62,23 @@ final class FirmwareJobsTest {
         .containsPattern("volume 1 \\{[^}]*disk \\{ size 528k; }")
         .doesNotContainPattern("volume [02] \\{[^}]*size");
     assertThatThrownBy(() -> set("disks.tiny.size", "1M")).hasMessageContaining("must be between");
+  }
+
+  /** The variables are filled as a resource of their own, before they join the VM's resource. */
+  @Test
+  void drbdadmAcceptsTheFileOfEachVolume(@TempDir Path directory) throws Exception {
+    TestRepository.need(Files.exists(Path.of(DRBDADM)), "install drbd-utils");
+    cluster.create(WEB);
+    assertThat(cluster.leader.job().plan().volumes()).hasSize(3);
+    for (ManagedVolume volume : cluster.leader.job().plan().volumes()) {
+      String text = new DrbdConfigFile(volume, false).withFencing("handler");
+      Path file = Files.writeString(directory.resolve("drbd.conf"), text);
+      ProcessBuilder parse = new ProcessBuilder(DRBDADM, "-c", file.toString(), "sh-nop");
+      parse.environment().put("__DRBD_NODE__", "alice");
+      Process process = parse.redirectErrorStream(true).start();
+      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      assertThat(process.waitFor()).as(output).isZero();
+    }
   }
 
   @Test

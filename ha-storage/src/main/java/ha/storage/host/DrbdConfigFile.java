@@ -260,7 +260,8 @@ public record DrbdConfigFile(ManagedVolume volume, boolean drbd9, ResyncRates ra
             + disk.on(node).orElseThrow().path()
             + ";\nmeta-disk internal;\n"
             + (disk.hasExactSize() ? "disk { size " + exactSize(disk) + "; }\n" : "");
-    return volume.extraDisks().isEmpty()
+    // Outside a volume section, drbdadm allows only one disk statement.
+    return volume.extraDisks().isEmpty() && !disk.hasExactSize()
         ? lines
         : "volume " + number + " {\n" + lines.indent(2) + "}\n";
   }
