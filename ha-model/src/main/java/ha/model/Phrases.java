@@ -45,7 +45,7 @@ public final class Phrases {
 
   /** Which of {@code known} was probably meant; {@code otherwise} if none is near. */
   public static String perhaps(String written, Collection<String> known, String otherwise) {
-    return Nearest.to(written, known).map(near -> "perhaps " + near).orElse(otherwise);
+    return ClosestName.to(written, known).map(near -> "perhaps " + near).orElse(otherwise);
   }
 
   /** Which of {@code known} was probably meant, else all of them. */

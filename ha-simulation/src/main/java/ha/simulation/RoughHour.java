@@ -1,7 +1,7 @@
 package ha.simulation;
 
 import ha.model.Durations;
-import ha.model.detection.TimesInForce;
+import ha.model.detection.ActiveTimeouts;
 import ha.simulation.cluster.Blueprint;
 import ha.simulation.cluster.BlueprintWriter;
 import ha.simulation.oracle.Oracle;
@@ -118,7 +118,7 @@ final class RoughHour {
     return world.machines().stream()
         .flatMap(machine -> machine.daemon().stream())
         .map(daemon -> daemon.core().controller().record().experience())
-        .map(known -> TimesInForce.of(world.blueprint().definitions(), known).detection())
+        .map(known -> ActiveTimeouts.of(world.blueprint().definitions(), known).detection())
         .max(Duration::compareTo)
         .orElse(Duration.ZERO);
   }

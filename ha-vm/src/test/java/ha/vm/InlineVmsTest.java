@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.model.vm.CloudInitSeed;
 import ha.model.vm.VmRecord;
-import ha.model.yaml.syntax.Emitter;
+import ha.model.yaml.syntax.YamlEmitter;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -20,7 +20,7 @@ final class InlineVmsTest {
   @ValueSource(strings = {"kvm-image", "kvm-iso", "xen-image", "xen-iso"})
   void convertsAReleasedDefinition(String name) throws Exception {
     VmRecord vm = convert(SampleVms.file("inline/" + name + ".txt"));
-    assertThat(SampleVms.update(vm, Emitter.document(vm.spec().toYaml()))).isEqualTo(vm);
+    assertThat(SampleVms.update(vm, YamlEmitter.document(vm.spec().toYaml()))).isEqualTo(vm);
     assertThat(convert(InlineVms.definition(vm))).isEqualTo(vm);
   }
 

@@ -8,7 +8,7 @@ import ha.model.definition.Definitions;
 import ha.model.json.Json;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
-import ha.model.yaml.syntax.Emitter;
+import ha.model.yaml.syntax.YamlEmitter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +30,7 @@ final class VmRendererTest {
     }
     assertThat(golden).hasContent(VmRenderer.render(vm));
     assertThat(Json.read(Json.text(vm), VmRecord.class)).isEqualTo(vm);
-    assertThat(SampleVms.spec(Emitter.document(vm.spec().toYaml()))).isEqualTo(vm.spec());
+    assertThat(SampleVms.spec(YamlEmitter.document(vm.spec().toYaml()))).isEqualTo(vm.spec());
   }
 
   @ParameterizedTest

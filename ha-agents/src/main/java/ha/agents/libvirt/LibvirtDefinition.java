@@ -2,7 +2,7 @@ package ha.agents.libvirt;
 
 import ha.agents.vm.HypervisorState;
 import ha.agents.vm.VmDefinition;
-import ha.model.Nearest;
+import ha.model.ClosestName;
 import ha.model.system.TextFile;
 import ha.model.vm.FirmwarePackage;
 import ha.model.vm.StartObstacle;
@@ -132,7 +132,7 @@ public final class LibvirtDefinition implements VmDefinition {
     }
     // libvirt passes an unknown model on to QEMU, so only a near miss is certainly a mistake.
     for (String model : xml.root().attributes("devices/interface/model", "type")) {
-      Nearest.to(model, List.of("virtio", "e1000", "e1000e", "rtl8139"))
+      ClosestName.to(model, List.of("virtio", "e1000", "e1000e", "rtl8139"))
           .filter(meant -> !meant.equalsIgnoreCase(model))
           .ifPresent(meant ->
               found.add(

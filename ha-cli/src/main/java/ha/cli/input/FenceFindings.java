@@ -15,7 +15,7 @@ import ha.model.definition.DeviceTrait;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.UnreliableFenceAgent;
-import ha.model.detection.TimesInForce;
+import ha.model.detection.ActiveTimeouts;
 import ha.model.yaml.syntax.Finding;
 import ha.model.yaml.syntax.Finding.Severity;
 import ha.model.yaml.syntax.FindingCode;
@@ -52,7 +52,7 @@ final class FenceFindings {
   private FenceFindings(Definitions definitions, Path directory) {
     this.definitions = definitions;
     this.directory = directory;
-    Duration lease = TimesInForce.longestLease(definitions);
+    Duration lease = ActiveTimeouts.longestLease(definitions);
     this.factories =
         DeviceFactories.load(
             new WatchdogDeviceFactory(target -> Optional.empty(), lease),

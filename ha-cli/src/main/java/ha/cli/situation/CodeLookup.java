@@ -6,7 +6,7 @@ import ha.cli.CommandFailure;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Tone;
-import ha.model.Nearest;
+import ha.model.ClosestName;
 import ha.model.Phrases;
 import ha.model.message.Code;
 import ha.model.message.CodeCatalog;
@@ -58,7 +58,7 @@ final class CodeLookup {
         all.stream()
             .filter(known -> shared(known, words) > 0)
             .sorted(Comparator.comparingLong(known -> -shared(known, words)));
-    return Stream.concat(Nearest.to(code, all).stream(), related)
+    return Stream.concat(ClosestName.to(code, all).stream(), related)
         .distinct()
         .limit(MAX_SUGGESTIONS)
         .toList();

@@ -2,7 +2,7 @@ package ha.cli.situation;
 
 import ha.cli.CommandFailure;
 import ha.model.Durations;
-import ha.model.Nearest;
+import ha.model.ClosestName;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
@@ -140,7 +140,7 @@ final class InjectionOptions {
       String expected = "TICKET=granted, TICKET=revoked or TICKET=standby";
       throw SituationOptions.wrong(
           "invalid value for --ticket: '" + text + "'",
-          Nearest.to(state, TICKET_STATES)
+          ClosestName.to(state, TICKET_STATES)
               .filter(near -> equals > 0)
               .map(near -> expected + "; perhaps " + text.substring(0, equals + 1) + near)
               .orElse(expected));

@@ -8,7 +8,7 @@ import ha.model.definition.Definitions;
 import ha.model.detection.Detection;
 import ha.model.detection.Experience;
 import ha.model.detection.Silence;
-import ha.model.detection.TimesInForce;
+import ha.model.detection.ActiveTimeouts;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import java.time.Duration;
@@ -53,7 +53,7 @@ final class DetectionTuner {
     followed = experience;
     return controller
         .definitions()
-        .map(d -> new AgreementEvent.SettingsChanged(TimesInForce.of(d, experience)));
+        .map(d -> new AgreementEvent.SettingsChanged(ActiveTimeouts.of(d, experience)));
   }
 
   void ended(List<Silence> silences) {

@@ -3,7 +3,7 @@ package ha.fencing.device;
 import ha.model.Durations;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.ParameterKeys;
-import ha.model.detection.TimesInForce;
+import ha.model.detection.ActiveTimeouts;
 import ha.model.key.Key;
 import ha.model.key.Keys;
 import ha.model.key.Spelling;
@@ -83,7 +83,7 @@ public final class DeviceParameters {
    * @param lease the membership lease; the margin must cover it plus clock drift
    */
   public Duration margin(Duration lease) {
-    Duration least = lease.plus(TimesInForce.CLOCKS);
+    Duration least = lease.plus(ActiveTimeouts.CLOCKS);
     Duration usual = Durations.max(least, FenceDeviceDefinition.DEFAULT_MARGIN);
     Duration margin = text("margin").map(Durations::parse).orElse(usual);
     if (margin.compareTo(least) < 0) {

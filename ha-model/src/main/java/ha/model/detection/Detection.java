@@ -113,7 +113,7 @@ public final class Detection {
   public Duration need(Silence silence) {
     // Runs for every heartbeat, so avoid Duration's BigDecimal multiplication.
     Duration longer = silence.length().plusMillis(silence.length().toMillis() / 2);
-    Duration borne = RoundTimes.up(longer.plus(settings.heartbeat()));
+    Duration borne = DurationRounding.up(longer.plus(settings.heartbeat()));
     return switch (silence.kind()) {
       case LOSSY -> WARY;
       case HUNG -> Durations.max(WARY, borne);
@@ -142,7 +142,7 @@ public final class Detection {
     if (bounds.leaveChoice()) {
       learnt = atLeast(learnt, measured(experience.silences()));
       if (watched.compareTo(bounds.patience()) >= 0) {
-        learnt = RoundTimes.down(learnt.multipliedBy(3).dividedBy(4));
+        learnt = DurationRounding.down(learnt.multipliedBy(3).dividedBy(4));
       }
       learnt = atLeast(learnt, measured(silences));
     }

@@ -1,6 +1,6 @@
 package ha.model.key;
 
-import ha.model.Nearest;
+import ha.model.ClosestName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -38,7 +38,7 @@ public final class Spelling {
     return Arrays.stream(OTHER.getProperty(written, "").split(" "))
         .filter(known::contains)
         .findFirst()
-        .or(() -> Nearest.to(written, known));
+        .or(() -> ClosestName.to(written, known));
   }
 
   /** Advice to write the word that was meant, or empty. */

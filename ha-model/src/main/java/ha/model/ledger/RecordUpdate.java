@@ -84,10 +84,10 @@ final class RecordUpdate {
       case LedgerEntry.DefinitionsApplied e -> definitionsApplied(e);
       case LedgerEntry.NodeLeft e -> nodeIs(e.node(), e.incarnation(), Standing.LEFT, e.at(), "");
       case LedgerEntry.NodeKeeps e ->
-          sameLife(e.node(), e.incarnation(), fact -> fact.keeping(e.resources()));
+          ifSameIncarnation(e.node(), e.incarnation(), fact -> fact.keeping(e.resources()));
       case LedgerEntry.SurvivorRecorded _ -> {}
       case LedgerEntry.NodeWatched e ->
-          sameLife(e.node(), e.incarnation(), fact -> fact.watched(e.resetWithin()));
+          ifSameIncarnation(e.node(), e.incarnation(), fact -> fact.watched(e.resetWithin()));
       case LedgerEntry.NodeLost e -> nodeLost(e);
       case LedgerEntry.FenceOrdered e -> fenceOrdered(e);
       case LedgerEntry.FenceConfirmed e -> fenceConfirmed(e);
@@ -308,7 +308,7 @@ final class RecordUpdate {
   }
 
   /** Updates a node's facts only if the incarnation is the recorded one. */
-  private void sameLife(NodeName node, Incarnation incarnation, UnaryOperator<NodeFact> said) {
+  private void ifSameIncarnation(NodeName node, Incarnation incarnation, UnaryOperator<NodeFact> said) {
     NodeFact known = known(node);
     if (known.incarnation().equals(incarnation)) {
       nodes = with(nodes, node, said.apply(known));

@@ -11,7 +11,7 @@ import ha.model.yaml.read.ConstraintPairs;
 import ha.model.yaml.read.CronValidator;
 import ha.model.yaml.read.DefinedNames;
 import ha.model.yaml.read.DefinitionsReader;
-import ha.model.yaml.read.MisspeltKeys;
+import ha.model.yaml.read.MisspelledKeys;
 import ha.model.yaml.read.ReadContext;
 import ha.model.yaml.read.ResourceReader;
 import ha.model.yaml.read.VmExpansion;
@@ -140,7 +140,7 @@ public final class YamlReader {
             : withinLimits(file, text, findings);
     Optional<Yaml> root =
         parsed
-            .map(new MisspeltKeys(ResourceReader.WHOLE, findings)::mended)
+            .map(new MisspelledKeys(ResourceReader.WHOLE, findings)::mended)
             .map(VmExpansion::expanded);
     if (root.isEmpty()) {
       return new ReadResult(Optional.empty(), findings.sorted());

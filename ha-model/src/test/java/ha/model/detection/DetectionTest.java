@@ -92,7 +92,7 @@ final class DetectionTest {
   }
 
   @Test
-  void whatComesEveryMonthIsNeverForgotten() {
+  void monthlyGapIsNeverForgotten() {
     for (int month = 0; month < 4; month++) {
       after(PAUSED, "2200ms");
       assertThat(quietDays(31)).containsOnly("3500ms");
@@ -130,7 +130,7 @@ final class DetectionTest {
   }
 
   @Test
-  void whatNoAllowedTimeWouldBearIsProposedAndNotTaken() {
+  void timeoutAboveTheMaximumIsOnlySuggested() {
     assertThat(after(LOST, "7s")).isEqualTo("1s");
     assertThat(proposal()).contains("detection-max: 15s");
     define("detection-most: 15s");
@@ -145,7 +145,7 @@ final class DetectionTest {
   }
 
   @Test
-  void whatIsWrittenStaysAndAnotherIsProposedWhereItWouldHaveMattered() {
+  void configuredTimeoutStaysAndABetterOneIsSuggested() {
     define("detection: 1s");
     assertThat(quietDays(5)).containsOnly("1s");
     assertThat(after(LOSSY, "200ms")).isEqualTo("1s");
@@ -180,12 +180,12 @@ final class DetectionTest {
     after(PAUSED, "2200ms");
     Optional<Experience> known = Optional.of(detection.experience());
     Definitions usual = definitions("fencing: false", "");
-    assertThat(TimesInForce.of(usual, known).lease()).hasMillis(2800);
-    assertThat(TimesInForce.longestLease(usual)).hasSeconds(4);
+    assertThat(ActiveTimeouts.of(usual, known).lease()).hasMillis(2800);
+    assertThat(ActiveTimeouts.longestLease(usual)).hasSeconds(4);
     Definitions tight =
         definitions("fencing: false", "fence-devices: {self: {agent: watchdog, margin: 2s}}");
-    assertThat(TimesInForce.of(tight, known).lease()).hasSeconds(1);
-    assertThat(TimesInForce.longestLease(tight)).hasSeconds(1);
-    assertThat(TimesInForce.of(definitions("detection: 5s", ""), known).lease()).hasSeconds(4);
+    assertThat(ActiveTimeouts.of(tight, known).lease()).hasSeconds(1);
+    assertThat(ActiveTimeouts.longestLease(tight)).hasSeconds(1);
+    assertThat(ActiveTimeouts.of(definitions("detection: 5s", ""), known).lease()).hasSeconds(4);
   }
 }

@@ -36,7 +36,7 @@ class ClusterRecordTest {
 
   /** A starting daemon needs several times the size of the state in memory. */
   @Test
-  void ofLongDefinitionsFewerAreKeptButAlwaysTheOneBefore() {
+  void fewerLargeRevisionsAreKeptButAlwaysThePreviousOne() {
     assertThat(afterDefinitions(60, 500_000).revisions())
         .extracting(Revision::number)
         .containsExactly(57L, 58L, 59L, 60L);
@@ -50,7 +50,7 @@ class ClusterRecordTest {
   }
 
   @Test
-  void theLossOfALifeInATestOfTheFencingIsNoTrouble() {
+  void nodeLossDuringAFenceTestIsNoProblem() {
     NodeName bob = new NodeName("bob");
     Incarnation meant = new Incarnation(1);
     OperatorOverride wish =

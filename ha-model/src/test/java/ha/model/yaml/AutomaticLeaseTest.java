@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.model.Durations;
 import ha.model.definition.ClusterSettings;
 import ha.model.definition.Definitions;
-import ha.model.detection.TimesInForce;
+import ha.model.detection.ActiveTimeouts;
 import ha.model.yaml.write.YamlWriter;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -50,11 +50,11 @@ final class AutomaticLeaseTest {
           """)
   void leaseInEachFormat(String times, String device, String lease, String inFormat4) {
     Definitions definitions = read(file(times, device));
-    ClusterSettings active = TimesInForce.of(definitions, Optional.empty());
+    ClusterSettings active = ActiveTimeouts.of(definitions, Optional.empty());
 
     assertThat(active.lease()).isEqualTo(Durations.parse(lease));
     assertThat(active.withLeaseOfFormat4().lease()).isEqualTo(Durations.parse(inFormat4));
-    assertThat(TimesInForce.longestLease(definitions)).isGreaterThanOrEqualTo(active.lease());
+    assertThat(ActiveTimeouts.longestLease(definitions)).isGreaterThanOrEqualTo(active.lease());
     assertThat(read(YamlWriter.write(definitions)).cluster()).isEqualTo(definitions.cluster());
   }
 

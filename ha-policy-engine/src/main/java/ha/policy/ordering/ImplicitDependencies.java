@@ -2,8 +2,8 @@ package ha.policy.ordering;
 
 import ha.model.ResourceId;
 import ha.model.definition.Constraint;
-import ha.model.definition.Foundation;
-import ha.model.definition.Foundations;
+import ha.model.definition.ImpliedDependency;
+import ha.model.definition.ImpliedDependencies;
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
 import ha.policy.actions.Ordering.Flag;
@@ -17,7 +17,7 @@ import java.util.Set;
 
 /** The dependencies that parameters imply, such as that of a mount on its DRBD device. */
 final class ImplicitDependencies {
-  private final List<Foundation> foundations;
+  private final List<ImpliedDependency> foundations;
 
   /** For each primitive, the primitives that an order constraint starts directly before it. */
   private final Map<ResourceId, Set<ResourceId>> declared = new HashMap<>();
@@ -27,7 +27,7 @@ final class ImplicitDependencies {
 
   ImplicitDependencies(ActionGraph graph) {
     this.graph = graph;
-    foundations = Foundations.of(graph.facts.definitions);
+    foundations = ImpliedDependencies.of(graph.facts.definitions);
     for (Constraint.Order order :
         graph.facts.definitions.constraints(Constraint.Order.class).toList()) {
       for (ResourceId then : names(order.then().resource())) {
@@ -36,12 +36,12 @@ final class ImplicitDependencies {
             .addAll(names(order.first().resource()));
       }
     }
-    for (Foundation foundation : foundations) {
-      List<ResourceId> providers = providers(foundation);
+    for (ImpliedDependency dependency : foundations) {
+      List<ResourceId> providers = providers(dependency);
       if (providers.size() == 1) {
         users
             .computeIfAbsent(providers.getFirst(), _ -> new ArrayList<>())
-            .add(foundation.of().id());
+            .add(dependency.of().id());
       }
     }
   }
@@ -55,9 +55,9 @@ final class ImplicitDependencies {
 
   /** Makes each provider wait for the stop of its users, if both stop. */
   void order() {
-    for (Foundation foundation : foundations) {
-      List<Action> stops = graph.actions(instances(foundation.of().id()), "stop");
-      for (ResourceId provider : providers(foundation)) {
+    for (ImpliedDependency dependency : foundations) {
+      List<Action> stops = graph.actions(instances(dependency.of().id()), "stop");
+      for (ResourceId provider : providers(dependency)) {
         graph.order(stops, graph.actions(instances(provider), "demote"), Flag.GIVES_WAY);
         graph.order(stops, graph.actions(instances(provider), "stop"), Flag.GIVES_WAY);
       }
@@ -70,10 +70,10 @@ final class ImplicitDependencies {
   }
 
   /** A device number fits every DRBD resource, so constraints narrow the choice. */
-  private List<ResourceId> providers(Foundation foundation) {
-    Set<ResourceId> firsts = declared.getOrDefault(foundation.of().id(), Set.of());
-    List<ResourceId> ordered = foundation.providers().stream().filter(firsts::contains).toList();
-    return ordered.isEmpty() ? List.copyOf(foundation.providers()) : ordered;
+  private List<ResourceId> providers(ImpliedDependency dependency) {
+    Set<ResourceId> firsts = declared.getOrDefault(dependency.of().id(), Set.of());
+    List<ResourceId> ordered = dependency.providers().stream().filter(firsts::contains).toList();
+    return ordered.isEmpty() ? List.copyOf(dependency.providers()) : ordered;
   }
 
   private List<Resource> instances(ResourceId name) {

@@ -26,7 +26,7 @@ import ha.model.Incarnation;
 import ha.model.MonoTime;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
-import ha.model.detection.TimesInForce;
+import ha.model.detection.ActiveTimeouts;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.time.Duration;
 import java.util.List;
@@ -57,7 +57,7 @@ final class SimulatedFencing {
 
   /** Builds the devices again, as the daemon does for each new configuration. */
   void use(Definitions definitions) {
-    Duration lease = TimesInForce.longestLease(definitions);
+    Duration lease = ActiveTimeouts.longestLease(definitions);
     definitions.fenceDevices().forEach((id, d) -> devices.put(id, new SimulatedDevice(d, lease)));
     checks.soon();
   }

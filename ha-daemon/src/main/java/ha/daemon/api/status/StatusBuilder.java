@@ -34,7 +34,7 @@ import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.detection.Detection;
 import ha.model.detection.Experience;
-import ha.model.detection.TimesInForce;
+import ha.model.detection.ActiveTimeouts;
 import ha.model.ledger.BackupCoverage;
 import ha.model.ledger.ClusterRecord.FenceFact;
 import ha.model.ledger.LastingAttributes;
@@ -106,7 +106,7 @@ public record StatusBuilder(ApiView situation) {
   private DetectionStatus detection(Definitions definitions) {
     Optional<Experience> known = situation.record().experience();
     Detection detection = new Detection(definitions.cluster(), known);
-    ClusterSettings times = TimesInForce.of(definitions, known);
+    ClusterSettings times = ActiveTimeouts.of(definitions, known);
     return new DetectionStatus(
         detection.inForce(),
         (situation.format() < Build.AUTOMATIC_LEASE ? times.withLeaseOfFormat4() : times).lease(),

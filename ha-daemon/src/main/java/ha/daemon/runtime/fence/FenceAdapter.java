@@ -45,7 +45,7 @@ import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.FenceDeviceDefinition;
 import ha.model.definition.OptionNames;
-import ha.model.detection.TimesInForce;
+import ha.model.detection.ActiveTimeouts;
 import ha.model.plan.PlannedAction.FenceMode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -279,8 +279,8 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
 
   private DeviceFactories factories(Definitions definitions) {
     return DeviceFactories.load(
-        new WatchdogDeviceFactory(this::resetWithin, TimesInForce.longestLease(definitions)),
-        new DiskDeviceFactory(self, first, TimesInForce.longestLease(definitions)));
+        new WatchdogDeviceFactory(this::resetWithin, ActiveTimeouts.longestLease(definitions)),
+        new DiskDeviceFactory(self, first, ActiveTimeouts.longestLease(definitions)));
   }
 
   /** Rebuilds the devices for a configuration. */

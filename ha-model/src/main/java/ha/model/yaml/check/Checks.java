@@ -1,8 +1,8 @@
 package ha.model.yaml.check;
 
 import ha.model.definition.Definitions;
-import ha.model.definition.Foundation;
-import ha.model.definition.Foundations;
+import ha.model.definition.ImpliedDependency;
+import ha.model.definition.ImpliedDependencies;
 import ha.model.yaml.read.ReadContext;
 import ha.model.yaml.syntax.Findings;
 import java.util.List;
@@ -14,7 +14,7 @@ public final class Checks {
   public static void run(Definitions definitions, ReadContext context) {
     Findings findings = context.findings;
     ConstraintGraph graph = new ConstraintGraph(definitions);
-    List<Foundation> foundations = Foundations.of(definitions);
+    List<ImpliedDependency> foundations = ImpliedDependencies.of(definitions);
     SizeChecks.run(definitions, findings);
     new NodeChecks(definitions, context.clusterPlaces, findings).run();
     new FencingChecks(definitions, context, findings).run();
@@ -24,7 +24,7 @@ public final class Checks {
     definitions.resources().values().forEach(new AgentChecks(context)::check);
     new SharingChecks(definitions, findings).run();
     new InterleaveChecks(definitions, findings).run(foundations);
-    new FoundationChecks(graph, findings).run(foundations);
+    new ImpliedDependencyChecks(graph, findings).run(foundations);
     new MountChecks(definitions, graph, findings).run();
     new AttributeChecks(findings).run(definitions);
   }

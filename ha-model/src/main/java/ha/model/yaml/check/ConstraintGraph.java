@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 /** The transitive orderings and colocations that follow from groups and mandatory constraints. */
 final class ConstraintGraph {
   /** Edges from each action time to the times that precede it. */
-  private final Digraph<ActionTime> earlier = new Digraph<>();
+  private final Digraph<ActionBoundary> earlier = new Digraph<>();
 
   /** Edges from each resource to the resources that must run on its node. */
   private final Digraph<Reference> company = new Digraph<>();
@@ -56,7 +56,7 @@ final class ConstraintGraph {
   }
 
   private void resource(ResourceDefinition resource) {
-    ActionTime.order(resource, (before, after) -> earlier.edge(after, before));
+    ActionBoundary.order(resource, (before, after) -> earlier.edge(after, before));
     ResourceDefinition one = resource;
     if (resource instanceof Clone clone) {
       one = clone.child();
@@ -88,7 +88,7 @@ final class ConstraintGraph {
   }
 
   /** The nearest matching action time that cannot be later than {@code moment}. */
-  Optional<ActionTime> before(ActionTime moment, Predicate<ActionTime> wanted) {
+  Optional<ActionBoundary> before(ActionBoundary moment, Predicate<ActionBoundary> wanted) {
     return earlier.nearest(moment, wanted);
   }
 
@@ -122,12 +122,12 @@ final class ConstraintGraph {
     }
   }
 
-  ActionTime begin(ResourceId resource, String action) {
-    return ActionTime.begin(copied.getOrDefault(resource, resource), action);
+  ActionBoundary begin(ResourceId resource, String action) {
+    return ActionBoundary.begin(copied.getOrDefault(resource, resource), action);
   }
 
-  ActionTime end(ResourceId resource, String action) {
-    return ActionTime.end(copied.getOrDefault(resource, resource), action);
+  ActionBoundary end(ResourceId resource, String action) {
+    return ActionBoundary.end(copied.getOrDefault(resource, resource), action);
   }
 
   private void constraint(Constraint constraint) {
@@ -154,7 +154,7 @@ final class ConstraintGraph {
   }
 
   private void order(List<ResourceSet> inOrder) {
-    Optional<ActionTime> last = Optional.empty();
+    Optional<ActionBoundary> last = Optional.empty();
     for (ResourceSet set : inOrder) {
       String action = set.action().orElse(START);
       ResourceId name = nameless();

@@ -8,7 +8,7 @@ import ha.model.definition.Constraint.OrderSets;
 import ha.model.definition.Constraint.OrderingKind;
 import ha.model.definition.Constraint.ResourceSet;
 import ha.model.definition.Definitions;
-import ha.model.definition.Foundation;
+import ha.model.definition.ImpliedDependency;
 import ha.model.definition.OptionNames;
 import ha.model.definition.ResourceDefinition;
 import ha.model.definition.ResourceDefinition.Clone;
@@ -37,7 +37,7 @@ final class InterleaveChecks {
     this.findings = findings;
   }
 
-  void run(List<Foundation> foundations) {
+  void run(List<ImpliedDependency> foundations) {
     for (ResourceDefinition resource : definitions.resources().values()) {
       if (resource instanceof Clone clone) {
         clones.put(clone.id(), clone);

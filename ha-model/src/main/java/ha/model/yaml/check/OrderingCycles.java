@@ -26,13 +26,13 @@ record OrderingCycles(ConstraintGraph graph, Findings findings) {
   private static final String BETWEEN = " ";
 
   void run(Definitions definitions) {
-    Digraph<ActionTime> moments = new Digraph<>();
-    definitions.resources().values().forEach(resource -> ActionTime.order(resource, moments::edge));
+    Digraph<ActionBoundary> moments = new Digraph<>();
+    definitions.resources().values().forEach(resource -> ActionBoundary.order(resource, moments::edge));
     moments.add(
         definitions.constraints().stream().flatMap(c -> waits(c).stream()).toList(), this::tell);
   }
 
-  private List<Edge<ActionTime>> waits(Constraint constraint) {
+  private List<Edge<ActionBoundary>> waits(Constraint constraint) {
     return switch (constraint) {
       case Order order when order.kind() == OrderingKind.MANDATORY -> waits(order);
       case OrderSets sets when sets.kind() == OrderingKind.MANDATORY -> waits(sets);
@@ -41,13 +41,13 @@ record OrderingCycles(ConstraintGraph graph, Findings findings) {
   }
 
   /** A resource that a tag or template puts on both sides does not wait for itself. */
-  private List<Edge<ActionTime>> waits(Order order) {
+  private List<Edge<ActionBoundary>> waits(Order order) {
     boolean itself = order.first().resource().equals(order.then().resource());
-    List<Edge<ActionTime>> waits = new ArrayList<>();
+    List<Edge<ActionBoundary>> waits = new ArrayList<>();
     for (ResourceId first : graph.meantBy(order.first().resource())) {
-      ActionTime end = graph.end(first, order.first().action());
+      ActionBoundary end = graph.end(first, order.first().action());
       for (ResourceId then : graph.meantBy(order.then().resource())) {
-        ActionTime begin = graph.begin(then, order.then().action());
+        ActionBoundary begin = graph.begin(then, order.then().action());
         if (itself || !begin.resource().equals(end.resource())) {
           waits.add(new Edge<>(end, begin, order.position()));
         }
@@ -56,14 +56,14 @@ record OrderingCycles(ConstraintGraph graph, Findings findings) {
     return waits;
   }
 
-  private List<Edge<ActionTime>> waits(OrderSets sets) {
-    List<Edge<ActionTime>> waits = new ArrayList<>();
+  private List<Edge<ActionBoundary>> waits(OrderSets sets) {
+    List<Edge<ActionBoundary>> waits = new ArrayList<>();
     for (int i = 0; i < sets.sets().size(); i++) {
       ResourceSet set = sets.sets().get(i);
       String action = set.action().orElse(START);
       List<ResourceId> members = set.members();
       for (int m = 0; m < members.size(); m++) {
-        ActionTime begin = graph.begin(members.get(m), action);
+        ActionBoundary begin = graph.begin(members.get(m), action);
         if (i > 0) {
           waits.add(new Edge<>(between(sets, i), begin, sets.position()));
         }
@@ -77,15 +77,15 @@ record OrderingCycles(ConstraintGraph graph, Findings findings) {
     return waits;
   }
 
-  private static ActionTime between(OrderSets sets, int number) {
+  private static ActionBoundary between(OrderSets sets, int number) {
     ResourceId any =
         sets.sets().stream().flatMap(set -> set.members().stream()).findFirst().orElseThrow();
-    return new ActionTime(any, BETWEEN + sets.id() + " " + number, true);
+    return new ActionBoundary(any, BETWEEN + sets.id() + " " + number, true);
   }
 
-  private void tell(List<ActionTime> path, Edge<ActionTime> wait) {
+  private void tell(List<ActionBoundary> path, Edge<ActionBoundary> wait) {
     Set<String> steps = new LinkedHashSet<>();
-    for (ActionTime moment : path) {
+    for (ActionBoundary moment : path) {
       if (moment.action().startsWith(BETWEEN)) {
         continue;
       }

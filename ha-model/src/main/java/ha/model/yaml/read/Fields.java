@@ -235,7 +235,7 @@ public final class Fields {
             .or(() -> Spelling.nearest(unknown.key(), keys.names()));
     return meant
         .filter("options"::equals)
-        .flatMap(options -> PlainOptions.advice(unknown.key(), unknown.value(), keys))
+        .flatMap(options -> InlineOptions.advice(unknown.key(), unknown.value(), keys))
         .or(() -> meant.map(word -> "write " + word))
         .or(() -> ofOperation(unknown))
         .orElse("remove it");

@@ -59,7 +59,7 @@ public final class OptionReader {
   /** The key {@code options}: a list of sets. */
   static List<AttributeSet> listed(Fields fields, String standardId, Keys options) {
     Optional<String> advice =
-        fields.entry("options").flatMap(e -> PlainOptions.advice("options", e.value(), options));
+        fields.entry("options").flatMap(e -> InlineOptions.advice("options", e.value(), options));
     if (advice.isPresent()) {
       fields.wrong(
           "options",

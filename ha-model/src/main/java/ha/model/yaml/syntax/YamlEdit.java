@@ -42,7 +42,7 @@ public record YamlEdit(String text, Yaml root) {
     Object expected = changed(data(root), path, Optional.of(value));
     return expected.equals(data(root))
         ? this
-        : checked(new YamlSplicer(text).put(path, Emitter.flow(value)), expected, path)
+        : checked(new YamlSplicer(text).put(path, YamlEmitter.flow(value)), expected, path)
             .withBlock(path, value);
   }
 
@@ -124,6 +124,6 @@ public record YamlEdit(String text, Yaml root) {
 
   /** A string in YAML syntax, quoted if necessary. */
   public static String value(String text) {
-    return Emitter.scalar(text);
+    return YamlEmitter.scalar(text);
   }
 }

@@ -109,7 +109,7 @@ final class YamlSplicer {
   }
 
   private static String inline(List<String> path, String value) {
-    String key = Emitter.scalar(path.getFirst()) + ": ";
+    String key = YamlEmitter.scalar(path.getFirst()) + ": ";
     return path.size() == 1
         ? key + value
         : key + "{" + inline(path.subList(1, path.size()), value) + "}";
@@ -119,7 +119,7 @@ final class YamlSplicer {
     StringBuilder lines = new StringBuilder();
     for (int i = 0; i < path.size(); i++) {
       lines.append(newline).repeat(' ', column + i * indentation());
-      lines.append(Emitter.scalar(path.get(i))).append(':');
+      lines.append(YamlEmitter.scalar(path.get(i))).append(':');
     }
     return lines + " " + value;
   }

@@ -19,7 +19,7 @@ import ha.model.key.Spelling;
 import ha.model.yaml.read.ClusterReader;
 import ha.model.yaml.read.DefinitionsReader;
 import ha.model.yaml.read.ResourceReader;
-import ha.model.yaml.syntax.Emitter;
+import ha.model.yaml.syntax.YamlEmitter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,7 @@ public final class YamlWriter {
 
   /** The YAML text of the configuration. */
   public static String write(Definitions definitions) {
-    return Emitter.document(new YamlWriter(definitions).root());
+    return YamlEmitter.document(new YamlWriter(definitions).root());
   }
 
   private Map<String, Object> root() {

@@ -54,7 +54,7 @@ final class SizeChecksTest {
   }
 
   @Test
-  void whatNoMemoryHoldsIsRefusedBeforeItIsTakenIn() {
+  void oversizedInputIsRefusedBeforeItIsLoaded() {
     String resources = "  r: {agent: dummy}\nx-list: [" + "1, ".repeat(600_000) + "1]\n";
     ReadResult read = read(new YamlReader(), resources);
 

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  * Prints trees of maps, lists and strings as YAML: on one line where that fits, else one entry a
  * line.
  */
-public final class Emitter {
+public final class YamlEmitter {
   private static final int WIDTH = 100;
 
   /** Text that never needs quotes, even inside braces or as a key. */
@@ -19,11 +19,11 @@ public final class Emitter {
 
   private final StringBuilder out = new StringBuilder();
 
-  private Emitter() {}
+  private YamlEmitter() {}
 
   /** The document, with a blank line between sections. */
   public static String document(Map<String, Object> root) {
-    Emitter emitter = new Emitter();
+    YamlEmitter emitter = new YamlEmitter();
     for (Map.Entry<String, Object> section : root.entrySet()) {
       if (!emitter.out.isEmpty()) {
         emitter.out.append('\n');
@@ -85,7 +85,7 @@ public final class Emitter {
               .map(e -> scalar((String) e.getKey()) + ": " + flow(e.getValue()))
               .collect(Collectors.joining(", ", "{", "}"));
       case List<?> list ->
-          list.stream().map(Emitter::flow).collect(Collectors.joining(", ", "[", "]"));
+          list.stream().map(YamlEmitter::flow).collect(Collectors.joining(", ", "[", "]"));
       default -> scalar((String) value);
     };
   }

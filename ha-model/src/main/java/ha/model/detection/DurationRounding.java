@@ -3,8 +3,8 @@ package ha.model.detection;
 import java.time.Duration;
 
 /** Rounds durations to readable values, with coarser steps for longer ones. */
-final class RoundTimes {
-  private RoundTimes() {}
+final class DurationRounding {
+  private DurationRounding() {}
 
   static Duration up(Duration time) {
     long grain = grainMillis(time.toMillis());

@@ -12,5 +12,5 @@ import java.util.SequencedSet;
  *     instances and never modified
  * @param promoted whether the provider must be promoted
  */
-public record Foundation(
+public record ImpliedDependency(
     ResourceDefinition of, String through, SequencedSet<ResourceId> providers, boolean promoted) {}

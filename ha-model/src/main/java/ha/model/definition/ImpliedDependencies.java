@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * Infers dependencies from resource parameters: a DRBD or LVM device, a path under another
  * resource's mount point, or the lock manager of a cluster file system.
  */
-public final class Foundations {
+public final class ImpliedDependencies {
 
   /**
    * An absolute path among other text: a command's argument, {@code target=/srv/web.img} or {@code
@@ -40,16 +40,16 @@ public final class Foundations {
   private final Map<String, SequencedSet<ResourceId>> places = new HashMap<>();
   private final SequencedSet<ResourceId> volumes = new LinkedHashSet<>();
   private final Map<String, SequencedSet<ResourceId>> lockManagers = new HashMap<>();
-  private final List<Foundation> found = new ArrayList<>();
+  private final List<ImpliedDependency> found = new ArrayList<>();
 
   /** The dependencies found so far, so that several paths yield only one entry. */
   private final Set<List<ResourceId>> told = new HashSet<>();
 
-  private Foundations() {}
+  private ImpliedDependencies() {}
 
   /** The distinct dependencies, in the order of the dependent resources. */
-  public static List<Foundation> of(Definitions definitions) {
-    Foundations foundations = new Foundations();
+  public static List<ImpliedDependency> of(Definitions definitions) {
+    ImpliedDependencies foundations = new ImpliedDependencies();
     definitions.primitives().forEach(foundations::provided);
     definitions.resources().values().forEach(foundations::look);
     return foundations.found;
@@ -116,7 +116,7 @@ public final class Foundations {
   private void add(ResourceDefinition of, String through, SequencedSet<ResourceId> providers) {
     if (!providers.isEmpty() && told.add(List.of(of.id(), providers.getFirst()))) {
       boolean promoted = volumes.contains(providers.getFirst());
-      found.add(new Foundation(of, through, providers, promoted));
+      found.add(new ImpliedDependency(of, through, providers, promoted));
     }
   }
 

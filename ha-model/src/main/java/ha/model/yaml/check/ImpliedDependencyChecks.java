@@ -5,7 +5,7 @@ import static ha.model.yaml.read.ConstraintReader.START;
 import ha.model.ResourceId;
 import ha.model.Role;
 import ha.model.definition.Constraint.Reference;
-import ha.model.definition.Foundation;
+import ha.model.definition.ImpliedDependency;
 import ha.model.yaml.syntax.FindingCode;
 import ha.model.yaml.syntax.Findings;
 import java.util.HashSet;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks that each resource starts after the resources it depends on, and on the same node. */
-final class FoundationChecks {
+final class ImpliedDependencyChecks {
   private static final String PROMOTE = "promote";
   private static final String REVERSED = " instead of the reversed constraint";
 
@@ -33,26 +33,26 @@ final class FoundationChecks {
   /** A missing dependency and the constraint that would add it. */
   private record Gap(String what, String line) {}
 
-  FoundationChecks(ConstraintGraph graph, Findings findings) {
+  ImpliedDependencyChecks(ConstraintGraph graph, Findings findings) {
     this.graph = graph;
     this.findings = findings;
   }
 
-  void run(List<Foundation> foundations) {
+  void run(List<ImpliedDependency> foundations) {
     foundations.stream()
-        .filter(foundation -> foundation.providers().size() > 1)
-        .forEach(foundation -> tied(foundation).ifPresent(taken::add));
-    foundations.stream().takeWhile(foundation -> told.size() < Findings.MOST).forEach(this::check);
+        .filter(dependency -> dependency.providers().size() > 1)
+        .forEach(dependency -> tied(dependency).ifPresent(taken::add));
+    foundations.stream().takeWhile(dependency -> told.size() < Findings.MOST).forEach(this::check);
   }
 
-  private void check(Foundation foundation) {
-    ResourceId resource = foundation.of().id();
-    ActionTime start = ActionTime.begin(resource, START);
-    ResourceId provider = provider(foundation);
+  private void check(ImpliedDependency dependency) {
+    ResourceId resource = dependency.of().id();
+    ActionBoundary start = ActionBoundary.begin(resource, START);
+    ResourceId provider = provider(dependency);
     if (graph.whole(resource).equals(graph.whole(provider))) {
-      if (!isOver(ActionTime.end(provider, START), start)) {
+      if (!isOver(ActionBoundary.end(provider, START), start)) {
         tell(
-            foundation,
+            dependency,
             provider,
             "starts before that resource because of the order in their group",
             "'" + provider + "' to start first",
@@ -60,7 +60,7 @@ final class FoundationChecks {
       }
       return;
     }
-    boolean promoted = foundation.promoted();
+    boolean promoted = dependency.promoted();
     ResourceId base = promoted ? graph.whole(provider) : provider;
     List<Gap> gaps =
         Stream.of(time(resource, base, promoted), place(resource, base, promoted))
@@ -68,7 +68,7 @@ final class FoundationChecks {
             .toList();
     if (!gaps.isEmpty() && told.add(List.of(graph.whole(resource), base))) {
       tell(
-          foundation,
+          dependency,
           provider,
           gaps.stream().map(Gap::what).collect(Collectors.joining(" and ")),
           "ordering and colocation with "
@@ -81,30 +81,30 @@ final class FoundationChecks {
   }
 
   /** Among several candidates, prefers one that a constraint links to, then an unused one. */
-  private ResourceId provider(Foundation foundation) {
-    SequencedSet<ResourceId> providers = foundation.providers();
+  private ResourceId provider(ImpliedDependency dependency) {
+    SequencedSet<ResourceId> providers = dependency.providers();
     return providers.size() == 1
         ? providers.getFirst()
-        : tied(foundation)
+        : tied(dependency)
             .or(() -> providers.stream().filter(taken::add).findFirst())
             .orElseGet(providers::getFirst);
   }
 
-  private Optional<ResourceId> tied(Foundation foundation) {
-    ResourceId resource = foundation.of().id();
-    Set<ResourceId> providers = foundation.providers();
+  private Optional<ResourceId> tied(ImpliedDependency dependency) {
+    ResourceId resource = dependency.of().id();
+    Set<ResourceId> providers = dependency.providers();
     return graph
         .beside(resource, other -> providers.contains(other.resource()))
         .map(Reference::resource)
         .or(() ->
             graph
                 .before(
-                    ActionTime.begin(resource, START),
+                    ActionBoundary.begin(resource, START),
                     moment -> providers.contains(moment.resource()))
-                .map(ActionTime::resource));
+                .map(ActionBoundary::resource));
   }
 
-  private boolean isOver(ActionTime moment, ActionTime later) {
+  private boolean isOver(ActionBoundary moment, ActionBoundary later) {
     return graph.before(later, moment::equals).isPresent();
   }
 
@@ -114,15 +114,15 @@ final class FoundationChecks {
 
   private Optional<Gap> time(ResourceId resource, ResourceId provider, boolean promoted) {
     String action = promoted ? PROMOTE : START;
-    ActionTime start = ActionTime.begin(resource, START);
-    if (isOver(ActionTime.end(provider, action), start)) {
+    ActionBoundary start = ActionBoundary.begin(resource, START);
+    if (isOver(ActionBoundary.end(provider, action), start)) {
       return Optional.empty();
     }
-    ActionTime ready = ActionTime.begin(provider, action);
+    ActionBoundary ready = ActionBoundary.begin(provider, action);
     // If a member of the group precedes the provider, the whole group cannot follow it.
     Optional<ResourceId> free =
         Stream.of(graph.whole(resource), resource)
-            .filter(name -> !isOver(ActionTime.begin(name, START), ready))
+            .filter(name -> !isOver(ActionBoundary.begin(name, START), ready))
             .findFirst();
     String line =
         "- order: ["
@@ -162,16 +162,16 @@ final class FoundationChecks {
   }
 
   private void tell(
-      Foundation foundation, ResourceId provider, String what, String expected, String fix) {
+      ImpliedDependency dependency, ResourceId provider, String what, String expected, String fix) {
     findings.warning(
         FindingCode.CONFIG_MISSING_DEPENDENCY,
-        foundation.of().position(),
+        dependency.of().position(),
         "'"
-            + foundation.of().id()
+            + dependency.of().id()
             + "' depends on '"
             + provider
-            + (foundation.providers().size() > 1 ? "' or a similar resource (" : "' (")
-            + foundation.through()
+            + (dependency.providers().size() > 1 ? "' or a similar resource (" : "' (")
+            + dependency.through()
             + "), but "
             + what,
         expected,

@@ -15,22 +15,22 @@ import java.util.function.BiConsumer;
  * The start or end of an action. A group's action encloses those of its members. A clone is
  * identified by its child's name.
  */
-record ActionTime(ResourceId resource, String action, boolean end) {
-  static ActionTime begin(ResourceId resource, String action) {
-    return new ActionTime(resource, action, false);
+record ActionBoundary(ResourceId resource, String action, boolean end) {
+  static ActionBoundary begin(ResourceId resource, String action) {
+    return new ActionBoundary(resource, action, false);
   }
 
-  static ActionTime end(ResourceId resource, String action) {
-    return new ActionTime(resource, action, true);
+  static ActionBoundary end(ResourceId resource, String action) {
+    return new ActionBoundary(resource, action, true);
   }
 
   /** Reports the implicit orderings within the resource and its descendants. */
-  static void order(ResourceDefinition resource, BiConsumer<ActionTime, ActionTime> then) {
+  static void order(ResourceDefinition resource, BiConsumer<ActionBoundary, ActionBoundary> then) {
     switch (resource) {
       case Clone clone -> order(clone.child(), then);
       case Group group -> {
         actions(group.id(), then);
-        ActionTime last = begin(group.id(), START);
+        ActionBoundary last = begin(group.id(), START);
         for (Primitive member : group.members()) {
           actions(member.id(), then);
           then.accept(last, begin(member.id(), START));
@@ -47,7 +47,7 @@ record ActionTime(ResourceId resource, String action, boolean end) {
   }
 
   /** Every action ends after it began; promotion follows the start, stopping the demotion. */
-  private static void actions(ResourceId resource, BiConsumer<ActionTime, ActionTime> then) {
+  private static void actions(ResourceId resource, BiConsumer<ActionBoundary, ActionBoundary> then) {
     for (String action : Constraint.ACTIONS) {
       then.accept(begin(resource, action), end(resource, action));
     }

@@ -5,11 +5,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Finds the name that was probably meant. */
-public final class Nearest {
+public final class ClosestName {
   /** Cells of all cost tables of one search. A suggestion is not worth more time or memory. */
   private static final long MAX_CELLS = 2_000_000;
 
-  private Nearest() {}
+  private ClosestName() {}
 
   /**
    * The candidate with the smallest edit distance to {@code name} (insert, delete, replace,

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Suggests a fix for options that are nested in a mapping but must be written inline. */
-final class PlainOptions {
-  private PlainOptions() {}
+final class InlineOptions {
+  private InlineOptions() {}
 
   /** The replacement for {@code name} and its mapping, if the mapping has any of these keys. */
   static Optional<String> advice(String name, Yaml value, Keys keys) {

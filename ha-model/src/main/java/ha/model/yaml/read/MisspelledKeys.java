@@ -1,6 +1,6 @@
 package ha.model.yaml.read;
 
-import ha.model.Nearest;
+import ha.model.ClosestName;
 import ha.model.key.Keys;
 import ha.model.yaml.syntax.FindingCode;
 import ha.model.yaml.syntax.Findings;
@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
  * Reports a misspelled resource key and then reads it as the intended key. Otherwise a typo such as
  * {@code promotabel} would also cause an error at each reference to the promoted role.
  */
-public record MisspeltKeys(Keys keys, Findings findings) {
+public record MisspelledKeys(Keys keys, Findings findings) {
 
   /** The whole file with its resource keys corrected. */
   public Yaml mended(Yaml root) {
@@ -35,7 +35,7 @@ public record MisspeltKeys(Keys keys, Findings findings) {
 
   private Yaml.Entry meant(Yaml.Entry entry, Yaml.Entry resource) {
     Optional<String> meant =
-        Nearest.to(entry.key(), keys.names())
+        ClosestName.to(entry.key(), keys.names())
             .filter(key -> !key.equals("options") && !resource.value().has(key));
     meant.ifPresent(key ->
         findings.error(

@@ -10,12 +10,12 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /** Derives the active timing settings from the adaptive failure detection timeout. */
-public final class TimesInForce {
+public final class ActiveTimeouts {
 
   /** The part of a device's {@code margin} that the lease cannot use. */
   public static final Duration CLOCKS = FenceDeviceDefinition.CLOCK_ALLOWANCE;
 
-  private TimesInForce() {}
+  private ActiveTimeouts() {}
 
   /** The configured settings with the active failure detection timeout and lease. */
   public static ClusterSettings of(Definitions definitions, Optional<Experience> experience) {
