@@ -33,10 +33,10 @@ public final class DlmAgent implements ResourceAgent {
 
   static final AgentMetadata METADATA = AgentTable.of("dlm");
 
-  private final DlmMachine machine;
+  private final DlmHost host;
 
   public DlmAgent(Path system) {
-    this.machine = new DlmMachine(system);
+    this.host = new DlmHost(system);
   }
 
   @Override
@@ -53,8 +53,8 @@ public final class DlmAgent implements ResourceAgent {
   @Override
   public AgentResult monitor(AgentCall call) throws InterruptedException {
     try {
-      if (machine.daemons().isEmpty()) {
-        List<String> left = machine.lockspaces();
+      if (host.daemons().isEmpty()) {
+        List<String> left = host.lockspaces();
         return left.isEmpty()
             ? AgentResult.NOT_RUNNING
             : AgentResult.failed(
@@ -95,7 +95,7 @@ public final class DlmAgent implements ResourceAgent {
   }
 
   private AgentResult hasJoined(String wanted) {
-    String joined = machine.cluster();
+    String joined = host.cluster();
     return joined.isEmpty() || joined.equals(wanted)
         ? AgentResult.OK
         : AgentResult.failed(
@@ -130,7 +130,7 @@ public final class DlmAgent implements ResourceAgent {
         () -> configured(call),
         () -> result("modprobe dlm", tools.change("modprobe", "dlm")),
         () ->
-            machine.hasConfiguration()
+            host.hasConfiguration()
                 ? AgentResult.OK
                 : result(
                     "mount of configfs",
@@ -160,7 +160,7 @@ public final class DlmAgent implements ResourceAgent {
    */
   private AgentResult configured(AgentCall call) {
     try {
-      return machine.asksWhoIsOff(call.parameter(ARGUMENTS).orElse(""))
+      return host.asksWhoIsOff(call.parameter(ARGUMENTS).orElse(""))
           ? AgentResult.OK
           : new Failed(
               Kind.NOT_INSTALLED,
@@ -192,7 +192,7 @@ public final class DlmAgent implements ResourceAgent {
   @Override
   public AgentResult stop(AgentCall call) throws InterruptedException {
     try {
-      List<String> used = machine.lockspaces();
+      List<String> used = host.lockspaces();
       if (!used.isEmpty()) {
         return AgentResult.failed(
             "lockspaces are in use: "
@@ -200,7 +200,7 @@ public final class DlmAgent implements ResourceAgent {
                 + "; stop the file systems first (order them after this resource)");
       }
       while (true) {
-        List<Long> daemons = machine.daemons();
+        List<Long> daemons = host.daemons();
         if (daemons.isEmpty()) {
           return AgentResult.OK;
         }
@@ -212,10 +212,10 @@ public final class DlmAgent implements ResourceAgent {
         }
         if (killed instanceof Answer.Exited exited
             && !exited.ok()
-            && machine.daemons().containsAll(daemons)) {
+            && host.daemons().containsAll(daemons)) {
           return AgentResult.failed(exited.words("kill"));
         }
-        if (!machine.daemons().isEmpty() && !call.pause(POLL)) {
+        if (!host.daemons().isEmpty() && !call.pause(POLL)) {
           return new TimedOut("dlm_controld did not exit when asked to stop: process " + daemons);
         }
       }

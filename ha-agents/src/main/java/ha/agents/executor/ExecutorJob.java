@@ -16,9 +16,9 @@ public record ExecutorJob(
     OperationRequest request,
     long number,
     MonoTime requested,
-    Optional<Recurring> recurring,
+    Optional<RecurringOperation> recurring,
     boolean repeat) {
-  boolean isOf(Recurring one) {
+  boolean isOf(RecurringOperation one) {
     return recurring.filter(r -> r == one).isPresent();
   }
 

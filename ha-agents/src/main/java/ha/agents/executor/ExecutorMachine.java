@@ -48,7 +48,7 @@ import java.util.TreeMap;
  * </pre>
  */
 public final class ExecutorMachine {
-  private final ResourceTurns turns;
+  private final JobSelector selector;
   private final SlowMonitors slowMonitors = new SlowMonitors();
   private final DueTimes dueTimes = new DueTimes();
   private final Map<ResourceId, ResourceQueue> queues = new TreeMap<>();
@@ -72,7 +72,7 @@ public final class ExecutorMachine {
    * @param limit the maximum number of concurrent agent calls
    */
   public ExecutorMachine(int limit) {
-    this.turns = new ResourceTurns(limit);
+    this.selector = new JobSelector(limit);
   }
 
   /** Whether an operation recurs. */
@@ -99,7 +99,7 @@ public final class ExecutorMachine {
           queue(key.resource()).recurring(key).ifPresent(r -> cancel(queue(key.resource()), r));
       case ExecutorEvent.QueueCancelled(String reason) -> cancelQueued(reason);
       case ExecutorEvent.LimitRemoved ignored -> {
-        turns.removeLimit();
+        selector.removeLimit();
         shuttingDown = true;
       }
       case ExecutorEvent.LeftActive e -> slowMonitors.inherit(e.resources());
@@ -118,7 +118,7 @@ public final class ExecutorMachine {
     dueTimes.due(now).forEach(this::queue);
     touched.values().forEach(this::giveUpWaiting);
     touched.values().forEach(this::repeat);
-    touched.values().forEach(turns::changed);
+    touched.values().forEach(selector::changed);
     dispatch();
     touched.values().forEach(this::putAway);
     touched.clear();
@@ -153,8 +153,8 @@ public final class ExecutorMachine {
     }
     ResourceQueue queue = queue(request.resource());
     OperationKey key = request.action().key();
-    Optional<Recurring> recurring =
-        key.recurs() ? Optional.of(new Recurring(request)) : Optional.empty();
+    Optional<RecurringOperation> recurring =
+        key.recurs() ? Optional.of(new RecurringOperation(request)) : Optional.empty();
     if (recurring.isPresent()) {
       queue.recurring(key).ifPresent(queue::cancel);
       queue.recurring.add(recurring.get());
@@ -162,7 +162,7 @@ public final class ExecutorMachine {
     queue.waiting.add(new ExecutorJob(request, jobs++, now, recurring, false));
   }
 
-  private void cancel(ResourceQueue queue, Recurring recurring) {
+  private void cancel(ResourceQueue queue, RecurringOperation recurring) {
     queue.cancel(recurring);
     queue.waiting.stream()
         .filter(j -> j.isOf(recurring))
@@ -223,7 +223,7 @@ public final class ExecutorMachine {
   }
 
   private void repeat(ResourceQueue queue) {
-    for (Recurring recurring : queue.recurring) {
+    for (RecurringOperation recurring : queue.recurring) {
       if (recurring.next().filter(next -> !now.before(next)).isPresent()) {
         recurring.comesNow();
         queue.waiting.add(
@@ -234,14 +234,14 @@ public final class ExecutorMachine {
 
   /** Starts every job that can run now. */
   private void dispatch() {
-    Optional<ExecutorJob> next = turns.next();
+    Optional<ExecutorJob> next = selector.next();
     while (next.isPresent()) {
       ExecutorJob job = next.get();
       queue(job).waiting.remove(job);
       queue(job).running = next;
       effects.add(new ExecutorEffect.Run(job));
-      turns.changed(queue(job));
-      next = turns.next();
+      selector.changed(queue(job));
+      next = selector.next();
     }
   }
 
@@ -280,7 +280,7 @@ public final class ExecutorMachine {
 
   /** Keeps monitors that have not run yet, because they are meant for after this operation. */
   private void endMonitors(ResourceQueue queue) {
-    queue.recurring.stream().filter(Recurring::hasRun).toList().forEach(queue::cancel);
+    queue.recurring.stream().filter(RecurringOperation::hasRun).toList().forEach(queue::cancel);
     effects.add(new ExecutorEffect.EndWatch(queue.resource));
   }
 
@@ -320,7 +320,7 @@ public final class ExecutorMachine {
       }
       return;
     }
-    Recurring recurring = job.recurring().get();
+    RecurringOperation recurring = job.recurring().get();
     PlannedAction.Operation action = job.request().action();
     Optional<AgentResult> degraded = slowMonitors.substitute(action, result);
     boolean excused = recurring.excuses(result) && !recurring.cancelled();
@@ -351,7 +351,7 @@ public final class ExecutorMachine {
   }
 
   private void report(ExecutorJob job, Finished finished) {
-    Recurring recurring = job.recurring().orElseThrow();
+    RecurringOperation recurring = job.recurring().orElseThrow();
     boolean news = recurring.took(finished.result(), true);
     if (recurring.cancelled() ? !job.repeat() : news) {
       tell(finished);
@@ -366,7 +366,7 @@ public final class ExecutorMachine {
       return;
     }
     slowMonitors.forget(queue.resource);
-    Optional<Recurring> monitor = queue.closestMonitor();
+    Optional<RecurringOperation> monitor = queue.closestMonitor();
     monitor.ifPresent(told -> told.took(result, false));
     tell(
         monitor
@@ -376,7 +376,7 @@ public final class ExecutorMachine {
   }
 
   /** Requests an early monitor. A queued run is enough, but a running one may miss the change. */
-  private void lookSoon(ResourceQueue queue, Recurring monitor) {
+  private void lookSoon(ResourceQueue queue, RecurringOperation monitor) {
     boolean waits = queue.waiting.stream().anyMatch(j -> j.isOf(monitor));
     boolean runs = queue.running.filter(job -> job.isOf(monitor)).isPresent();
     if (!closed && !waits && monitor.hurry() && !runs) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 final class ResourceQueue {
   final ResourceId resource;
   final List<ExecutorJob> waiting = new ArrayList<>();
-  final List<Recurring> recurring = new ArrayList<>();
+  final List<RecurringOperation> recurring = new ArrayList<>();
 
   Optional<ExecutorJob> running = Optional.empty();
 
@@ -46,19 +46,19 @@ final class ResourceQueue {
         .or(() -> waiting.stream().findFirst());
   }
 
-  Optional<Recurring> recurring(OperationKey key) {
+  Optional<RecurringOperation> recurring(OperationKey key) {
     return recurring.stream().filter(r -> r.key().equals(key)).findFirst();
   }
 
   /** Cancels a recurring operation, and removes its queued repeats. */
-  void cancel(Recurring one) {
+  void cancel(RecurringOperation one) {
     one.cancel();
     recurring.remove(one);
     waiting.removeIf(j -> j.repeat() && j.isOf(one));
   }
 
   /** The monitor with the shortest interval. */
-  Optional<Recurring> closestMonitor() {
+  Optional<RecurringOperation> closestMonitor() {
     return recurring.stream()
         .filter(r -> r.key().operation().equals("monitor"))
         .min(Comparator.comparing(r -> r.key().interval()));

@@ -342,7 +342,7 @@ public final class FilesystemAgent implements ResourceAgent {
                 call.clock().now().plus(TIDY_TIME));
       }
       AgentResult result =
-          new Unmounting(call, system, leftovers(call), directory, endUsers, force).run();
+          new Unmounter(call, system, leftovers(call), directory, endUsers, force).run();
       silentSince.remove(call.resource());
       // Probes that are blocked on the old mount must not affect the next one.
       probing.forget(call.resource());

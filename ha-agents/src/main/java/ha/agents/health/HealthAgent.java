@@ -43,9 +43,9 @@ public final class HealthAgent implements ResourceAgent {
   /** The parsed parameters. */
   private record Wanted(
       List<Path> disks,
-      HealthColour.Limits free,
-      HealthColour.Limits load,
-      HealthColour.Limits memory) {
+      HealthColor.Limits free,
+      HealthColor.Limits load,
+      HealthColor.Limits memory) {
     static Wanted of(AgentCall call) {
       ParameterValues values = ParameterValues.of(METADATA, call);
       List<String> disks = List.of(values.need("disks").strip().split("[,\\s]+"));
@@ -54,9 +54,9 @@ public final class HealthAgent implements ResourceAgent {
       }
       return new Wanted(
           disks.stream().map(Path::of).toList(),
-          HealthColour.Limits.parse("disk-free", values.need("disk-free"), false),
-          HealthColour.Limits.parse("load", values.need("load"), true),
-          HealthColour.Limits.parse("memory-pressure", values.need("memory-pressure"), true));
+          HealthColor.Limits.parse("disk-free", values.need("disk-free"), false),
+          HealthColor.Limits.parse("load", values.need("load"), true),
+          HealthColor.Limits.parse("memory-pressure", values.need("memory-pressure"), true));
     }
   }
 
@@ -97,51 +97,51 @@ public final class HealthAgent implements ResourceAgent {
 
   @Override
   public void forecast(AgentCall call) {
-    ATTRIBUTES.forEach(name -> call.attributes().set(name, Optional.of(HealthColour.GREEN.word())));
+    ATTRIBUTES.forEach(name -> call.attributes().set(name, Optional.of(HealthColor.GREEN.word())));
   }
 
   /** A value that cannot be measured gets no attribute, instead of being reported as green. */
   private AgentResult look(AgentCall call) {
     Wanted wanted = Wanted.of(call);
-    SortedMap<String, Optional<HealthColour>> colours = new TreeMap<>();
+    SortedMap<String, Optional<HealthColor>> colours = new TreeMap<>();
     colours.put(DISK, disks(wanted));
     colours.put(LOAD, load(wanted));
     colours.put(MEMORY, memory(wanted));
-    colours.forEach((name, colour) -> call.attributes().set(name, colour.map(HealthColour::word)));
+    colours.forEach((name, color) -> call.attributes().set(name, color.map(HealthColor::word)));
     return AgentResult.OK;
   }
 
-  private static Optional<HealthColour> disks(Wanted wanted) {
-    Optional<HealthColour> worst = Optional.empty();
+  private static Optional<HealthColor> disks(Wanted wanted) {
+    Optional<HealthColor> worst = Optional.empty();
     for (Path disk : wanted.disks()) {
       try {
         FileStore store = Files.getFileStore(disk);
         double share = 100.0 * store.getUsableSpace() / Math.max(1, store.getTotalSpace());
-        HealthColour colour = HealthColour.below(share, wanted.free());
-        worst = worst.filter(w -> w.compareTo(colour) >= 0).or(() -> Optional.of(colour));
+        HealthColor color = HealthColor.below(share, wanted.free());
+        worst = worst.filter(w -> w.compareTo(color) >= 0).or(() -> Optional.of(color));
       } catch (IOException e) {
-        return Optional.of(HealthColour.RED);
+        return Optional.of(HealthColor.RED);
       }
     }
     return worst;
   }
 
-  private Optional<HealthColour> load(Wanted wanted) {
+  private Optional<HealthColor> load(Wanted wanted) {
     try {
       String[] figures = Files.readString(proc.resolve("loadavg")).split(" ", -1);
       int processors = Runtime.getRuntime().availableProcessors();
       return Optional.of(
-          HealthColour.above(Double.parseDouble(figures[1]) / processors, wanted.load()));
+          HealthColor.above(Double.parseDouble(figures[1]) / processors, wanted.load()));
     } catch (IOException | NumberFormatException | ArrayIndexOutOfBoundsException e) {
       return Optional.empty();
     }
   }
 
-  private Optional<HealthColour> memory(Wanted wanted) {
+  private Optional<HealthColor> memory(Wanted wanted) {
     try {
       Matcher some = STALLED.matcher(Files.readString(proc.resolve("pressure/memory")));
       return some.find()
-          ? Optional.of(HealthColour.above(Double.parseDouble(some.group(1)), wanted.memory()))
+          ? Optional.of(HealthColor.above(Double.parseDouble(some.group(1)), wanted.memory()))
           : Optional.empty();
     } catch (IOException | NumberFormatException e) {
       return Optional.empty();

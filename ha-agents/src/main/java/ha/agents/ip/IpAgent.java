@@ -52,20 +52,20 @@ public final class IpAgent implements ResourceAgent {
     return ip.holders(p.address())
         .then(holders ->
             holders.isEmpty()
-                ? IpPlace.of(p, ip).then(place -> take(call, p, ip, place))
+                ? IpBinding.of(p, ip).then(binding -> take(call, p, ip, binding))
                 : AgentResult.inOrder(
                     () -> judge(p, holders), () -> finish(call, p, ip, holders.getFirst())));
   }
 
-  private AgentResult take(AgentCall call, IpParameters p, IpTool ip, IpPlace place)
+  private AgentResult take(AgentCall call, IpParameters p, IpTool ip, IpBinding binding)
       throws InterruptedException {
-    AgentResult free = free(call, p, place.link());
+    AgentResult free = free(call, p, binding.link());
     if (!(free instanceof Ok)) {
       return free;
     }
-    keepNeighboursOf(place.link());
-    AgentResult added = ip.change(place.addition(p));
-    return added instanceof Ok ? finish(call, p, ip, place.link()) : added;
+    keepNeighboursOf(binding.link());
+    AgentResult added = ip.change(binding.addition(p));
+    return added instanceof Ok ? finish(call, p, ip, binding.link()) : added;
   }
 
   /** Without this setting, removing a primary address also removes the others in its subnet. */
@@ -305,6 +305,6 @@ public final class IpAgent implements ResourceAgent {
 
   @Override
   public AgentResult validate(AgentCall call) throws InterruptedException {
-    return IpPlace.of(IpParameters.of(call), new IpTool(call)).problem();
+    return IpBinding.of(IpParameters.of(call), new IpTool(call)).problem();
   }
 }

@@ -18,7 +18,7 @@ import ha.agents.command.Launcher;
 import ha.agents.command.ProcFs;
 import ha.agents.command.ProcessView;
 import ha.agents.command.Signals;
-import ha.agents.process.Programs.State;
+import ha.agents.process.ProgramProcesses.State;
 import ha.model.Durations;
 import ha.model.ResourceId;
 import ha.model.system.PrivateFiles;
@@ -47,7 +47,7 @@ public final class ProcessAgent implements ResourceAgent {
   private final AgentSettings settings;
   private final Launcher launcher = Launcher.system();
 
-  private final Programs programs;
+  private final ProgramProcesses programs;
   private final ProcFs processes;
 
   /** The programs that this daemon started. Only their exit codes are available. */
@@ -57,7 +57,7 @@ public final class ProcessAgent implements ResourceAgent {
     this.settings = settings;
     this.processes = processes;
 
-    this.programs = new Programs(settings.runDirectory().resolve("process"), processes);
+    this.programs = new ProgramProcesses(settings.runDirectory().resolve("process"), processes);
   }
 
   @Override

@@ -59,7 +59,7 @@ class CommandRunnerTest {
   }
 
   @Test
-  void whatCannotBePassedIsRefusedWithoutShowingIt() throws Exception {
+  void invalidValueIsRefusedWithoutBeingShown() throws Exception {
     for (String value : List.of("se\0cret", "secret".repeat(30_000))) {
       assertThat(run(Duration.ofSeconds(30), Map.of("V", value), "/bin/true"))
           .isInstanceOfSatisfying(
@@ -147,7 +147,7 @@ class CommandRunnerTest {
   }
 
   @Test
-  void whatGoesOnInTheBackgroundMayStillWrite() throws Exception {
+  void backgroundProcessMayStillWrite() throws Exception {
     Path go = directory.resolve("go");
     Path done = directory.resolve("done");
     String wait = "until [ -e " + go + " ]; do sleep 0.05; done";
@@ -215,7 +215,7 @@ class CommandRunnerTest {
   }
 
   @Test
-  void whatTheLocaleCannotCarryIsRefusedNotGarbled() {
+  void textThatTheLocaleCannotEncodeIsRefused() {
     Launcher plain = new Launcher(Optional.empty(), StandardCharsets.US_ASCII);
     Command command = Command.of(List.of("/bin/true"), new TreeMap<>(Map.of("V", "ä")));
     assertThatThrownBy(() -> plain.start(command, b -> {}))

@@ -92,7 +92,7 @@ class DrbdChangesTest {
   }
 
   @Test
-  void aWholeLifeIsSeenAsItHappens() {
+  void everyStateChangeIsObserved() {
     drbd.connectsWhenUp = false;
     drbd.diskWhenUp = "Inconsistent";
     Executor executor = executor();

@@ -66,7 +66,7 @@ class ExecutorMachineTest {
   }
 
   @Test
-  void whatAnOlderTermOrderedIsRefusedWhenItsTurnComes() {
+  void operationOfAnOlderTermIsRefusedWhenItsTurnComes() {
     executor.order("start a");
     executor.order("stop a");
     executor.pass(Duration.ofMillis(500));
@@ -92,7 +92,7 @@ class ExecutorMachineTest {
   }
 
   @Test
-  void whatHasNotBegunCanBeDropped() {
+  void queuedOperationCanBeDropped() {
     executor.order("start a");
     executor.order("stop a");
     executor.pass(Duration.ofMillis(500));
@@ -155,7 +155,7 @@ class ExecutorMachineTest {
   }
 
   @Test
-  void whatAnAgentNoticesIsToldToWhoeverOrderedTheMonitor() {
+  void agentEventIsReportedToTheRequesterOfTheMonitor() {
     ResourceId a = new ResourceId("a");
     executor.step(new ExecutorEvent.Noticed(a, ScriptedAgent.NAME, AgentResult.NOT_RUNNING));
     assertThat(executor.news()).containsExactly("0.0 nobody ordered to hear that a has ended");

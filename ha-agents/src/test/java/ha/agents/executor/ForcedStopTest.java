@@ -46,7 +46,7 @@ final class ForcedStopTest extends ExecutorFixture {
   }
 
   @Test
-  void whatIsProvenToBeGoneCountsAsStopped() {
+  void resourceThatIsProvenGoneCountsAsStopped() {
     agent.provesStopped = true;
     agent.on("stop disk", call -> new TimedOut("the tool hangs"));
     agent.on("monitor disk", call -> AgentResult.NOT_RUNNING);
@@ -86,7 +86,7 @@ final class ForcedStopTest extends ExecutorFixture {
 
   /** A node that joins or leaves during a stop starts a new term. */
   @Test
-  void whatIsGoneCountsAsStoppedWhoeverLeadsByNow() {
+  void goneResourceCountsAsStoppedAfterALeaderChange() {
     agent.provesStopped = true;
     Executor executor = executor(4);
     agent.on(

@@ -85,7 +85,7 @@ final class InvocationTest {
   }
 
   @Test
-  void whoCannotTellIsAskedAgain() throws Exception {
+  void unknownResultIsRetried() throws Exception {
     ScriptedAgent agent = new ScriptedAgent();
     agent.on("monitor", call -> agent.log.size() < 6 ? BUSY : AgentResult.NOT_RUNNING);
     AgentCall monitor = new Calls("scripted", "a").of(Operation.MONITOR, LONG);
@@ -94,7 +94,7 @@ final class InvocationTest {
   }
 
   @Test
-  void whoCanNeverTellTimesOut() throws Exception {
+  void permanentlyUnknownResultTimesOut() throws Exception {
     ScriptedAgent agent = new ScriptedAgent();
     agent.on("monitor", call -> BUSY);
     AgentCall monitor = new Calls("scripted", "a").of(Operation.MONITOR, Duration.ofMillis(100));

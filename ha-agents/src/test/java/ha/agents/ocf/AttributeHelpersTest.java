@@ -69,7 +69,7 @@ class AttributeHelpersTest {
   }
 
   @Test
-  void whatWasSetIsAnsweredLater() throws Exception {
+  void setValueCanBeQueriedLater() throws Exception {
     assertThat(run("attrd_updater -n x -U 7; crm_master -v 5")).isEqualTo(AgentResult.OK);
     assertThat(
             run(
@@ -82,14 +82,14 @@ class AttributeHelpersTest {
   }
 
   @Test
-  void whatScriptsSaidBeforeTheyFailedCounts() throws Exception {
+  void valuesSetBeforeAScriptFailedAreApplied() throws Exception {
     assertThat(run("crm_master -v 1; exit 1")).isInstanceOf(AgentResult.Failed.class);
     assertThat(calls.attributes).containsEntry("promotion-score it:0", "1");
   }
 
   /** Killing a script can outlast the call's timeout, and the call is then interrupted. */
   @Test
-  void whatScriptsSaidCountsAlsoAfterAnInterruption() throws Exception {
+  void valuesSetBeforeAnInterruptionAreApplied() throws Exception {
     calls.running((command, deadline) -> {
       CommandOutcome ended = Calls.runner().run(command, deadline);
       Thread.currentThread().interrupt();

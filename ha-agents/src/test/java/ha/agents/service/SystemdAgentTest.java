@@ -80,7 +80,7 @@ class SystemdAgentTest extends AgentContract {
 
   @ParameterizedTest
   @CsvSource({"not-found, NOT_INSTALLED", "masked, INVALID_PARAMETER", "error, INVALID_PARAMETER"})
-  void whatCannotBeStartedIsNotTried(String load, Kind kind) throws Exception {
+  void unitThatCannotStartIsNotTried(String load, Kind kind) throws Exception {
     systemd().say("load", load);
     assertThat(perform(Operation.MONITOR)).isInstanceOf(NotRunning.class);
     assertThat(perform(Operation.START))
@@ -114,7 +114,7 @@ class SystemdAgentTest extends AgentContract {
   }
 
   @Test
-  void whatRunsThoughItsFileIsGoneIsActiveAndCanBeStopped() throws Exception {
+  void runningUnitWithoutItsFileIsActiveAndCanBeStopped() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     systemd().say("load", "not-found");
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
@@ -122,7 +122,7 @@ class SystemdAgentTest extends AgentContract {
   }
 
   @Test
-  void whatDoesNotStopIsKilledByForce() throws Exception {
+  void unitThatDoesNotStopIsKilled() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     systemd().say("stubborn", "yes");
     assertThat(perform(Operation.STOP)).isInstanceOf(Failed.class);
@@ -132,7 +132,7 @@ class SystemdAgentTest extends AgentContract {
 
   /** For example, a database in recovery, or a failed unit that systemd restarts. */
   @Test
-  void whatIsAboutToStartIsStoppedAtOnce() throws Exception {
+  void unitThatIsAboutToStartIsStoppedImmediately() throws Exception {
     systemd().say("active", "activating");
     assertThat(agent.perform(calls.of(Operation.STOP, Duration.ofSeconds(20))))
         .isEqualTo(AgentResult.OK);
@@ -162,7 +162,7 @@ class SystemdAgentTest extends AgentContract {
   }
 
   @Test
-  void whatSystemdDoesNotAnswerIsUnknown() throws Exception {
+  void stateIsUnknownIfSystemdDoesNotAnswer() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     systemd().say("away", "yes");
     assertThat(perform(Operation.MONITOR)).isInstanceOf(Unknown.class);
@@ -171,7 +171,7 @@ class SystemdAgentTest extends AgentContract {
   }
 
   @Test
-  void whatNeverSettlesIsNeitherActiveNorStopped() throws Exception {
+  void unitThatNeverSettlesIsNeitherActiveNorStopped() throws Exception {
     systemd().say("active", "deactivating");
     systemd().say("job", "17");
     assertThat(agent.perform(calls.of(Operation.MONITOR, Duration.ofMillis(200))))

@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Optional;
 
 /** The interface and prefix length for a virtual IP. */
-record IpPlace(IpLink link, int prefix) {
+record IpBinding(IpLink link, int prefix) {
   /** Uses the parameters, and derives missing values from the directly attached networks. */
-  static Seen<IpPlace> of(IpParameters p, IpTool ip) throws InterruptedException {
+  static Seen<IpBinding> of(IpParameters p, IpTool ip) throws InterruptedException {
     if (p.link().isPresent() && p.prefix().isPresent()) {
       return on(ip, p.link().get(), p.prefix().get());
     }
     return ip.network(p.address()).flatMap(network -> guessed(p, ip, network));
   }
 
-  private static Seen<IpPlace> guessed(IpParameters p, IpTool ip, Optional<IpTool.Route> network)
+  private static Seen<IpBinding> guessed(IpParameters p, IpTool ip, Optional<IpTool.Route> network)
       throws InterruptedException {
     int whole = p.address() instanceof Inet4Address ? 32 : 128;
     Optional<Integer> ofNetwork =
@@ -35,11 +35,11 @@ record IpPlace(IpLink link, int prefix) {
     return on(ip, name.get(), p.prefix().or(() -> ofNetwork).orElse(whole));
   }
 
-  private static Seen<IpPlace> on(IpTool ip, String name, int prefix) throws InterruptedException {
+  private static Seen<IpBinding> on(IpTool ip, String name, int prefix) throws InterruptedException {
     return ip.link(name)
         .flatMap(link ->
             link.isPresent()
-                ? new Seen.Known<>(new IpPlace(link.get(), prefix))
+                ? new Seen.Known<>(new IpBinding(link.get(), prefix))
                 : new Seen.Unclear<>(
                     AgentResult.invalid("this node has no interface '" + name + "'")));
   }

@@ -4,18 +4,18 @@ import ha.agents.WrongParameter;
 import java.util.Locale;
 
 /** A node's health, in the terms of the {@code node-health-strategy} option. */
-enum HealthColour {
+enum HealthColor {
   GREEN,
   YELLOW,
   RED;
 
   /** Rates a measurement for which high values are bad. */
-  static HealthColour above(double figure, Limits limits) {
+  static HealthColor above(double figure, Limits limits) {
     return figure >= limits.red() ? RED : figure >= limits.yellow() ? YELLOW : GREEN;
   }
 
   /** Rates a measurement for which low values are bad. */
-  static HealthColour below(double figure, Limits limits) {
+  static HealthColor below(double figure, Limits limits) {
     return figure < limits.red() ? RED : figure < limits.yellow() ? YELLOW : GREEN;
   }
 

@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param endUsers whether to kill the processes that use the mount
  * @param force whether to also unmount nested mounts and kill the processes of other resources
  */
-record Unmounting(
+record Unmounter(
     AgentCall call,
     Path system,
     MountRemains leftovers,

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** An operation that repeats until it is canceled. */
-final class Recurring {
+final class RecurringOperation {
   private static final int GRAIN_SHARE = 10;
   private static final Duration COARSEST_GRAIN = Duration.ofSeconds(1);
 
@@ -31,7 +31,7 @@ final class Recurring {
   private boolean cancelled;
   private boolean soon;
 
-  Recurring(OperationRequest request) {
+  RecurringOperation(OperationRequest request) {
     this.request = request;
   }
 

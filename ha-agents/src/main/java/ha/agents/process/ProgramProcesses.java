@@ -19,7 +19,7 @@ import java.util.List;
  *
  * @param directory contains one record file for each program, which is replaced atomically
  */
-record Programs(Path directory, ProcFs processes) {
+record ProgramProcesses(Path directory, ProcFs processes) {
   /** The state of a program. */
   sealed interface State {
     record Running(RunRecord record) implements State {}

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Selects the next job across all resources, without scanning unchanged queues. */
-final class ResourceTurns {
+final class JobSelector {
   private final int limit;
   private boolean limitsChanges = true;
   private final Map<ResourceId, ExecutorJob> running = new TreeMap<>();
@@ -25,7 +25,7 @@ final class ResourceTurns {
   /**
    * @param limit the maximum number of concurrent jobs
    */
-  ResourceTurns(int limit) {
+  JobSelector(int limit) {
     this.limit = limit;
   }
 

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  *
  * @param system the host's root directory
  */
-record DlmMachine(Path system) {
+record DlmHost(Path system) {
   private static final String DAEMON = "dlm_controld";
 
   /** Matches a setting that defines how the daemon fences a lost node (dlm.conf(5)). */
