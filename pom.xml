@@ -283,7 +283,7 @@
                 <exclude>**/Ext4Test.java</exclude>
                 <exclude>**/XfsTest.java</exclude>
                 <exclude>**/BadPathTest.java</exclude>
-                <exclude>**/LinkTrialNetworkTest.java</exclude>
+                <exclude>**/LinkProbeNetworkTest.java</exclude>
                 <!-- Long random runs, load, and comparisons with Pacemaker. -->
                 <exclude>**/ChaosTest.java</exclude>
                 <exclude>**/CrowdTest.java</exclude>

@@ -24,7 +24,7 @@ final class BmcQuestions {
    * @param account the default account if none is configured
    */
   static BmcQuestions of(
-      SetupQuestions questions, FutureNode machine, HostFacts here, String account)
+      SetupQuestions questions, NewNode machine, HostFacts here, String account)
       throws SetupFailure {
     Optional<BmcAccess> former =
         machine

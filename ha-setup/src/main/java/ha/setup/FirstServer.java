@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Creates the cluster key, the node's files and the initial configuration on the first server. */
-public record FirstServer(SetupQuestions questions, FutureNode machine, HostFacts here) {
+public record FirstServer(SetupQuestions questions, NewNode machine, HostFacts here) {
   /** The initial cluster configuration, in the directory of {@code had.yaml}. */
   public static final String DEFINITIONS = "cluster.yaml";
 
@@ -48,7 +48,7 @@ public record FirstServer(SetupQuestions questions, FutureNode machine, HostFact
 
   /** Changes only the answered values, because the user may have edited the file. */
   private String again(String text) throws SetupFailure {
-    Definitions known = Admission.read(text);
+    Definitions known = NodeAdmission.read(text);
     var own = known.nodes().get(new NodeName(here.name()));
     if (own == null || NodeYaml.device(known, here.name()).address().isEmpty()) {
       return text; // It was written by hand.

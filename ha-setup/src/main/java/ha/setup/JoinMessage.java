@@ -3,7 +3,7 @@ package ha.setup;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import ha.membership.links.KnownKeys;
 import ha.setup.preflight.HostFacts;
-import ha.setup.preflight.LinkTrial;
+import ha.setup.preflight.LinkProbe;
 import ha.setup.preflight.PreflightIssue;
 import java.time.Instant;
 import java.util.List;
@@ -66,7 +66,7 @@ public sealed interface JoinMessage {
   record SendOnLinks() implements JoinMessage {}
 
   /** Applicant: the result of the link test. */
-  record LinksHeard(LinkTrial.Heard heard) implements JoinMessage {}
+  record LinksHeard(LinkProbe.Heard heard) implements JoinMessage {}
 
   /** Host: store these files. */
   record Keep(List<SetupFile> files) implements JoinMessage {}

@@ -34,13 +34,13 @@ public final class JoiningServer {
 
   private final SetupQuestions questions;
   private final Dialogue dialogue;
-  private final FutureNode machine;
+  private final NewNode machine;
   private final HostFacts here;
   private final InstantSource clock;
 
   /** {@code here} has the facts of the local {@code machine}. */
   public JoiningServer(
-      SetupQuestions questions, FutureNode machine, HostFacts here, InstantSource clock) {
+      SetupQuestions questions, NewNode machine, HostFacts here, InstantSource clock) {
     this.questions = questions;
     this.dialogue = questions.dialogue();
     this.machine = machine;
@@ -174,7 +174,7 @@ public final class JoiningServer {
   }
 
   private void tryLinks(ListenOnLinks listen, JoinConnection connection) throws SetupFailure {
-    try (FutureNode.Links links =
+    try (NewNode.Links links =
         machine.listen(here.name(), listen.own(), listen.port(), listen.token())) {
       connection.ask(new Listening(), SendOnLinks.class, ON_LINKS);
       connection.say(new LinksHeard(links.run(listen.peers(), ON_LINKS)));

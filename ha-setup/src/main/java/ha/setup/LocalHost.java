@@ -18,9 +18,9 @@ import ha.model.system.PrivateFiles;
 import ha.model.yaml.NodeConfigReader;
 import ha.model.yaml.NodeConfigReader.InvalidNodeConfig;
 import ha.setup.JoinMessage.TryBmc;
-import ha.setup.preflight.BmcTrial;
+import ha.setup.preflight.BmcProbe;
 import ha.setup.preflight.HostPreflight;
-import ha.setup.preflight.LinkTrial;
+import ha.setup.preflight.LinkProbe;
 import ha.setup.preflight.OtherManagers;
 import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.SetupCode;
@@ -41,7 +41,7 @@ import java.util.Optional;
  *
  * @param config the daemon's configuration file, normally {@code /etc/had/had.yaml}
  */
-public record LocalHost(Path config) implements FutureNode {
+public record LocalHost(Path config) implements NewNode {
   private static final int IPMI_PORT = 623;
   private static final Duration HANDSHAKE_LIMIT = Duration.ofSeconds(5);
   private static final Duration BMC_LIMIT = Duration.ofSeconds(15);
@@ -159,16 +159,16 @@ public record LocalHost(Path config) implements FutureNode {
 
   @Override
   public Links listen(String node, List<String> own, int port, String token) {
-    LinkTrial trial = LinkTrial.open(node, own, port, token);
+    LinkProbe probe = LinkProbe.open(node, own, port, token);
     return new Links() {
       @Override
-      public LinkTrial.Heard run(List<String> peers, Duration limit) {
-        return trial.run(peers, limit);
+      public LinkProbe.Heard run(List<String> peers, Duration limit) {
+        return probe.run(peers, limit);
       }
 
       @Override
       public void close() {
-        trial.close();
+        probe.close();
       }
     };
   }
@@ -184,25 +184,25 @@ public record LocalHost(Path config) implements FutureNode {
   }
 
   @Override
-  public List<PreflightIssue> tryBmc(TryBmc trial) {
-    if (trial.redfish().isPresent()) {
-      RedfishAccess redfish = trial.redfish().get();
+  public List<PreflightIssue> tryBmc(TryBmc probe) {
+    if (probe.redfish().isPresent()) {
+      RedfishAccess redfish = probe.redfish().get();
       // An invalid fingerprint matches no certificate.
       CertificatePin pin =
           CertificatePin.parse(redfish.certificate()).orElse(new CertificatePin(""));
       RedfishSettings settings =
           RedfishSettings.of(
-              new HttpsOrigin(trial.address(), redfish.port()),
+              new HttpsOrigin(probe.address(), redfish.port()),
               pin,
-              trial.account(),
-              path(trial.passwordFile()),
+              probe.account(),
+              path(probe.passwordFile()),
               redfish.system());
-      return BmcTrial.of(settings, trial.owner(), trial.others(), BMC_LIMIT);
+      return BmcProbe.of(settings, probe.owner(), probe.others(), BMC_LIMIT);
     }
-    return BmcTrial.of(
-        IpmiSettings.of(trial.address(), IPMI_PORT, trial.account(), path(trial.passwordFile())),
-        trial.owner(),
-        trial.others(),
+    return BmcProbe.of(
+        IpmiSettings.of(probe.address(), IPMI_PORT, probe.account(), path(probe.passwordFile())),
+        probe.owner(),
+        probe.others(),
         BMC_LIMIT);
   }
 

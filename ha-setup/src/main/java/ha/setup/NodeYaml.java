@@ -127,7 +127,7 @@ final class NodeYaml {
   /** The text in which a node's BMC uses Redfish, or IPMI if {@code redfish} is empty. */
   static String withProtocol(String text, String node, Optional<RedfishAccess> redfish)
       throws SetupFailure {
-    Definitions definitions = Admission.read(text);
+    Definitions definitions = NodeAdmission.read(text);
     String name = node + "-bmc";
     FenceDeviceDefinition device = definitions.fenceDevices().get(new DeviceId(name));
     if (device == null || redfish(definitions, node).equals(redfish)) {

@@ -10,12 +10,12 @@ import java.util.TreeMap;
  * starting the daemon. The files include the cluster key and the other nodes' BMC passwords.
  */
 final class ReceivedFiles implements AutoCloseable {
-  private final FutureNode machine;
+  private final NewNode machine;
   private final Dialogue dialogue;
   private final Map<String, Optional<String>> original = new TreeMap<>();
   private final Thread onInterrupt = Thread.ofPlatform().unstarted(this::undo);
 
-  ReceivedFiles(FutureNode machine, Dialogue dialogue) {
+  ReceivedFiles(NewNode machine, Dialogue dialogue) {
     this.machine = machine;
     this.dialogue = dialogue;
     Runtime.getRuntime().addShutdownHook(onInterrupt);

@@ -27,7 +27,7 @@ public final class WatchdogLevel {
 
   /** The new configuration. Servers that already have such a level are not changed. */
   public static String addTo(String text) throws SetupFailure {
-    Definitions definitions = Admission.read(text);
+    Definitions definitions = NodeAdmission.read(text);
     String device = "watchdog";
     for (int n = 2; definitions.fenceDevices().containsKey(new DeviceId(device)); n++) {
       device = "watchdog" + n;
@@ -50,7 +50,7 @@ public final class WatchdogLevel {
       levels.add(List.of(new DeviceId(device)));
       changed =
           YamlEdit.replace(changed, List.of("nodes", server.value(), "fence"), levels.toString());
-      if (!FenceTopology.levels(Admission.read(changed), server).equals(levels)) {
+      if (!FenceTopology.levels(NodeAdmission.read(changed), server).equals(levels)) {
         throw new SetupFailure(
             SetupCode.SETUP_CONFIG_INVALID,
             "cannot add a fencing level to "

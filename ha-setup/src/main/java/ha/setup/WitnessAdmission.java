@@ -5,7 +5,7 @@ import ha.model.definition.Definitions;
 import ha.model.definition.NodeDefinition;
 import ha.model.yaml.syntax.YamlEdit;
 import ha.setup.preflight.HostFacts;
-import ha.setup.preflight.HostPair;
+import ha.setup.preflight.HostComparison;
 import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.SetupCode;
 import java.time.Duration;
@@ -16,7 +16,7 @@ import java.util.Optional;
 /** Adds a computer that has presented the join code to a running cluster, as its witness. */
 public record WitnessAdmission(
     SetupQuestions questions,
-    FutureNode machine,
+    NewNode machine,
     HostFacts here,
     ClusterYaml cluster,
     JoinRequest applicant) {
@@ -27,7 +27,7 @@ public record WitnessAdmission(
   public boolean welcome() throws SetupFailure {
     JoinConnection connection = applicant.connection();
     connection.say(
-        new JoinMessage.Known(Admission.read(cluster.read()).cluster().name(), here, ""));
+        new JoinMessage.Known(NodeAdmission.read(cluster.read()).cluster().name(), here, ""));
     connection.ask(new JoinMessage.BecomeWitness(), JoinMessage.Done.class, PERSON);
     boolean welcome =
         questions.prepared()
@@ -52,11 +52,11 @@ public record WitnessAdmission(
   /** Configures the witness and starts its daemon. */
   public void admit() throws SetupFailure {
     JoinConnection connection = applicant.connection();
-    BothTerminals terminals = new BothTerminals(questions, connection);
+    JointCheckRunner checks = new JointCheckRunner(questions, connection);
     String before = cluster.read();
-    Definitions definitions = Admission.read(before);
+    Definitions definitions = NodeAdmission.read(before);
     List<String> links = links(definitions);
-    terminals.requireNoRefusal(objection(definitions, links).stream().toList());
+    checks.requireNoRefusal(objection(definitions, links).stream().toList());
     String text =
         definitions.witnesses().isEmpty()
             ? YamlEdit.add(
@@ -67,21 +67,21 @@ public record WitnessAdmission(
             : before;
     questions.dialogue().say("Configuring " + name());
     connection.ask(new JoinMessage.Keep(files(text)), JoinMessage.Done.class, WORK);
-    Admission.exchangeKeys(cluster, name(), connection);
+    NodeAdmission.exchangeKeys(cluster, name(), connection);
     // A replacement changes nothing in the configuration, so it needs no quorum.
     if (!text.equals(before)) {
       cluster.write(text, name() + " joins as the witness");
     }
     questions.dialogue().say("Starting the daemon on " + name());
     connection.ask(new JoinMessage.StartDaemon(), JoinMessage.Done.class, WORK);
-    terminals.well("The daemon runs on " + name());
+    checks.well("The daemon runs on " + name());
     connection.say(new JoinMessage.Farewell());
   }
 
   /** Removes the witness from the configuration, if {@link #admit} got as far as adding it. */
   public void undo() throws SetupFailure {
     String text = cluster.read();
-    if (!Admission.read(text).witnesses().contains(new NodeName(name()))) {
+    if (!NodeAdmission.read(text).witnesses().contains(new NodeName(name()))) {
       return;
     }
     try {
@@ -109,7 +109,7 @@ public record WitnessAdmission(
                         SetupCode.SETUP_FILE_ERROR,
                         "the cluster key is not in the directory of had.yaml",
                         "link it there under the name 'key'"))));
-    Definitions definitions = Admission.read(text);
+    Definitions definitions = NodeAdmission.read(text);
     List<String> secrets = new ArrayList<>(NodeYaml.secrets(definitions));
     secrets.removeAll(NodeYaml.secrets(definitions.withoutAlerts()));
     for (String secret : secrets) {
@@ -123,14 +123,14 @@ public record WitnessAdmission(
   /** The witness's addresses for the first links of the servers. */
   private List<String> links(Definitions definitions) {
     NodeDefinition self = definitions.nodes().get(new NodeName(here.name()));
-    List<HostPair.CommonNetwork> common = HostPair.links(here, applicant.facts());
+    List<HostComparison.CommonNetwork> common = HostComparison.links(here, applicant.facts());
     List<Optional<String>> shared =
         (self == null ? List.<String>of() : self.links())
             .stream()
                 .map(own ->
                     common.stream()
                         .filter(network -> network.here().equals(own))
-                        .map(HostPair.CommonNetwork::there)
+                        .map(HostComparison.CommonNetwork::there)
                         .findFirst())
                 .toList();
     if (shared.stream().allMatch(Optional::isEmpty) && hasAddress(applicant.from())) {

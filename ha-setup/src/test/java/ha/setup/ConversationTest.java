@@ -118,8 +118,8 @@ class ConversationTest {
 
   private boolean admits(JoinRequest guest) throws SetupFailure {
     try (guest) {
-      Admission admission =
-          new Admission(questions(), alice, alice.facts(), text, InstantSource.system(), guest);
+      NodeAdmission admission =
+          new NodeAdmission(questions(), alice, alice.facts(), text, InstantSource.system(), guest);
       codeOwner.require(guest);
       if (!admission.welcome(guest.from())) {
         return false;
@@ -148,10 +148,10 @@ class ConversationTest {
     prepare();
     runsAlone = true;
     bobJoins();
-    assertThat(Admission.read(text.read()).nodes().values())
+    assertThat(NodeAdmission.read(text.read()).nodes().values())
         .extracting(NodeDefinition::votes)
         .containsExactly(1, 0);
-    assertThat(Admission.read(new SecondVote("bob").grantedIn(text.read())).nodes().values())
+    assertThat(NodeAdmission.read(new SecondVote("bob").grantedIn(text.read())).nodes().values())
         .extracting(NodeDefinition::votes)
         .containsExactly(1, 1);
   }
@@ -344,7 +344,7 @@ class ConversationTest {
   }
 
   @Test
-  void whatWasBrokenOffGoesOnWithTheSameCode() throws Exception {
+  void interruptedJoinContinuesWithTheSameCode() throws Exception {
     prepare();
     try (JoinListener door = door()) {
       bob.loses = true;

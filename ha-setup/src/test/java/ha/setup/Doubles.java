@@ -7,7 +7,7 @@ import ha.model.definition.Definitions;
 import ha.setup.JoinMessage.TryBmc;
 import ha.setup.preflight.HostFacts;
 import ha.setup.preflight.HostPreflight;
-import ha.setup.preflight.LinkTrial;
+import ha.setup.preflight.LinkProbe;
 import ha.setup.preflight.Machines;
 import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.SetupCode;
@@ -27,7 +27,7 @@ final class Doubles {
   private Doubles() {}
 
   /** A machine in memory, in two networks. */
-  static final class FakeMachine implements FutureNode {
+  static final class FakeMachine implements NewNode {
     final String name;
     final int number;
     final Map<String, String> files = Collections.synchronizedMap(new TreeMap<>());
@@ -103,12 +103,12 @@ final class Doubles {
     public Links listen(String node, List<String> own, int port, String token) {
       return new Links() {
         @Override
-        public LinkTrial.Heard run(List<String> peers, Duration limit) {
-          List<LinkTrial.OverLink> links = new ArrayList<>();
+        public LinkProbe.Heard run(List<String> peers, Duration limit) {
+          List<LinkProbe.OverLink> links = new ArrayList<>();
           for (int i = 0; i < own.size(); i++) {
-            links.add(new LinkTrial.OverLink(own.get(i), peers.get(i), 1500, 1500, true, ""));
+            links.add(new LinkProbe.OverLink(own.get(i), peers.get(i), 1500, 1500, true, ""));
           }
-          return new LinkTrial.Heard(node, port, "", links);
+          return new LinkProbe.Heard(node, port, "", links);
         }
 
         @Override

@@ -78,7 +78,7 @@ final class WitnessAdmissionTest {
     yaml =
         NodeYaml.withNode(
             first,
-            Admission.read(first),
+            NodeAdmission.read(first),
             "bob",
             List.of("10.0.0.2", "192.168.9.2"),
             new BmcAccess("10.0.9.2", "ha", ""));
@@ -137,7 +137,7 @@ final class WitnessAdmissionTest {
       try (JoinRequest request = listener.next().orElseThrow()) {
         var answers = SetupQuestions.answered("hactl init", person, "answers", "admit: carol");
         var admission =
-            new Admission(answers, alice, alice.facts(), cluster, InstantSource.system(), request);
+            new NodeAdmission(answers, alice, alice.facts(), cluster, InstantSource.system(), request);
         assertThat(admission.welcome(request.from())).isFalse();
       }
       assertThatThrownBy(joined::get).hasMessageContaining("this code is for a server");

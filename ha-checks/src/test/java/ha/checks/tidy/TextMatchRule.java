@@ -35,7 +35,7 @@ final class TextMatchRule implements Rule {
   /** These read the output of other programs, or a file format. */
   private static final Pattern FOREIGN =
       Pattern.compile(
-          ".*/(O2cbKernel|CommandRunner|Drbd|DiskHead|Umount|IpTool|ScriptChannel|LinkTrialSocket"
+          ".*/(O2cbKernel|CommandRunner|Drbd|DiskHead|Umount|IpTool|ScriptChannel|LinkProbeSocket"
               + "|FailureOutput|Kind|WebhookReader|FileFormat|HostInspector|ReplicaComparison"
               + "|DiskCommands|Restic|ResticException)\\.java");
 

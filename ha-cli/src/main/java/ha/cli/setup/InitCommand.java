@@ -6,10 +6,10 @@ import ha.cli.Session;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.yaml.YamlReader;
-import ha.setup.Admission;
+import ha.setup.NodeAdmission;
 import ha.setup.ClusterYaml;
 import ha.setup.FirstServer;
-import ha.setup.FutureNode;
+import ha.setup.NewNode;
 import ha.setup.JoinCodeOwner;
 import ha.setup.JoinListener;
 import ha.setup.JoinRequest;
@@ -76,7 +76,7 @@ public final class InitCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws SetupFailure {
-    FutureNode machine = options.machine();
+    NewNode machine = options.machine();
     SetupQuestions questions = options.questions("hactl init", dialogue);
     Optional<ClusterYaml> running = RunningCluster.here(context);
     witness |= questions.written("witness").isPresent();
@@ -97,7 +97,7 @@ public final class InitCommand implements Callable<Integer> {
     return witness && result == ExitCode.OK ? addWitness(questions, machine, here) : result;
   }
 
-  private int addWitness(SetupQuestions questions, FutureNode machine, HostFacts here)
+  private int addWitness(SetupQuestions questions, NewNode machine, HostFacts here)
       throws SetupFailure {
     Session session = new Session(context);
     ClusterYaml cluster = new RunningCluster(context, session);
@@ -127,7 +127,7 @@ public final class InitCommand implements Callable<Integer> {
   }
 
   private int addServer(
-      SetupQuestions questions, FutureNode machine, HostFacts here, ClusterYaml cluster)
+      SetupQuestions questions, NewNode machine, HostFacts here, ClusterYaml cluster)
       throws SetupFailure {
     boolean wasAlone = cluster.inForce() && new Session(context).definitions().nodes().size() == 1;
     if (cluster.inForce()) {
@@ -175,7 +175,7 @@ public final class InitCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private ClusterYaml clusterText(FutureNode machine, HostFacts here) throws SetupFailure {
+  private ClusterYaml clusterText(NewNode machine, HostFacts here) throws SetupFailure {
     if (here.former().ledger()) {
       throw new SetupFailure(
           SetupCode.ALREADY_A_NODE,
@@ -235,13 +235,13 @@ public final class InitCommand implements Callable<Integer> {
 
   private boolean admitServer(
       SetupQuestions questions,
-      FutureNode machine,
+      NewNode machine,
       HostFacts here,
       ClusterYaml cluster,
       JoinRequest applicant)
       throws SetupFailure {
-    Admission admission =
-        new Admission(questions, machine, here, cluster, context.surroundings().clock(), applicant);
+    NodeAdmission admission =
+        new NodeAdmission(questions, machine, here, cluster, context.surroundings().clock(), applicant);
 
     if (!admission.welcome(applicant.from())) {
       return false;

@@ -2,7 +2,7 @@ package ha.cli.setup;
 
 import ha.cli.Context;
 import ha.cli.ExitCode;
-import ha.setup.FutureNode;
+import ha.setup.NewNode;
 import ha.setup.JoiningServer;
 import ha.setup.SetupFailure;
 import ha.setup.SetupQuestions;
@@ -51,7 +51,7 @@ public final class JoinCommand implements Callable<Integer> {
   @Override
   public Integer call() throws SetupFailure {
     TerminalDialogue dialogue = new TerminalDialogue(context);
-    FutureNode machine = options.machine();
+    NewNode machine = options.machine();
     boolean runs = RunningCluster.here(context).isPresent();
     // The checks of the host are slow, and their output would hide a mistyped code.
     String typed = runs ? "" : code(code, context.surroundings().inputIsTerminal(), context::ask);

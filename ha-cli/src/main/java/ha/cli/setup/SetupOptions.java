@@ -3,7 +3,7 @@ package ha.cli.setup;
 import ha.model.system.TextFile;
 import ha.model.yaml.NodeConfig;
 import ha.setup.Dialogue;
-import ha.setup.FutureNode;
+import ha.setup.NewNode;
 import ha.setup.LocalHost;
 import ha.setup.SetupFailure;
 import ha.setup.SetupQuestions;
@@ -33,7 +33,7 @@ final class SetupOptions {
       description = "The daemon's configuration file (default: " + NodeConfig.USUAL_FILE + ").")
   private Path config = Path.of(NodeConfig.USUAL_FILE);
 
-  FutureNode machine() throws SetupFailure {
+  NewNode machine() throws SetupFailure {
     return LocalHost.of(config);
   }
 
@@ -55,7 +55,7 @@ final class SetupOptions {
   }
 
   /** Runs the preflight checks of this host, prints their issues, and returns the host's facts. */
-  static HostFacts look(FutureNode machine, Dialogue dialogue, boolean addsWitness)
+  static HostFacts look(NewNode machine, Dialogue dialogue, boolean addsWitness)
       throws SetupFailure {
     HostPreflight survey = machine.survey();
     report(addsWitness ? survey.concernsWithAutomaticWatchdog() : survey.concerns(), dialogue);
@@ -64,7 +64,7 @@ final class SetupOptions {
   }
 
   /** As {@link #look}. A witness needs no watchdog, no second network and no VM software. */
-  static HostFacts lookAtWitness(FutureNode machine, Dialogue dialogue) throws SetupFailure {
+  static HostFacts lookAtWitness(NewNode machine, Dialogue dialogue) throws SetupFailure {
     HostPreflight survey = machine.survey();
     var ignored = Set.of(SetupCode.WATCHDOG_UNAVAILABLE.code(), SetupCode.SINGLE_NETWORK.code());
     report(

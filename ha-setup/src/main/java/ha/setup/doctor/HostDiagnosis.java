@@ -18,7 +18,7 @@ import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.message.Fix;
 import ha.setup.doctor.DoctorFacts.TimedCheckup;
-import ha.setup.preflight.HostPair;
+import ha.setup.preflight.HostComparison;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -89,7 +89,7 @@ final class HostDiagnosis {
     }
     NodeCheckup checkup = host.reply().done().orElseThrow();
     List<DoctorFinding> findings = new ArrayList<>(checkup.findings());
-    HostPair.clocks(node.value(), host.sent(), checkup.at(), host.received())
+    HostComparison.clocks(node.value(), host.sent(), checkup.at(), host.received())
         .forEach(issue -> findings.add(issue.asFinding()));
     checkup
         .certificates()
@@ -202,7 +202,7 @@ final class HostDiagnosis {
     checkups.forEach((node, checkup) -> {
       for (LinkInterface link : checkup.links()) {
         var first = firsts.computeIfAbsent(link.number(), _ -> Map.entry(node, link));
-        HostPair.mtu(first.getKey().value(), first.getValue(), node.value(), link)
+        HostComparison.mtu(first.getKey().value(), first.getValue(), node.value(), link)
             .ifPresent(issue -> found.add(issue.asFinding()));
       }
     });

@@ -58,7 +58,7 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
     concerns.addAll(former.concerns());
     List<OwnAddress> addresses = List.of();
     try {
-      addresses = OwnNetworks.of(source, moved(former.definitions()));
+      addresses = LocalNetworks.of(source, moved(former.definitions()));
       concerns.addAll(networks(source, addresses));
     } catch (FactSource.ToolFailure e) {
       concerns.add(
@@ -145,7 +145,7 @@ public record HostPreflight(HostFacts facts, List<PreflightIssue> concerns) {
 
   static Optional<PreflightIssue> sharedPort(FactSource source, List<OwnAddress> links) {
     Set<String> cables = new TreeSet<>();
-    links.forEach(link -> cables.addAll(OwnNetworks.cables(source, link.port())));
+    links.forEach(link -> cables.addAll(LocalNetworks.cables(source, link.port())));
     if (links.size() > 1 && cables.size() == 1) {
       return Optional.of(
           PreflightIssue.warns(

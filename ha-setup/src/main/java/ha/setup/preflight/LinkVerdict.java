@@ -1,7 +1,7 @@
 package ha.setup.preflight;
 
-import ha.setup.preflight.LinkTrial.Heard;
-import ha.setup.preflight.LinkTrial.OverLink;
+import ha.setup.preflight.LinkProbe.Heard;
+import ha.setup.preflight.LinkProbe.OverLink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +72,7 @@ public final class LinkVerdict {
   /** Checks one direction of a link, from {@code sender} to the server of {@code at}. */
   private static Optional<PreflightIssue> direction(int i, String sender, Heard at, OverLink link) {
     String way = "link " + i + ": from " + sender + " (" + link.peer() + ") to " + at.node();
-    if (link.trouble().equals(LinkTrialSocket.PORT_TAKEN)) {
+    if (link.trouble().equals(LinkProbeSocket.PORT_TAKEN)) {
       return Optional.of(
           PreflightIssue.unseen(
               SetupCode.CHECK_SKIPPED,

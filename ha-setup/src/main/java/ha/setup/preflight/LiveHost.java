@@ -115,7 +115,7 @@ public final class LiveHost {
     NodeDefinition node = definitions.nodes().get(config.node());
     List<String> links = node == null ? List.of() : node.links();
     try {
-      List<OwnAddress> all = OwnNetworks.of(source, Set.of());
+      List<OwnAddress> all = LocalNetworks.of(source, Set.of());
       for (int i = 0; i < links.size(); i++) {
         int number = i;
         linkAddress(links.get(i), all).ifPresent(own -> found.put(number, own));
@@ -156,7 +156,7 @@ public final class LiveHost {
     }
     try {
       List<String> own =
-          OwnNetworks.of(source, Set.of()).stream().map(OwnAddress::address).toList();
+          LocalNetworks.of(source, Set.of()).stream().map(OwnAddress::address).toList();
       issues.addAll(new MigrationNetworkCheck(definitions, config.node()).run(own));
     } catch (ToolFailure e) {
       issues.add(e.skipped("the migration network"));

@@ -205,7 +205,7 @@ class LiveHostTest {
             "/proc/net/ipv6_route",
             "%1$s 00 %1$s 00 %1$s 00000400 00000001 00000000 00000001     eth3\n"
                 .formatted("0".repeat(32)));
-    assertThat(OwnNetworks.of(machine.source(), Set.of()))
+    assertThat(LocalNetworks.of(machine.source(), Set.of()))
         .extracting(own -> own.port())
         .containsExactly("eth2", "eth3", "eth1", "eth0");
   }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class BmcTrialTest {
+class BmcProbeTest {
   private static final String ALICE = "1b4e28ba-2fa1-11d2-883f-0016d3cca427";
   private static final String BOB = "6ba7b810-9dad-11d1-80b4-00c04fd430c8";
   private static final HostFacts alice = of("alice", ALICE);
@@ -35,7 +35,7 @@ class BmcTrialTest {
 
   private final Path password;
 
-  BmcTrialTest(@TempDir Path directory) {
+  BmcProbeTest(@TempDir Path directory) {
     this.password = directory.resolve("password");
   }
 
@@ -62,7 +62,7 @@ class BmcTrialTest {
 
   private List<PreflightIssue> tried(SimulatedBmc bmc, HostFacts owner) {
     IpmiSettings settings = IpmiSettings.of("127.0.0.1", bmc.port(), "ha", password);
-    return BmcTrial.of(settings, owner, List.of(alice, bob), LIMIT);
+    return BmcProbe.of(settings, owner, List.of(alice, bob), LIMIT);
   }
 
   @Test
@@ -115,7 +115,7 @@ class BmcTrialTest {
   @Test
   void aUuidThatTwoServersShareProvesNothing() {
     HostFacts clone = Machines.numbered(alice, BOB, Optional.empty());
-    assertUnproven(BmcTrial.whose("bmc", BOB, bob, List.of(clone)).stream().toList());
+    assertUnproven(BmcProbe.whose("bmc", BOB, bob, List.of(clone)).stream().toList());
   }
 
   private static void assertUnproven(List<PreflightIssue> concerns) {

@@ -1,7 +1,7 @@
 package ha.setup.preflight;
 
 import ha.membership.links.LinksTuning;
-import ha.setup.preflight.LinkTrial.OverLink;
+import ha.setup.preflight.LinkProbe.OverLink;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.Inet6Address;
@@ -17,7 +17,7 @@ import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
 /** One end of a link test. Not thread-safe. */
-final class LinkTrialSocket {
+final class LinkProbeSocket {
   /** A size that fits every path. It distinguishes a firewall from an MTU problem. */
   private static final int SHORT = 300;
 
@@ -39,7 +39,7 @@ final class LinkTrialSocket {
   /** The largest packet size that the peer reports as received. */
   private int arrived;
 
-  private LinkTrialSocket(
+  private LinkProbeSocket(
       String own, byte[] token, @Nullable DatagramChannel listening, String trouble) {
     this.own = own;
     this.token = token;
@@ -47,22 +47,22 @@ final class LinkTrialSocket {
     this.trouble = trouble;
   }
 
-  static LinkTrialSocket listen(String own, int port, String token) {
+  static LinkProbeSocket listen(String own, int port, String token) {
     byte[] bytes = token.getBytes(StandardCharsets.UTF_8);
     DatagramChannel channel = null;
     try {
       channel = DatagramChannel.open();
       channel.configureBlocking(false);
       channel.bind(new InetSocketAddress(InetAddress.ofLiteral(own), port));
-      return new LinkTrialSocket(own, bytes, channel, "");
+      return new LinkProbeSocket(own, bytes, channel, "");
     } catch (BindException e) {
       close(channel);
       boolean taken = String.valueOf(e.getMessage()).contains("in use");
-      return new LinkTrialSocket(
+      return new LinkProbeSocket(
           own, bytes, null, taken ? PORT_TAKEN : String.valueOf(e.getMessage()));
     } catch (IOException e) {
       close(channel);
-      return new LinkTrialSocket(own, bytes, null, String.valueOf(e.getMessage()));
+      return new LinkProbeSocket(own, bytes, null, String.valueOf(e.getMessage()));
     }
   }
 

@@ -2,8 +2,8 @@ package ha.setup.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.setup.preflight.LinkTrial.Heard;
-import ha.setup.preflight.LinkTrial.OverLink;
+import ha.setup.preflight.LinkProbe.Heard;
+import ha.setup.preflight.LinkProbe.OverLink;
 import ha.setup.preflight.PreflightIssue.Severity;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-class LinkTrialTest {
+class LinkProbeTest {
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final List<String> ALICE = List.of("127.0.7.1", "127.0.8.1");
   private static final List<String> BOB = List.of("127.0.7.2", "127.0.8.2");
@@ -27,8 +27,8 @@ class LinkTrialTest {
   }
 
   private List<PreflightIssue> tried(int port, Duration limit) {
-    try (LinkTrial alice = LinkTrial.open(source, "alice", ALICE, port, "token");
-        LinkTrial bob = LinkTrial.open(source, "bob", BOB, port, "token")) {
+    try (LinkProbe alice = LinkProbe.open(source, "alice", ALICE, port, "token");
+        LinkProbe bob = LinkProbe.open(source, "bob", BOB, port, "token")) {
       CompletableFuture<Heard> atBob = CompletableFuture.supplyAsync(() -> bob.run(ALICE, limit));
       return LinkVerdict.of(alice.run(BOB, limit), atBob.join());
     }

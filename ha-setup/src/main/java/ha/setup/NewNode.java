@@ -5,14 +5,14 @@ import ha.membership.links.NodeKey;
 import ha.model.definition.Definitions;
 import ha.setup.JoinMessage.TryBmc;
 import ha.setup.preflight.HostPreflight;
-import ha.setup.preflight.LinkTrial;
+import ha.setup.preflight.LinkProbe;
 import ha.setup.preflight.PreflightIssue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** The host that is being set up as a node. */
-public interface FutureNode {
+public interface NewNode {
   /** Runs the host's preflight checks. */
   HostPreflight survey();
 
@@ -55,7 +55,7 @@ public interface FutureNode {
   /** An open link test. */
   interface Links extends AutoCloseable {
     /** Sends test packets to the peers, and returns what was received. */
-    LinkTrial.Heard run(List<String> peers, Duration limit);
+    LinkProbe.Heard run(List<String> peers, Duration limit);
 
     @Override
     void close();

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Shows check results on both servers, and repeats a failed check until the cause is fixed. */
-record BothTerminals(SetupQuestions questions, JoinConnection connection) {
+record JointCheckRunner(SetupQuestions questions, JoinConnection connection) {
   /** A repeatable check. */
   interface Check {
     List<PreflightIssue> now() throws SetupFailure;

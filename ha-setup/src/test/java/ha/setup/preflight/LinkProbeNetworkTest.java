@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ha.model.json.Json;
-import ha.setup.preflight.LinkTrial.Heard;
+import ha.setup.preflight.LinkProbe.Heard;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Two machines with a cable between them, as network namespaces. */
-class LinkTrialNetworkTest {
+class LinkProbeNetworkTest {
   private static final String ALICE = "ha-" + ProcessHandle.current().pid() + "-trial-a";
   private static final String BOB = "ha-" + ProcessHandle.current().pid() + "-trial-b";
 
@@ -64,7 +64,7 @@ class LinkTrialNetworkTest {
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
-                LinkTrialMain.class.getName()));
+                LinkProbeMain.class.getName()));
     words.addAll(List.of(args));
     return new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.INHERIT).start();
   }

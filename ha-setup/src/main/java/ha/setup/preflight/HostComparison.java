@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Compares two servers. */
-public final class HostPair {
+public final class HostComparison {
   /** The tolerated clock difference. Only the history and time-based rules depend on clocks. */
   private static final Duration NEAR = Duration.ofSeconds(2);
 
-  private HostPair() {}
+  private HostComparison() {}
 
   /**
    * A network that both servers are in.

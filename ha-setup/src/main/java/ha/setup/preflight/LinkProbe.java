@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
  * servers open a test and run it at the same time. One of them then evaluates both results:
  *
  * <pre>{@code
- * try (LinkTrial trial = LinkTrial.open("alice", own, 7805, token)) {
+ * try (LinkProbe trial = LinkProbe.open("alice", own, 7805, token)) {
  *   // Wait until both sides are listening.
- *   LinkTrial.Heard here = trial.run(peers, Duration.ofSeconds(3));
+ *   LinkProbe.Heard here = trial.run(peers, Duration.ofSeconds(3));
  *   // Exchange the results.
  *   List<PreflightIssue> issues = LinkVerdict.of(here, there);
  * }
@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  * <p>Like the daemon, it sends from a separate port. With the same ports in both directions, a
  * stateful firewall would treat the packets as replies and let them through.
  */
-public final class LinkTrial implements AutoCloseable {
+public final class LinkProbe implements AutoCloseable {
   private static final Duration PACE = Duration.ofMillis(50);
 
   /** Extra rounds after the local result is complete, because the peer may still need a packet. */
@@ -34,9 +34,9 @@ public final class LinkTrial implements AutoCloseable {
   private final String node;
   private final int port;
   private final FactSource source;
-  private final List<LinkTrialSocket> links;
+  private final List<LinkProbeSocket> links;
 
-  private LinkTrial(String node, int port, FactSource source, List<LinkTrialSocket> links) {
+  private LinkProbe(String node, int port, FactSource source, List<LinkProbeSocket> links) {
     this.node = node;
     this.port = port;
     this.source = source;
@@ -77,16 +77,16 @@ public final class LinkTrial implements AutoCloseable {
    * @param own its addresses, in link order
    * @param token identifies the test's packets; must be the same on both servers
    */
-  public static LinkTrial open(String node, List<String> own, int port, String token) {
+  public static LinkProbe open(String node, List<String> own, int port, String token) {
     return open(FactSource.here(), node, own, port, token);
   }
 
-  static LinkTrial open(FactSource source, String node, List<String> own, int port, String token) {
-    List<LinkTrialSocket> links = new ArrayList<>();
+  static LinkProbe open(FactSource source, String node, List<String> own, int port, String token) {
+    List<LinkProbeSocket> links = new ArrayList<>();
     for (String address : own) {
-      links.add(LinkTrialSocket.listen(address, port, token + "/" + links.size()));
+      links.add(LinkProbeSocket.listen(address, port, token + "/" + links.size()));
     }
-    return new LinkTrial(node, port, source, links);
+    return new LinkProbe(node, port, source, links);
   }
 
   /**
@@ -102,14 +102,14 @@ public final class LinkTrial implements AutoCloseable {
         links.get(i).begin(selector, peers.get(i), port);
       }
       while (System.nanoTime() < end && farewells > 0) {
-        links.forEach(LinkTrialSocket::send);
+        links.forEach(LinkProbeSocket::send);
         long next = System.nanoTime() + PACE.toNanos();
         for (long left = PACE.toMillis(); left > 0; left = (next - System.nanoTime()) / 1_000_000) {
           selector.select(left);
           selector.selectedKeys().clear();
-          links.forEach(LinkTrialSocket::receive);
+          links.forEach(LinkProbeSocket::receive);
         }
-        farewells -= links.stream().allMatch(LinkTrialSocket::isKnown) ? 1 : 0;
+        farewells -= links.stream().allMatch(LinkProbeSocket::isKnown) ? 1 : 0;
       }
     } catch (IOException e) {
       links.forEach(link -> link.failed(e));
@@ -131,6 +131,6 @@ public final class LinkTrial implements AutoCloseable {
 
   @Override
   public void close() {
-    links.forEach(LinkTrialSocket::close);
+    links.forEach(LinkProbeSocket::close);
   }
 }

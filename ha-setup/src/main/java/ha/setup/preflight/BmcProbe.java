@@ -22,8 +22,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Tests whether this host could fence another one through its BMC. Does not change the power. */
-public final class BmcTrial {
-  private BmcTrial() {}
+public final class BmcProbe {
+  private BmcProbe() {}
 
   /**
    * Logs in, requests the power control privilege, and reads the power state and system GUID.

@@ -24,8 +24,8 @@ import ha.setup.JoinMessage.StartDaemon;
 import ha.setup.JoinMessage.TimeTold;
 import ha.setup.JoinMessage.TryBmc;
 import ha.setup.preflight.HostFacts;
-import ha.setup.preflight.HostPair;
-import ha.setup.preflight.LinkTrial;
+import ha.setup.preflight.HostComparison;
+import ha.setup.preflight.LinkProbe;
 import ha.setup.preflight.LinkVerdict;
 import ha.setup.preflight.PreflightIssue;
 import ha.setup.preflight.SetupCode;
@@ -38,7 +38,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** Adds a server that has presented the join code to the cluster. */
-public final class Admission {
+public final class NodeAdmission {
   /** The timeout for a response that needs user input on the other server. */
   private static final Duration PERSON = Duration.ofMinutes(30);
 
@@ -46,19 +46,19 @@ public final class Admission {
   private static final Duration ON_LINKS = Duration.ofSeconds(5);
 
   private final SetupQuestions questions;
-  private final FutureNode machine;
+  private final NewNode machine;
   private HostFacts here;
   private final ClusterYaml cluster;
   private final InstantSource clock;
   private final HostFacts there;
   private final boolean wantsToBeWitness;
   private final JoinConnection connection;
-  private final BothTerminals terminals;
+  private final JointCheckRunner checks;
 
   /** Handles one joining server. {@code here} has the facts of the local {@code machine}. */
-  public Admission(
+  public NodeAdmission(
       SetupQuestions questions,
-      FutureNode machine,
+      NewNode machine,
       HostFacts here,
       ClusterYaml cluster,
       InstantSource clock,
@@ -71,7 +71,7 @@ public final class Admission {
     this.there = applicant.facts();
     this.wantsToBeWitness = applicant.witness();
     this.connection = applicant.connection();
-    this.terminals = new BothTerminals(questions, connection);
+    this.checks = new JointCheckRunner(questions, connection);
   }
 
   /** Asks the user to accept the server. Greets it first, so both sides can prompt in parallel. */
@@ -128,23 +128,23 @@ public final class Admission {
   public void admit() throws SetupFailure {
     // This server may have been corrected since the previous attempt.
     here = machine.survey().facts();
-    List<PreflightIssue> compared = HostPair.compare(here, there);
-    terminals.requireNoRefusal(compared);
-    terminals.check(
+    List<PreflightIssue> compared = HostComparison.compare(here, there);
+    checks.requireNoRefusal(compared);
+    checks.check(
         "Names, versions and networks are compatible",
         () -> {
           List<PreflightIssue> all = new ArrayList<>(compared);
           all.addAll(cluster.against(there.name()));
           return all;
         });
-    terminals.check("The clocks agree", this::clocks);
+    checks.check("The clocks agree", this::clocks);
     List<String> links = links();
-    terminals.check(
+    checks.check(
         "Each link carries full-size packets in both directions",
         () -> cluster.inForce() ? List.of(linksUntried()) : tryLinks(links));
     String text = withCheckedBmcs(links);
     Definitions definitions = read(text);
-    terminals.check(
+    checks.check(
         "No other program manages the cluster's resources",
         () -> {
           List<PreflightIssue> all = new ArrayList<>(machine.managers(definitions));
@@ -181,7 +181,7 @@ public final class Admission {
   private List<PreflightIssue> clocks() throws SetupFailure {
     Instant asked = clock.instant();
     Instant theirs = connection.ask(new AskTime(), TimeTold.class, WORK).time();
-    return HostPair.clocks(there.name(), asked, theirs, clock.instant());
+    return HostComparison.clocks(there.name(), asked, theirs, clock.instant());
   }
 
   /** The applicant's addresses, in the order of this node's links. */
@@ -191,13 +191,13 @@ public final class Admission {
     if (known != null && known.links().size() == ownLinks(definitions).size()) {
       return known.links();
     }
-    List<HostPair.CommonNetwork> common = HostPair.links(here, there);
+    List<HostComparison.CommonNetwork> common = HostComparison.links(here, there);
     List<String> links = new ArrayList<>();
     for (String own : ownLinks(definitions)) {
       links.add(
           common.stream()
               .filter(network -> network.here().equals(own))
-              .map(HostPair.CommonNetwork::there)
+              .map(HostComparison.CommonNetwork::there)
               .findFirst()
               .orElseThrow(() ->
                   new SetupFailure(
@@ -241,10 +241,10 @@ public final class Admission {
     List<String> own = ownLinks(definitions);
     int port = definitions.cluster().port();
     String token = UUID.randomUUID().toString();
-    try (FutureNode.Links links = machine.listen(here.name(), own, port, token)) {
+    try (NewNode.Links links = machine.listen(here.name(), own, port, token)) {
       connection.ask(new ListenOnLinks(theirs, own, port, token), Listening.class, WORK);
       connection.say(new SendOnLinks());
-      LinkTrial.Heard heard = links.run(theirs, ON_LINKS);
+      LinkProbe.Heard heard = links.run(theirs, ON_LINKS);
       return LinkVerdict.of(heard, connection.hear(LinksHeard.class, WORK).heard());
     }
   }
@@ -257,7 +257,7 @@ public final class Admission {
       ChosenProtocol chosen = tryTheirs(theirs, secret);
       List<PreflightIssue> concerns = chosen.issues();
       if (PreflightIssue.refusal(concerns).isEmpty()) {
-        terminals.check(here.name() + " can power off " + there.name(), () -> concerns);
+        checks.check(here.name() + " can power off " + there.name(), () -> concerns);
         ownBmc(theirs);
         String text = NodeYaml.withNode(cluster.read(), definitions(), there.name(), links, theirs);
         return NodeYaml.withProtocol(text, there.name(), chosen.redfish());
@@ -340,7 +340,7 @@ public final class Admission {
               ? List.of(NodeYaml.shared(own.address(), there.name(), here.name(), false))
               : tryOwn(own);
       if (PreflightIssue.refusal(concerns).isEmpty() || questions.prepared() || cluster.inForce()) {
-        terminals.check(there.name() + " can power off " + here.name(), () -> concerns);
+        checks.check(there.name() + " can power off " + here.name(), () -> concerns);
         return;
       }
       questions.dialogue().concern(PreflightIssue.refusal(concerns).get());
@@ -365,7 +365,7 @@ public final class Admission {
     connection.say(new StartDaemon());
     machine.startDaemon();
     connection.hear(Done.class, WORK);
-    terminals.well("The daemon runs on " + here.name() + " and " + there.name());
+    checks.well("The daemon runs on " + here.name() + " and " + there.name());
     connection.say(new JoinMessage.Farewell());
   }
 

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The addresses of a machine, and which of them may be links. */
-final class OwnNetworks {
+final class LocalNetworks {
   /** The nesting limit for interfaces. A bridge, a VLAN and a bond together need three levels. */
   private static final int DEEPEST = 6;
 
@@ -38,7 +38,7 @@ final class OwnNetworks {
   /** The link address that has already been chosen for each interface. */
   private final Map<String, String> links = new HashMap<>();
 
-  private OwnNetworks(FactSource source, Set<String> moved) {
+  private LocalNetworks(FactSource source, Set<String> moved) {
     this.source = source;
     this.moved = moved;
   }
@@ -50,7 +50,7 @@ final class OwnNetworks {
    * @param moved the cluster's virtual IPs
    */
   static List<OwnAddress> of(FactSource source, Set<String> moved) throws ToolFailure {
-    OwnNetworks networks = new OwnNetworks(source, moved);
+    LocalNetworks networks = new LocalNetworks(source, moved);
     List<OwnAddress> all = new ArrayList<>();
     interfaces(source).stream()
         .filter(port -> !port.is("LOOPBACK"))
