@@ -56,7 +56,7 @@ final class AlertSender {
   private int relays;
   private Optional<Thread> underWay = Optional.empty();
   private Optional<Instant> delivered = Optional.empty();
-  private Optional<Trouble> trouble = Optional.empty();
+  private Optional<DeliveryFailure> trouble = Optional.empty();
   private boolean dismissed;
 
   /**
@@ -74,7 +74,7 @@ final class AlertSender {
       MonoClock clock,
       InstantSource wall) {}
 
-  private record Trouble(Instant since, String why, boolean ofTest) {}
+  private record DeliveryFailure(Instant since, String why, boolean ofTest) {}
 
   AlertSender(String name, AlertDefinition definition, Transport transport, Context context) {
     this.name = name;
@@ -293,8 +293,8 @@ final class AlertSender {
   private synchronized void report(DeliveryException failure, boolean ofTest) {
     // Keep the first reason, because each change costs a log entry. A test always updates it.
     if (trouble.isEmpty() || ofTest) {
-      Instant since = trouble.map(Trouble::since).orElseGet(context.wall()::instant);
-      troubled(Optional.of(new Trouble(since, failure.why(), ofTest)));
+      Instant since = trouble.map(DeliveryFailure::since).orElseGet(context.wall()::instant);
+      troubled(Optional.of(new DeliveryFailure(since, failure.why(), ofTest)));
       LOG.warn(
           "alerts to {} cannot be delivered: {} [{}]",
           name,
@@ -324,7 +324,7 @@ final class AlertSender {
     return Optional.empty();
   }
 
-  private void troubled(Optional<Trouble> now) {
+  private void troubled(Optional<DeliveryFailure> now) {
     trouble = now;
     if (!dismissed) {
       context
@@ -357,6 +357,6 @@ final class AlertSender {
         shared.open().size(),
         (forAll ? shared.dropped() : 0) + context.store().own().of(name).dropped(),
         delivered,
-        trouble.map(Trouble::why));
+        trouble.map(DeliveryFailure::why));
   }
 }

@@ -16,8 +16,8 @@ final class AlertStore {
   private static final Logger LOG = LoggerFactory.getLogger("had");
 
   private final Path file;
-  private Kept kept;
-  private Kept saved;
+  private StoredAlerts kept;
+  private StoredAlerts saved;
   private Optional<Thread> saving = Optional.empty();
   private boolean complained;
 
@@ -25,7 +25,7 @@ final class AlertStore {
    * @param shared the alerts that any node may send
    * @param own local operation results, which alert agents expect to receive on this node
    */
-  record Kept(Mailboxes shared, Mailboxes own) {}
+  record StoredAlerts(Mailboxes shared, Mailboxes own) {}
 
   AlertStore(Path file) {
     this.file = file;
@@ -33,11 +33,11 @@ final class AlertStore {
     this.saved = kept;
   }
 
-  private static Kept read(Path file) {
+  private static StoredAlerts read(Path file) {
     try {
       if (Files.exists(file)) {
-        Kept read = Json.read(Files.readAllBytes(file), Kept.class);
-        return new Kept(Mailboxes.NONE.merged(read.shared()), Mailboxes.NONE.merged(read.own()));
+        StoredAlerts read = Json.read(Files.readAllBytes(file), StoredAlerts.class);
+        return new StoredAlerts(Mailboxes.NONE.merged(read.shared()), Mailboxes.NONE.merged(read.own()));
       }
     } catch (IOException | RuntimeException e) {
       LOG.warn(
@@ -45,7 +45,7 @@ final class AlertStore {
           file,
           e.toString());
     }
-    return new Kept(Mailboxes.NONE, Mailboxes.NONE);
+    return new StoredAlerts(Mailboxes.NONE, Mailboxes.NONE);
   }
 
   synchronized Mailboxes shared() {
@@ -57,28 +57,28 @@ final class AlertStore {
   }
 
   synchronized void changeShared(UnaryOperator<Mailboxes> change) {
-    kept = new Kept(change.apply(kept.shared()), kept.own());
+    kept = new StoredAlerts(change.apply(kept.shared()), kept.own());
   }
 
   synchronized void changeOwn(UnaryOperator<Mailboxes> change) {
-    kept = new Kept(kept.shared(), change.apply(kept.own()));
+    kept = new StoredAlerts(kept.shared(), change.apply(kept.own()));
   }
 
   synchronized void change(UnaryOperator<Mailboxes> change) {
-    kept = new Kept(change.apply(kept.shared()), change.apply(kept.own()));
+    kept = new StoredAlerts(change.apply(kept.shared()), change.apply(kept.own()));
   }
 
   /** Writes changes asynchronously, so that a hung or full disk does not block alerts. */
   synchronized Optional<Thread> save() {
     if (saving.filter(Thread::isAlive).isEmpty() && !kept.equals(saved)) {
-      Kept now = kept;
+      StoredAlerts now = kept;
       saving =
           Optional.of(Thread.ofPlatform().daemon().name("alerts-disk").start(() -> write(now)));
     }
     return saving;
   }
 
-  private void write(Kept now) {
+  private void write(StoredAlerts now) {
     try {
       PrivateFiles.replace(file, Json.bytes(now));
       synchronized (this) {

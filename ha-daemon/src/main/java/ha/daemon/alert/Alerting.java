@@ -50,8 +50,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * The alerts of one node. It queues alerts for events, and each call of {@link #look} checks the
- * problems and starts deliveries. Thread-safe and blocking; only one thread calls {@link #look}.
+ * The alerts of one node. It queues alerts for events, and each call of {@link #check} checks the
+ * problems and starts deliveries. Thread-safe and blocking; only one thread calls {@link #check}.
  */
 public final class Alerting {
   private static final Duration CLOSING = Duration.ofSeconds(3);
@@ -77,7 +77,7 @@ public final class Alerting {
    *
    * @param api answers calls, forwarding them to their target nodes
    * @param attributes sets or removes an attribute of this node
-   * @param changed called when {@link #look} should run again
+   * @param changed called when {@link #check} should run again
    */
   public static Alerting open(
       NodeConfig config,
@@ -169,11 +169,11 @@ public final class Alerting {
   }
 
   /** Checks the current problems and starts the deliveries that are due. */
-  public void look(ApiView view, Optional<FailoverReadiness> failover, boolean checkPending) {
-    look(AlertView.of(view, failover, checkPending, context.clock().now()));
+  public void check(ApiView view, Optional<FailoverReadiness> failover, boolean checkPending) {
+    check(AlertView.of(view, failover, checkPending, context.clock().now()));
   }
 
-  void look(AlertView view) {
+  void check(AlertView view) {
     lastView = Optional.of(view);
     if (view.leader().isPresent() && !view.now().before(redefined.plus(CATCHING_UP))) {
       store.change(boxes -> DroppedAlerts.keepOnly(senders.keySet(), boxes));

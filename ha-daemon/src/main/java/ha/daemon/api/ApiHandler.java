@@ -21,7 +21,7 @@ import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.call.ApiReply;
-import ha.daemon.call.Considered;
+import ha.daemon.call.CallResult;
 import ha.daemon.call.Lane;
 import ha.daemon.controller.plan.Decider;
 import ha.model.MonoTime;
@@ -119,7 +119,7 @@ public final class ApiHandler {
   private record Waiting(Optional<String> since, MonoTime until) {}
 
   /** A call that waits for its log entries to be committed. */
-  private record Recording(long number, Lane lane, Considered.ToRecord what) {}
+  private record Recording(long number, Lane lane, CallResult.ToCommit what) {}
 
   /** The recent progress events, which the runtime adds. */
   public ProgressFeed feed() {
@@ -195,7 +195,7 @@ public final class ApiHandler {
       try {
         progress(number, call, now, out);
       } catch (RuntimeException e) {
-        conclude(number, Lane.SHORT, Considered.bug(call.toString(), e), ClusterRecord.EMPTY, out);
+        conclude(number, Lane.SHORT, CallResult.bug(call.toString(), e), ClusterRecord.EMPTY, out);
       }
     } else {
       Queued queued = new Queued(number, call, endpoint.get(), now.plus(PATIENCE), 1);
@@ -217,15 +217,15 @@ public final class ApiHandler {
   /** Serializes the answer on a worker thread, because it may be large. */
   private static void write(long number, Lane lane, Record answer, List<ApiEffect> out) {
     out.add(
-        new ApiEffect.Consider(
+        new ApiEffect.Evaluate(
             number, lane == Lane.URGENT ? lane : Lane.SHORT, () -> written(answer)));
   }
 
-  private static Considered written(Record answer) {
+  private static CallResult written(Record answer) {
     try {
-      return Considered.answered(answer);
+      return CallResult.answered(answer);
     } catch (RuntimeException e) {
-      return Considered.bug("writing a " + answer.getClass().getSimpleName(), e);
+      return CallResult.bug("writing a " + answer.getClass().getSimpleName(), e);
     }
   }
 
@@ -241,40 +241,40 @@ public final class ApiHandler {
           out);
       next = queue.next(lane);
     }
-    next.ifPresent(queued -> consider(queued, situation.get(), out));
+    next.ifPresent(queued -> evaluate(queued, situation.get(), out));
   }
 
-  private void consider(Queued queued, ApiView s, List<ApiEffect> out) {
+  private void evaluate(Queued queued, ApiView s, List<ApiEffect> out) {
     List<ProgressEvent> lately = feed.all();
     queue.begun(queued, Precondition.of(s));
     out.add(
-        new ApiEffect.Consider(
+        new ApiEffect.Evaluate(
             queued.number(),
             queued.lane(),
             () -> answers.to(queued.endpoint(), queued.call(), s, lately)));
   }
 
-  /** Handles the result of {@link ApiEffect.Consider}. */
-  public List<ApiEffect> considered(
+  /** Handles the result of {@link ApiEffect.Evaluate}. */
+  public List<ApiEffect> evaluated(
       long number,
-      Considered what,
-      Precondition ground,
+      CallResult what,
+      Precondition precondition,
       Supplier<ApiView> situation,
       MonoTime now) {
     List<ApiEffect> out = new ArrayList<>();
     Running running = queue.ended(number).orElse(null);
     if (running == null) { // The worker only serialized an answer.
-      conclude(number, Lane.SHORT, what, ground.record(), out);
+      conclude(number, Lane.SHORT, what, precondition.record(), out);
       return out;
     }
     Queued queued = running.queued();
-    boolean acts = what instanceof Considered.ToRecord || what instanceof Considered.Leaderless;
+    boolean acts = what instanceof CallResult.ToCommit || what instanceof CallResult.Leaderless;
     boolean stale =
-        (acts && !ground.isAs(running.ground()))
-            || (what instanceof Considered.ToRecord request
+        (acts && !precondition.isAs(running.ground()))
+            || (what instanceof CallResult.ToCommit request
                 && PromisedMigrations.isOutdated(request, situation));
     if (stale && queued.tries() < MOST_TRIES) {
-      consider(queued.again(), situation.get(), out);
+      evaluate(queued.again(), situation.get(), out);
       return out;
     }
     if (stale) {
@@ -284,26 +284,26 @@ public final class ApiHandler {
           ApiReply.failed(Kind.CONFLICT, RequestError.CLUSTER_STATE_CHANGED, message, RETRY),
           out);
     } else {
-      conclude(number, queued.lane(), what, ground.record(), out);
+      conclude(number, queued.lane(), what, precondition.record(), out);
     }
     next(queued.lane(), situation, now, out);
     return out;
   }
 
   private void conclude(
-      long number, Lane lane, Considered what, ClusterRecord record, List<ApiEffect> out) {
+      long number, Lane lane, CallResult what, ClusterRecord record, List<ApiEffect> out) {
     switch (what) {
-      case Considered.Answered a -> {
+      case CallResult.Answered a -> {
         a.bug().ifPresent(text -> out.add(new ApiEffect.Bug(text)));
         answer(number, a.reply(), out);
       }
-      case Considered.Refused(ApiError error) -> answer(number, ApiReply.failed(error), out);
-      case Considered.Asking asking -> out.add(new ApiEffect.AskNodes(number, asking));
-      case Considered.Leaderless word -> {
+      case CallResult.Refused(ApiError error) -> answer(number, ApiReply.failed(error), out);
+      case CallResult.NeedsNodeQuery asking -> out.add(new ApiEffect.AskNodes(number, asking));
+      case CallResult.Leaderless word -> {
         out.addAll(word.effects());
         answer(number, ApiReply.ok(new OrderAccepted(feed.cursor(), word.text())), out);
       }
-      case Considered.ToRecord r -> {
+      case CallResult.ToCommit r -> {
         if (r.definitions() && recording.values().stream().anyMatch(o -> o.what().definitions())) {
           String message = "another configuration change is being recorded";
           Fix compare =

@@ -87,8 +87,8 @@ final class CallQueue {
   }
 
   /** Marks the call's lane as busy until {@link #ended}. */
-  void begun(Queued queued, Precondition ground) {
-    running.put(queued.lane(), new Running(queued, ground));
+  void begun(Queued queued, Precondition precondition) {
+    running.put(queued.lane(), new Running(queued, precondition));
   }
 
   /** Frees the lane of a running call and returns that call. Empty for an unknown number. */

@@ -12,7 +12,7 @@ import ha.daemon.api.config.ApplyHandler;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.InstanceStates;
 import ha.daemon.call.ApiCall;
-import ha.daemon.call.Considered;
+import ha.daemon.call.CallResult;
 import ha.daemon.controller.state.NodeReport;
 import ha.membership.agreement.Build;
 import ha.model.NodeName;
@@ -35,7 +35,7 @@ record JobHandler(ApiView view, ApplyHandler apply) {
   static final List<Endpoint<?, ?>> ENDPOINTS =
       List.of(Endpoints.SUBMIT_JOB, Endpoints.REPORT_STEP, Endpoints.CANCEL_JOB);
 
-  Considered take(ApiCall call) throws Refusal {
+  CallResult take(ApiCall call) throws Refusal {
     JobContext context = context();
     JobDecision<?> decision;
     if (call.isTo(Endpoints.SUBMIT_JOB)) {
@@ -50,8 +50,8 @@ record JobHandler(ApiView view, ApplyHandler apply) {
     boolean configures =
         decision.entries().stream().anyMatch(LedgerEntry.DefinitionsApplied.class::isInstance);
     return decision.entries().isEmpty()
-        ? Considered.answered(decision.answer())
-        : new Considered.ToRecord(decision.entries(), configures, (_, _) -> decision.answer());
+        ? CallResult.answered(decision.answer())
+        : new CallResult.ToCommit(decision.entries(), configures, (_, _) -> decision.answer());
   }
 
   private JobContext context() throws Refusal {

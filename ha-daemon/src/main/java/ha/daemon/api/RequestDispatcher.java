@@ -47,7 +47,7 @@ import ha.daemon.api.whatif.FailoverCheck;
 import ha.daemon.api.whatif.WhatIfHandler;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
-import ha.daemon.call.Considered;
+import ha.daemon.call.CallResult;
 import ha.daemon.controller.plan.Decider;
 import ha.daemon.controller.plan.PlanInputs;
 import ha.daemon.controller.state.DependencyPairs;
@@ -92,19 +92,19 @@ final class RequestDispatcher {
    *
    * @param lately the events in the progress feed
    */
-  Considered to(Endpoint<?, ?> endpoint, ApiCall call, ApiView s, List<ProgressEvent> lately) {
+  CallResult to(Endpoint<?, ?> endpoint, ApiCall call, ApiView s, List<ProgressEvent> lately) {
     try {
       return consider(endpoint, call, s, lately);
     } catch (Refusal e) {
-      return new Considered.Refused(e.error());
+      return new CallResult.Refused(e.error());
     } catch (IllegalArgumentException e) {
-      return new Considered.Answered(ApiReply.malformed(e));
+      return new CallResult.Answered(ApiReply.malformed(e));
     } catch (RuntimeException | StackOverflowError e) {
       // A bug in a query or simulation must not terminate the daemon.
       StringWriter stack = new StringWriter();
       e.printStackTrace(new PrintWriter(stack));
       String message = "internal error; nothing was changed: " + e;
-      return new Considered.Answered(
+      return new CallResult.Answered(
           ApiReply.failed(
               Kind.INTERNAL,
               RequestError.INTERNAL_ERROR,
@@ -114,13 +114,13 @@ final class RequestDispatcher {
     }
   }
 
-  private Considered consider(
+  private CallResult consider(
       Endpoint<?, ?> endpoint, ApiCall call, ApiView s, List<ProgressEvent> lately) throws Refusal {
     if (endpoint.equals(Endpoints.APPLY)) {
       ApplyRequest request = call.read(ApplyRequest.class);
       require(request.dryRun() ? endpoint.role() : AccessRole.ADMIN, call, s);
-      Considered result = applyHandler.take(request, call.author(), s, decider);
-      return result instanceof Considered.Asking validation
+      CallResult result = applyHandler.take(request, call.author(), s, decider);
+      return result instanceof CallResult.NeedsNodeQuery validation
               && AccessControl.refusal(call, AccessRole.ADMIN, s.definitions()).isPresent()
           ? OperatorDryRun.restricted(validation, s, decider)
           : result;
@@ -128,14 +128,14 @@ final class RequestDispatcher {
       FencePeerRequest request = call.read(FencePeerRequest.class);
       var alone = WritingAlone.answer(s, call.askedAt(), request);
       return alone.isPresent()
-          ? Considered.answered(alone.get())
+          ? CallResult.answered(alone.get())
           : new ReplicaHandler(s, s.whileLeading(), call).take(request);
     } else if (JobHandler.ENDPOINTS.contains(endpoint)) {
       return new JobHandler(s, applyHandler).take(call);
     } else if (TokenHandler.ENDPOINTS.contains(endpoint)) {
       return new TokenHandler(s).take(call);
     } else if (endpoint.equals(Endpoints.WHAT_IF)) {
-      return Considered.answered(WhatIfHandler.answer(call.read(WhatIfRequest.class), s, decider));
+      return CallResult.answered(WhatIfHandler.answer(call.read(WhatIfRequest.class), s, decider));
     } else if (endpoint.equals(Endpoints.ORDER) || endpoint.equals(Endpoints.PREVIEW)) {
       OrderRequest request = call.read(OrderRequest.class);
       Order order = request.order();
@@ -148,7 +148,7 @@ final class RequestDispatcher {
     boolean redact =
         (answer instanceof JobList || answer instanceof ManagedVolumeList)
             && AccessControl.refusal(call, Endpoints.CONFIG.role(), s.definitions()).isPresent();
-    return Considered.answered(redact ? ViewerRedaction.of(answer) : answer);
+    return CallResult.answered(redact ? ViewerRedaction.of(answer) : answer);
   }
 
   private static void require(AccessRole role, ApiCall call, ApiView s) throws Refusal {
@@ -263,7 +263,7 @@ final class RequestDispatcher {
 
   // ---- operator requests ---------------------------------------------------------------------
 
-  private Considered order(OrderRequest request, ApiCall call, ApiView s) throws Refusal {
+  private CallResult order(OrderRequest request, ApiCall call, ApiView s) throws Refusal {
     Order order = request.order();
     String author = call.author();
     if (s.leading().isEmpty()) {
@@ -278,7 +278,7 @@ final class RequestDispatcher {
         new OperatorRequestHandler(s, definitions, author).take(order), request, s, decider);
   }
 
-  private Considered preview(Order order, String author, ApiView s) throws Refusal {
+  private CallResult preview(Order order, String author, ApiView s) throws Refusal {
     Definitions definitions = s.whileLeading();
     List<LedgerEntry> entries =
         new OperatorRequestHandler(s, definitions, author).take(order).entries();
@@ -289,7 +289,7 @@ final class RequestDispatcher {
         order instanceof Order.StandbyOrder
             ? FailoverCheck.warnings(entries, definitions, s, decider)
             : List.of();
-    return Considered.Asking.of(
+    return CallResult.NeedsNodeQuery.of(
         needs,
         answers -> {
           MissingPrerequisites unmet = new MissingPrerequisites(definitions, needs, answers);

@@ -14,7 +14,7 @@ import ha.api.RequestError;
 import ha.api.TokenSecret;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
-import ha.daemon.call.Considered;
+import ha.daemon.call.CallResult;
 import ha.daemon.call.DaemonError;
 import ha.membership.agreement.Build;
 import ha.model.definition.Definitions;
@@ -41,11 +41,11 @@ record TokenHandler(ApiView view) {
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
   private static final Fix LIST = Fix.hactl("token", "list");
 
-  Considered take(ApiCall call) throws Refusal {
+  CallResult take(ApiCall call) throws Refusal {
     ConsoleAccess access = view.record().consoleAccess();
     if (call.isTo(ConsoleEndpoints.TOKENS)) {
       List<TokenInfo> tokens = access.tokens().stream().map(TokenInfo::of).toList();
-      return Considered.answered(new TokenList(tokens, access.enabled(), view.leader().isEmpty()));
+      return CallResult.answered(new TokenList(tokens, access.enabled(), view.leader().isEmpty()));
     }
     Definitions _ = view.whileLeading();
     if (view.format() < Build.TOKENS) {
@@ -67,10 +67,10 @@ record TokenHandler(ApiView view) {
     ConsoleChange change = new ConsoleChange.SetEnabled(request.enabled());
     return answer.changed()
         ? commit(change, call.author(), request.reason(), answer)
-        : Considered.answered(answer);
+        : CallResult.answered(answer);
   }
 
-  private Considered create(TokenCreation request, ConsoleAccess access, String author)
+  private CallResult create(TokenCreation request, ConsoleAccess access, String author)
       throws Refusal {
     String name = request.name();
     require(
@@ -112,7 +112,7 @@ record TokenHandler(ApiView view) {
     return commit(new ConsoleChange.AddToken(token), author, request.reason(), TokenInfo.of(token));
   }
 
-  private Considered revoke(TokenRevocation request, ConsoleAccess access, String author)
+  private CallResult revoke(TokenRevocation request, ConsoleAccess access, String author)
       throws Refusal {
     // The message does not repeat the name, because a user may have pasted the secret.
     ApiToken token =
@@ -125,8 +125,8 @@ record TokenHandler(ApiView view) {
         new ConsoleChange.RemoveToken(token.name()), author, request.reason(), TokenInfo.of(token));
   }
 
-  private Considered commit(ConsoleChange change, String author, String reason, Record answer) {
-    return new Considered.ToRecord(
+  private CallResult commit(ConsoleChange change, String author, String reason, Record answer) {
+    return new CallResult.ToCommit(
         List.of(new LedgerEntry.ConsoleChanged(view.at(), change, author, reason)), answer);
   }
 

@@ -11,11 +11,11 @@ public sealed interface ApiEffect {
   /** Answer the call that came in under {@code number}. */
   record Answer(long number, ApiReply reply) implements ApiEffect {}
 
-  /** Runs the work on a worker thread and passes the result to {@link ApiHandler#considered}. */
-  record Consider(long number, Lane lane, Supplier<Considered> work) implements ApiEffect {}
+  /** Runs the work on a worker thread and passes the result to {@link ApiHandler#evaluated}. */
+  record Evaluate(long number, Lane lane, Supplier<CallResult> work) implements ApiEffect {}
 
   /** Ask the nodes, then answer the call. */
-  record AskNodes(long number, Considered.Asking what) implements ApiEffect {}
+  record AskNodes(long number, CallResult.NeedsNodeQuery what) implements ApiEffect {}
 
   /** Appends log entries and passes the result to {@link ApiHandler#recorded}. */
   record Commit(long token, List<LedgerEntry> entries) implements ApiEffect {

@@ -216,7 +216,7 @@ public final class NodeCore {
       case CoreEvent.CallConsidered e -> {
         Precondition ground =
             new Precondition(controller.term(), controller.leader(), controller.record());
-        handler(handler.considered(e.number(), e.what(), ground, this::situation, now));
+        handler(handler.evaluated(e.number(), e.what(), ground, this::situation, now));
       }
       case CoreEvent.FactsGathered e -> calls.answer(e.number(), e.reply(), out);
       case CoreEvent.CallForwarded e -> called(OpenCalls.Origin.of(e.from(), e.number()), e.call());
@@ -448,7 +448,7 @@ public final class NodeCore {
     for (ApiEffect effect : effects) {
       switch (effect) {
         case ApiEffect.Answer e -> calls.answer(e.number(), e.reply(), out);
-        case ApiEffect.Consider e ->
+        case ApiEffect.Evaluate e ->
             out.add(
                 new CoreEffect.RunOnWorker(
                     e.lane(), () -> new CoreEvent.CallConsidered(e.number(), e.work().get())));

@@ -164,7 +164,7 @@ final class AlertAdapter implements AutoCloseable {
       if (count > 0) {
         LOG.warn("the event queue overflowed; this node created no alerts for {} events", count);
       }
-      view.ifPresent(api -> here.look(api, failover.of(api), failover.isPending(api)));
+      view.ifPresent(api -> here.check(api, failover.of(api), failover.isPending(api)));
     } catch (RuntimeException e) {
       LOG.error("Bug: alerts may be missing", e);
     }

@@ -14,7 +14,7 @@ import ha.daemon.api.view.ApiView;
 import ha.daemon.blackbox.BlackBox;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
-import ha.daemon.call.Considered;
+import ha.daemon.call.CallResult;
 import ha.daemon.call.DaemonError;
 import ha.daemon.controller.event.CoreEffect;
 import ha.daemon.controller.event.CoreEvent;
@@ -122,7 +122,7 @@ final class NodeFactsAdapter implements AutoCloseable {
   private ApiReply reply(CoreEffect.FactsRequest wanted) {
     try {
       return switch (wanted) {
-        case CoreEffect.AskNodes(long _, Considered.Asking what) ->
+        case CoreEffect.AskNodes(long _, CallResult.NeedsNodeQuery what) ->
             ApiReply.ok(what.answer().apply(answers(what.needs())));
         case CoreEffect.GatherFacts(long _, ApiCall call) -> answer(call);
       };

@@ -285,7 +285,7 @@ class AlertingTest {
   }
 
   @Test
-  void whatWaitsOutlivesTheDaemonButNotItsTime() throws InterruptedException {
+  void pendingAlertSurvivesARestartButExpires() throws InterruptedException {
     try (AlertScene scene = new AlertScene(directory, "{agent: /bin/tell, give-up: 5min}")) {
       scene.takes = (_, _) -> false;
       scene.ended(BOB, result("start", 0, 0));
@@ -341,7 +341,7 @@ class AlertingTest {
   }
 
   @Test
-  void ofTooManyTheLeastSeriousGo() {
+  void leastSevereAlertsAreDroppedOnOverflow() {
     List<Alert> alerts = new ArrayList<>();
     for (int i = 0; i < Mailbox.MOST + 5; i++) {
       Instant at = Instant.ofEpochSecond(i);

@@ -163,7 +163,7 @@ final class ApiHandlerTest extends HandlerScene {
   }
 
   @Test
-  void whatOnlyEndsAnotherOrderHasNoEnd() {
+  void requestThatOnlyLiftsAnOverrideHasNoExpiry() {
     var end = Optional.of(AT.plusSeconds(60));
     Order start = new Order.TargetRoleOrder(WEB, Role.STARTED, end, "");
     Order off = new Order.MaintenanceOrder(Optional.of(BOB), Optional.empty(), false, end, "");
@@ -295,7 +295,7 @@ final class ApiHandlerTest extends HandlerScene {
   }
 
   @Test
-  void withoutALeaderAPersonMayVouchForTheNodeThatIsMissing() {
+  void withoutALeaderTheMissingNodeCanBeConfirmedOff() {
     Order confirm = new Order.FenceConfirmOrder(BOB, "I looked");
     // With three voters, a later leader would not learn of the confirmation.
     assertThat(doubt(confirm)).isEqualTo(Kind.NO_QUORUM);
@@ -325,7 +325,7 @@ final class ApiHandlerTest extends HandlerScene {
   }
 
   @Test
-  void withoutALeaderNobodyVouchesForTheWrongNode() {
+  void withoutALeaderTheWrongNodeCannotBeConfirmedOff() {
     assertThat(doubt(new Order.FenceConfirmOrder(new NodeName("bobby"), "")))
         .isEqualTo(Kind.NOT_FOUND);
     assertThat(doubt(new Order.FenceConfirmOrder(ALICE, ""))).isEqualTo(Kind.REFUSED);
@@ -395,7 +395,7 @@ final class ApiHandlerTest extends HandlerScene {
 
   /** The failures are cleared as soon as the new configuration is active. */
   @Test
-  void whatFailedIsShownToStartOnceItIsMended() {
+  void previewStartsAFailedResourceOnceItIsFixed() {
     onAlice = List.of();
     for (NodeName node : List.of(ALICE, BOB)) {
       commit(new LedgerEntry.OperationFailed(AT, WEB, node, "start", Duration.ZERO, 1, "no", true));

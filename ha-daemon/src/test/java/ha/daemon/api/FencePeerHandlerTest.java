@@ -91,9 +91,9 @@ final class FencePeerHandlerTest {
       if (effect instanceof ApiEffect.Commit(long token, List<LedgerEntry> entries)) {
         entries.forEach(this::commit);
         carryOut(handler.recorded(token, true, "", record), reply);
-      } else if (effect instanceof ApiEffect.Consider consider) {
+      } else if (effect instanceof ApiEffect.Evaluate consider) {
         carryOut(
-            handler.considered(
+            handler.evaluated(
                 consider.number(),
                 consider.work().get(),
                 Precondition.of(situation()),

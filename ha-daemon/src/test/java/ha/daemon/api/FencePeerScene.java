@@ -9,7 +9,7 @@ import ha.api.Refusal;
 import ha.daemon.api.replica.ReplicaHandler;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
-import ha.daemon.call.Considered;
+import ha.daemon.call.CallResult;
 import ha.daemon.controller.state.FormerConfigurations;
 import ha.daemon.controller.state.LeaderView;
 import ha.daemon.controller.state.NodeReport;
@@ -112,21 +112,21 @@ public abstract class FencePeerScene {
   }
 
   /** The response, whether it is immediate or follows a commit. */
-  public static FencePeerAnswer answer(Considered considered) {
-    return switch (considered) {
-      case Considered.Answered a -> Json.read(a.reply().body(), FencePeerAnswer.class);
-      case Considered.ToRecord r -> (FencePeerAnswer) r.answer().apply("0.0", ClusterRecord.EMPTY);
-      case Considered other -> throw new AssertionError(other);
+  public static FencePeerAnswer answer(CallResult result) {
+    return switch (result) {
+      case CallResult.Answered a -> Json.read(a.reply().body(), FencePeerAnswer.class);
+      case CallResult.ToCommit r -> (FencePeerAnswer) r.answer().apply("0.0", ClusterRecord.EMPTY);
+      case CallResult other -> throw new AssertionError(other);
     };
   }
 
   /** Handles a request that arrives on a node. */
-  public Considered ask(NodeName node, FencePeerRequest request, Instant now) {
+  public CallResult ask(NodeName node, FencePeerRequest request, Instant now) {
     ApiCall call = new ApiCall("POST", Endpoints.FENCE_PEER.path(), "", "", "root@" + node);
     try {
       return new ReplicaHandler(situation(now), definitions(), call).take(request);
     } catch (Refusal e) {
-      return new Considered.Refused(e.error());
+      return new CallResult.Refused(e.error());
     }
   }
 }

@@ -15,7 +15,7 @@ import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiEffect;
 import ha.daemon.call.ApiReply;
-import ha.daemon.call.Considered;
+import ha.daemon.call.CallResult;
 import ha.daemon.call.Lane;
 import ha.daemon.controller.state.FormerConfigurations;
 import ha.daemon.controller.state.InFlight;
@@ -168,11 +168,11 @@ public abstract class HandlerScene {
       ApiHandler handler, List<ApiEffect> effects, ApiView s) {
     List<ApiEffect> all = new ArrayList<>();
     for (ApiEffect effect : effects) {
-      if (effect instanceof ApiEffect.Consider(long number, Lane _, Supplier<Considered> work)) {
+      if (effect instanceof ApiEffect.Evaluate(long number, Lane _, Supplier<CallResult> work)) {
         all.addAll(
             considered(
                 handler,
-                handler.considered(number, work.get(), Precondition.of(s), () -> s, NOW),
+                handler.evaluated(number, work.get(), Precondition.of(s), () -> s, NOW),
                 s));
       } else {
         all.add(effect);
@@ -197,8 +197,8 @@ public abstract class HandlerScene {
     for (ApiEffect effect : effects) {
       if (effect instanceof ApiEffect.Answer answer) {
         answers.add(answer.reply());
-      } else if (effect instanceof ApiEffect.Consider written) {
-        answers.add(((Considered.Answered) written.work().get()).reply());
+      } else if (effect instanceof ApiEffect.Evaluate written) {
+        answers.add(((CallResult.Answered) written.work().get()).reply());
       } else if (effect instanceof ApiEffect.AskNodes ask) {
         answers.add(ApiReply.ok(ask.what().answer().apply(List.of())));
       }

@@ -13,7 +13,7 @@ final class NewcomersTest extends HandlerScene {
   private static final String WITHOUT_CAROL = YAML.replaceAll("(?m)^ +carol: .*\n", "");
 
   @Test
-  void whoIsAddedIsKnownToHoldNothing() {
+  void addedNodeIsKnownToRunNothing() {
     inForce = read(WITHOUT_CAROL);
 
     assertThat(NodeChanges.newcomers(leading(), definitions().orElseThrow()))
@@ -21,7 +21,7 @@ final class NewcomersTest extends HandlerScene {
   }
 
   @Test
-  void whoWasThereBeforeIsNoNewcomer() {
+  void formerMemberIsNoNewcomer() {
     inForce = read(WITHOUT_CAROL);
     commit(new LedgerEntry.NodeLost(AT, CAROL, new Incarnation(1), "not heard any more"));
 

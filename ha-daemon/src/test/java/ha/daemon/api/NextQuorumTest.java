@@ -39,7 +39,7 @@ final class NextQuorumTest extends HandlerScene {
   }
 
   @Test
-  void whoIsNewAndNeededComesWithoutAVoteFirst() {
+  void newNodeThatQuorumNeedsJoinsWithoutAVoteFirst() {
     members = Set.of(ALICE);
 
     assertThat(lost(ALONE, ALONE + WITH_VOTE).orElseThrow())
@@ -65,7 +65,7 @@ final class NextQuorumTest extends HandlerScene {
   }
 
   @Test
-  void whoAreEnoughMayAddOthers() {
+  void nodesThatKeepQuorumMayAddOthers() {
     assertThat(lost(BOTH, BOTH + WITH_VOTE)).isEmpty();
   }
 }

@@ -18,7 +18,7 @@ import ha.daemon.api.config.MissingPrerequisites;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiEffect;
-import ha.daemon.call.Considered;
+import ha.daemon.call.CallResult;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.json.Json;
@@ -50,12 +50,12 @@ class NodeLacksTest extends HandlerScene {
             - together: [client, site]
           """;
 
-  private Considered.Asking dryRun(String yaml) {
+  private CallResult.NeedsNodeQuery dryRun(String yaml) {
     ApplyRequest request = new ApplyRequest("new.yaml", yaml, true, Optional.empty(), "");
     return asked(call(Endpoints.APPLY, "", Json.text(request), leading()));
   }
 
-  private static Considered.Asking asked(List<ApiEffect> effects) {
+  private static CallResult.NeedsNodeQuery asked(List<ApiEffect> effects) {
     assertThat(effects).singleElement().isInstanceOf(ApiEffect.AskNodes.class);
     return ((ApiEffect.AskNodes) effects.getFirst()).what();
   }
@@ -103,7 +103,7 @@ class NodeLacksTest extends HandlerScene {
   }
 
   @Test
-  void whatIsMissingIsSaidAtItsResourceAndIsARiskWhileItIsNew() {
+  void missingPrerequisiteIsReportedAtItsResourceAndIsARiskWhileNew() {
     List<NodeLacks> answers =
         List.of(
             says(ALICE, "server", true, "there is no unit nginx.service"),
@@ -128,7 +128,7 @@ class NodeLacksTest extends HandlerScene {
   }
 
   @Test
-  void whatTheSystemStartsTooIsAWarningOnly() {
+  void serviceThatTheSystemAlsoStartsIsOnlyAWarning() {
     ApplyAnswer answer =
         (ApplyAnswer)
             dryRun(SITE)
@@ -142,7 +142,7 @@ class NodeLacksTest extends HandlerScene {
 
   /** A device that another resource creates, and a file on a cluster-managed file system. */
   @Test
-  void whatTheClusterBringsItselfIsNotMissed() {
+  void prerequisiteThatTheClusterProvidesIsNotMissing() {
     List<NodeLacks> answers =
         List.of(
             says(ALICE, "files", true, "there is no device /dev/drbd0 on this node"),
@@ -155,7 +155,7 @@ class NodeLacksTest extends HandlerScene {
   @Test
   void whereSomethingMovesIsAskedBefore() {
     Order order = new Order.MigrateOrder(WEB, Optional.of(BOB), Optional.empty(), "");
-    Considered.Asking asking =
+    CallResult.NeedsNodeQuery asking =
         asked(call(Endpoints.PREVIEW, "", Json.text(new OrderRequest(order)), leading()));
     assertThat(asking.needs()).containsOnlyKeys(BOB);
 

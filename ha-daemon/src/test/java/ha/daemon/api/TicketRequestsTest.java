@@ -6,7 +6,7 @@ import ha.api.Order;
 import ha.api.Order.TicketOrder.State;
 import ha.api.Refusal;
 import ha.daemon.api.request.OperatorRequestHandler;
-import ha.daemon.call.Considered;
+import ha.daemon.call.CallResult;
 import ha.daemon.controller.plan.PlanInputs;
 import ha.model.definition.Definitions;
 import ha.model.ledger.LedgerEntry;
@@ -32,19 +32,19 @@ final class TicketRequestsTest extends HandlerScene {
           .definitions()
           .orElseThrow();
 
-  private Considered take(String ticket, State state, Optional<Instant> until) {
+  private CallResult take(String ticket, State state, Optional<Instant> until) {
     try {
       return new OperatorRequestHandler(leading(), definitions, "root@alice")
           .take(new Order.TicketOrder(ticket, state, until, "test"));
     } catch (Refusal e) {
-      return new Considered.Refused(e.error());
+      return new CallResult.Refused(e.error());
     }
   }
 
   private List<LedgerEntry> entries(State state, Optional<Instant> until) {
     return switch (take("north", state, until)) {
-      case Considered.ToRecord taken -> taken.entries();
-      case Considered other -> throw new AssertionError(other);
+      case CallResult.ToCommit taken -> taken.entries();
+      case CallResult other -> throw new AssertionError(other);
     };
   }
 
@@ -56,7 +56,7 @@ final class TicketRequestsTest extends HandlerScene {
   void anEndTimeInThePastIsRefused() {
     assertThat(take("north", State.GRANTED, Optional.of(AT.minusSeconds(60))))
         .isInstanceOfSatisfying(
-            Considered.Refused.class,
+            CallResult.Refused.class,
             refused -> assertThat(refused.error().message()).contains("is in the past"));
   }
 
@@ -98,7 +98,7 @@ final class TicketRequestsTest extends HandlerScene {
   void ticketThatNothingNeedsIsAMistake() {
     assertThat(take("nort", State.GRANTED, Optional.empty()))
         .isInstanceOfSatisfying(
-            Considered.Refused.class,
+            CallResult.Refused.class,
             refused -> {
               assertThat(refused.error().message()).contains("'nort'");
               assertThat(refused.error().remedy()).contains("north");

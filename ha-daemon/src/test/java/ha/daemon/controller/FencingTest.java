@@ -102,7 +102,7 @@ final class FencingTest {
 
   /** A busy cluster may still use a plan from before the node was confirmed off. */
   @Test
-  void whoWasOffIsNotFencedOnceMoreByAPlanFromBefore() {
+  void outdatedPlanDoesNotFenceAConfirmedNodeAgain() {
     Fence fence = fenced();
     List<ControllerEffect> after = new ArrayList<>(progress(fence, OFF));
     after.addAll(progress(fence, new FenceProgress.OnEnded(true, "on read back")));
@@ -175,7 +175,7 @@ final class FencingTest {
   }
 
   @Test
-  void whatOneStepRecordsIsOneBatch() {
+  void entriesOfOneStepAreOneBatch() {
     Stage leader = new Stage(ALICE, Samples.yaml(List.of(ALICE, BOB, CAROL), ""));
     leader.plan =
         Samples.plan(
@@ -196,7 +196,7 @@ final class FencingTest {
 
   /** The fencing daemon died between power-off and power-on. The node is recorded as off. */
   @Test
-  void whoeverLeadsNextSwitchesTheNodeOn() {
+  void nextLeaderPowersTheNodeOn() {
     progress(fenced(), OFF);
     alice.plan = Plan.EMPTY;
 
@@ -209,7 +209,7 @@ final class FencingTest {
   }
 
   @Test
-  void whomTheFenceOfAFormerTermHasSwitchedOnIsLeftAlone() {
+  void nodePoweredOnByAnEarlierTermIsLeftAlone() {
     progress(fenced(), OFF);
     alice.plan = Plan.EMPTY;
     Fence on = Stage.of(Fence.class, alice.lead(ALICE)).getFirst();
@@ -221,7 +221,7 @@ final class FencingTest {
   }
 
   @Test
-  void whatStaysOffAllTheSameIsLeftToPeople() {
+  void failedPowerOnIsLeftToTheAdministrator() {
     progress(fenced(), OFF);
     alice.plan = Plan.EMPTY;
     Fence on = Stage.of(Fence.class, alice.lead(ALICE)).getFirst();
@@ -233,7 +233,7 @@ final class FencingTest {
   }
 
   @Test
-  void whoWasToStayOffDoes() {
+  void nodeThatMustStayOffIsNotPoweredOn() {
     progress(fenced(), new FenceProgress.OffConfirmed("pdu", "off", new Incarnation(1), false));
     alice.plan = Plan.EMPTY;
 
@@ -270,7 +270,7 @@ final class FencingTest {
   }
 
   @Test
-  void ofALiveNodeSaysWhatItTakesDown() {
+  void fenceOfALiveNodeListsTheInterruptedResources() {
     alice.lead(ALICE, BOB);
     ResourceId db = new ResourceId("db");
     report(Samples.result(Samples.operation(WEB, "start", BOB), OcfExitCode.OK, Samples.EPOCH), 1);
@@ -288,7 +288,7 @@ final class FencingTest {
   }
 
   @Test
-  void whatItWouldTakeDownIsSaidWhileTheStopIsTriedByForce() {
+  void resourcesAtRiskAreReportedDuringAForcedStop() {
     alice.lead(ALICE);
     for (ResourceId running : List.of(WEB, new ResourceId("db"))) {
       OperationRecord started =
@@ -404,7 +404,7 @@ final class FencingTest {
   }
 
   @Test
-  void anotherFencingOfTheSameNodeIsRecordedAnew() {
+  void secondFenceOfTheSameNodeIsRecordedAgain() {
     Fence fence = fenced();
     alice.plan = Plan.EMPTY;
     progress(fence, OFF);

@@ -91,7 +91,7 @@ final class MemberCommandsTest {
   }
 
   @Test
-  void ofAnotherTermOrAnotherNodeIsDropped() {
+  void commandOfAnotherTermOrNodeIsDropped() {
     alice.follow(BOB);
     Term other = alice.term().next();
 
@@ -104,7 +104,7 @@ final class MemberCommandsTest {
 
   /** A new leader's first command can arrive before the member knows that the term has started. */
   @Test
-  void ofATermThatHasNotBegunHereIsExecutedWhenItBegins() {
+  void commandOfAFutureTermIsExecutedWhenItBegins() {
     Term next = alice.term().next();
     RunOperation order = new RunOperation(next, "1.1", START_ON_ALICE);
 
@@ -118,7 +118,7 @@ final class MemberCommandsTest {
   }
 
   @Test
-  void ofATermThatNeverBeganHereIsForgotten() {
+  void commandOfASkippedTermIsDropped() {
     Term skipped = alice.term().next();
     alice.hear(BOB, new RunOperation(skipped, "1.1", START_ON_ALICE));
     alice.hear(BOB, new RunOperation(skipped.next(), "2.1", START_ON_ALICE));
@@ -129,7 +129,7 @@ final class MemberCommandsTest {
 
   /** Observed in the lab: after a failed migration, a VM could not move even after a cleanup. */
   @Test
-  void whatAPersonHasSeenToIsLookedAtAfresh() {
+  void resourceIsProbedAgainAfterAManualCleanup() {
     RunOperation order = ordered();
     alice.plan = Plan.EMPTY;
     alice.hear(BOB, report(1, Optional.of(order.commandId()), OcfExitCode.GENERIC_ERROR));
@@ -147,7 +147,7 @@ final class MemberCommandsTest {
   }
 
   @Test
-  void whatAStopTookIsRemembered() {
+  void noteAboutAStopIsRecorded() {
     ordered();
 
     alice.hear(BOB, remarked(1, new OperationNote.Unusual(WEB, "stop", "it took force")));
@@ -157,7 +157,7 @@ final class MemberCommandsTest {
   }
 
   @Test
-  void whatIsDecidedIsRememberedOnceWithItsReason() {
+  void decisionIsRecordedOnceWithItsReason() {
     Decision moves =
         new Decision(
             WEB,

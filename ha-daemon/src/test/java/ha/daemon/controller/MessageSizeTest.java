@@ -28,7 +28,7 @@ final class MessageSizeTest {
 
   /** Otherwise, a slow leader would get ever larger reports and become even slower. */
   @Test
-  void whatTheLeaderHasNotAcknowledgedIsNotSaidAgainWithEachChange() {
+  void unacknowledgedChangesAreNotResentWithEachChange() {
     alice.follow(BOB);
     changes(1);
     assertThat(changes(2)).singleElement().extracting(r -> r.changes().size()).isEqualTo(2);

@@ -52,7 +52,7 @@ final class PendingPlansTest {
 
   /** This way, frequent reports cannot invalidate every plan. */
   @Test
-  void whatMembersSayMeanwhileIsHeardOnceThePlanIsCarriedOut() {
+  void reportsAreDeferredUntilThePlanIsExecuted() {
     alice.hear(BOB, failure(1));
     assertThat(alice.controller().leaderView(alice.now()).orElseThrow().members().get(BOB))
         .extracting(NodeReport::version)
@@ -74,7 +74,7 @@ final class PendingPlansTest {
   }
 
   @Test
-  void whatWasOrderedMeanwhileVoidsIt() {
+  void newOverrideInvalidatesThePendingPlan() {
     alice.commit(
         new LedgerEntry.OverrideSet(
             EPOCH, new OperatorOverride.ClusterMaintenance(Optional.empty()), "root", "hands off"));

@@ -97,7 +97,7 @@ final class RequestedAttributesTest {
 
   /** For example, the promoted database reports whether its standby can take over. */
   @Test
-  void whoLeadsNextKeepsWhatAnotherNodeSaidLast() {
+  void nextLeaderKeepsTheValueThatAnotherNodeSetLast() {
     two.lead(ALICE, BOB);
     says(BOB, "promotion-db", "-INFINITY");
     orders(ALICE, BOB, "promotion-db", Optional.of("100"));
@@ -108,7 +108,7 @@ final class RequestedAttributesTest {
   }
 
   @Test
-  void whatTheNodeItselfSaysAgainCountsAgain() {
+  void valueThatTheNodeSetsAgainAppliesAgain() {
     two.lead(ALICE, BOB);
     says(BOB, "promotion-db", "-INFINITY");
     orders(ALICE, BOB, "promotion-db", Optional.of("100"));
@@ -118,7 +118,7 @@ final class RequestedAttributesTest {
 
   /** A starting daemon replays its log before it is asked for its report. */
   @Test
-  void whatTheRecordHeldOfTheFormerLifeIsNotSaidOfTheNext() {
+  void valuesOfThePreviousIncarnationAreNotReportedForTheNext() {
     Stage bob = new Stage(BOB, Samples.yaml(List.of(ALICE, BOB), RESOURCES));
     Incarnation former = new Incarnation(1);
     bob.step(new AgreementEffect.NewIncarnation(new Incarnation(2), "lost"));

@@ -44,7 +44,7 @@ class AddedNodeTest {
   }
 
   @Test
-  void whoIsAddedToARunningClusterIsNotFenced() {
+  void nodeAddedToARunningClusterIsNotFenced() {
     Bus bus = cluster(ONE);
 
     assertThat(apply(bus, true).plan().risks()).isEmpty();
@@ -56,7 +56,7 @@ class AddedNodeTest {
 
   /** The log does not show whether that node runs resources. */
   @Test
-  void whoIsNotThereWhenTheClusterBeginsIsFenced() {
+  void nodeMissingAtTheFirstStartIsFenced() {
     Bus bus = cluster(TWO);
     bus.pass(Duration.ofMinutes(2));
 

@@ -89,7 +89,7 @@ final class NodeCoreTest {
 
   /** The peer is recorded as off, so no other node would power it on again. */
   @Test
-  void whoeverFencedLeavesOnlyOnceTheOtherIsSwitchedOnAgain() {
+  void fencingNodeLeavesOnlyAfterItsPeerIsPoweredOn() {
     NodeName stays = bus.leader();
     bus.silent.add(bus.follower());
     bus.pass(Duration.ofSeconds(5));
@@ -113,7 +113,7 @@ final class NodeCoreTest {
   /** A sent power-off cannot be recalled, so a returning node must wait for its result. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void whoMayBeSwitchedOffAtAnyMomentIsNotLetIn(boolean three) {
+  void nodeWithAPendingPowerOffCannotJoin(boolean three) {
     List<NodeName> names = three ? List.of(ALICE, BOB, CAROL) : List.of(ALICE, BOB);
     Bus cluster = new Bus(three ? YAML.replace("fence-devices:", CAROLS) : YAML, names);
     cluster.pass(Duration.ofSeconds(5));
@@ -182,7 +182,7 @@ final class NodeCoreTest {
   }
 
   @Test
-  void whoeverWaitsForNewsIsAnsweredWhenTheLeaderLosesItsLease() {
+  void progressPollIsAnsweredWhenTheLeaderLosesItsLease() {
     NodeName leader = bus.leader();
     long number = bus.call(leader, Endpoints.PROGRESS, "patience=PT25S", "");
     bus.silent.add(leader);
@@ -194,7 +194,7 @@ final class NodeCoreTest {
   }
 
   @Test
-  void whereNobodyLeadsWaitingForNewsEnds() {
+  void progressPollEndsWithoutALeader() {
     NodeName follower = bus.follower();
     bus.silent.add(bus.leader());
     bus.pass(Duration.ofSeconds(3));

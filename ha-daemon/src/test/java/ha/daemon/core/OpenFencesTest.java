@@ -40,14 +40,14 @@ final class OpenFencesTest {
 
   /** This node waits for its only peer, and no other node could power that peer on. */
   @Test
-  void whatAFormerLifeLeftOffIsOwedUntilItIsOn() {
+  void powerOnOfAPreviousIncarnationIsPendingUntilItSucceeds() {
     fences.restore(new AgreementEffect.RestorePeer(BOB, LIFE, List.of()), rules, out);
     assertThat(staysOff()).contains(new AgreementEvent.PowerRestored(BOB, true));
   }
 
   /** In a two-node cluster, the pending power-on was stored when the leader ordered the fence. */
   @Test
-  void whatTheLeadersFenceOwesIsSettledWithItsEnd() {
+  void pendingPowerOnEndsWithTheLeadersFence() {
     fences.begin(
         CoreEffect.Fence.now(3, BOB, LIFE, FenceMode.REBOOT, "a stop failed"),
         rules,
@@ -73,7 +73,7 @@ final class OpenFencesTest {
 
   /** This node continues alone, and records that an administrator must power on the peer. */
   @Test
-  void whomThisLifeHasFencedItTriesToSwitchOnOnce() {
+  void nodeFencedByThisIncarnationGetsOnePowerOnAttempt() {
     fences.begin(
         new AgreementEffect.FencePeer(BOB, LIFE, Duration.ZERO, Turns.ANY_TIME, "not heard"),
         rules,

@@ -128,7 +128,7 @@ final class WitnessFilterTest {
   }
 
   @Test
-  void itEndsNoMembersLife() {
+  void witnessCannotEndAMembersIncarnation() {
     carolSays(BOB, new PeerMessage.Outcast(FIRST, Standing.FENCED, FIRST));
     bus.pass(Duration.ofSeconds(3));
     assertThat(bus.core(BOB).incarnation()).isEqualTo(FIRST);
@@ -161,14 +161,14 @@ final class WitnessFilterTest {
   }
 
   @Test
-  void whatItKeptCounts() {
+  void entriesStoredOnTheWitnessAreAccepted() {
     onlyTheWitnessHasAnOrder();
     assertThat(bus.core(BOB).controller().isLeading()).isTrue();
     assertThat(bus.core(BOB).controller().record().overrides()).hasSize(1);
   }
 
   @Test
-  void whatNoLeaderVouchedForDoesNot() {
+  void entriesThatNoLeaderAuthenticatedAreRejected() {
     bus.edge =
         message ->
             message instanceof PeerMessage.Fetched f

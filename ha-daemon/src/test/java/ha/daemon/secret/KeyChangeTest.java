@@ -196,7 +196,7 @@ class KeyChangeTest {
   }
 
   @Test
-  void whoIsAwayIsNamedAndMayBeLeftOut() throws Exception {
+  void offlineNodeIsNamedAndMayBeSkipped() throws Exception {
     wires.standings.put(CAROL, Standing.FENCED);
     assertThat(renew(ALICE).body()).contains("carol is offline", "--without carol");
     nodes.remove(CAROL);
@@ -207,7 +207,7 @@ class KeyChangeTest {
   }
 
   @Test
-  void whoTakesPartIsNotLeftOut() {
+  void onlineNodeCannotBeSkipped() {
     assertThat(renew(ALICE, CAROL).body()).contains("carol is online and needs the key");
     assertThat(renew(ALICE, new NodeName("dave")).body()).contains("no node 'dave'");
     allHaveOnly(old);

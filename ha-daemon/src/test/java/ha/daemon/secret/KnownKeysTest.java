@@ -89,7 +89,7 @@ class KnownKeysTest {
   }
 
   @Test
-  void whatWasMissedIsLearntFromANodeButNotFromTheWitnessNorFromOneThatLags() throws Exception {
+  void missedKeysAreLearnedOnlyFromACurrentNodeThatIsNoWitness() throws Exception {
     NodeKeys bob = bob();
     KnownKeys former = bob.known();
     bob.told(CAROL, former.with(ALICE, FRESH));
@@ -105,7 +105,7 @@ class KnownKeysTest {
   }
 
   @Test
-  void whatANodeSaysAsSoonAsItIsHeardIsNotLost() {
+  void firstMessageAfterConnectingIsNotLost() {
     atBob.there.remove(ALICE);
     NodeKeys bob = bob();
 

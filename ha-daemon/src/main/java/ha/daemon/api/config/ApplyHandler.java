@@ -13,7 +13,7 @@ import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.PlanSummaries;
 import ha.daemon.api.view.WrongVolumes;
 import ha.daemon.api.whatif.FailoverCheck;
-import ha.daemon.call.Considered;
+import ha.daemon.call.CallResult;
 import ha.daemon.controller.leader.ObsoleteFailures;
 import ha.daemon.controller.plan.Decider;
 import ha.membership.agreement.Build;
@@ -66,7 +66,7 @@ public final class ApplyHandler {
     this.prepare = prepare;
   }
 
-  public Considered take(ApplyRequest request, String author, ApiView s, Decider decider)
+  public CallResult take(ApplyRequest request, String author, ApiView s, Decider decider)
       throws Refusal {
     if (s.leading().isEmpty()) {
       throw s.noLeader();
@@ -120,16 +120,16 @@ public final class ApplyHandler {
       return asking(answer, read.definitions().orElseThrow(), omitted, vms, s, decider);
     }
     if (!answer.valid() || diff.isEmpty()) {
-      return Considered.answered(answer);
+      return CallResult.answered(answer);
     }
     return commit(request, read.definitions().orElseThrow(), answer, author, s);
   }
 
-  private Considered commit(
+  private CallResult commit(
       ApplyRequest request, Definitions next, ApplyAnswer answer, String author, ApiView s) {
     List<LedgerEntry> entries = entries(request.yaml(), next, author, request.reason(), s);
     entries.addAll(RemovedOverrides.lift(next, author, s));
-    return new Considered.ToRecord(
+    return new CallResult.ToCommit(
         entries, true, (cursor, record) -> recorded(answer, request.yaml(), cursor, record));
   }
 
@@ -218,7 +218,7 @@ public final class ApplyHandler {
    * Queries the nodes for missing prerequisites. Only those that this change introduces are risks;
    * existing ones are just reported again.
    */
-  private static Considered asking(
+  private static CallResult asking(
       ApplyAnswer answer,
       Definitions next,
       List<Finding> omitted,
@@ -234,7 +234,7 @@ public final class ApplyHandler {
         s.definitions()
             .map(now -> ResourcePrerequisites.of(now, s, decider))
             .orElseGet(TreeMap::new);
-    return Considered.Asking.of(
+    return CallResult.NeedsNodeQuery.of(
         needs,
         answers -> {
           MissingPrerequisites unmet = new MissingPrerequisites(next, needs, answers);

@@ -4,7 +4,7 @@ import ha.api.ApplyAnswer;
 import ha.api.NodeNeeds;
 import ha.api.NodeNeeds.Need;
 import ha.daemon.api.view.ApiView;
-import ha.daemon.call.Considered;
+import ha.daemon.call.CallResult;
 import ha.daemon.controller.plan.Decider;
 import ha.model.NodeName;
 import ha.model.Phrases;
@@ -31,7 +31,7 @@ public final class OperatorDryRun {
   private OperatorDryRun() {}
 
   /** The same dry run, with a warning in place of each validation that is not allowed. */
-  public static Considered restricted(Considered.Asking dryRun, ApiView s, Decider decider) {
+  public static CallResult restricted(CallResult.NeedsNodeQuery dryRun, ApiView s, Decider decider) {
     Map<NodeName, NodeNeeds> active =
         s.definitions()
             .map(now -> ResourcePrerequisites.of(now, s, decider))
@@ -56,7 +56,7 @@ public final class OperatorDryRun {
           }
         });
     List<Finding> warnings = skipped.isEmpty() ? List.of() : List.of(warning(skipped));
-    return Considered.Asking.of(
+    return CallResult.NeedsNodeQuery.of(
         allowed,
         lacks -> {
           ApplyAnswer answer = (ApplyAnswer) dryRun.answer().apply(lacks);

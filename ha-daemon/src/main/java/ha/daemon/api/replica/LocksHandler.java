@@ -6,7 +6,7 @@ import ha.api.ResourceStatus.State;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.InstanceStates;
 import ha.daemon.call.ApiCall;
-import ha.daemon.call.Considered;
+import ha.daemon.call.CallResult;
 import ha.daemon.controller.state.InFlight;
 import ha.daemon.controller.state.NodeReport;
 import ha.model.NodeName;
@@ -55,7 +55,7 @@ final class LocksHandler {
             .toList();
   }
 
-  Considered take(NodeName peer) {
+  CallResult take(NodeName peer) {
     NodeName node = call.askedAt();
 
     return switch (situation.standing(peer)) {
@@ -66,18 +66,18 @@ final class LocksHandler {
     };
   }
 
-  private static Considered known(Word word, String text) {
-    return Considered.answered(new FencePeerAnswer(word, 0, text));
+  private static CallResult known(Word word, String text) {
+    return CallResult.answered(new FencePeerAnswer(word, 0, text));
   }
 
-  private static Considered left(NodeName peer, NodeFact fact) {
+  private static CallResult left(NodeName peer, NodeFact fact) {
     return fact.keeps().isEmpty()
         ? known(Word.OFF, peer + " stopped all its resources before it left the cluster")
         : known(Word.WAIT, peer + " left the cluster but still runs " + fact.keeps());
   }
 
   /** Handles a peer that Corosync or the lock manager has lost, but that is still a member. */
-  private Considered member(NodeName node, NodeName peer) {
+  private CallResult member(NodeName node, NodeName peer) {
     if (situation.isToBeFenced(peer)) {
       return known(Word.WAIT, peer + " is being fenced");
     }
@@ -107,9 +107,9 @@ final class LocksHandler {
         : known(Word.WAIT, "both nodes hold locks, and " + peer + " has priority");
   }
 
-  private Considered fence(NodeName peer, String reason) {
+  private CallResult fence(NodeName peer, String reason) {
     OperatorOverride wanted = situation.fence(peer, FenceMode.REBOOT);
-    return new Considered.ToRecord(
+    return new CallResult.ToCommit(
         List.of(new LedgerEntry.OverrideSet(situation.at(), wanted, call.author(), reason)),
         new FencePeerAnswer(Word.WAIT, 0, reason + ": " + peer + " will be fenced"));
   }

@@ -10,7 +10,7 @@ import ha.api.ResourceStatus;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.InstanceStates;
 import ha.daemon.call.ApiCall;
-import ha.daemon.call.Considered;
+import ha.daemon.call.CallResult;
 import ha.daemon.controller.state.DaemonAbsence;
 import ha.daemon.controller.state.InFlight;
 import ha.daemon.controller.state.NodeReport;
@@ -51,7 +51,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
   private static final Duration ROLE_CHANGE = Duration.ofMinutes(2);
 
   /** Handles a request from DRBD, or from the lock manager if the request names no device. */
-  public Considered take(FencePeerRequest request) throws Refusal {
+  public CallResult take(FencePeerRequest request) throws Refusal {
     if (request.device().isPresent()) {
       return take(request.device().get(), request);
     }
@@ -73,7 +73,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     }
   }
 
-  private Considered take(String device, FencePeerRequest request) throws Refusal {
+  private CallResult take(String device, FencePeerRequest request) throws Refusal {
     List<Primitive> found =
         definitions.primitives().stream()
             .filter(p -> device(p).equals(Optional.of(device)))
@@ -98,11 +98,11 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
       // The peer is never promoted, so writing can continue without an outdated mark.
       requireFitToGoOn(resource, call.askedAt());
       String text = "this cluster does not promote any resource on " + request.peer();
-      return Considered.answered(new FencePeerAnswer(Word.OUTDATED, epoch(), text));
+      return CallResult.answered(new FencePeerAnswer(Word.OUTDATED, epoch(), text));
     }
     requireOther(request.peer(), "drbd.conf");
     return request.epoch().isPresent()
-        ? Considered.answered(known(resource, request.peer(), request.epoch().get()))
+        ? CallResult.answered(known(resource, request.peer(), request.epoch().get()))
         : declare(resource, request);
   }
 
@@ -173,7 +173,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
   }
 
   /** A node may always mark its own replica. Only an unmarked replica may mark another one. */
-  private Considered mark(ResourceId resource, NodeName node, OutdatedCause cause) throws Refusal {
+  private CallResult mark(ResourceId resource, NodeName node, OutdatedCause cause) throws Refusal {
     if (!node.equals(call.askedAt())) {
       requireOther(node, "drbd.conf");
       requireFitToGoOn(resource, call.askedAt());
@@ -192,7 +192,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     boolean lost = cause == OutdatedCause.WRITES_LOST || situation.record().hasLostWrites(resource);
     ReplicaBehind mark =
         new ReplicaBehind(resource, node, epoch(), Optional.of(true).filter(_ -> lost));
-    return new Considered.ToRecord(List.of(set(mark, reason)), wait(epoch(), reason));
+    return new CallResult.ToCommit(List.of(set(mark, reason)), wait(epoch(), reason));
   }
 
   private String reason(NodeName node, OutdatedCause cause) {
@@ -205,7 +205,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     };
   }
 
-  private Considered declare(ResourceId resource, FencePeerRequest request) throws Refusal {
+  private CallResult declare(ResourceId resource, FencePeerRequest request) throws Refusal {
     NodeName node = call.askedAt();
     NodeName peer = request.peer();
     requireFitToGoOn(resource, node);
@@ -219,7 +219,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
     ReplicaBehind behind = new ReplicaBehind(resource, peer, epoch());
     String reason = reason(peer, OutdatedCause.DISCONNECTED);
     if (!isWritable(resource, peer)) {
-      return new Considered.ToRecord(
+      return new CallResult.ToCommit(
           List.of(set(behind, reason)), false, (_, committed) -> marked(behind, committed));
     }
     if (situation.isHandsOff(peer, definitions)) {
@@ -251,7 +251,7 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
           Fix.advice("retry; if the replicas do not reconnect, " + peer + " will be fenced"));
     }
     OperatorOverride fence = situation.fence(peer, FenceMode.REBOOT);
-    return new Considered.ToRecord(
+    return new CallResult.ToCommit(
         List.of(
             set(behind, reason),
             set(fence, resource + " lost its peer while both replicas were promoted")),

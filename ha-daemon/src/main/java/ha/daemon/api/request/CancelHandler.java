@@ -7,7 +7,7 @@ import ha.api.Order;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.daemon.api.view.ApiView;
-import ha.daemon.call.Considered.ToRecord;
+import ha.daemon.call.CallResult.ToCommit;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.definition.ResourceDefinition;
@@ -26,7 +26,7 @@ import java.util.List;
 
 /** Withdraws a pending restart, move or fence request, or aborts a live migration. */
 record CancelHandler(ApiView situation, Definitions definitions, String author) {
-  ToRecord cancel(Order.CancelOrder order) throws Refusal {
+  ToCommit cancel(Order.CancelOrder order) throws Refusal {
     String key = order.request();
     for (ResourceDefinition.Primitive vm : definitions.primitives()) {
       if (key.equals(MigrationProgress.requestKey(vm.id()))) {

@@ -7,7 +7,7 @@ import ha.api.Order;
 import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.daemon.api.view.ApiView;
-import ha.daemon.call.Considered.ToRecord;
+import ha.daemon.call.CallResult.ToCommit;
 import ha.membership.agreement.Build;
 import ha.membership.ledger.Electorate;
 import ha.model.Incarnation;
@@ -27,7 +27,7 @@ import java.util.TreeSet;
 
 /** Handles {@code hactl fence now} and {@code hactl fence confirm} on the leader. */
 record FenceRequestHandler(ApiView situation, Definitions definitions, String author) {
-  ToRecord fence(NodeName node, Order.FenceOrder o) throws Refusal {
+  ToCommit fence(NodeName node, Order.FenceOrder o) throws Refusal {
     if (definitions.witnesses().contains(node)) {
       throw new Refusal(
           Kind.REFUSED,
@@ -71,7 +71,7 @@ record FenceRequestHandler(ApiView situation, Definitions definitions, String au
   }
 
   /** The node is fenced already, but the cluster may be about to power it on again. */
-  private ToRecord keepOff(NodeName node, String reason) {
+  private ToCommit keepOff(NodeName node, String reason) {
     Incarnation life = situation.record().node(node).incarnation();
     return accepted(
         StaysOff.byAdministrator(situation.record(), node)
@@ -84,7 +84,7 @@ record FenceRequestHandler(ApiView situation, Definitions definitions, String au
             + " booting");
   }
 
-  ToRecord confirm(NodeName node, String reason) throws Refusal {
+  ToCommit confirm(NodeName node, String reason) throws Refusal {
     NodeFact fact = situation.record().node(node);
     if (situation.reports().containsKey(node) && situation.leading().isPresent()) {
       throw new Refusal(

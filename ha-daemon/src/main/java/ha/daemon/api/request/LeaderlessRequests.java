@@ -10,7 +10,7 @@ import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.QuorumProblems;
 import ha.daemon.api.view.TakeoverProblems;
 import ha.daemon.call.ApiEffect;
-import ha.daemon.call.Considered;
+import ha.daemon.call.CallResult;
 import ha.membership.ledger.Electorate;
 import ha.model.NodeName;
 import ha.model.Phrases;
@@ -26,7 +26,7 @@ import java.util.TreeSet;
  */
 public record LeaderlessRequests(ApiView situation, String author) {
 
-  public Considered take(Order order) throws Refusal {
+  public CallResult take(Order order) throws Refusal {
     return switch (order) {
       case Order.FenceConfirmOrder o -> confirm(o);
       case Order.LeadAloneOrder o -> leadAlone(o);
@@ -36,7 +36,7 @@ public record LeaderlessRequests(ApiView situation, String author) {
   }
 
   /** Only the survivor of two voters can record a confirmation, by the term that it then opens. */
-  private Considered confirm(Order.FenceConfirmOrder order) throws Refusal {
+  private CallResult confirm(Order.FenceConfirmOrder order) throws Refusal {
     NodeName node = order.node();
     ApiEffect confirmation = vouch(node, order.reason());
     Optional<NodeName> peer =
@@ -59,11 +59,11 @@ public record LeaderlessRequests(ApiView situation, String author) {
           node + " may have continued alone: " + loss.get(),
           TakeoverProblems.afterExpiry(node).toArray(Fix[]::new));
     }
-    return new Considered.Leaderless(
+    return new CallResult.Leaderless(
         List.of(confirmation), author + " confirmed that " + node + " is off");
   }
 
-  private Considered leadAlone(Order.LeadAloneOrder order) throws Refusal {
+  private CallResult leadAlone(Order.LeadAloneOrder order) throws Refusal {
     // Quorum can be forced only with two voters, or if a survivor record decides it.
     Optional<Electorate> electorate = situation.definitions().map(Electorate::of);
     if (electorate.isPresent()
@@ -100,7 +100,7 @@ public record LeaderlessRequests(ApiView situation, String author) {
                   + left.getFirst()));
     }
     effects.add(new ApiEffect.ForceQuorum(author, order.reason()));
-    return new Considered.Leaderless(effects, author + " forced quorum on " + situation.self());
+    return new CallResult.Leaderless(effects, author + " forced quorum on " + situation.self());
   }
 
   /** Accepts an administrator's confirmation that a node is off, unless it is clearly wrong. */

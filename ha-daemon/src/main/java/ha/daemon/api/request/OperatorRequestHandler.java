@@ -10,7 +10,7 @@ import ha.daemon.api.status.HardwareAcceptance;
 import ha.daemon.api.status.IdentityView;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.InstanceStates;
-import ha.daemon.call.Considered.ToRecord;
+import ha.daemon.call.CallResult.ToCommit;
 import ha.daemon.controller.state.DaemonAbsence;
 import ha.daemon.controller.state.NodeReport;
 import ha.model.Durations;
@@ -49,12 +49,12 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
   private static final int SHORT_REASON = 50;
 
   /** An accepted request; {@code text} describes its effect. */
-  static ToRecord accepted(List<LedgerEntry> entries, String text) {
-    return new ToRecord(entries, false, (cursor, _) -> new OrderAccepted(cursor, text));
+  static ToCommit accepted(List<LedgerEntry> entries, String text) {
+    return new ToCommit(entries, false, (cursor, _) -> new OrderAccepted(cursor, text));
   }
 
-  public ToRecord take(Order order) throws Refusal {
-    ToRecord accepted = accept(order);
+  public ToCommit take(Order order) throws Refusal {
+    ToCommit accepted = accept(order);
     for (LedgerEntry entry : accepted.entries()) {
       if (entry instanceof LedgerEntry.OverrideSet set) {
         requireRoomFor(order.reason());
@@ -92,7 +92,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
     }
   }
 
-  private ToRecord accept(Order order) throws Refusal {
+  private ToCommit accept(Order order) throws Refusal {
     return switch (order) {
       case Order.MigrateOrder o -> migrate(o);
       case Order.StandbyOrder o ->
@@ -136,7 +136,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
     };
   }
 
-  private ToRecord restart(Order.RestartOrder o) throws Refusal {
+  private ToCommit restart(Order.RestartOrder o) throws Refusal {
     new GuestRequests(situation, resource(o.resource()), author).requireRestartable();
     String when =
         situation.inMaintenance(definitions)
@@ -148,7 +148,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
         o.resource() + " will restart" + when);
   }
 
-  private ToRecord migrate(Order.MigrateOrder o) throws Refusal {
+  private ToCommit migrate(Order.MigrateOrder o) throws Refusal {
     ResourceDefinition resource = resource(o.resource());
     requireNode(o.to());
     Optional<NodeName> from = whereIs(resource);
@@ -217,7 +217,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private ToRecord maintenance(Order.MaintenanceOrder o) throws Refusal {
+  private ToCommit maintenance(Order.MaintenanceOrder o) throws Refusal {
     String verb = o.on() ? " is entering maintenance mode" : " is leaving maintenance mode";
     if (o.resource().isPresent()) {
       ResourceId id = resource(whole(o.resource().get())).id();
@@ -247,7 +247,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
         : "";
   }
 
-  private ToRecord targetRole(Order.TargetRoleOrder o) throws Refusal {
+  private ToCommit targetRole(Order.TargetRoleOrder o) throws Refusal {
     var stop = new OperatorOverride.TargetRole(o.resource(), Role.STOPPED, o.until());
     if (o.role() == Role.STARTED
         && isUndefined(o.resource())
@@ -272,7 +272,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
     return accepted(entries, id + " starts without its overlay");
   }
 
-  private ToRecord targetRole(Order.TargetRoleOrder o, ResourceDefinition resource) throws Refusal {
+  private ToCommit targetRole(Order.TargetRoleOrder o, ResourceDefinition resource) throws Refusal {
     ResourceId id = resource.id();
     String word = o.role().name().toLowerCase(Locale.ROOT);
     OperatorOverride override = new OperatorOverride.TargetRole(id, o.role(), o.until());
@@ -298,7 +298,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
         .orElse(Role.STARTED);
   }
 
-  private ToRecord cleanup(Order.CleanupOrder o) throws Refusal {
+  private ToCommit cleanup(Order.CleanupOrder o) throws Refusal {
     SortedSet<String> ids = new TreeSet<>();
     if (o.resource().filter(this::isRemoved).isPresent()) {
       ids.add(o.resource().get().value());
@@ -335,7 +335,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
         && situation.record().removals().stream().anyMatch(one -> one.removed().contains(id));
   }
 
-  private ToRecord ticket(Order.TicketOrder o) throws Refusal {
+  private ToCommit ticket(Order.TicketOrder o) throws Refusal {
     TreeSet<String> known = new TreeSet<>();
     for (Constraint constraint : definitions.constraints()) {
       if (constraint instanceof Constraint.Ticket t) {
@@ -363,7 +363,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
     };
   }
 
-  private ToRecord grant(Order.TicketOrder o, boolean standby, String text) {
+  private ToCommit grant(Order.TicketOrder o, boolean standby, String text) {
     OperatorOverride ticket = new OperatorOverride.Ticket(o.ticket(), standby, o.until());
     return accepted(
         List.of(new LedgerEntry.OverrideSet(situation.at(), ticket, author, o.reason())), text);
@@ -375,14 +375,14 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
 
   // ---- helpers -------------------------------------------------------------------------------
 
-  private ToRecord toggle(OperatorOverride override, boolean on, String reason, String text)
+  private ToCommit toggle(OperatorOverride override, boolean on, String reason, String text)
       throws Refusal {
     return on
         ? set(override, reason, text)
         : lift(override, reason, text, "no such override is active; nothing to do");
   }
 
-  private ToRecord set(OperatorOverride override, String reason, String text) {
+  private ToCommit set(OperatorOverride override, String reason, String text) {
     List<LedgerEntry> entries = new ArrayList<>();
     ofCopied(override.key()).forEach(key -> entries.add(lifted(key, reason)));
     entries.add(new LedgerEntry.OverrideSet(situation.at(), override, author, reason));
@@ -390,7 +390,7 @@ public record OperatorRequestHandler(ApiView situation, Definitions definitions,
   }
 
   /** Lifts an override. {@code otherwise} is the response if the override is not active. */
-  private ToRecord lift(OperatorOverride override, String reason, String text, String otherwise)
+  private ToCommit lift(OperatorOverride override, String reason, String text, String otherwise)
       throws Refusal {
     if (override.expires().isPresent()) {
       throw new Refusal(

@@ -9,7 +9,7 @@ import ha.api.RequestError;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.api.view.PlanSummaries;
 import ha.daemon.call.CheckedVms;
-import ha.daemon.call.Considered.ToRecord;
+import ha.daemon.call.CallResult.ToCommit;
 import ha.daemon.controller.plan.Decider;
 import ha.daemon.controller.plan.PreparedPlan;
 import ha.daemon.controller.state.NodeHistory;
@@ -54,7 +54,7 @@ public final class PromisedMigrations {
    *
    * @throws Refusal if the request would interrupt a VM, and its preview did not announce that
    */
-  public static ToRecord addTo(ToRecord request, OrderRequest asked, ApiView view, Decider decider)
+  public static ToCommit addTo(ToCommit request, OrderRequest asked, ApiView view, Decider decider)
       throws Refusal {
     if (view.format() < Build.TYPED_VMS || !movesResources(request.entries())) {
       return request;
@@ -75,7 +75,7 @@ public final class PromisedMigrations {
       }
     }
     entries.addAll(request.entries());
-    return new ToRecord(
+    return new ToCommit(
         entries,
         request.definitions(),
         request.answer(),
@@ -100,7 +100,7 @@ public final class PromisedMigrations {
   }
 
   /** Whether a VM has started, stopped or moved since {@link #addTo} checked the request. */
-  public static boolean isOutdated(ToRecord request, Supplier<ApiView> now) {
+  public static boolean isOutdated(ToCommit request, Supplier<ApiView> now) {
     return request
         .checkedVms()
         .filter(checked -> !checked.equals(checkedVms(now.get())))

@@ -6,8 +6,8 @@ import ha.api.Refusal;
 import ha.api.RequestError;
 import ha.daemon.api.view.ApiView;
 import ha.daemon.call.ApiEffect;
-import ha.daemon.call.Considered;
-import ha.daemon.call.Considered.ToRecord;
+import ha.daemon.call.CallResult;
+import ha.daemon.call.CallResult.ToCommit;
 import ha.membership.agreement.Build;
 import ha.model.Durations;
 import ha.model.Incarnation;
@@ -25,7 +25,7 @@ import java.util.TreeMap;
 
 /** Validates a request to shut down the cluster. */
 record ShutdownHandler(ApiView situation, Order.ShutdownOrder order, String author) {
-  ToRecord wholeCluster(Definitions definitions) throws Refusal {
+  ToCommit wholeCluster(Definitions definitions) throws Refusal {
     ShutdownRequest request = request();
     if (situation.format() < Build.CLUSTER_SHUTDOWN) {
       throw new Refusal(
@@ -44,8 +44,8 @@ record ShutdownHandler(ApiView situation, Order.ShutdownOrder order, String auth
   }
 
   /** A power failure may have taken the network down, and the battery cannot wait for quorum. */
-  Considered thisNode() throws Refusal {
-    return new Considered.Leaderless(
+  CallResult thisNode() throws Refusal {
+    return new CallResult.Leaderless(
         List.of(new ApiEffect.ShutDownAlone(request())),
         "shutting down only "
             + situation.self()

@@ -4,7 +4,7 @@ import ha.agents.executor.OperationRequest;
 import ha.daemon.blackbox.Note;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
-import ha.daemon.call.Considered;
+import ha.daemon.call.CallResult;
 import ha.daemon.call.Lane;
 import ha.membership.agreement.AgreementEffect;
 import ha.model.Incarnation;
@@ -153,7 +153,7 @@ public sealed interface CoreEffect {
   record GatherFacts(long number, ApiCall call) implements FactsRequest {}
 
   /** Queries nodes for missing prerequisites. */
-  record AskNodes(long number, Considered.Asking what) implements FactsRequest {}
+  record AskNodes(long number, CallResult.NeedsNodeQuery what) implements FactsRequest {}
 
   /**
    * Slow work without side effects. It runs sequentially on its lane's thread, and the returned

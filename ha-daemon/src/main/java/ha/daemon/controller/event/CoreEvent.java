@@ -3,7 +3,7 @@ package ha.daemon.controller.event;
 import ha.api.NodeStatus.LinkStatus;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
-import ha.daemon.call.Considered;
+import ha.daemon.call.CallResult;
 import ha.daemon.controller.event.ControllerEvent.FenceProgress;
 import ha.daemon.controller.plan.PreparedPlan;
 import ha.daemon.controller.state.InterruptedOperation;
@@ -123,7 +123,7 @@ public sealed interface CoreEvent {
   record Called(long number, ApiCall call) implements CoreEvent {}
 
   /** The result of evaluating a call on another thread. */
-  record CallConsidered(long number, Considered what) implements CoreEvent {}
+  record CallConsidered(long number, CallResult what) implements CoreEvent {}
 
   /** A call forwarded to this node because it is the leader or the subject of the call. */
   record CallForwarded(NodeName from, long number, ApiCall call) implements CoreEvent {}

@@ -8,7 +8,7 @@ import ha.api.Order;
 import ha.api.Refusal;
 import ha.daemon.api.HandlerScene;
 import ha.daemon.api.request.OperatorRequestHandler;
-import ha.daemon.call.Considered;
+import ha.daemon.call.CallResult;
 import ha.daemon.controller.state.InFlight;
 import ha.model.Incarnation;
 import ha.model.ResourceId;
@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ResourceChangesTest extends HandlerScene {
   private static final ResourceId WWW = new ResourceId("www");
 
-  private Considered request(String resource) throws Refusal {
+  private CallResult request(String resource) throws Refusal {
     String yaml = YAML.replace("web: {agent: dummy}", resource);
     ApplyRequest request = new ApplyRequest("new.yaml", yaml, false, Optional.empty(), "");
     return new ApplyHandler(new YamlReader()::read)
@@ -44,7 +44,7 @@ final class ResourceChangesTest extends HandlerScene {
   }
 
   private void apply(String resource) throws Refusal {
-    ((Considered.ToRecord) request(resource)).entries().forEach(this::commit);
+    ((CallResult.ToCommit) request(resource)).entries().forEach(this::commit);
     inForce = read(record.revision().orElseThrow().yaml());
   }
 

@@ -30,7 +30,7 @@ class RevertedRevisionsTest {
   }
 
   @Test
-  void aFileMadeFromWhatIsInForceTakesNothingBack() {
+  void fileBasedOnTheCurrentRevisionRevertsNothing() {
     assertThat(RevertedRevisions.by(ANNAS.replace("e: 5", "e: 50"), REVISIONS)).isEmpty();
     assertThat(RevertedRevisions.by(ANNAS.replace("b: 20", "b: 30"), REVISIONS)).isEmpty();
     List<Revision> takenBack =

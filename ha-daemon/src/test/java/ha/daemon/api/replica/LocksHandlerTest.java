@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ha.api.FencePeerAnswer.Word;
 import ha.api.FencePeerRequest;
 import ha.daemon.api.FencePeerScene;
-import ha.daemon.call.Considered;
+import ha.daemon.call.CallResult;
 import ha.daemon.controller.state.InFlight;
 import ha.daemon.controller.state.NodeReport;
 import ha.model.Incarnation;
@@ -46,7 +46,7 @@ final class LocksHandlerTest extends FencePeerScene {
     return done("locks:1", "monitor", OcfExitCode.NOT_RUNNING);
   }
 
-  private Considered ask(NodeName node, NodeName peer) {
+  private CallResult ask(NodeName node, NodeName peer) {
     return ask(
         node,
         new FencePeerRequest(Optional.empty(), peer, Optional.empty(), Optional.empty()),
@@ -54,16 +54,16 @@ final class LocksHandlerTest extends FencePeerScene {
   }
 
   private Word word(NodeName node, NodeName peer) {
-    Considered known = ask(node, peer);
-    assertThat(known).isInstanceOf(Considered.Answered.class);
+    CallResult known = ask(node, peer);
+    assertThat(known).isInstanceOf(CallResult.Answered.class);
     return answer(known).word();
   }
 
   /** Commits the fence request, and returns the node to be fenced. */
   private String fenced(NodeName node, NodeName peer) {
-    Considered declared = ask(node, peer);
-    assertThat(declared).isInstanceOf(Considered.ToRecord.class);
-    Considered.ToRecord fence = (Considered.ToRecord) declared;
+    CallResult declared = ask(node, peer);
+    assertThat(declared).isInstanceOf(CallResult.ToCommit.class);
+    CallResult.ToCommit fence = (CallResult.ToCommit) declared;
     assertThat(answer(fence).word()).isEqualTo(Word.WAIT);
     fence.entries().forEach(this::commit);
     return ((LedgerEntry.OverrideSet) fence.entries().getFirst()).override().key();
@@ -106,7 +106,7 @@ final class LocksHandlerTest extends FencePeerScene {
   }
 
   @Test
-  void whatChangesIsWaitedForAndNotFenced() {
+  void nodeInTransitionIsAwaitedAndNotFenced() {
     reports(ALICE, started("locks:0"));
     reports.put(
         BOB,
@@ -143,7 +143,7 @@ final class LocksHandlerTest extends FencePeerScene {
   }
 
   @Test
-  void ofTwoMembersThatHoldLocksOneGoesOnWhoeverAsksFirst() {
+  void sameLockHolderContinuesRegardlessOfWhoAsksFirst() {
     reports(ALICE, started("locks:0"));
     reports(BOB, started("locks:1"));
     assertThat(word(BOB, ALICE)).as("alice is preferred").isEqualTo(Word.WAIT);
@@ -195,8 +195,8 @@ final class LocksHandlerTest extends FencePeerScene {
   void strangerIsRefused() {
     assertThat(ask(ALICE, new NodeName("node2")))
         .isInstanceOfSatisfying(
-            Considered.Refused.class,
+            CallResult.Refused.class,
             r -> assertThat(r.error().remedy()).contains("corosync.conf", "alice", "bob"));
-    assertThat(ask(ALICE, ALICE)).isInstanceOf(Considered.Refused.class);
+    assertThat(ask(ALICE, ALICE)).isInstanceOf(CallResult.Refused.class);
   }
 }

@@ -10,7 +10,7 @@ import ha.api.FencePeerRequest;
 import ha.api.Order;
 import ha.api.Refusal;
 import ha.daemon.api.FencePeerScene;
-import ha.daemon.call.Considered;
+import ha.daemon.call.CallResult;
 import ha.daemon.controller.plan.EffectiveConfig;
 import ha.model.Incarnation;
 import ha.model.NodeName;
@@ -47,36 +47,36 @@ final class ReplicaHandlerTest extends FencePeerScene {
     return done(resource, operation, OcfExitCode.OK);
   }
 
-  private Considered ask(NodeName node, NodeName peer) {
+  private CallResult ask(NodeName node, NodeName peer) {
     return ask("r0", node, peer, Optional.empty());
   }
 
-  private Considered ask(String device, NodeName node, NodeName peer, Optional<Long> epoch) {
+  private CallResult ask(String device, NodeName node, NodeName peer, Optional<Long> epoch) {
     return ask(
         node, new FencePeerRequest(Optional.of(device), peer, epoch, Optional.of(asking)), AT);
   }
 
-  private static List<LedgerEntry> entries(Considered outcome) {
-    assertThat(outcome).isInstanceOf(Considered.ToRecord.class);
-    return ((Considered.ToRecord) outcome).entries();
+  private static List<LedgerEntry> entries(CallResult outcome) {
+    assertThat(outcome).isInstanceOf(CallResult.ToCommit.class);
+    return ((CallResult.ToCommit) outcome).entries();
   }
 
-  private static List<OperatorOverride> set(Considered outcome) {
+  private static List<OperatorOverride> set(CallResult outcome) {
     return entries(outcome).stream().map(e -> ((LedgerEntry.OverrideSet) e).override()).toList();
   }
 
-  private void commit(Considered outcome) {
+  private void commit(CallResult outcome) {
     entries(outcome).forEach(this::commit);
   }
 
-  private static String refusal(Considered outcome) {
-    assertThat(outcome).isInstanceOf(Considered.Refused.class);
-    return ((Considered.Refused) outcome).error().message();
+  private static String refusal(CallResult outcome) {
+    assertThat(outcome).isInstanceOf(CallResult.Refused.class);
+    return ((CallResult.Refused) outcome).error().message();
   }
 
   /** Marks bob's replica as outdated, and returns the next response. */
   private Word wordOnBob() {
-    Considered declared = ask(ALICE, BOB);
+    CallResult declared = ask(ALICE, BOB);
     commit(declared);
     long epoch = answer(declared).epoch();
     assertThat(answer(declared).word()).isEqualTo(Word.WAIT);
@@ -84,8 +84,8 @@ final class ReplicaHandlerTest extends FencePeerScene {
   }
 
   private Word word(long epoch) {
-    Considered known = ask("r0", ALICE, BOB, Optional.of(epoch));
-    assertThat(known).isInstanceOf(Considered.Answered.class);
+    CallResult known = ask("r0", ALICE, BOB, Optional.of(epoch));
+    assertThat(known).isInstanceOf(CallResult.Answered.class);
     return answer(known).word();
   }
 
@@ -220,7 +220,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
     reports(BOB, done("disk:1", "start"), done("disk:1", "promote"));
 
     assertThat(refusal(ask(BOB, ALICE))).contains("alice has priority");
-    Considered won = ask(ALICE, BOB);
+    CallResult won = ask(ALICE, BOB);
 
     assertThat(set(won))
         .hasSize(2)
@@ -337,15 +337,15 @@ final class ReplicaHandlerTest extends FencePeerScene {
     for (int i = 0; i < 2; i++) {
       assertThat(scene.ask(ALICE, request, AT))
           .isInstanceOfSatisfying(
-              Considered.Answered.class,
+              CallResult.Answered.class,
               known -> assertThat(FencePeerScene.answer(known).word()).isEqualTo(Word.OUTDATED));
       scene.reports(carol);
     }
   }
 
   private Word wordOn(NodeName peer) {
-    Considered known = ask(ALICE, peer);
-    assertThat(known).isInstanceOf(Considered.Answered.class);
+    CallResult known = ask(ALICE, peer);
+    assertThat(known).isInstanceOf(CallResult.Answered.class);
     return answer(known).word();
   }
 
@@ -409,7 +409,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
     return new FencePeerScene("drbd", resource) {}.definitions();
   }
 
-  private Considered mark(NodeName by, NodeName node, OutdatedCause cause) {
+  private CallResult mark(NodeName by, NodeName node, OutdatedCause cause) {
     return ask(
         by,
         new FencePeerRequest(
@@ -422,7 +422,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
     reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
     reports(BOB, done("disk:1", "start"), done("disk:1", "promote"));
     assertThat(refusal(mark(ALICE, BOB, OutdatedCause.DISCONNECTED))).contains("may be promoted");
-    Considered marked = mark(ALICE, BOB, OutdatedCause.DISK_NOT_CURRENT);
+    CallResult marked = mark(ALICE, BOB, OutdatedCause.DISK_NOT_CURRENT);
     assertThat(set(marked)).containsExactly(new ReplicaBehind(DISK, BOB, 1));
     commit(marked);
     assertThat(refusal(mark(BOB, ALICE, OutdatedCause.DISK_NOT_CURRENT))).contains("is outdated");

@@ -107,7 +107,7 @@ final class LastEndHandlerTest extends HandlerScene {
   }
 
   @Test
-  void aFenceOfTheFormerLifeIsTheReason() {
+  void fenceOfThePreviousIncarnationIsTheReason() {
     bobIsFenced();
 
     LastEnd last = backWith(end(false, note(1, Note.Kind.ALONE, "alice is not heard")));
@@ -124,7 +124,7 @@ final class LastEndHandlerTest extends HandlerScene {
   }
 
   @Test
-  void aFenceOfAnEarlierLifeIsNot() {
+  void fenceOfAnEarlierIncarnationIsNotTheReason() {
     bobIsFenced();
     FormerEnd later =
         new FormerEnd(
@@ -172,7 +172,7 @@ final class LastEndHandlerTest extends HandlerScene {
   }
 
   @Test
-  void ofANodeThatIsAwayTheLedgerTells() {
+  void logAnswersForAnOfflineNode() {
     bobIsFenced();
     members = Set.of(ALICE);
 

@@ -57,7 +57,7 @@ final class RedundancyWarningsTest extends HandlerScene {
   }
 
   @Test
-  void whatNobodyPromotesIsNotWell() {
+  void resourceWithoutAPromotedInstanceIsUnhealthy() {
     inForce =
         read(YAML + "  store: {agent: stateful, promotable: {promoted-max: 1}, interleave: true}");
     OperationRecord store = Ended.well("store", "stateful", "start", 2, OcfExitCode.OK);
@@ -71,7 +71,7 @@ final class RedundancyWarningsTest extends HandlerScene {
 
   /** The resource restarts in place each time, so the plan reports no problem. */
   @Test
-  void whatFailsAgainAndAgainIsTold() {
+  void repeatedFailuresAreReported() {
     for (int i = 0; i < 3; i++) {
       assertThat(problems()).noneMatch(text -> text.startsWith("web"));
       commit(
@@ -82,7 +82,7 @@ final class RedundancyWarningsTest extends HandlerScene {
   }
 
   @Test
-  void nodeThatIsOffIsNamedUnlessSomebodyWantsItSo() {
+  void offlineNodeIsNamedUnlessThatWasRequested() {
     assertThat(problems()).noneMatch(text -> text.contains("carol"));
     commit(new LedgerEntry.FenceConfirmed(AT, CAROL, new Incarnation(1), "pdu", "alice", "off"));
     assertThat(problems()).anyMatch(text -> text.startsWith("carol was fenced"));

@@ -43,21 +43,21 @@ final class InstanceStatesTest {
   }
 
   @Test
-  void whatAMonitorForTheRoleStoppedDoesNotFindIsStopped() {
+  void instanceThatAStoppedRoleMonitorDoesNotFindIsStopped() {
     OperationRecord looked =
         ended("monitor", SELDOM, OcfExitCode.NOT_RUNNING, OcfExitCode.NOT_RUNNING);
     assertThat(after(PROBED, looked)).isEqualTo(State.STOPPED);
   }
 
   @Test
-  void whatAMonitorForTheRoleStoppedFindsIsNotAsItShouldBe() {
+  void instanceThatAStoppedRoleMonitorFindsIsUnexpected() {
     OperationRecord found = ended("monitor", SELDOM, OcfExitCode.DEGRADED, OcfExitCode.NOT_RUNNING);
     assertThat(after(PROBED, found)).isEqualTo(State.FAILED);
   }
 
   /** Covers every operation result, with and without an earlier start. */
   @Test
-  void whatTheEngineTakesForStoppedIsShownSo() {
+  void instanceThatTheEngineTreatsAsStoppedIsShownAsStopped() {
     Definitions definitions =
         new YamlReader()
             .read(
@@ -113,7 +113,7 @@ final class InstanceStatesTest {
   }
 
   @Test
-  void whatItsMonitorDoesNotFindHasFailed() {
+  void instanceThatItsMonitorDoesNotFindHasFailed() {
     OperationRecord lost = ended("monitor", OFTEN, OcfExitCode.NOT_RUNNING, OcfExitCode.OK);
     assertThat(after(STARTED, lost)).isEqualTo(State.FAILED);
   }

@@ -46,7 +46,7 @@ final class ObsoleteFailuresTest {
     "start, 1, timeout: 60s, timeout: 1s",
     "monitor, 1, port: 80, port: 8o",
   })
-  void whatFailedIsTriedWithAnotherDefinition(
+  void failedResourceIsRetriedAfterItsConfigurationChanges(
       String operation, int exit, String right, String wrong) {
     ConnectedControllers one = one(GOOD);
     one.lead(ALICE);
@@ -70,7 +70,7 @@ final class ObsoleteFailuresTest {
   @ParameterizedTest
   @ValueSource(
       ints = {OcfExitCode.INVALID_PARAMETER, OcfExitCode.NOT_INSTALLED, OcfExitCode.NOT_CONFIGURED})
-  void whatCouldNotBeLookedForIsLookedForAgain(int exit) {
+  void failedProbeIsRepeated(int exit) {
     ConnectedControllers one = one(GOOD.replace("port: 80", "port: 8o"));
     one.exits.put("monitor web on alice", exit);
     one.lead(ALICE);

@@ -99,7 +99,7 @@ final class PreNotificationsTest {
   }
 
   @Test
-  void whatWasToldIsNotToldAgainWhileTheStepWaits() {
+  void notificationIsNotRepeatedWhileItsOperationWaits() {
     List<ControllerEffect> begun = begins();
     assertThat(Stage.runs(decidesAnew())).isEmpty();
     assertThat(Stage.runs(decidesAnew())).isEmpty();
@@ -122,7 +122,7 @@ final class PreNotificationsTest {
   }
 
   @Test
-  void whatIsOnItsWayIsNotTakenForAnother() {
+  void notificationInFlightIsNotMistakenForAnother() {
     alice.plan = plan(TELLS);
     OperationRequest first = only(alice.lead(ALICE), "notify", DISK);
     alice.plan = plan(notification("web stops later"));

@@ -68,7 +68,7 @@ final class NodeHistoryTest {
 
   /** Found by the simulator: after a maintenance, a dependent started on the stopped resource. */
   @Test
-  void whatWasNotRunningWhenNobodyWatchedItAnyMoreIsNotTakenForRunning() {
+  void stoppedResourceDoesNotCountAsRunningAfterItsMonitorEnds() {
     done("start");
     OperationRecord dead = ended("monitor", 10, OcfExitCode.NOT_RUNNING, OcfExitCode.OK);
     history.add(dead);
@@ -83,7 +83,7 @@ final class NodeHistoryTest {
 
   /** Also found by the simulator: an inconclusive result must not count as healthy. */
   @Test
-  void whatWasNotWellWhenNobodyWatchedItAnyMoreIsNotTakenForWell() {
+  void failedResourceDoesNotCountAsHealthyAfterItsMonitorEnds() {
     done("start");
     OperationRecord ill = ended("monitor", 10, OcfExitCode.GENERIC_ERROR, OcfExitCode.OK);
     history.add(ill);
@@ -120,7 +120,7 @@ final class NodeHistoryTest {
   }
 
   @Test
-  void whatWasReloadedCountsAsStartedWithTheNewParameters() {
+  void reloadCountsAsAStartWithTheNewParameters() {
     done("start");
     OperationRecord reload =
         ended("reload-agent", 0, OcfExitCode.OK, OcfExitCode.OK)

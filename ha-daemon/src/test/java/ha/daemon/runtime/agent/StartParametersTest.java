@@ -96,7 +96,7 @@ final class StartParametersTest {
   }
 
   @Test
-  void whatIsDefinedOtherwiseOrNotAtAllIsStoppedAsItWasStarted() {
+  void changedOrRemovedResourceStopsWithItsStartParameters() {
     assertThat(given("start", OLD)).isEqualTo(OLD);
     assertThat(given("stop", NEW)).isEqualTo(OLD);
     assertThat(given("demote", Map.of())).isEqualTo(OLD);
@@ -106,7 +106,7 @@ final class StartParametersTest {
   }
 
   @Test
-  void whatIsFoundRunningIsStoppedAsItWasFound() {
+  void resourceFoundRunningStopsWithTheParametersOfItsProbe() {
     assertThat(given("start", OLD)).isEqualTo(OLD);
     ended("monitor", NEW, AgentResult.NOT_RUNNING);
     assertThat(given("stop", NEW)).isEqualTo(OLD);
@@ -115,7 +115,7 @@ final class StartParametersTest {
   }
 
   @Test
-  void whatOnlyOneOperationIsGivenStaysWithIt() {
+  void parameterOfOneOperationIsNotPassedToOthers() {
     StartParameters startParameters = new StartParameters(directory);
     startParameters.parametersOf(action("start", OLD, Map.of("trace", "start")));
     assertThat(startParameters.parametersOf(action("stop", NEW, Map.of("mode", "fast"))))
@@ -123,7 +123,7 @@ final class StartParametersTest {
   }
 
   @Test
-  void whatTheStartWasGivenInsteadIsTheStartsAlone() {
+  void parameterOverriddenForTheStartAppliesOnlyToIt() {
     Map<String, String> all = Map.of("ip", "10.0.0.1", "label", "a");
     StartParameters startParameters = new StartParameters(directory);
     startParameters.parametersOf(action("start", all, Map.of("label", "b")));

@@ -86,7 +86,7 @@ public class LoopTest {
 
   /** Messages that arrived during a pause must be processed before timeouts are checked. */
   @Test
-  void whatWasSaidDuringAPauseIsHeardBeforeTimeIsJudged() throws Exception {
+  void messagesQueuedDuringAPauseAreHandledBeforeTimeouts() throws Exception {
     loop.run(core(YAML));
     List<CoreEffect> later = effects.subList(afterPause, effects.size());
     assertThat(later)
@@ -100,7 +100,7 @@ public class LoopTest {
 
   /** The API does not close before those who asked have an answer. */
   @Test
-  void whoStillWaitsWhenTheLoopEndsIsAnswered() throws Exception {
+  void pendingCallsAreAnsweredWhenTheLoopEnds() throws Exception {
     CompletableFuture<ApiReply> waiting =
         loop.call(
             new ApiCall(

@@ -142,7 +142,7 @@ final class MessageAdapterTest {
 
   /** A daemon of the first version does not announce support for compression. */
   @Test
-  void whoDoesNotSayThatHeUnpacksGetsPlainText() throws Exception {
+  void peerWithoutCompressionSupportGetsPlainText() throws Exception {
     Queue<byte[]> heard = new ConcurrentLinkedQueue<>();
     byte[] call =
         """
@@ -171,7 +171,7 @@ final class MessageAdapterTest {
   }
 
   @Test
-  void whatTheAgreementSaysIsPackedOnlyForWhoseBeatsShowThatHeReadsIt() throws Exception {
+  void agreementMessagesAreCompressedOnlyIfThePeersHeartbeatsAllowIt() throws Exception {
     Queue<byte[]> heard = new ConcurrentLinkedQueue<>();
     Incarnation life = new Incarnation(1);
     PeerMessage message = new PeerMessage.Refuse(Term.NONE, Term.NONE, LONG.body());

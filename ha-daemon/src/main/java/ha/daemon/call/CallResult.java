@@ -17,25 +17,25 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** The result of evaluating an API call. */
-public sealed interface Considered {
+public sealed interface CallResult {
   /**
    * A reply without further effects.
    *
    * @param bug the log message for an internal error, if one occurred
    */
-  record Answered(ApiReply reply, Optional<String> bug) implements Considered {
+  record Answered(ApiReply reply, Optional<String> bug) implements CallResult {
     public Answered(ApiReply reply) {
       this(reply, Optional.empty());
     }
   }
 
   /** A successful reply, serialized on the calling thread. */
-  static Considered answered(Record answer) {
+  static CallResult answered(Record answer) {
     return new Answered(ApiReply.ok(answer));
   }
 
   /** The call is answered with an internal error, and the stack trace is logged. */
-  static Considered bug(String where, Throwable cause) {
+  static CallResult bug(String where, Throwable cause) {
     StringWriter stack = new StringWriter();
     cause.printStackTrace(new PrintWriter(stack));
     return new Answered(
@@ -47,7 +47,7 @@ public sealed interface Considered {
         Optional.of("Bug in " + where + ": " + stack));
   }
 
-  record Refused(ApiError error) implements Considered {}
+  record Refused(ApiError error) implements CallResult {}
 
   /**
    * Entries to commit before replying, provided that the cluster state has not changed since the
@@ -58,13 +58,13 @@ public sealed interface Considered {
    * @param answer builds the reply from the progress cursor and the state after the commit
    * @param checkedVms if present, the request is evaluated again when this state has changed
    */
-  record ToRecord(
+  record ToCommit(
       List<LedgerEntry> entries,
       boolean definitions,
       BiFunction<String, ClusterRecord, Record> answer,
       Optional<CheckedVms> checkedVms)
-      implements Considered {
-    public ToRecord {
+      implements CallResult {
+    public ToCommit {
       entries = List.copyOf(entries);
     }
 
@@ -79,7 +79,7 @@ public sealed interface Considered {
     }
 
     /** For entries that do not depend on the location of the VMs. */
-    public ToRecord(
+    public ToCommit(
         List<LedgerEntry> entries,
         boolean definitions,
         BiFunction<String, ClusterRecord, Record> answer) {
@@ -87,7 +87,7 @@ public sealed interface Considered {
     }
 
     /** For entries that do not change the configuration and have a fixed reply. */
-    public ToRecord(List<LedgerEntry> entries, Record answer) {
+    public ToCommit(List<LedgerEntry> entries, Record answer) {
       this(entries, false, (_, _) -> answer);
     }
   }
@@ -97,17 +97,17 @@ public sealed interface Considered {
    *
    * @param answer builds the reply from the responses that arrived in time
    */
-  record Asking(SortedMap<NodeName, NodeNeeds> needs, Function<List<NodeLacks>, Record> answer)
-      implements Considered {
+  record NeedsNodeQuery(SortedMap<NodeName, NodeNeeds> needs, Function<List<NodeLacks>, Record> answer)
+      implements CallResult {
     /** Replies immediately if no node has to be queried. */
-    public static Considered of(
+    public static CallResult of(
         SortedMap<NodeName, NodeNeeds> needs, Function<List<NodeLacks>, Record> answer) {
-      return needs.isEmpty() ? answered(answer.apply(List.of())) : new Asking(needs, answer);
+      return needs.isEmpty() ? answered(answer.apply(List.of())) : new NeedsNodeQuery(needs, answer);
     }
   }
 
   /** The effects of a request without a leader. They apply only if there is still none. */
-  record Leaderless(List<ApiEffect> effects, String text) implements Considered {
+  record Leaderless(List<ApiEffect> effects, String text) implements CallResult {
     public Leaderless {
       effects = List.copyOf(effects);
     }
