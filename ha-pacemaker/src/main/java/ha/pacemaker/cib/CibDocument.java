@@ -26,8 +26,8 @@ public record CibDocument(
     Cib cib,
     List<FencingLevel> topology,
     List<CibAlert> alerts,
-    List<Leftover> leftovers,
-    List<Leftover> ambiguities,
+    List<IgnoredPart> leftovers,
+    List<IgnoredPart> ambiguities,
     CibPositions positions,
     SortedSet<String> templates,
     SourcePosition start) {
@@ -53,7 +53,7 @@ public record CibDocument(
         cib,
         CibTopology.levels(root),
         CibAlert.of(root, zone),
-        CibLeftovers.of(root, cib.definitions()),
+        CibIgnoredParts.of(root, cib.definitions()),
         FileFormat.of(xml).equals(Optional.of(FileFormat.CRM_SHELL))
             ? CrmLexer.read(file, TextFile.readAny(xml)).ambiguities()
             : List.of(),

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * The elements, attributes and values of a CIB that the readers use. {@link CibLeftovers} reports
+ * The elements, attributes and values of a CIB that the readers use. {@link CibIgnoredParts} reports
  * everything else, so a construct that is missing here shows up in the report.
  */
 final class CibGrammar {

@@ -16,7 +16,7 @@ import java.util.List;
 final class CrmLexer {
   private final String file;
   private final List<CrmWords> commands = new ArrayList<>();
-  private final List<Leftover> ambiguities = new ArrayList<>();
+  private final List<IgnoredPart> ambiguities = new ArrayList<>();
   private final List<Word> words = new ArrayList<>();
   private final StringBuilder word = new StringBuilder();
   private SourcePosition wordStart = SourcePosition.NONE;
@@ -56,7 +56,7 @@ final class CrmLexer {
     return commands;
   }
 
-  List<Leftover> ambiguities() {
+  List<IgnoredPart> ambiguities() {
     return ambiguities;
   }
 
@@ -129,7 +129,7 @@ final class CrmLexer {
   }
 
   private void ambiguous(String text) {
-    ambiguities.add(new Leftover(wordStart, text));
+    ambiguities.add(new IgnoredPart(wordStart, text));
   }
 
   private void endWord() {

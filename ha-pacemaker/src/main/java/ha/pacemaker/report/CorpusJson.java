@@ -49,14 +49,14 @@ public final class CorpusJson {
       Plan plan,
       List<String> assumptions,
       List<CannotRun> failing) {
-    SimulatedAfter simulated = new SimulatedAfter(definitions, snapshot, plan);
+    SimulationArtifacts simulated = new SimulationArtifacts(definitions, snapshot, plan);
     return new CorpusJson(new BundleNames(definitions))
         .line(test, simulated, plan, assumptions, failing);
   }
 
   private String line(
       String test,
-      SimulatedAfter simulated,
+      SimulationArtifacts simulated,
       Plan plan,
       List<String> assumptions,
       List<CannotRun> failing) {
@@ -80,7 +80,7 @@ public final class CorpusJson {
     return JsonLine.write(object("test", test, "error", message));
   }
 
-  private Map<String, Object> multiset(Plan plan, SimulatedAfter simulated) {
+  private Map<String, Object> multiset(Plan plan, SimulationArtifacts simulated) {
     Map<String, List<Object>> active = new TreeMap<>();
     Map<String, Integer> stopped = new TreeMap<>();
     for (Placement p : plan.placement()) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the precedence of conflicting settings. */
 class CibReaderTest {
   @Test
-  void whatHasTheNameOfAnotherIsRefusedWithBothPlaces() {
+  void duplicateNameIsRefusedWithBothPositions() {
     String cib =
         """
         <cib><configuration><resources>
@@ -38,7 +38,7 @@ class CibReaderTest {
   }
 
   @Test
-  void ofDefaultsForOperationsTheLastSetCounts() {
+  void lastSetOfOperationDefaultsWins() {
     Cib cib =
         read(
             """
@@ -52,7 +52,7 @@ class CibReaderTest {
   }
 
   @Test
-  void ofTheSetsOfAnOperationTheFirstCounts() {
+  void firstSetOfAnOperationWins() {
     Cib cib =
         read(
             """

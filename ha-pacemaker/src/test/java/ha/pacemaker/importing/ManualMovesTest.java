@@ -31,7 +31,7 @@ class ManualMovesTest {
       """;
 
   @Test
-  void whatStillHoldsIsKeptAndTold() {
+  void activeMoveIsKeptAndReported() {
     Imported imported = imported("2026-02-28T00:00:00Z");
 
     assertThat(imported.definitions().constraints())
@@ -48,7 +48,7 @@ class ManualMovesTest {
   }
 
   @Test
-  void whatHasEndedIsLeftOut() {
+  void expiredMoveIsOmitted() {
     Imported imported = imported("2026-03-01T12:00:00Z");
 
     assertThat(imported.definitions().constraints())

@@ -7,4 +7,4 @@ import ha.model.definition.SourcePosition;
  *
  * @param text its description
  */
-public record Leftover(SourcePosition position, String text) {}
+public record IgnoredPart(SourcePosition position, String text) {}

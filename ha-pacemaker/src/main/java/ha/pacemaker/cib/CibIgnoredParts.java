@@ -12,14 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Finds every element, attribute and value of a CIB that has no effect on what is read. */
-final class CibLeftovers {
-  private final List<Leftover> found = new ArrayList<>();
+final class CibIgnoredParts {
+  private final List<IgnoredPart> found = new ArrayList<>();
   private final Set<ResourceId> resources = new HashSet<>();
   private final CibReferences references = new CibReferences();
   private final Set<String> usedTemplates = new HashSet<>();
   private final CibParts parts;
 
-  private CibLeftovers(Definitions definitions, CibParts parts) {
+  private CibIgnoredParts(Definitions definitions, CibParts parts) {
     this.parts = parts;
     for (ResourceDefinition top : definitions.resources().values()) {
       top.withParts().forEach(resource -> resources.add(resource.id()));
@@ -27,12 +27,12 @@ final class CibLeftovers {
   }
 
   private void leave(XmlElement where, String what) {
-    found.add(new Leftover(where.position(), what));
+    found.add(new IgnoredPart(where.position(), what));
   }
 
-  static List<Leftover> of(XmlElement cib, Definitions definitions) {
-    CibLeftovers leftovers =
-        new CibLeftovers(definitions, CibParts.of(cib, definitions.clusterOptions()));
+  static List<IgnoredPart> of(XmlElement cib, Definitions definitions) {
+    CibIgnoredParts leftovers =
+        new CibIgnoredParts(definitions, CibParts.of(cib, definitions.clusterOptions()));
     cib.all("configuration").forEach(configuration -> configuration.walk(leftovers::index));
     leftovers.children(cib);
     return leftovers.found;

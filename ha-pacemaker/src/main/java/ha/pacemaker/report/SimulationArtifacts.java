@@ -33,7 +33,7 @@ import java.util.Set;
  *       start remains the latest entry.
  * </ul>
  */
-final class SimulatedAfter {
+final class SimulationArtifacts {
   private final Plan plan;
   private final Set<NodeName> endedGuests = new HashSet<>();
   private final Set<ResourceId> demoted = new HashSet<>();
@@ -44,7 +44,7 @@ final class SimulatedAfter {
 
   private record Place(ResourceId resource, NodeName node) {}
 
-  SimulatedAfter(Definitions definitions, Snapshot snapshot, Plan plan) {
+  SimulationArtifacts(Definitions definitions, Snapshot snapshot, Plan plan) {
     this.plan = plan;
     definitions.resources().values().forEach(this::promotable);
     plan.actions().forEach(this::note);
