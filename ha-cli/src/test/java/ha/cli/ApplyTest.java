@@ -98,7 +98,7 @@ class ApplyTest extends CommandTest {
   }
 
   @Test
-  void whatInterruptsNeedsAYes() throws IOException {
+  void interruptingChangeNeedsConfirmation() throws IOException {
     answer(DIFF, RESTART);
 
     assertThat(run().hactl("apply", file()).code()).isEqualTo(ExitCode.REFUSED);
@@ -106,7 +106,7 @@ class ApplyTest extends CommandTest {
   }
 
   @Test
-  void whatANodeLacksNeedsAYes() throws IOException {
+  void missingPrerequisiteNeedsConfirmation() throws IOException {
     answer(DIFF, PlanSummary.EMPTY.with(List.of("'web' cannot run on bob: no such user")));
 
     assertThat(run().hactl("apply", file()).code()).isEqualTo(ExitCode.REFUSED);
@@ -147,7 +147,7 @@ class ApplyTest extends CommandTest {
   }
 
   @Test
-  void whatHarmsNothingNeedsNone() throws IOException {
+  void harmlessChangeNeedsNoConfirmation() throws IOException {
     answer(DIFF, PlanSummary.EMPTY);
 
     Run run = run().hactl("apply", file());
@@ -220,7 +220,7 @@ class ApplyTest extends CommandTest {
 
   /** Expects one sentence with the cause, one suggested command, and a failing exit code. */
   @Test
-  void whatWasChangedHasToRun() throws IOException {
+  void changedResourceMustRun() throws IOException {
     answer(DIFF, PlanSummary.EMPTY);
     ClusterStatus before = Samples.healthy();
     ResourceStatus mail = mailThatRunsNowhere();

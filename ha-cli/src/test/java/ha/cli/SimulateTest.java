@@ -133,7 +133,7 @@ class SimulateTest {
   }
 
   @Test
-  void whatIsNotKnownIsAssumedAndCanBeSaidOtherwise() throws IOException {
+  void unknownStateIsAssumedAndCanBeOverridden() throws IOException {
     String file =
         Files.writeString(
                 directory.resolve("unknown.yaml"),
@@ -199,7 +199,7 @@ class SimulateTest {
   }
 
   @Test
-  void whatCannotBeIsRefusedWithAHint() throws IOException {
+  void invalidArgumentIsRefusedWithAHint() throws IOException {
     assertThat(simulate("-f", yaml(), "--standby", "alic").err()).contains("perhaps alice");
     assertThat(simulate("-f", yaml(), "--fail", "wbe:monitor@bob=1").err()).contains("perhaps web");
     assertThat(simulate("-f", yaml(), "--fail", "web:montor@bob=1").err())

@@ -28,13 +28,13 @@ final class DotText {
     SortedMap<NodeName, List<Integer>> byNode = new TreeMap<>();
     for (int i = 0; i < graph.actions().size(); i++) {
       int index = i;
-      ActionWords.node(graph.actions().get(i))
+      ActionDescriptions.node(graph.actions().get(i))
           .ifPresent(node -> byNode.computeIfAbsent(node, n -> new ArrayList<>()).add(index));
     }
     graph
         .circles()
         .forEach(a ->
-            out.append("  // in an ordering cycle: ").append(ActionWords.what(a)).append("\n"));
+            out.append("  // in an ordering cycle: ").append(ActionDescriptions.what(a)).append("\n"));
     byNode.forEach(this::frame);
     for (int i = 0; i < graph.actions().size(); i++) {
       for (int before : graph.before(i)) {
@@ -52,7 +52,7 @@ final class DotText {
       out.append("    a")
           .append(index)
           .append(" [label=")
-          .append(quoted(ActionWords.what(action)))
+          .append(quoted(ActionDescriptions.what(action)))
           .append(", tooltip=")
           .append(quoted(action.reason().text()))
           .append(action instanceof PlannedAction.Fence ? ", color=red" : "")

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 record PlanStep(int number, String node, String what, String after, PlannedAction action) {
   /** How many actions are not shown as steps. */
   static int hidden(Plan plan, boolean everything) {
-    return everything ? 0 : (int) plan.actions().stream().filter(ActionWords::isWatching).count();
+    return everything ? 0 : (int) plan.actions().stream().filter(ActionDescriptions::isWatching).count();
   }
 
   /** The steps in topological order. */
@@ -34,11 +34,11 @@ record PlanStep(int number, String node, String what, String after, PlannedActio
     int count = 0;
     for (int i = 0; i < size; i++) {
       PlannedAction action = graph.actions().get(i);
-      if (!everything && ActionWords.isWatching(action)) {
+      if (!everything && ActionDescriptions.isWatching(action)) {
         continue;
       }
       Integer joined = null;
-      if (!everything && action instanceof PlannedAction.Operation op && ActionWords.isProbe(op)) {
+      if (!everything && action instanceof PlannedAction.Operation op && ActionDescriptions.isProbe(op)) {
         joined = groups.putIfAbsent(new ProbeGroup(op.node(), graph.before(i)), count + 1);
       }
       numbers[i] = joined == null ? ++count : joined;
@@ -56,7 +56,7 @@ record PlanStep(int number, String node, String what, String after, PlannedActio
       String what =
           sizes[number] > 1
               ? "probe the resources (" + sizes[number] + " probes)"
-              : ActionWords.what(action);
+              : ActionDescriptions.what(action);
       String after = words(union.of(graph.before(first), standsFor));
       steps.add(new PlanStep(number, node(action), what, after, action));
     }
@@ -87,7 +87,7 @@ record PlanStep(int number, String node, String what, String after, PlannedActio
   }
 
   private static String node(PlannedAction action) {
-    return ActionWords.node(action).map(NodeName::value).orElse("");
+    return ActionDescriptions.node(action).map(NodeName::value).orElse("");
   }
 
   /** For each action the step that it is part of, or those that it waits for if it is not shown. */

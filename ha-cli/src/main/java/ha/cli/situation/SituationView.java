@@ -106,10 +106,10 @@ record SituationView(SimulatedPlan situation, boolean everything) {
 
   private static void circles(Page page, PlanGraph graph) {
     for (PlannedAction action : graph.circles()) {
-      String where = ActionWords.node(action).map(node -> " on " + node).orElse("");
+      String where = ActionDescriptions.node(action).map(node -> " on " + node).orElse("");
       String text =
           "the plan has an ordering cycle at '"
-              + ActionWords.what(action)
+              + ActionDescriptions.what(action)
               + where
               + "'; this is a bug in the policy engine";
       page.add(Line.of(Tone.BAD, "  ✖ "), text);

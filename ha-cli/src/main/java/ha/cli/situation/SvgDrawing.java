@@ -34,7 +34,7 @@ final class SvgDrawing {
     this.graph = graph;
     this.layout = new GraphLayout(graph);
     TreeSet<NodeName> names = new TreeSet<>();
-    graph.actions().forEach(action -> ActionWords.node(action).ifPresent(names::add));
+    graph.actions().forEach(action -> ActionDescriptions.node(action).ifPresent(names::add));
     this.nodes = List.copyOf(names);
     this.width = new double[Math.max(1, layout.columns())];
     for (int i = 0; i < graph.actions().size(); i++) {
@@ -122,16 +122,16 @@ final class SvgDrawing {
   }
 
   private String label(int index) {
-    return ActionWords.what(graph.actions().get(index));
+    return ActionDescriptions.what(graph.actions().get(index));
   }
 
   private void box(int index) {
     PlannedAction action = graph.actions().get(index);
     double x = left[layout.column(index)];
     double y = middle(index) - BOX / 2.0;
-    String fill = ActionWords.node(action).map(this::colour).orElse("#ffffff");
+    String fill = ActionDescriptions.node(action).map(this::colour).orElse("#ffffff");
     boolean fence = action instanceof PlannedAction.Fence;
-    String node = ActionWords.node(action).map(n -> " on " + n).orElse("");
+    String node = ActionDescriptions.node(action).map(n -> " on " + n).orElse("");
     line(
         "<g><title>{}</title><rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"6\""
             + " fill=\"{}\" stroke=\"{}\" stroke-width=\"{}\"/>"

@@ -6,8 +6,8 @@ import ha.model.plan.PlannedAction;
 import java.util.Optional;
 
 /** Describes planned actions. */
-final class ActionWords {
-  private ActionWords() {}
+final class ActionDescriptions {
+  private ActionDescriptions() {}
 
   /** {@code start web}, without the node. */
   static String what(PlannedAction action) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Commands that change something. */
-class OrdersTest extends CommandTest {
+class RequestCommandsTest extends CommandTest {
   private static final ResourceId WEB = new ResourceId("web");
   private static final PlanSummary INTERRUPTS =
       new PlanSummary(
@@ -67,7 +67,7 @@ class OrdersTest extends CommandTest {
   }
 
   @Test
-  void whatDidNotArriveIsAFailure() {
+  void moveThatDidNotArriveIsAFailure() {
     Run run = run().hactl("migrate", "web", "--to", "bob");
 
     assertThat(run.out()).contains("✖ web was not moved to bob; web runs on alice");
@@ -110,7 +110,7 @@ class OrdersTest extends CommandTest {
   }
 
   @Test
-  void whatWasLeftRunningIsNotStopped() {
+  void resourceLeftRunningIsNotReportedAsStopped() {
     Run run = run().hactl("stop", "web", "--yes");
 
     assertThat(run.out()).contains("✖ web runs on alice");
@@ -340,7 +340,7 @@ class OrdersTest extends CommandTest {
   }
 
   @Test
-  void whatWasNotFencedIsNotCalledOff() {
+  void unfencedNodeIsNotReportedAsOff() {
     Run run = run().hactl("fence", "now", "alice", "--yes", "--reason", "smoke");
 
     assertThat(run.out()).contains("✖ alice was not fenced and may still be running");

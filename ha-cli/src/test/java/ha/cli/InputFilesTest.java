@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Input files that are compressed, come from a pipe, or belong to another command. */
-class GivenFilesTest {
+class InputFilesTest {
   private static final String CIB =
       """
       <cib have-quorum="1"><configuration>
@@ -49,7 +49,7 @@ class GivenFilesTest {
   }
 
   @Test
-  void whatCannotBeUnpackedSaysWhy() throws Exception {
+  void decompressionErrorIsExplained() throws Exception {
     String packed = packed("bzip2", "bz2");
     Path half = directory.resolve("half.bz2");
     Files.write(half, Arrays.copyOf(Files.readAllBytes(Path.of(packed)), 80));
@@ -107,7 +107,7 @@ class GivenFilesTest {
         "vm: 100\\n state started             | Proxmox",
         "vrrp_instance VI_1 {                 | hactl import keepalived -"
       })
-  void whatIsForAnotherCommandNamesIt(String text, String command) {
+  void fileForAnotherCommandNamesThatCommand(String text, String command) {
     Run run = new Run.How(directory).typing(text.replace("\\n", "\n")).hactl("check", "-");
 
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);
