@@ -44,7 +44,7 @@ public final class ApiClient {
     return call(endpoint, request, Duration.ZERO);
   }
 
-  /** As {@link #call(Endpoint, Record)}, with a deadline later by {@code grace}. */
+  /** Like {@link #call(Endpoint, Record)}, but extends the deadline by {@code grace}. */
   public <Q extends Record, A> Reply<A> call(Endpoint<Q, A> endpoint, Q request, Duration grace) {
     try {
       HttpAnswer answer =

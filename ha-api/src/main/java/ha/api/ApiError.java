@@ -78,7 +78,7 @@ public record ApiError(
     return new ApiError(kind, message, "", "", Fix.text(all), Optional.of(code.code()), all);
   }
 
-  /** The same error with its place and what was expected there; either may be empty. */
+  /** Returns a copy with the error's location and the expected value. Either may be empty. */
   public ApiError at(String place, String valid) {
     return new ApiError(kind, message, place, valid, remedy, code, fixes);
   }

@@ -31,7 +31,7 @@ public record FailoverReadiness(Survival verdict, List<PredictedLoss> losses, St
   }
 
   /**
-   * What the loss of one node would mean.
+   * The predicted consequences of losing one node.
    *
    * @param affected the resources that would stay down, or for which that is unknown
    * @param expendable resources that would stay down by design: they have a negative priority, or

@@ -137,7 +137,7 @@ public final class OpenApi {
     return operation;
   }
 
-  /** As in {@code postJobsStart}. */
+  /** Builds an operation ID such as {@code postJobsStart}. */
   private static String operationId(DescribedRoute route) {
     return route.method().toLowerCase(Locale.ROOT)
         + Pattern.compile("[/-](.)")

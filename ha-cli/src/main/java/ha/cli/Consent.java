@@ -29,7 +29,7 @@ public record Consent(Context context, boolean given) {
     ask(page -> consequences.forEach(c -> page.add(Line.WARNING, c)), question);
   }
 
-  /** As {@link #ask(List, String)}, with more to show. */
+  /** Like {@link #ask(List, String)}, but the caller prints the consequences. */
   public void ask(Consumer<Page> consequences, String question) {
     if (given) {
       return;

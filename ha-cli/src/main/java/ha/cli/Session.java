@@ -73,12 +73,12 @@ public final class Session {
         Fix.hactl("upgrade"));
   }
 
-  /** As {@link #ask(Endpoint, Record)}, without parameters. */
+  /** Like {@link #ask(Endpoint, Record)}, but without parameters. */
   public <A> A ask(Endpoint<Queries.All, A> endpoint) {
     return ask(endpoint, new Queries.All());
   }
 
-  /** As {@link #attempt(Endpoint, Record)}, without parameters. */
+  /** Like {@link #attempt(Endpoint, Record)}, but without parameters. */
   public <A> Reply<A> attempt(Endpoint<Queries.All, A> endpoint) {
     return attempt(endpoint, new Queries.All());
   }
@@ -88,7 +88,7 @@ public final class Session {
     return client.call(endpoint, request);
   }
 
-  /** As {@link #attempt(Endpoint, Record)}, with the timeout extended by {@code grace}. */
+  /** Like {@link #attempt(Endpoint, Record)}, but extends the timeout by {@code grace}. */
   public <Q extends Record, A> Reply<A> attempt(
       Endpoint<Q, A> endpoint, Q request, Duration grace) {
     return client.call(endpoint, request, grace);

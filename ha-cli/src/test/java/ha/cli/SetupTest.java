@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code hactl init} and {@code hactl join} beside a daemon that runs. */
+/** Tests {@code hactl init} and {@code hactl join} on a host whose daemon is running. */
 class SetupTest extends CommandTest {
   @Test
   void aMistypedCodeIsReportedBeforeTheHostIsChecked() {

@@ -75,7 +75,7 @@ final class Browser implements AutoCloseable {
 
   // ---- user actions --------------------------------------------------------------------------
 
-  /** As in a new tab. */
+  /** Opens the link as if in a new tab. */
   void open(String link) {
     driver.get("about:blank");
     driver.get(link);

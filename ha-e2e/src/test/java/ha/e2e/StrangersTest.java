@@ -90,7 +90,7 @@ class StrangersTest {
     assertThat(cluster.starts()).isEqualTo(starts);
   }
 
-  /** One node leaves, so that a stranger can take its addresses. */
+  /** One node leaves, so that an unauthorized process can use its addresses. */
   private static String without(TestCluster cluster) {
     assertThat(cluster.node(ABSENT).stopDaemon().join()).isEqualTo(TestNode.ASKED_TO_END);
     return standings(cluster.await("alice", "all is done", ClusterStatus::settled));
@@ -106,7 +106,7 @@ class StrangersTest {
     cluster.awaitWhole();
   }
 
-  /** The leader, term, node states and incarnations, which a stranger must not change. */
+  /** The leader, term, node states and incarnations, which an unauthorized process must not change. */
   private static String standings(ClusterStatus status) {
     StringBuilder text = new StringBuilder();
     text.append(status.leader()).append(' ').append(status.term());

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 final class MergedRequests {
   private final Set<Long> all = new TreeSet<>();
 
-  /** Requests that were withdrawn too late, or as the last one. They still receive the outcome. */
+  /** Withdrawn requests that still receive the outcome, because they were withdrawn too late or no other request remained. */
   private final Set<Long> withdrawn = new TreeSet<>();
 
   private final MonoTime began;

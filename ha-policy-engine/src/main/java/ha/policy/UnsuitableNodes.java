@@ -64,7 +64,7 @@ final class UnsuitableNodes {
     return lost.keySet();
   }
 
-  /** Nodes to which an operator moves a resource that the bans would keep away. */
+  /** The target nodes of operator moves that the bans would prevent. */
   private static Set<NodeName> missedMoveTargets(Plan plain, Plan avoiding) {
     Set<NodeName> missed = new TreeSet<>();
     for (Decision wanted : plain.decisions()) {

@@ -22,6 +22,6 @@ public interface Dialogue {
   /** Asks for a line; empty where only Enter was pressed. */
   String ask(String question);
 
-  /** As {@link #ask}, without showing what is typed. */
+  /** Like {@link #ask}, but does not echo the input. */
   String askHidden(String question);
 }

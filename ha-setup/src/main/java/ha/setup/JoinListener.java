@@ -81,7 +81,7 @@ public final class JoinListener implements AutoCloseable {
     return open(addresses, port, life, AUTHENTICATION_TIMEOUT);
   }
 
-  /** As {@link #open(List, int, Duration)}, with another time to present the secret. */
+  /** Like {@link #open(List, int, Duration)}, but with a custom timeout for presenting the secret. */
   static JoinListener open(List<InetAddress> addresses, int port, Duration life, Duration timeout)
       throws IOException {
     ServerCertificate certificate = ServerCertificate.create("hactl init", Duration.ofDays(2));

@@ -22,8 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs configured commands for start, stop and monitor. They may be on a file system that is
- * mounted only on the active node. If they are missing, the resource is considered stopped, unless
+ * Runs configured commands for start, stop and monitor. The programs may be on a file system that is mounted only on the active node. If a program is missing, the resource is considered stopped, unless
  * it was started or found running on this node.
  */
 public final class ExecAgent implements ResourceAgent {

@@ -211,7 +211,7 @@ class DrbdAgentTest extends AgentContract {
     assertThat(perform(Operation.MONITOR)).satisfies(r -> assertDegraded(r, true));
   }
 
-  /** As after {@code hactl standby} of the node that had it promoted (found in the lab). */
+  /** Reproduces the state after {@code hactl standby} of the Primary's node. */
   @Test
   void promotedWithoutAMemberThatHasStoppedItsReplicaOnceThatIsOnRecordAsBehind() throws Exception {
     perform(Operation.START);

@@ -222,7 +222,7 @@ final class DrbdDouble implements Commands {
     if (!version84) {
       return said(FAILED, "r0: " + failed + "Command 'drbdsetup " + command + " r0'" + exit);
     }
-    // As recorded: 8.4 names the device for a device command, and has its own tools.
+    // Matches the recorded output: DRBD 8.4 names the device, and runs drbdsetup-84.
     return said(
         FAILED,
         command.equals("down")

@@ -294,7 +294,7 @@ final class ExecutorTest extends ExecutorFixture {
         .isFalse();
   }
 
-  /** Otherwise, the monitor would mistake the started resource for a manually started one. */
+  /** A start cancels the monitor for the stopped role, which would otherwise report the resource as started manually. */
   @Test
   void monitorOfWhatIsStoppedEndsWithItsStart() {
     agent.on("monitor a", call -> AgentResult.NOT_RUNNING);

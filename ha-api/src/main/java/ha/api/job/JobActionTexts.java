@@ -18,7 +18,7 @@ public record JobActionTexts(List<ActionText> actions) {
    */
   public record ActionText(JobAction action, String text, boolean onOneNode) {}
 
-  /** Those of this version. */
+  /** The texts of all job actions that this version knows. */
   public static JobActionTexts all() {
     return new JobActionTexts(
         Stream.of(JobAction.values())

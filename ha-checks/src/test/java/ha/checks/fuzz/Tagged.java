@@ -3,7 +3,7 @@ package ha.checks.fuzz;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Inputs whose first byte selects what the remaining bytes are. */
+/** Builds fuzz inputs whose first byte selects the format of the remaining bytes. */
 public final class Tagged {
   private Tagged() {}
 

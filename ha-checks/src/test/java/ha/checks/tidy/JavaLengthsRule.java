@@ -63,7 +63,7 @@ final class JavaLengthsRule implements Rule {
     return found.stream();
   }
 
-  /** Collects what is too long in one file. */
+  /** Collects the overlong methods of one file. */
   private static final class LongMethods extends TreeScanner<@Nullable Void, @Nullable Void> {
     private final ProjectFile file;
     private final CompilationUnitTree unit;

@@ -29,17 +29,16 @@ record WordRules(Pattern word, String advice, List<Pattern> exceptions) implemen
           Pattern.compile("mast" + "er|sla" + "ve|ston" + "ith", Pattern.CASE_INSENSITIVE),
           "say promoted/unpromoted, leader or fence (docs/concepts/glossary.md)",
           List.of(
-              // These map the words to our terms.
+              // Files that map the forbidden words to our terms.
               Pattern.compile("docs/concepts/glossary\\.md"),
               Pattern.compile("docs/development/contributing\\.md"),
-              // These cover the files of Pacemaker, Heartbeat and keepalived, and their users'
-              // terms.
+              // Files about Pacemaker, Heartbeat and keepalived, which need the terms of those products.
               Pattern.compile(".*/(cib|pacemaker|importing|corpus)/.*"),
               Pattern.compile("docs/(guides/migrate-from-pacemaker|tutorials/xen-on-drbd)\\.md"),
               Pattern.compile("docs/reference/(pcs-and-crm|scheduler-differences)\\.md"),
               Pattern.compile(".*/(Cib|Pacemaker)\\w*\\.java"),
               Pattern.compile("lab/make-cib|lab/(peer|vm/stack)/pacemaker\\.py"),
-              // What ip(8) calls the bridge of a link.
+              // Files that use the word of ip(8) for the bridge of an interface.
               Pattern.compile("lab/(nslab/network|vm/stack/wire_bridges)\\.py"),
               Pattern.compile(".*/FenceSuccessor\\.java"),
               // The name of a mount propagation type in unshare(1).
@@ -57,7 +56,7 @@ record WordRules(Pattern word, String advice, List<Pattern> exceptions) implemen
               Pattern.compile("ha-policy-engine/src/test/scenarios/.*"),
               Pattern.compile(
                   "ha-(policy-engine|model)/.*/(PromotionScore|DefinedResources)\\.java"),
-              // These use the metric names of ha_cluster_exporter.
+              // Files that use the metric names of ha_cluster_exporter.
               Pattern.compile("ha-api/.*/metrics/.*"),
               // Names that Pacemaker gives to parts of bundles, and to options of fence devices.
               Pattern.compile("ha-policy-engine/.*/(BundleParts|ParameterComparison)\\.java"),
@@ -65,7 +64,7 @@ record WordRules(Pattern word, String advice, List<Pattern> exceptions) implemen
               // An OCF agent has a parameter with such a name.
               Pattern.compile("config-examples/postgresql-pair\\.yaml|.*/Databases\\.java"),
               Pattern.compile("ha-e2e/.*/Databases\\.java"),
-              // These call programs that use them: OCF agents, fence agents, drbdsetup,
+              // Files that call programs which use the words: OCF agents, fence agents, drbdsetup,
               // crm_attribute.
               Pattern.compile(".*/(ocf|drbd|bridge)/.*"),
               // Configure DRBD and bridges of Linux.

@@ -38,7 +38,7 @@ public record ProblemsView(ClusterStatus status, Supplier<ZoneId> zone) {
     quorum.waiting().ifPresent(waiting -> waiting(page, waiting));
   }
 
-  /** Puts what is missing for quorum on {@code page}, below its reason. */
+  /** Prints the requirements for quorum below the reason for its loss. */
   public void waiting(Page page, Waiting waiting) {
     String names = Phrases.list(waiting.nodes());
     String age = Times.rough(Duration.between(waiting.since(), status.at()));

@@ -53,7 +53,7 @@ public final class Times {
     return past.toMillis() < 1000 ? "just now" : rough(past) + " ago";
   }
 
-  /** {@code in 12 s (14:03:10)}; {@code now} for what is due. */
+  /** Formats a future time as {@code in 12 s (14:03:10)}, or as {@code now} if it is due. */
   public static String ahead(Instant then, Instant now, ZoneId zone) {
     Duration left = Duration.between(now, then);
     if (left.toMillis() < 1000) {

@@ -12,8 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds the problems that belong to open alerts of older versions. Those alerts have no code, and
- * their key is a part of a text that has changed since.
+ * Finds the problems that belong to open alerts of older versions. Those alerts have no code, and their key is an excerpt of the old message text.
  */
 final class LegacyAlerts {
   private LegacyAlerts() {}

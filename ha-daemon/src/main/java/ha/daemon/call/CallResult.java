@@ -106,7 +106,7 @@ public sealed interface CallResult {
     }
   }
 
-  /** The effects of a request without a leader. They apply only if there is still none. */
+  /** The effects of a request without a leader. They are executed only if the node still has no leader. */
   record Leaderless(List<ApiEffect> effects, String text) implements CallResult {
     public Leaderless {
       effects = List.copyOf(effects);

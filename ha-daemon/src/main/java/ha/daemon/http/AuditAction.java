@@ -112,7 +112,7 @@ record AuditAction(String what, String reason, Effect effect) {
     return "";
   }
 
-  /** As in {@code StandbyOrder node=bob on=true}. */
+  /** Formats a request as in {@code StandbyOrder node=bob on=true}. */
   private static String words(Object order) {
     StringBuilder words = new StringBuilder(order.getClass().getSimpleName());
     Map<?, ?> components = Json.read(Json.bytes(order), Map.class);

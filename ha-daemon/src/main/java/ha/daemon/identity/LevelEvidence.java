@@ -76,7 +76,7 @@ public record LevelEvidence(
     return trust.compareTo(Trust.SEEN_ON) < 0 || has(Kind.READS_OFF);
   }
 
-  /** As the API reports it. */
+  /** Converts the evidence to the form that the API reports. */
   public FenceIdentity identity() {
     Proof proven = trust == Trust.GUID ? Proof.GUID : Proof.REAL_FENCE;
     return new FenceIdentity(hasProof() ? proven : Proof.UNPROVEN, latency, measured);

@@ -163,7 +163,7 @@ final class FencePeerHandlerTest {
     return builder.redirectErrorStream(true).redirectOutput(said().toFile()).start();
   }
 
-  /** As dlm_controld runs it, with a Corosync that knows two nodes. */
+  /** Starts the handler as dlm_controld does, with a fake Corosync that has two nodes. */
   private Process beginForLocks(String lost) throws IOException {
     Path programs = only("curl");
     ProgramFiles.write(

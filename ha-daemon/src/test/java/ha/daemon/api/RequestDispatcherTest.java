@@ -199,7 +199,7 @@ final class RequestDispatcherTest extends HandlerScene {
         .containsExactly("the node was fenced and has not rejoined");
   }
 
-  /** The first answer of an explanation, based on the plan for the current state. */
+  /** Computes a plan for the current state, explains {@code name}, and returns the first answer. */
   private Answer explained(String name) {
     LeaderView leading = leading().leading().orElseThrow();
     var inputs = PlanInputs.of(inForce.orElseThrow(), record, leading, AT);

@@ -64,7 +64,7 @@ final class AccessTest {
           + " node-alerts/share node-alerts/relay jobs/submit jobs/report node-storage"
           + " backups/setup node-backup-credentials console/enable tokens/create";
 
-  /** These name unknown nodes and resources, so none is executed. */
+  /** Requests for unknown nodes and resources, so that none is executed. */
   private static final List<Order> ORDERS = orders(new NodeName("zoe"), new ResourceId("none"));
 
   enum Way {

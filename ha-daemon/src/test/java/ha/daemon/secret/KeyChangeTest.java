@@ -67,7 +67,7 @@ class KeyChangeTest {
   private final Map<NodeName, Node> nodes = new TreeMap<>();
   private String old = "";
 
-  /** One daemon, which begins with what is on its disk. */
+  /** One daemon, which loads its keys from its disk. */
   private final class Node {
     private final KeyStore store;
     private KeyRing ring;

@@ -42,7 +42,9 @@ final class PathState {
   private int lostPercent;
   private int lostBefore;
 
-  /** {@code whole} is the maximum packet size for a peer that supports fragments. */
+  /** Creates the state of one path.
+   *
+   * @param whole the maximum packet size, if the peer supports fragments */
   PathState(int whole, long nowNanos) {
     size = new PathMtu(whole, nowNanos);
     arrivedNanos = nowNanos - GRACE_NANOS;

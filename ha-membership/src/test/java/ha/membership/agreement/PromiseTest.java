@@ -283,7 +283,7 @@ final class PromiseTest {
     assertThat(effects.stream().filter(AgreementEffect.Persist.class::isInstance)).isEmpty();
   }
 
-  /** They may have been acknowledged, and the leader may die before it sends them again. */
+  /** The entries may have been acknowledged, and the leader may crash before it resends them. */
   @Test
   void entriesAfterAKnownSnapshotAreKept() {
     List<LogEntry> entries = new ArrayList<>();

@@ -74,13 +74,13 @@ final class World {
   /** Each host's first daemon is an old one, every later one is new. */
   boolean upgrading;
 
-  /** Broken: of two nodes that lost each other both fence at once. */
+  /** Injected bug: two nodes that lose contact fence each other without a delay. */
   boolean fencesAtOnce;
 
-  /** Broken: a fence counts as done when it is asked for. */
+  /** Injected bug: a fence counts as confirmed as soon as it is requested. */
   boolean fencesUnread;
 
-  /** Broken: each node counts no vote but its own. */
+  /** Injected bug: each node counts only its own vote. */
   boolean countsItself;
 
   /** Broken: promises omit the log position. */

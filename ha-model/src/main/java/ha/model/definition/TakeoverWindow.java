@@ -53,7 +53,7 @@ public final class TakeoverWindow {
     if (!definitions.cluster().lastMan()) {
       return Optional.of("'last-man-standing' is false");
     }
-    // These fences succeed without the BMC, but possibly only after the window.
+    // A fallback fence succeeds without the BMC, but possibly only after the window.
     boolean fallback =
         nodes.stream().anyMatch(node -> levels(definitions, node) > 1)
             || definitions.fenceDevices().values().stream()

@@ -112,7 +112,7 @@ final class RecordUpdate {
           LedgerEntry.ConsoleChanged _,
           LedgerEntry.Noted _,
           LedgerEntry.ServicesChanged _ -> {
-        // These change only the parts that result() computes.
+        // These entries change only the fields that result() computes.
       }
     }
     return result(at, entry);

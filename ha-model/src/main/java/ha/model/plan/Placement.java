@@ -5,5 +5,5 @@ import ha.model.ResourceId;
 import ha.model.Role;
 import java.util.Optional;
 
-/** Where an instance is to be; no node when {@code role} is STOPPED. */
+/** The planned node and role of an instance. The node is absent if {@code role} is STOPPED. */
 public record Placement(ResourceId resource, ResourceId base, Optional<NodeName> node, Role role) {}

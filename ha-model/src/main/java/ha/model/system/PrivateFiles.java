@@ -51,7 +51,7 @@ public final class PrivateFiles {
     Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /** As {@link #replace(Path, byte[])}; when this returns, a loss of power does not undo it. */
+  /** Like {@link #replace(Path, byte[])}, but the change is durable when this method returns. */
   public static void replaceForGood(Path file, byte[] content) throws IOException {
     replace(file, content);
     syncDirectory(file);

@@ -32,7 +32,7 @@ public final class TextFile {
     return read(Files.readAllBytes(file));
   }
 
-  /** As {@link #read(Path)}, of a file's bytes. */
+  /** Like {@link #read(Path)}, but for content that is already in memory. */
   public static String read(byte[] bytes) throws NotText {
     CharsetDecoder decoder = charset(bytes).newDecoder(); // It reports what is malformed.
     ByteBuffer in = ByteBuffer.wrap(bytes);
@@ -56,7 +56,7 @@ public final class TextFile {
     return readAny(Files.readAllBytes(file));
   }
 
-  /** As {@link #readAny(Path)}, of a file's bytes. */
+  /** Like {@link #readAny(Path)}, but for content that is already in memory. */
   public static String readAny(byte[] bytes) {
     return plain(new String(bytes, charset(bytes)));
   }

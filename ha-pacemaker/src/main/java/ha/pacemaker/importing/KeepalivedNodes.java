@@ -156,7 +156,7 @@ final class KeepalivedNodes {
     return Map.of(views.firstEntry().getKey(), here);
   }
 
-  /** The conditions name the nodes. Of two nodes, each one's peer is the other one. */
+  /** Takes the node names from the file's host conditions. With two nodes, each node's peer address belongs to the other node. */
   private Map<String, String> severalHosts() {
     List<String> hosts = List.copyOf(views.keySet());
     List<List<Network>> networks = views.values().stream().map(this::networks).toList();

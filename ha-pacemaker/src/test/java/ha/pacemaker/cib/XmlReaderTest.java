@@ -195,7 +195,7 @@ class XmlReaderTest {
       boolean text =
           reader.getEventType() == XMLStreamConstants.CHARACTERS
               || reader.getEventType() == XMLStreamConstants.SPACE;
-      // Where a thing ends, which is where the next begins; of text, one further.
+      // The parser reports where the previous event ends. After text, it is one column ahead.
       int line = reader.getLocation().getLineNumber();
       int column = Math.max(1, reader.getLocation().getColumnNumber() - (text ? 1 : 0));
       switch (reader.next()) {

@@ -42,7 +42,7 @@ public final class Action {
   /** True if nothing is executed, because another action implies this one or it is a milestone. */
   public boolean pseudo;
 
-  /** Part of the plan even though nothing requires it, such as a start already under way. */
+  /** Part of the plan even though nothing requires it, such as a start that is already running. */
   public boolean always;
 
   /** Never part of the plan. */

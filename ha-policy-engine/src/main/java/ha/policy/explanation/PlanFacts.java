@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 
 /** Looks up parts of a plan and its inputs by name. */
 final class PlanFacts {
-  /** The ID prefix of attribute sets that overrides add. The option name follows it. */
+  /** An override adds an attribute set whose ID is this prefix followed by the option name. */
   static final String ORDERED = "override-";
 
   final Definitions definitions;

@@ -50,7 +50,7 @@ final class CronWindowTest {
     assertThat(CronWindow.open(SUNDAYS_AT_TWO, now.toInstant())).isEqualTo(open);
   }
 
-  /** On 25 October 2026 they go from 3 back to 2. */
+  /** On 25 October 2026, the clocks are set back from 03:00 to 02:00. */
   @ParameterizedTest
   @CsvSource({
     "2026-10-25T02:29:59+02:00, false",

@@ -164,7 +164,7 @@ final class RestorePlan {
               stateDirectory().map(state -> state.resolve(RestoredStorage.FILE)).stream())
           .flatMap(paths -> paths);
     }
-    // These names in a new directory replace nothing, and no other program reads them.
+    // In a new directory, the standard files replace nothing, and no other program reads them.
     return Files.notExists(directory, LinkOption.NOFOLLOW_LINKS)
         ? STANDARD_NAMES.stream().map(directory::resolve)
         : Stream.empty();

@@ -239,7 +239,7 @@ final class ApplyRunner {
         .toList();
   }
 
-  /** Those that get another agent, other parameters or options; no plan tells if they stay down. */
+  /** The resources whose agent, parameters or options change. The plan does not predict whether they will run afterward. */
   private List<ResourceId> redefinedBy(DefinitionsFile file) {
     return YamlReader.definitionsIn(file.label(), file.text()).stream()
         .flatMap(next -> {

@@ -97,7 +97,7 @@ public final class DrbdFencePeerCommand implements Callable<Integer> {
         Thread.sleep(POLL);
       }
       if (device.isPresent() && drbdadm.isConnected(device.get(), peer)) {
-        // Another request could fence a peer that has reconnected.
+        // Stop retrying, because the next request could fence the reconnected peer.
         throw new CommandFailure(
             Kind.REFUSED,
             RequestError.FENCE_PEER_REFUSED,

@@ -41,7 +41,7 @@ record FenceChecksView(FenceChecks checks) {
     checks.warnings().forEach(warning -> warning(page, warning));
   }
 
-  /** Prints what a real fence added to the evidence in {@code before}. */
+  /** Prints the evidence that a real fence has produced since the checks {@code before}. */
   void resultOnto(Page page, FenceChecks before) {
     List<Check> measured = measuredSince(before);
     measured.forEach(device -> identity(page, device));

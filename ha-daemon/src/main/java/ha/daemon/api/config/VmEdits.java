@@ -96,7 +96,7 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, L
     return keys;
   }
 
-  /** Adds what the scheduler's plan cannot know, because jobs will do it. */
+  /** Adds the effects of jobs, which the scheduler's plan does not contain. */
   PlanSummary addedTo(PlanSummary plan, Definitions next, ApiView view) {
     List<PlanSummary.Step> steps = new ArrayList<>(plan.steps());
     List<PlanSummary.Downtime> downtime = new ArrayList<>(plan.downtime());
@@ -135,7 +135,7 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, L
     }
   }
 
-  /** These changes would reach the scheduler before any job, and stop the running guest. */
+  /** Refuses changes that would reach the scheduler before any job has run, and would stop the running guest. */
   private static void requireSameVm(ResourceId name, VmSpec spec, ApiView view) throws Refusal {
     VmRecord vm = view.record().vm(name).orElse(null);
     boolean inline =

@@ -65,7 +65,7 @@ public record LinkDiagnosis(SortedMap<NodeName, List<LinkStatus>> links) {
     return obstacle(node).map(ProblemKind::text);
   }
 
-  /** What to do about {@link #obstacle}. */
+  /** The suggested fixes for {@link #obstacle}. */
   public List<Fix> fixes(NodeName node) {
     return obstacle(node).map(ProblemKind::fixes).orElse(List.of());
   }

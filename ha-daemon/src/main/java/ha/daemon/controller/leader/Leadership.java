@@ -261,7 +261,7 @@ public final class Leadership {
           attributes.watchdog(view.record(), from, c.value(), step);
       case Change.AttributeSet c -> {
         attributes.record(view.record(), from, c.attribute(), c.value(), step);
-        // The probe's result follows at once, and must not release a start on that node.
+        // Replan now, so that the next probe result does not allow a start on that node.
         dirty |= CannotRun.isAttribute(c.attribute());
       }
       case Change.AttributeOrdered c when members.containsKey(c.node()) || isKnown(c, view) ->

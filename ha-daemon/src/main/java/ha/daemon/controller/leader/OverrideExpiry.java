@@ -180,8 +180,7 @@ public final class OverrideExpiry {
   }
 
   /**
-   * For a collective resource, some stopped members are enough. They must not stay down because of
-   * a member that may not be stopped.
+   * A group or clone counts as stopped if some of its members are. Otherwise one member that cannot be stopped would keep the others down.
    */
   private static boolean isStopped(ResourceId resource, PreparedPlan plan, ControllerView view) {
     if (EffectiveConfig.inMaintenance(view.definitions(), view.record())) {

@@ -258,7 +258,7 @@ final class ServiceTracker {
     unwritten.add(change);
   }
 
-  /** Where the service ran so far, without nodes that have been fenced or have stopped it since. */
+  /** The nodes on which the service last ran, except those that have since been fenced or have stopped it. */
   private List<NodeName> knownNodes(ResourceId service, ClusterRecord record) {
     List<NodeName> nodes =
         switch (newest.get(service)) {

@@ -35,7 +35,7 @@ public record InterruptedOperation(ResourceId resource, AgentRef agent, String o
         && !stayed;
   }
 
-  /** Whether the record is that of {@link #asFailedProbe}; real probes have a start time. */
+  /** Whether {@link #asFailedProbe} created the record. Unlike a real probe, it has no start time. */
   public static boolean isRecordedBy(OperationRecord record) {
     return record.key().probes()
         && OperationOutcome.of(record).isFailure()

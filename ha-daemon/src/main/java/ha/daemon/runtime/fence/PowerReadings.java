@@ -218,7 +218,7 @@ final class PowerReadings {
     return powerLevel(node, devices).flatMap(l -> identities.store().get(l).objection(l));
   }
 
-  /** Those of a node's levels that may be used to fence it. */
+  /** Selects the fencing levels that are trusted to fence the node. */
   List<List<FenceDevice>> believed(NodeName node, List<List<FenceDevice>> levels) {
     return levels.stream().filter(devices -> objection(node, devices).isEmpty()).toList();
   }

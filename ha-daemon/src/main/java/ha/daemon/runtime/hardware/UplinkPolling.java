@@ -38,7 +38,7 @@ final class UplinkPolling implements AutoCloseable {
   private static final Duration PORT_INTERVAL = Duration.ofMillis(500);
   private static final Duration DEFINITION_INTERVAL = Duration.ofSeconds(1);
 
-  /** Without a change of the cluster state, the definitions are read once in this many rounds. */
+  /** The number of rounds between reads of the VM definitions, unless the cluster state changes. */
   private static final int ROUNDS_PER_READ = 30;
 
   private static final Pattern INTERFACE = Pattern.compile("\\w[\\w.@+-]{0,14}");

@@ -62,7 +62,7 @@ final class ObsoleteFailuresTest {
     one.pass(Duration.ofMinutes(1));
     assertThat(one.on(ALICE)).isEmpty();
 
-    // As hactl config rollback does it.
+    // This is the effect of hactl config rollback.
     apply(one, GOOD);
     assertThat(one.on(ALICE)).contains(WEB);
   }

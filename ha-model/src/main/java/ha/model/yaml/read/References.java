@@ -82,7 +82,7 @@ record References(ReadContext context) {
     return context.each(value, one -> read(one, suffix));
   }
 
-  /** As {@link #all}, where no suffix is allowed. */
+  /** Like {@link #all}, but allows no suffix. */
   List<ResourceId> names(Yaml value) {
     return all(value, Suffix.NONE).stream().map(Target::resource).toList();
   }

@@ -42,7 +42,7 @@ final class SetWriter {
     values(target, key, sets, id, UnaryOperator.identity());
   }
 
-  /** As above, with each value formatted by {@code spelling}. */
+  /** Writes the attribute sets, and formats each value with {@code spelling}. */
   static void values(
       Map<String, Object> target,
       String key,
