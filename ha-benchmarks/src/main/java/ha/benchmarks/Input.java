@@ -70,7 +70,7 @@ public class Input {
     return Objects.requireNonNull(loaded);
   }
 
-  /** The situation read from its bytes. */
+  /** Parses the CIB. */
   Cib parsed() {
     return parsed(situation, loaded().xml());
   }

@@ -326,7 +326,7 @@ class DrbdTest extends CommandTest {
         .isEqualTo(new Order.ReplicaCurrentOrder(new ResourceId("disk"), BOB, "newer"));
   }
 
-  /** The peer may have reconnected already. Otherwise, {@code drbdadm connect} has failed. */
+  /** A failure of {@code drbdadm connect} is ignored only if the peer has already reconnected. */
   @ParameterizedTest
   @CsvSource({"Connected,0", "StandAlone,5", "'',5"})
   void whatDoesNotConnectAgainIsNotResolved(String state, int code) throws Exception {

@@ -54,7 +54,7 @@ class AddedNodeTest {
     assertThat(bus.fenced).isEmpty();
   }
 
-  /** The log does not show whether that node runs resources. */
+  /** At the first start, the log does not show whether a missing node runs resources. */
   @Test
   void nodeMissingAtTheFirstStartIsFenced() {
     Bus bus = cluster(TWO);

@@ -96,8 +96,7 @@ final class Hubs {
   }
 
   /**
-   * The heartbeat interval between nodes that watch each other. A large cluster exceeds the
-   * configured interval if the shortest possible lease allows it.
+   * The heartbeat interval between nodes that watch each other. In a large cluster, it is longer than configured, as far as the shortest possible lease allows.
    */
   Duration interval() {
     return all ? state.settings.heartbeat() : stretched;

@@ -191,7 +191,7 @@ public final class Detection {
     return Duration.between(silence.at(), now).abs().compareTo(age) >= 0;
   }
 
-  /** A gap beyond the maximum loses the node anyway, so adapting would only slow down failovers. */
+  /** After a gap longer than the maximum timeout, the node is declared lost in any case. Raising the timeout would then only slow down failovers. */
   private boolean isAvoidable(Silence silence) {
     return silence.length().compareTo(bounds.most()) < 0;
   }

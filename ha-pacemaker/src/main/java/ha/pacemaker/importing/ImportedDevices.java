@@ -131,7 +131,7 @@ final class ImportedDevices {
     devices.put(id, device(resource, given, served));
   }
 
-  /** Reports the settings of a resource that a fence device does not have. */
+  /** Reports the resource settings that have no equivalent for a fence device. */
   private void unused(
       Primitive resource, String named, Map<String, String> options, Map<String, String> given) {
     resource

@@ -50,7 +50,7 @@ final class LostInstances {
     }
   }
 
-  /** Allows at most {@code most} instances in the state that {@code isSo} tests. */
+  /** Limits the number of instances that match {@code isSo} to {@code most}. */
   private void limit(String operation, int most, List<Resource> copies, Predicate<Resource> isSo) {
     long held = lost.stream().filter(node -> mayHold(node, copies, isSo)).count();
     if (held == 0) {

@@ -19,7 +19,7 @@ import java.util.Set;
 final class ImplicitDependencies {
   private final List<ImpliedDependency> foundations;
 
-  /** For each primitive, the primitives that an order constraint starts directly before it. */
+  /** Maps each primitive to its direct predecessors in ordering constraints. */
   private final Map<ResourceId, Set<ResourceId>> declared = new HashMap<>();
 
   private final Map<ResourceId, List<ResourceId>> users = new HashMap<>();

@@ -125,7 +125,7 @@ final class ResourceChanges {
         : Optional.of("changes the agent or the parameters of " + id);
   }
 
-  /** A resource that will run this service and did not before. */
+  /** Finds the resource that takes over this service in the new configuration. */
   private Optional<ResourceId> newNameOf(Service service) {
     if (service.parameters().isEmpty()) {
       return Optional.empty();

@@ -390,7 +390,7 @@ final class ServiceTracker {
         .findFirst();
   }
 
-  /** If all nodes were down, only the black box of the node shows since when. */
+  /** If all nodes were down, only the node's black box shows when the outage began. */
   private static Instant lastSign(LedgerEntry.NodeLost lost, ClusterRecord record) {
     return Optional.ofNullable(record.attributes().get(lost.node()))
         .map(attributes -> attributes.get(FormerEnd.ATTRIBUTE))

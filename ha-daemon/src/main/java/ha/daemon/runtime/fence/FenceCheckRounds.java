@@ -127,7 +127,7 @@ public final class FenceCheckRounds implements DeviceIdentities.Checks {
     }
   }
 
-  /** Members that check at the same time may find a device busy, so that is not reported. */
+  /** A busy device is not reported, because other members may be checking it at the same time. */
   @Override
   public synchronized void early(NodeName node, boolean shared) {
     if (others.contains(node) && (turn < PROMPT || leads || !shared)) {
