@@ -189,7 +189,7 @@ final class AlertScene implements AutoCloseable {
         List<NodeName> others =
             nodes.keySet().stream().filter(other -> !other.equals(self)).toList();
         node.getValue()
-            .look(
+            .check(
                 new AlertView(
                     now(),
                     wall(),
