@@ -92,7 +92,10 @@ public final class Hactl {
     return code;
   }
 
-  /** The tree of all commands, for documentation and completion. The returned commands cannot be run. */
+  /**
+   * The tree of all commands, for documentation and completion. The returned commands cannot be
+   * run.
+   */
   public static CommandSpec commands() {
     GlobalOptions options = new GlobalOptions();
     PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());

@@ -106,7 +106,9 @@ class StrangersTest {
     cluster.awaitWhole();
   }
 
-  /** The leader, term, node states and incarnations, which an unauthorized process must not change. */
+  /**
+   * The leader, term, node states and incarnations, which an unauthorized process must not change.
+   */
   private static String standings(ClusterStatus status) {
     StringBuilder text = new StringBuilder();
     text.append(status.leader()).append(' ').append(status.term());

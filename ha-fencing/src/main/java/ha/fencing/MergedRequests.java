@@ -18,7 +18,10 @@ import java.util.TreeSet;
 final class MergedRequests {
   private final Set<Long> all = new TreeSet<>();
 
-  /** Withdrawn requests that still receive the outcome, because they were withdrawn too late or no other request remained. */
+  /**
+   * Withdrawn requests that still receive the outcome, because they were withdrawn too late or no
+   * other request remained.
+   */
   private final Set<Long> withdrawn = new TreeSet<>();
 
   private final MonoTime began;

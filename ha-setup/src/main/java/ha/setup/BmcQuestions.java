@@ -23,8 +23,7 @@ final class BmcQuestions {
    *
    * @param account the default account if none is configured
    */
-  static BmcQuestions of(
-      SetupQuestions questions, NewNode machine, HostFacts here, String account)
+  static BmcQuestions of(SetupQuestions questions, NewNode machine, HostFacts here, String account)
       throws SetupFailure {
     Optional<BmcAccess> former =
         machine

@@ -81,7 +81,9 @@ public final class JoinListener implements AutoCloseable {
     return open(addresses, port, life, AUTHENTICATION_TIMEOUT);
   }
 
-  /** Like {@link #open(List, int, Duration)}, but with a custom timeout for presenting the secret. */
+  /**
+   * Like {@link #open(List, int, Duration)}, but with a custom timeout for presenting the secret.
+   */
   static JoinListener open(List<InetAddress> addresses, int port, Duration life, Duration timeout)
       throws IOException {
     ServerCertificate certificate = ServerCertificate.create("hactl init", Duration.ofDays(2));

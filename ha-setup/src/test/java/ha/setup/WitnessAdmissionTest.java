@@ -137,7 +137,8 @@ final class WitnessAdmissionTest {
       try (JoinRequest request = listener.next().orElseThrow()) {
         var answers = SetupQuestions.answered("hactl init", person, "answers", "admit: carol");
         var admission =
-            new NodeAdmission(answers, alice, alice.facts(), cluster, InstantSource.system(), request);
+            new NodeAdmission(
+                answers, alice, alice.facts(), cluster, InstantSource.system(), request);
         assertThat(admission.welcome(request.from())).isFalse();
       }
       assertThatThrownBy(joined::get).hasMessageContaining("this code is for a server");

@@ -32,7 +32,8 @@ record DrbdPeers(
   }
 
   /**
-   * The nodes that could write to their replica without this node noticing: those that are disconnected, not off and not {@linkplain #idle idle}.
+   * The nodes that could write to their replica without this node noticing: those that are
+   * disconnected, not off and not {@linkplain #idle idle}.
    */
   SortedMap<NodeName, Standing> apart(DrbdState state) {
     SortedMap<NodeName, Standing> apart = missing(state);

@@ -199,7 +199,10 @@ public final class ExecutorMachine {
 
   // ---- turns -----------------------------------------------------------------------------------
 
-  /** Times out the requests that are queued behind a hanging agent. They must not run while it hangs, and must not wait forever. */
+  /**
+   * Times out the requests that are queued behind a hanging agent. They must not run while it
+   * hangs, and must not wait forever.
+   */
   private void giveUpWaiting(ResourceQueue queue) {
     for (ExecutorJob job : List.copyOf(queue.waiting)) {
       if (queue.hanging.isEmpty() || job.repeat() || now.before(queue.hanging.get().end(job))) {

@@ -96,7 +96,8 @@ final class SlowMonitors {
   }
 
   /**
-   * Whether a monitor for the stopped role got no answer. If that were reported as a failure, the scheduler would assume a second copy and restart the running VM.
+   * Whether a monitor for the stopped role got no answer. If that were reported as a failure, the
+   * scheduler would assume a second copy and restart the running VM.
    */
   boolean isUnansweredOnSpare(PlannedAction.Operation action, AgentResult result) {
     return isUnanswered(action, result)

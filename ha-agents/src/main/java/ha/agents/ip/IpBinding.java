@@ -35,7 +35,8 @@ record IpBinding(IpLink link, int prefix) {
     return on(ip, name.get(), p.prefix().or(() -> ofNetwork).orElse(whole));
   }
 
-  private static Seen<IpBinding> on(IpTool ip, String name, int prefix) throws InterruptedException {
+  private static Seen<IpBinding> on(IpTool ip, String name, int prefix)
+      throws InterruptedException {
     return ip.link(name)
         .flatMap(link ->
             link.isPresent()

@@ -22,8 +22,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs configured commands for start, stop and monitor. The programs may be on a file system that is mounted only on the active node. If a program is missing, the resource is considered stopped, unless
- * it was started or found running on this node.
+ * Runs configured commands for start, stop and monitor. The programs may be on a file system that
+ * is mounted only on the active node. If a program is missing, the resource is considered stopped,
+ * unless it was started or found running on this node.
  */
 public final class ExecAgent implements ResourceAgent {
   private final ActiveMark mark;

@@ -294,7 +294,10 @@ final class ExecutorTest extends ExecutorFixture {
         .isFalse();
   }
 
-  /** A start cancels the monitor for the stopped role, which would otherwise report the resource as started manually. */
+  /**
+   * A start cancels the monitor for the stopped role, which would otherwise report the resource as
+   * started manually.
+   */
   @Test
   void monitorOfWhatIsStoppedEndsWithItsStart() {
     agent.on("monitor a", call -> AgentResult.NOT_RUNNING);

@@ -120,7 +120,8 @@ class ProcessAgentTest extends AgentContract {
             "sh -c 'trap \"\" TERM; setsid sleep 3601 & sleep 3602 & wait; sleep 3603'"));
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     RunRecord record = RunRecord.parse(Files.readString(record()));
-    ProgramProcesses programs = new ProgramProcesses(directory.resolve("run/process"), ProcFs.system());
+    ProgramProcesses programs =
+        new ProgramProcesses(directory.resolve("run/process"), ProcFs.system());
     await().untilAsserted(() -> assertThat(programs.members(record)).hasSize(3));
     assertThat(agent.stop(calls.of(Operation.STOP, Duration.ofSeconds(4))))
         .isEqualTo(AgentResult.OK);

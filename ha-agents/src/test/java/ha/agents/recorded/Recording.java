@@ -43,7 +43,9 @@ public record Recording(String place, String output, int code) {
     }
   }
 
-  /** Compares with the golden file {@code recorded/read-as-NAME.txt}, which -Drewrite=true updates. */
+  /**
+   * Compares with the golden file {@code recorded/read-as-NAME.txt}, which -Drewrite=true updates.
+   */
   public static void check(String name, String read) throws IOException {
     Path golden = FOLDER.resolve("read-as-" + name + ".txt");
     if (Boolean.getBoolean("rewrite")) {

@@ -32,7 +32,9 @@ final class TextMatchRule implements Rule {
   /** A class with this prefix reads text that a released version has stored or sends. */
   private static final Pattern LEGACY = Pattern.compile(".*/Legacy\\w+\\.java");
 
-  /** Files that may match on text, because they parse a file format or the output of other programs. */
+  /**
+   * Files that may match on text, because they parse a file format or the output of other programs.
+   */
   private static final Pattern FOREIGN =
       Pattern.compile(
           ".*/(O2cbKernel|CommandRunner|Drbd|DiskHead|Umount|IpTool|ScriptChannel|LinkProbeSocket"

@@ -32,7 +32,8 @@ record WordRules(Pattern word, String advice, List<Pattern> exceptions) implemen
               // Files that map the forbidden words to our terms.
               Pattern.compile("docs/concepts/glossary\\.md"),
               Pattern.compile("docs/development/contributing\\.md"),
-              // Files about Pacemaker, Heartbeat and keepalived, which need the terms of those products.
+              // Files about Pacemaker, Heartbeat and keepalived, which need the terms of those
+              // products.
               Pattern.compile(".*/(cib|pacemaker|importing|corpus)/.*"),
               Pattern.compile("docs/(guides/migrate-from-pacemaker|tutorials/xen-on-drbd)\\.md"),
               Pattern.compile("docs/reference/(pcs-and-crm|scheduler-differences)\\.md"),

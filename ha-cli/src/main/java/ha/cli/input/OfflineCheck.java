@@ -67,7 +67,9 @@ public record OfflineCheck(List<Finding> findings, Optional<Definitions> definit
   }
 
   /**
-   * Finds the parameter errors that the daemon did not report, because it runs no agent to validate a configuration. They are only warnings, because the agents on the nodes may differ from those on this host.
+   * Finds the parameter errors that the daemon did not report, because it runs no agent to validate
+   * a configuration. They are only warnings, because the agents on the nodes may differ from those
+   * on this host.
    */
   public List<Finding> parameterWarnings(List<Finding> reported) {
     if (definitions.isEmpty()) {

@@ -6,13 +6,13 @@ import ha.cli.Session;
 import ha.model.NodeName;
 import ha.model.definition.Definitions;
 import ha.model.yaml.YamlReader;
-import ha.setup.NodeAdmission;
 import ha.setup.ClusterYaml;
 import ha.setup.FirstServer;
-import ha.setup.NewNode;
 import ha.setup.JoinCodeOwner;
 import ha.setup.JoinListener;
 import ha.setup.JoinRequest;
+import ha.setup.NewNode;
+import ha.setup.NodeAdmission;
 import ha.setup.SecondVote;
 import ha.setup.SetupFailure;
 import ha.setup.SetupFile;
@@ -241,7 +241,8 @@ public final class InitCommand implements Callable<Integer> {
       JoinRequest applicant)
       throws SetupFailure {
     NodeAdmission admission =
-        new NodeAdmission(questions, machine, here, cluster, context.surroundings().clock(), applicant);
+        new NodeAdmission(
+            questions, machine, here, cluster, context.surroundings().clock(), applicant);
 
     if (!admission.welcome(applicant.from())) {
       return false;

@@ -2,8 +2,8 @@ package ha.cli.setup;
 
 import ha.cli.Context;
 import ha.cli.ExitCode;
-import ha.setup.NewNode;
 import ha.setup.JoiningServer;
+import ha.setup.NewNode;
 import ha.setup.SetupFailure;
 import ha.setup.SetupQuestions;
 import ha.setup.preflight.HostFacts;

@@ -34,7 +34,9 @@ final class DotText {
     graph
         .circles()
         .forEach(a ->
-            out.append("  // in an ordering cycle: ").append(ActionDescriptions.what(a)).append("\n"));
+            out.append("  // in an ordering cycle: ")
+                .append(ActionDescriptions.what(a))
+                .append("\n"));
     byNode.forEach(this::frame);
     for (int i = 0; i < graph.actions().size(); i++) {
       for (int before : graph.before(i)) {

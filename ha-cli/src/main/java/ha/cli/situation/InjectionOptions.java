@@ -1,8 +1,8 @@
 package ha.cli.situation;
 
 import ha.cli.CommandFailure;
-import ha.model.Durations;
 import ha.model.ClosestName;
+import ha.model.Durations;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;

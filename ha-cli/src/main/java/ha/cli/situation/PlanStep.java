@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
 record PlanStep(int number, String node, String what, String after, PlannedAction action) {
   /** How many actions are not shown as steps. */
   static int hidden(Plan plan, boolean everything) {
-    return everything ? 0 : (int) plan.actions().stream().filter(ActionDescriptions::isWatching).count();
+    return everything
+        ? 0
+        : (int) plan.actions().stream().filter(ActionDescriptions::isWatching).count();
   }
 
   /** The steps in topological order. */
@@ -38,7 +40,9 @@ record PlanStep(int number, String node, String what, String after, PlannedActio
         continue;
       }
       Integer joined = null;
-      if (!everything && action instanceof PlannedAction.Operation op && ActionDescriptions.isProbe(op)) {
+      if (!everything
+          && action instanceof PlannedAction.Operation op
+          && ActionDescriptions.isProbe(op)) {
         joined = groups.putIfAbsent(new ProbeGroup(op.node(), graph.before(i)), count + 1);
       }
       numbers[i] = joined == null ? ++count : joined;

@@ -37,7 +37,8 @@ final class AlertStore {
     try {
       if (Files.exists(file)) {
         StoredAlerts read = Json.read(Files.readAllBytes(file), StoredAlerts.class);
-        return new StoredAlerts(Mailboxes.NONE.merged(read.shared()), Mailboxes.NONE.merged(read.own()));
+        return new StoredAlerts(
+            Mailboxes.NONE.merged(read.shared()), Mailboxes.NONE.merged(read.own()));
       }
     } catch (IOException | RuntimeException e) {
       LOG.warn(

@@ -207,7 +207,10 @@ final class EventAlerts {
                 false));
   }
 
-  /** Alerts about ended outages have the kind {@code failure}, because older recipients know no better kind. */
+  /**
+   * Alerts about ended outages have the kind {@code failure}, because older recipients know no
+   * better kind.
+   */
   private void endedOutages() {
     List<Outage> before = told.before().outages().ended();
     List<Outage> after = told.after().outages().ended();

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds the problems that belong to open alerts of older versions. Those alerts have no code, and their key is an excerpt of the old message text.
+ * Finds the problems that belong to open alerts of older versions. Those alerts have no code, and
+ * their key is an excerpt of the old message text.
  */
 final class LegacyAlerts {
   private LegacyAlerts() {}

@@ -97,16 +97,22 @@ public sealed interface CallResult {
    *
    * @param answer builds the reply from the responses that arrived in time
    */
-  record NeedsNodeQuery(SortedMap<NodeName, NodeNeeds> needs, Function<List<NodeLacks>, Record> answer)
+  record NeedsNodeQuery(
+      SortedMap<NodeName, NodeNeeds> needs, Function<List<NodeLacks>, Record> answer)
       implements CallResult {
     /** Replies immediately if no node has to be queried. */
     public static CallResult of(
         SortedMap<NodeName, NodeNeeds> needs, Function<List<NodeLacks>, Record> answer) {
-      return needs.isEmpty() ? answered(answer.apply(List.of())) : new NeedsNodeQuery(needs, answer);
+      return needs.isEmpty()
+          ? answered(answer.apply(List.of()))
+          : new NeedsNodeQuery(needs, answer);
     }
   }
 
-  /** The effects of a request without a leader. They are executed only if the node still has no leader. */
+  /**
+   * The effects of a request without a leader. They are executed only if the node still has no
+   * leader.
+   */
   record Leaderless(List<ApiEffect> effects, String text) implements CallResult {
     public Leaderless {
       effects = List.copyOf(effects);

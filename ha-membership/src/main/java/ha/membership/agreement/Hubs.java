@@ -96,7 +96,8 @@ final class Hubs {
   }
 
   /**
-   * The heartbeat interval between nodes that watch each other. In a large cluster, it is longer than configured, as far as the shortest possible lease allows.
+   * The heartbeat interval between nodes that watch each other. In a large cluster, it is longer
+   * than configured, as far as the shortest possible lease allows.
    */
   Duration interval() {
     return all ? state.settings.heartbeat() : stretched;

@@ -42,9 +42,11 @@ final class PathState {
   private int lostPercent;
   private int lostBefore;
 
-  /** Creates the state of one path.
+  /**
+   * Creates the state of one path.
    *
-   * @param whole the maximum packet size, if the peer supports fragments */
+   * @param whole the maximum packet size, if the peer supports fragments
+   */
   PathState(int whole, long nowNanos) {
     size = new PathMtu(whole, nowNanos);
     arrivedNanos = nowNanos - GRACE_NANOS;

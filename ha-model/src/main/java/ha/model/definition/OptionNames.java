@@ -82,7 +82,9 @@ public final class OptionNames {
     /** The containing resource. This resource stops with it, and restarts it after a failure. */
     public static final String CONTAINER = "container";
 
-    /** Selects whether the guest or its host stores the attributes of a resource inside the guest. */
+    /**
+     * Selects whether the guest or its host stores the attributes of a resource inside the guest.
+     */
     public static final String CONTAINER_ATTRIBUTE_TARGET = "container-attribute-target";
 
     public static final String CLONE_MAX = "clone-max";

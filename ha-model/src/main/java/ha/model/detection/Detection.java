@@ -191,7 +191,10 @@ public final class Detection {
     return Duration.between(silence.at(), now).abs().compareTo(age) >= 0;
   }
 
-  /** After a gap longer than the maximum timeout, the node is declared lost in any case. Raising the timeout would then only slow down failovers. */
+  /**
+   * After a gap longer than the maximum timeout, the node is declared lost in any case. Raising the
+   * timeout would then only slow down failovers.
+   */
   private boolean isAvoidable(Silence silence) {
     return silence.length().compareTo(bounds.most()) < 0;
   }

@@ -308,7 +308,8 @@ final class RecordUpdate {
   }
 
   /** Updates a node's facts only if the incarnation is the recorded one. */
-  private void ifSameIncarnation(NodeName node, Incarnation incarnation, UnaryOperator<NodeFact> said) {
+  private void ifSameIncarnation(
+      NodeName node, Incarnation incarnation, UnaryOperator<NodeFact> said) {
     NodeFact known = known(node);
     if (known.incarnation().equals(incarnation)) {
       nodes = with(nodes, node, said.apply(known));

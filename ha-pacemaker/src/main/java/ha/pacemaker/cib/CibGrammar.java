@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * The elements, attributes and values of a CIB that the readers use. {@link CibIgnoredParts} reports
- * everything else, so a construct that is missing here shows up in the report.
+ * The elements, attributes and values of a CIB that the readers use. {@link CibIgnoredParts}
+ * reports everything else, so a construct that is missing here shows up in the report.
  */
 final class CibGrammar {
   private static final String SETS = "instance_attributes meta_attributes";

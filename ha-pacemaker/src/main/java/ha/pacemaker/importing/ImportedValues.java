@@ -28,7 +28,9 @@ final class ImportedValues {
     };
   }
 
-  /** Formats a duration for {@link ha.model.Durations}; empty if that class could not read it back. */
+  /**
+   * Formats a duration for {@link ha.model.Durations}; empty if that class could not read it back.
+   */
   static Optional<String> duration(Duration duration) {
     String text = Durations.text(duration);
     return duration.isNegative() || Durations.read(text).isEmpty()

@@ -156,7 +156,10 @@ final class KeepalivedNodes {
     return Map.of(views.firstEntry().getKey(), here);
   }
 
-  /** Takes the node names from the file's host conditions. With two nodes, each node's peer address belongs to the other node. */
+  /**
+   * Takes the node names from the file's host conditions. With two nodes, each node's peer address
+   * belongs to the other node.
+   */
   private Map<String, String> severalHosts() {
     List<String> hosts = List.copyOf(views.keySet());
     List<List<Network>> networks = views.values().stream().map(this::networks).toList();

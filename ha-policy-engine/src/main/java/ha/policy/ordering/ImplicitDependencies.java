@@ -2,8 +2,8 @@ package ha.policy.ordering;
 
 import ha.model.ResourceId;
 import ha.model.definition.Constraint;
-import ha.model.definition.ImpliedDependency;
 import ha.model.definition.ImpliedDependencies;
+import ha.model.definition.ImpliedDependency;
 import ha.policy.actions.Action;
 import ha.policy.actions.ActionGraph;
 import ha.policy.actions.Ordering.Flag;

@@ -8,7 +8,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The promotion order: highest rank first, then currently promoted instances. In a tie, a healthy instance that may stay on its node comes first, followed by inactive instances and then all others. This order was measured with Pacemaker 2.1.5.
+ * The promotion order: highest rank first, then currently promoted instances. In a tie, a healthy
+ * instance that may stay on its node comes first, followed by inactive instances and then all
+ * others. This order was measured with Pacemaker 2.1.5.
  */
 final class PromotionComparator implements Comparator<Resource> {
   private final Placements places;

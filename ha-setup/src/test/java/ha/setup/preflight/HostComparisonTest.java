@@ -2,8 +2,8 @@ package ha.setup.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ha.setup.preflight.HostFacts.OwnAddress;
 import ha.setup.preflight.HostComparison.CommonNetwork;
+import ha.setup.preflight.HostFacts.OwnAddress;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -71,7 +71,9 @@ class HostComparisonTest {
   void initOnBothIsToldWithTheWayBack() {
     HostFacts bob = Machines.of("bob", Machines.at("eth0", "10.0.0.2", 24, 1500));
 
-    assertThat(HostComparison.compare(Machines.inCluster(ALICE, "alice"), Machines.inCluster(bob, "bob")))
+    assertThat(
+            HostComparison.compare(
+                Machines.inCluster(ALICE, "alice"), Machines.inCluster(bob, "bob")))
         .singleElement()
         .satisfies(c -> assertThat(c.cause()).endsWith("are both already members of a cluster"));
     assertThat(
@@ -91,7 +93,8 @@ class HostComparisonTest {
   void clocksMayDifferByWhatTheAnswerTook() {
     Instant asked = Instant.parse("2026-01-01T00:00:00Z");
 
-    assertThat(HostComparison.clocks("bob", asked, asked.plusSeconds(4), asked.plusSeconds(5))).isEmpty();
+    assertThat(HostComparison.clocks("bob", asked, asked.plusSeconds(4), asked.plusSeconds(5)))
+        .isEmpty();
     assertThat(HostComparison.clocks("bob", asked, asked.minusSeconds(60), asked.plusMillis(2)))
         .singleElement()
         .satisfies(c -> assertThat(c.cause()).startsWith("the clock of bob is 60 s behind"));

@@ -239,7 +239,10 @@ final class ApplyRunner {
         .toList();
   }
 
-  /** The resources whose agent, parameters or options change. The plan does not predict whether they will run afterward. */
+  /**
+   * The resources whose agent, parameters or options change. The plan does not predict whether they
+   * will run afterward.
+   */
   private List<ResourceId> redefinedBy(DefinitionsFile file) {
     return YamlReader.definitionsIn(file.label(), file.text()).stream()
         .flatMap(next -> {

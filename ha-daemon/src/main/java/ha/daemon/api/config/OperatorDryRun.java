@@ -31,7 +31,8 @@ public final class OperatorDryRun {
   private OperatorDryRun() {}
 
   /** The same dry run, with a warning in place of each validation that is not allowed. */
-  public static CallResult restricted(CallResult.NeedsNodeQuery dryRun, ApiView s, Decider decider) {
+  public static CallResult restricted(
+      CallResult.NeedsNodeQuery dryRun, ApiView s, Decider decider) {
     Map<NodeName, NodeNeeds> active =
         s.definitions()
             .map(now -> ResourcePrerequisites.of(now, s, decider))

@@ -135,7 +135,10 @@ record VmEdits(List<ApplyAnswer.VmPreview> previews, List<ResourceId> omitted, L
     }
   }
 
-  /** Refuses changes that would reach the scheduler before any job has run, and would stop the running guest. */
+  /**
+   * Refuses changes that would reach the scheduler before any job has run, and would stop the
+   * running guest.
+   */
   private static void requireSameVm(ResourceId name, VmSpec spec, ApiView view) throws Refusal {
     VmRecord vm = view.record().vm(name).orElse(null);
     boolean inline =

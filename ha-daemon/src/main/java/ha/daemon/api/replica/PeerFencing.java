@@ -17,7 +17,8 @@ import java.util.Optional;
 public record PeerFencing(Optional<Definitions> definitions, ClusterRecord record, Instant at) {
 
   /**
-   * Returns a copy without maintenance mode if an uncommitted entry ends it. An uncommitted entry that starts maintenance mode is ignored, because its request has not been acknowledged yet.
+   * Returns a copy without maintenance mode if an uncommitted entry ends it. An uncommitted entry
+   * that starts maintenance mode is ignored, because its request has not been acknowledged yet.
    */
   public PeerFencing unlessEnded(List<LogEntry> pending) {
     return refusal().isEmpty() ? this : withPending(pending);

@@ -213,7 +213,8 @@ final class Execution {
           limit.dispatched(index);
         }
       }
-      // Migration steps begin last, so that a migration keeps its slot from one of its steps to the next.
+      // Migration steps begin last, so that a migration keeps its slot from one of its steps to the
+      // next.
       if (!progressed && !queued.isEmpty()) {
         progressed = beginMigrationStep(queued, view, preconditions, step);
       }

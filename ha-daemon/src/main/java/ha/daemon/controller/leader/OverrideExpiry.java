@@ -180,7 +180,8 @@ public final class OverrideExpiry {
   }
 
   /**
-   * A group or clone counts as stopped if some of its members are. Otherwise one member that cannot be stopped would keep the others down.
+   * A group or clone counts as stopped if some of its members are. Otherwise one member that cannot
+   * be stopped would keep the others down.
    */
   private static boolean isStopped(ResourceId resource, PreparedPlan plan, ControllerView view) {
     if (EffectiveConfig.inMaintenance(view.definitions(), view.record())) {

@@ -258,7 +258,10 @@ final class ServiceTracker {
     unwritten.add(change);
   }
 
-  /** The nodes on which the service last ran, except those that have since been fenced or have stopped it. */
+  /**
+   * The nodes on which the service last ran, except those that have since been fenced or have
+   * stopped it.
+   */
   private List<NodeName> knownNodes(ResourceId service, ClusterRecord record) {
     List<NodeName> nodes =
         switch (newest.get(service)) {

@@ -150,7 +150,9 @@ final class StartPreconditions {
   }
 
   /**
-   * After a daemon restart, the plan treats unprobed resources as stopped. Without this check, it would stop a VM whose volume has not been probed yet (safety rule S16), or a volume whose VM has not been probed yet (S7).
+   * After a daemon restart, the plan treats unprobed resources as stopped. Without this check, it
+   * would stop a VM whose volume has not been probed yet (safety rule S16), or a volume whose VM
+   * has not been probed yet (S7).
    */
   private Optional<String> awaitsProbe(PlannedAction.Operation action) {
     Set<ResourceId> related = indexed.related().of(List.of(action.resource()));

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 
 /**
  * Keeps the scheduler away from the resources of a typed VM until its job has handed them over. A
- * probe would fail, or would find and stop the volume that the job is filling. Also keeps a resource stopped while its volume is half written.
+ * probe would fail, or would find and stop the volume that the job is filling. Also keeps a
+ * resource stopped while its volume is half written.
  */
 public final class UnfinishedVms {
   private UnfinishedVms() {}

@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Finds the last definitions of removed resources in the stored revisions. Every node has the revisions, so
- * the result survives leader changes and daemon restarts.
+ * Finds the last definitions of removed resources in the stored revisions. Every node has the
+ * revisions, so the result survives leader changes and daemon restarts.
  *
  * @param reader parses a revision
  */

@@ -35,7 +35,9 @@ public record InterruptedOperation(ResourceId resource, AgentRef agent, String o
         && !stayed;
   }
 
-  /** Whether {@link #asFailedProbe} created the record. Unlike a real probe, it has no start time. */
+  /**
+   * Whether {@link #asFailedProbe} created the record. Unlike a real probe, it has no start time.
+   */
   public static boolean isRecordedBy(OperationRecord record) {
     return record.key().probes()
         && OperationOutcome.of(record).isFailure()

@@ -61,7 +61,10 @@ final class Prerequisites {
   /** The agent and parameters of each resource on this node, from its latest probe. */
   private final Map<ResourceId, Need> needs = new TreeMap<>();
 
-  /** The VMs that run on this node. They are not checked, because they can fail over only to other nodes. */
+  /**
+   * The VMs that run on this node. They are not checked, because they can fail over only to other
+   * nodes.
+   */
   private final Set<ResourceId> runningVms = new TreeSet<>();
 
   private final AtomicBoolean measurementQueued = new AtomicBoolean();

@@ -128,12 +128,12 @@ final class ReplicaHandlerTest extends FencePeerScene {
   void aFencedPeerIsReportedOffWithTheCommitUnlessItHasReturned() {
     reports(ALICE, done("disk:0", "start"));
     commit(new LedgerEntry.NodeLost(AT, BOB, new Incarnation(1), "not heard"));
-    Considered whileLost = ask(ALICE, BOB);
+    CallResult whileLost = ask(ALICE, BOB);
     commit(whileLost);
     assertThat(wordAfterCommit(whileLost)).isEqualTo(Word.WAIT);
 
     commit(new LedgerEntry.FenceConfirmed(AT, BOB, new Incarnation(1), "pdu", "alice", "read off"));
-    Considered whileOff = ask(ALICE, BOB);
+    CallResult whileOff = ask(ALICE, BOB);
     assertThat(wordAfterCommit(whileOff)).as("an older mark").isEqualTo(Word.WAIT);
     commit(whileOff);
     assertThat(wordAfterCommit(whileOff)).isEqualTo(Word.OFF);
@@ -145,8 +145,8 @@ final class ReplicaHandlerTest extends FencePeerScene {
     assertThat(wordAfterCommit(whileOff)).as("rejoined").isEqualTo(Word.WAIT);
   }
 
-  private Word wordAfterCommit(Considered considered) {
-    return ((FencePeerAnswer) ((Considered.ToRecord) considered).answer().apply("0.0", record))
+  private Word wordAfterCommit(CallResult considered) {
+    return ((FencePeerAnswer) ((CallResult.ToCommit) considered).answer().apply("0.0", record))
         .word();
   }
 

@@ -47,7 +47,8 @@ record ActionBoundary(ResourceId resource, String action, boolean end) {
   }
 
   /** Every action ends after it began; promotion follows the start, stopping the demotion. */
-  private static void actions(ResourceId resource, BiConsumer<ActionBoundary, ActionBoundary> then) {
+  private static void actions(
+      ResourceId resource, BiConsumer<ActionBoundary, ActionBoundary> then) {
     for (String action : Constraint.ACTIONS) {
       then.accept(begin(resource, action), end(resource, action));
     }

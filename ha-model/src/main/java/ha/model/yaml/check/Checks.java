@@ -1,8 +1,8 @@
 package ha.model.yaml.check;
 
 import ha.model.definition.Definitions;
-import ha.model.definition.ImpliedDependency;
 import ha.model.definition.ImpliedDependencies;
+import ha.model.definition.ImpliedDependency;
 import ha.model.yaml.read.ReadContext;
 import ha.model.yaml.syntax.Findings;
 import java.util.List;

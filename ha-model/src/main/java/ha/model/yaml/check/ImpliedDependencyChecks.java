@@ -24,7 +24,10 @@ final class ImpliedDependencyChecks {
   private final ConstraintGraph graph;
   private final Findings findings;
 
-  /** The resource pairs whose dependency is already configured or suggested. A group counts as one resource. */
+  /**
+   * The resource pairs whose dependency is already configured or suggested. A group counts as one
+   * resource.
+   */
   private final Set<List<ResourceId>> told = new HashSet<>();
 
   /** The providers already assigned among ambiguous ones, such as DRBD volumes by number. */

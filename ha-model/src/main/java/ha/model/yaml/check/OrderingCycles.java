@@ -27,7 +27,10 @@ record OrderingCycles(ConstraintGraph graph, Findings findings) {
 
   void run(Definitions definitions) {
     Digraph<ActionBoundary> moments = new Digraph<>();
-    definitions.resources().values().forEach(resource -> ActionBoundary.order(resource, moments::edge));
+    definitions
+        .resources()
+        .values()
+        .forEach(resource -> ActionBoundary.order(resource, moments::edge));
     moments.add(
         definitions.constraints().stream().flatMap(c -> waits(c).stream()).toList(), this::tell);
   }

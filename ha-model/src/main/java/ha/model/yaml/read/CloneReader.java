@@ -23,7 +23,10 @@ public record CloneReader(ReadContext context) {
 
   private static final Keys UNDER = DefinitionKeys.of("clone").and(OPTIONS);
 
-  /** The clone options that may be written directly on a resource. There, {@code promotable} declares the clone and is not an option. */
+  /**
+   * The clone options that may be written directly on a resource. There, {@code promotable}
+   * declares the clone and is not an option.
+   */
   private static final Keys BESIDE = DefinitionKeys.CLONE_OPTIONS.without(PROMOTABLE);
 
   /**
