@@ -324,7 +324,7 @@ class Lab:
         It runs here and only its connection goes into the node: there it would take the emulated processor
         a minute to begin, which the machines need.
         """
-        here = node.directory / "api.sock"
+        here = node.directory / f"api-{os.getpid()}.sock"  # Several processes can use one lab.
         relay = subprocess.Popen(
             ["socat", f"UNIX-LISTEN:{here},fork,unlink-early,mode=600", "TCP:%s:%d" % node.address("api")],
             stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
