@@ -356,7 +356,7 @@ type Job = {
     rollback: JobStep[];
     vm?: { name: string } | null;
     target?: { name: string };
-    detail?: { subject?: BackupSubject };
+    detail?: { subject?: BackupSubject; name?: string };
   };
   author: string;
   started: Instant;

@@ -33,8 +33,8 @@ export const counted = (count, noun) => `${count} ${noun}${count === 1 ? "" : "s
 export const some = (names) =>
   names.slice(0, 5).join(", ") + (names.length > 5 ? ` and ${names.length - 5} more` : "");
 
-/** @param {string} text */
-export const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);
+/** Leaves a file name as it is. @param {string} text */
+export const capital = (text) => text.replace(/^[a-z](?!\S*\.\w)/, (first) => first.toUpperCase());
 
 /**
  * A table whose rows become cards where the screen is narrow.

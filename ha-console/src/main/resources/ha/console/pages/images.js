@@ -1,87 +1,62 @@
 // The image library: the ISOs and disk images that all servers have.
 
-import { useAnswer } from "../base/answer.js";
+import { askAgain, useAnswer } from "../base/answer.js";
 import { get } from "../base/api.js";
-import { el, h, joined, table, useState } from "../base/dom.js";
+import { el, h, joined, table } from "../base/dom.js";
 import { may } from "../base/live.js";
 import { resourceLink } from "../base/route.js";
+import { size } from "../base/sizes.js";
 import { ago } from "../base/time.js";
-import { dialogButton } from "../parts/config-editor.js";
-import { fileSize, imageUpload, listImages } from "../parts/image-upload.js";
+import { ImageUpload, listImages } from "../parts/image-upload.js";
+import { jobButton, JobDialog } from "../parts/job-dialog.js";
 import { JobForm } from "../parts/job-form.js";
-import { Jobs } from "../parts/jobs.js";
-import { Modal } from "../parts/modal.js";
+import { isImageJob, jobInterval, Jobs } from "../parts/jobs.js";
 import { answered, heading, nothing, panel } from "../parts/panel.js";
 import { signed } from "../parts/signs.js";
 
+/** The images are read last, so that they include the result of every finished job. */
+async function library() {
+  const { jobs } = await get("jobs");
+  return { jobs: jobs.filter(isImageJob), images: await listImages() };
+}
+
 export function Images() {
-  const [removing, remove] = useState("");
-  const [changes, setChanges] = useState(0);
-  const images = useAnswer(listImages, String(changes));
-  const jobs = useAnswer(imageJobs, String(changes));
-  const onChanged = () => setChanges((count) => count + 1);
-  const onClose = () => remove("");
-  const onStarted = () => {
-    onChanged();
-    onClose();
-  };
+  const asked = useAnswer(library, "", ({ jobs }) => jobInterval(jobs));
   return [
     heading("Images", "ISOs and disk images that are copied to all servers."),
-    panel("Library", ImageTable, { images, remove }),
-    may("ADMIN") && panel("Add an image", UploadPanel, { onChanged }),
-    panel("Jobs", Jobs, { asked: jobs }),
-    removing &&
-      h(
-        Modal,
-        { title: `Remove ${removing}`, onClose },
-        h(JobForm, {
-          fields: el(
-            "p",
-            "The file is deleted on all servers. Disks that were created from it do not need it.",
-          ),
-          request: { type: "RemoveImage", name: removing },
-          action: `Remove ${removing}`,
-          onStarted,
-        }),
-      ),
+    panel("Library", ImageTable, { asked }),
+    may("ADMIN") && panel("Add an image", ImageUpload, { onAdded: askAgain }),
+    panel("Jobs", Jobs, { asked }),
+    h(JobDialog, {}),
   ];
 }
 
-const imageJobs = () =>
-  get("jobs").then(({ jobs }) => ({
-    jobs: jobs.filter((job) => job.plan.kind.endsWith("_IMAGE")),
-  }));
+/** @param {string} name */
+const removeButton = (name) =>
+  jobButton("Remove", `Remove ${name}`, JobForm, {
+    fields: el(
+      "p",
+      "The file is deleted on all servers. Disks that were created from it do not need it.",
+    ),
+    request: { type: "RemoveImage", name },
+    action: `Remove ${name}`,
+  });
 
-/** @param {{ onChanged: () => void }} props */
-const UploadPanel = ({ onChanged }) => imageUpload(onChanged);
-
-/** @param {{ images: import("../base/answer.js").Asked<LibraryImage[]>, remove: (name: string) => void }} props */
-function ImageTable({ images, remove }) {
+/** @param {{ asked: import("../base/answer.js").Asked<{ images: LibraryImage[] }> }} props */
+function ImageTable({ asked }) {
   const admin = may("ADMIN");
-  return answered(images, (all) => {
-    if (!all.length) return nothing("The library has no images.");
-    const rows = all.map(({ name, bytes, copies, missing, usedBy, added, sha256 }) => [
+  return answered(asked, ({ images }) => {
+    if (!images.length) return nothing("The library has no images.");
+    const rows = images.map(({ name, bytes, copies, missing, usedBy, added, sha256 }) => [
       name,
-      fileSize(bytes),
+      size(bytes),
       missing.length
         ? signed(copies.length ? "doubtful" : "bad", `missing on ${missing.join(", ")}`)
         : signed("ok", copies.join(", ")),
-      usedBy.length
-        ? joined(
-            usedBy.map((vm) => resourceLink(vm)),
-            ", ",
-          )
-        : "none",
+      usedBy.length ? joined(usedBy.map(resourceLink), ", ") : "none",
       ago(added),
       el("code", { title: sha256 }, sha256.slice(0, 12)),
-      ...(admin
-        ? [
-            el(
-              "div.tools",
-              dialogButton("Remove", () => remove(name)),
-            ),
-          ]
-        : []),
+      ...(admin ? [el("div.tools", removeButton(name))] : []),
     ]);
     return table(
       ["Image", "Size", "Copies", "Used by", "Added", "SHA-256", ...(admin ? ["Commands"] : [])],

@@ -10,7 +10,7 @@ import { resourceLink } from "../base/route.js";
 import { Backups } from "../parts/backups.js";
 import { consoleLinks } from "../parts/guest-console.js";
 import { jobButton, JobDialog } from "../parts/job-dialog.js";
-import { jobInterval, Jobs } from "../parts/jobs.js";
+import { isImageJob, jobInterval, Jobs } from "../parts/jobs.js";
 import { offer } from "../parts/offer.js";
 import { heading, nothing, panel } from "../parts/panel.js";
 import { state } from "../parts/signs.js";
@@ -24,7 +24,9 @@ export function Vms({ status }) {
   const asked = useAnswer(
     () =>
       get("jobs").then(({ jobs }) => ({
-        jobs: jobs.filter(({ plan }) => plan.target ?? plan.vm ?? plan.detail),
+        jobs: jobs.filter(
+          (job) => !isImageJob(job) && (job.plan.target ?? job.plan.vm ?? job.plan.detail),
+        ),
       })),
     "",
     ({ jobs }) => jobInterval(jobs),

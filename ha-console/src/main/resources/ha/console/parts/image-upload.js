@@ -1,30 +1,23 @@
 // Uploads a file to the image library, and follows the job that copies it to the other servers.
 
-import { useAnswer } from "../base/answer.js";
+import { askAgain, useOnce } from "../base/answer.js";
 import { get, post, Refusal } from "../base/api.js";
-import { el, h, useEffect, useRef, useState } from "../base/dom.js";
+import { el, useEffect, useRef, useState } from "../base/dom.js";
 import { me } from "../base/live.js";
+import { size } from "../base/sizes.js";
 import { pause } from "../base/time.js";
 import { field } from "./command-dialog.js";
+import { failureText, isActive } from "./jobs.js";
 import { refused } from "./panel.js";
 import { signed } from "./signs.js";
 
 export const listImages = () => get("images").then(({ images }) => images);
 
-/** It has no form of its own, so it can be part of one. @param {(name: string) => void} onAdded */
-export const imageUpload = (onAdded) => h(ImageUpload, { onAdded });
-
-/** @param {number} bytes */
-export function fileSize(bytes) {
-  const power = Math.min(3, Math.max(1, Math.floor(Math.log2(bytes || 1) / 10)));
-  return `${Number((bytes / 1024 ** power).toFixed(1))} ${"KMG"[power - 1]}iB`;
-}
-
 /** @typedef {{ text: string, fraction?: number, uploading?: boolean }} UploadProgress */
 
-/** @param {{ onAdded: (name: string) => void }} props */
-function ImageUpload({ onAdded }) {
-  const limit = useAnswer(() => get("images")).answer?.maxBytes;
+/** It has no form of its own, so it can be part of one. @param {{ onAdded: (name: string) => void }} props */
+export function ImageUpload({ onAdded }) {
+  const limit = useOnce(() => get("images")).answer?.maxBytes;
   const [file, setFile] = useState(/** @type {File | undefined} */ (undefined));
   const [name, setName] = useState("");
   const [sha256, setSha256] = useState("");
@@ -60,13 +53,21 @@ function ImageUpload({ onAdded }) {
     }
     setProgress(undefined);
   };
+  // Enter would otherwise submit the surrounding form.
+  const onKeyDown = (/** @type {KeyboardEvent} */ event) => {
+    if (event.key !== "Enter" || /** @type {HTMLInputElement} */ (event.target).type !== "text")
+      return;
+    event.preventDefault();
+    start();
+  };
   const button = (/** @type {string} */ label, /** @type {() => void} */ onClick) =>
     el("button", { type: "button", onClick }, label);
   return el(
-    "div.upload",
+    "div.upload.stack",
+    { onKeyDown },
     el(
       "label.field",
-      el("span", `ISO or disk image${limit ? `, at most ${fileSize(limit)}` : ""}`),
+      el("span", `ISO or disk image${limit ? `, at most ${size(limit)}` : ""}`),
       el("input", { type: "file", ref: chooser, onChange, disabled: !!progress }),
     ),
     file &&
@@ -101,6 +102,7 @@ async function add(file, image, report, signal) {
   await post("jobs/start", { request, dryRun: true, reason: "" });
   signal.throwIfAborted();
   const { job, warnings } = await send(file, image, report, signal);
+  askAgain();
   if (job) await follow(job.id, report, signal);
   return warnings;
 }
@@ -118,7 +120,7 @@ function send(file, { name, sha256 }, report, signal) {
     const xhr = new XMLHttpRequest();
     const show = (/** @type {number} */ sent) =>
       report({
-        text: `Uploading: ${fileSize(sent)} of ${fileSize(file.size)}. Keep this page open.`,
+        text: `Uploading: ${size(sent)} of ${size(file.size)}. Keep this page open.`,
         fraction: sent / file.size,
         uploading: sent < file.size,
       });
@@ -157,12 +159,16 @@ async function follow(id, report, signal) {
     signal.throwIfAborted();
     const job = answer?.jobs.find((one) => one.id === id);
     if (job?.state === "DONE") return;
-    if (answer && job?.state !== "RUNNING" && job?.state !== "ROLLING_BACK") {
-      const causes = job?.failures.map(({ node, cause }) =>
-        node ? `on ${node}: ${cause}` : cause,
-      );
-      throw new Error(`the image was not added: ${causes?.join("; ") || "its job was canceled"}`);
+    if (job && !isActive(job)) {
+      const causes = job.failures.map(failureText).join(" ");
+      throw new Refusal(0, {
+        message: "the image was not added",
+        remedy: causes || "Its job was canceled.",
+      });
     }
+    // This node may not know a new job yet, and the cluster forgets old ones.
+    if (!job && answer?.jobs.some((one) => one.id > id))
+      throw new Error(`the result of job ${id} is no longer known; check the list of images`);
     report({
       text: `Verifying the file, and copying it to the other servers (job ${id})`,
       fraction: job && (job.position + (job.percent ?? 0) / 100) / job.plan.steps.length,

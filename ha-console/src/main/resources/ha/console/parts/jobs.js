@@ -28,8 +28,15 @@ export const jobInterval = (jobs) => (jobs.some(isActive) ? 1000 : undefined);
 export const subjectOf = ({ plan }) => (plan.target ?? plan.vm ?? plan.detail?.subject)?.name;
 
 /** @param {Job} job */
+export const isImageJob = ({ plan }) => plan.kind.endsWith("_IMAGE");
+
+/** @param {Job["failures"][0]} failure */
+export const failureText = ({ node, cause }) => (node ? `On ${node}: ${cause}` : cause);
+
+/** @param {Job} job */
 export function jobTitle(job) {
-  const name = subjectOf(job) ?? job.plan.volumes.map((v) => v.name).join(", ");
+  const name =
+    subjectOf(job) ?? job.plan.detail?.name ?? job.plan.volumes.map((v) => v.name).join(", ");
   return `Job ${job.id}: ${words(job.plan.kind)} ${name}`.trimEnd();
 }
 
@@ -101,7 +108,7 @@ function JobItem({ job }) {
     ),
     active && steps[position] && el("p", stepText(steps[position])),
     job.result?.pending?.map((reason) => el("p", signed("doubtful", capital(reason)))),
-    job.failures.map(({ node, cause }) => el("p", node && `On ${node}: `, cause)),
+    job.failures.map((failure) => el("p", failureText(failure))),
     el("details", el("summary", "Steps"), h(Steps, { steps, mark })),
     may("ADMIN") &&
       state === "RUNNING" &&

@@ -4,7 +4,7 @@ import { useOnce } from "../base/answer.js";
 import { el, h, useState } from "../base/dom.js";
 import { gibBytes, isSize } from "../base/sizes.js";
 import { chosen, hinted, more, row, useFields } from "./fields.js";
-import { imageUpload, listImages } from "./image-upload.js";
+import { ImageUpload, listImages } from "./image-upload.js";
 import { JobForm } from "./job-form.js";
 import { signed } from "./signs.js";
 import {
@@ -41,6 +41,7 @@ const DEFAULTS = {
   gateway: "",
   dns: "",
   hypervisor: "",
+  cpuModel: "",
   start: "true",
 };
 
@@ -85,6 +86,7 @@ function CreateForm({ servers, onStarted }) {
     ...place.request,
     cloudInit: login?.request,
     hypervisor: values.hypervisor || undefined,
+    cpuModel: (!xen && values.cpuModel.trim()) || undefined,
     settings: xen ? {} : SYSTEMS[values.system].settings,
     setUpSsh: true,
     start: !!values.start,
@@ -121,6 +123,8 @@ function CreateForm({ servers, onStarted }) {
         ["XEN", "Xen"],
         ["QEMU", "QEMU (a slow emulation for trials)"],
       ]),
+      !xen &&
+        text(hinted("CPU model", "If empty, the best one that both nodes support."), "cpuModel"),
       check("Start the VM", "start"),
     ),
   ];
@@ -165,7 +169,7 @@ function useSource({ values, set, text, list }, servers) {
             list("Format", "format", [["", "From the file name"], ...FORMATS]),
           ),
       ],
-      more("Upload an image or an ISO", imageUpload(onAdded)),
+      more("Upload an image or an ISO", h(ImageUpload, { onAdded })),
     ],
   };
 }

@@ -5,7 +5,7 @@ import { el, h, table, useState } from "../base/dom.js";
 import { may } from "../base/live.js";
 import { gibBytes, isSize, size, sizeValue } from "../base/sizes.js";
 import { chosen, hinted, more, useFields } from "./fields.js";
-import { imageUpload, listImages } from "./image-upload.js";
+import { ImageUpload, listImages } from "./image-upload.js";
 import { jobButton } from "./job-dialog.js";
 import { changeVm, JobForm } from "./job-form.js";
 import { nothing } from "./panel.js";
@@ -138,7 +138,7 @@ function InsertCd({ vm, onStarted }) {
   return h(JobForm, {
     fields: [
       list("ISO", "iso", options.length ? options : [["", "The library has no ISOs"]]),
-      more("Upload an ISO", imageUpload(onAdded)),
+      more("Upload an ISO", h(ImageUpload, { onAdded })),
     ],
     request: changeVm(vm.name, { iso }),
     problem: !iso && "upload an ISO first",

@@ -119,8 +119,12 @@ public record ImageFiles(Path directory, long reservedBytes) {
     }
 
     public void write(ByteBuffer data) throws IOException {
-      while (data.hasRemaining()) {
-        written += channel.write(data);
+      try {
+        while (data.hasRemaining()) {
+          written += channel.write(data);
+        }
+      } catch (IOException e) {
+        throw new IOException("cannot write to " + directory + ": " + e.getMessage(), e);
       }
       if (written - flushed >= FLUSH_BYTES) {
         channel.force(false);
