@@ -125,7 +125,7 @@ class Browser:
 
     def save_screenshots(self, name: str) -> None:
         """Saves the whole page as on a phone and on a desktop, and checks that it fits both."""
-        height = "const d = document.querySelector('dialog'); return d ? d.scrollHeight + 100 : document.body.scrollHeight"
+        height = "return document.querySelector('dialog')?.scrollHeight + 100 || document.body.scrollHeight"
         fits = "return [...document.querySelectorAll('html, dialog')].every((e) => e.scrollWidth <= e.clientWidth)"
         for width in (PHONE, DESKTOP):
             self._resize(width, HEIGHT)
@@ -138,7 +138,8 @@ class Browser:
 
     def errors(self) -> list[str]:
         """The exceptions and policy violations since the last call. The pages handle failed requests themselves."""
-        return [entry["message"] for entry in self._call("/se/log", {"type": "browser"}) if entry["source"] != "network"]
+        entries = self._call("/se/log", {"type": "browser"})
+        return [entry["message"] for entry in entries if entry["source"] != "network"]
 
 
 def labeled(label: str) -> str:

@@ -1,4 +1,4 @@
-"""A VM is installed, changed, backed up and removed in the web console. Commands on the hosts only check the results."""
+"""A VM is installed, changed, backed up and removed in the web console. The lab checks the results on the hosts."""
 
 import argparse
 import hashlib
@@ -29,7 +29,7 @@ const [, green, blue] = canvas.getContext("2d").getImageData(canvas.width - 1, 0
 return green >> 2 === 8 ? blue >> 2 : null"""
 
 
-class StepRun(Run, Protocol):  # type: ignore[misc]
+class StepRun(Run, Protocol):
     options: argparse.Namespace
 
 
@@ -182,7 +182,7 @@ def change_cd(user: ConsoleUser) -> None:
     browser.click("Insert CD")
     browser.click("Upload an ISO")
     require(user.upload(SECOND_ISO), "was added")
-    browser.wait("the new ISO", lambda: browser.run("return document.querySelector('dialog select').value") == SECOND_ISO.name)
+    browser.await_text("dialog option:checked", SECOND_ISO.name)
     user.submit("Insert the CD", "insert-cd")
     require(drives(user), SECOND_ISO.name)
 
@@ -213,7 +213,11 @@ def restore(user: ConsoleUser) -> None:
     require(drives(user), SECOND_ISO.name)  # as at the time of the backup
 
 
-def remove(user: ConsoleUser, vm: str = VM) -> None:
+def remove(user: ConsoleUser) -> None:
+    remove_vm(user, VM)
+
+
+def remove_vm(user: ConsoleUser, vm: str) -> None:
     user.go("VMs", vm)
     user.browser.click("Remove", "//*[@class='heading']")
     user.browser.click("Also delete its disks", DIALOG)
@@ -228,7 +232,7 @@ def restore_removed(user: ConsoleUser) -> None:
     user.browser.fill("Name of the new VM", COPY)
     user.submit(f"Restore as {COPY}", "restore-as-new")
     user.browser.await_text("tbody tr", f"{COPY} started on", TIMEOUT)
-    remove(user, COPY)
+    remove_vm(user, COPY)
 
 
 def remove_images(user: ConsoleUser) -> None:

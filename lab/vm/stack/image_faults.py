@@ -40,7 +40,7 @@ def require_no_files(user: ConsoleUser) -> None:
 
 @contextlib.contextmanager
 def small_file_system(node: Machine, directory: str) -> Iterator[None]:
-    node.must(f"install -d -m 711 {LIBRARY} && mkdir -p {directory} && mount -t tmpfs -o size=1M,mode=700 small {directory}")
+    node.must(f"install -d -m 711 {LIBRARY} && mount --mkdir -t tmpfs -o size=1M,mode=700 small {directory}")
     try:
         yield
     finally:
