@@ -12,8 +12,9 @@ from stack.xen_tutorial import TIMEOUT, Run
 FILES = layout.LAB / "console"  # the token, the uploads and the screenshots
 TOKEN = FILES / "token"
 DIALOG = "//dialog"
-JOBS = """const response = await fetch("/v1/jobs", { headers: { "X-Ha-Console": "1" } });
-return response.ok ? (await response.json()).jobs : []"""
+OWN_JOBS = """const [{ get }, { me }] = [await import("/base/api.js"), await import("/base/live.js")];
+const { jobs } = await get("jobs").catch(() => ({ jobs: [] }));
+return jobs.filter((job) => job.author.startsWith(me().user + "@"))"""
 PREVIEW_ATTEMPTS = 4
 
 
@@ -76,8 +77,8 @@ class ConsoleUser:
 
     def submit(self, action: str, screenshot: str = "", confirm: str = "") -> None:
         """Starts the job of the open dialog, and waits until it is done."""
-        known = max((job["id"] for job in self.jobs()), default=0)
         self.preview()
+        known = max((job["id"] for job in self.jobs()), default=0)
         if confirm:
             self.browser.fill("Type", confirm)
         if screenshot:
@@ -89,7 +90,7 @@ class ConsoleUser:
         self.await_jobs(known)
 
     def jobs(self) -> list[dict[str, Any]]:
-        return list(self.browser.run(JOBS))
+        return list(self.browser.run(OWN_JOBS))
 
     def await_jobs(self, known: int) -> None:
         jobs: list[dict[str, Any]] = []

@@ -55,9 +55,10 @@ def prepare(run: Run) -> None:
         return
     # The console needs only the files of noVNC, not the programs that its package depends on.
     lab.together(lambda node: node.must(f"dpkg-deb --extract /mnt/{NOVNC.name} /", TIMEOUT))
-    shutil.rmtree(NAS / SCENARIO, ignore_errors=True)
-    NAS.mkdir(exist_ok=True)
-    set_up_repository(run, f"/mnt/nas/{SCENARIO}")
+    if not lab.status().get("backups"):
+        shutil.rmtree(NAS / SCENARIO, ignore_errors=True)
+        NAS.mkdir(exist_ok=True)
+        set_up_repository(run, f"/mnt/nas/{SCENARIO}")
     hactl(run, lab.alice, "console --enable")
     TOKEN.touch(mode=0o600)
     TOKEN.write_text(re.findall(r"ha_\w+", lab.hactl(lab.alice, "token create lab --role admin"))[0])
@@ -241,13 +242,13 @@ def remove_images(user: ConsoleUser) -> None:
         user.browser.click("Remove", row(iso.name))
         user.submit(f"Remove {iso.name}")
     user.browser.await_text("main", "The library has no images")
-    image_faults.require_no_files(user)
+    image_faults.require_no_files(user, condition="")
 
 
 STEPS: dict[str, Callable[[ConsoleUser], None]] = {
     step.__name__.replace("_", "-"): step
     for step in (
-        *(image_faults.full_disk, image_faults.interrupted_upload),
+        *(image_faults.full_library, image_faults.full_disk, image_faults.interrupted_upload),
         *(upload, create, screen, add_disk, snapshot, migrate, lose_node, change_cd, back_up, roll_back, restore),
         *(remove, restore_removed, remove_images, image_faults.import_ova),
     )

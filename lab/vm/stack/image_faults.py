@@ -17,6 +17,7 @@ from stack.xen_tutorial import TIMEOUT
 
 LIBRARY = "/var/lib/ha-images"
 INCOMING = f"{LIBRARY}/.incoming"
+NO_ISO = "! -name '*.iso'"  # The ISOs belong to the other steps.
 MIB = 1 << 20
 OVF = layout.PROJECT / "ha-vm/src/test/resources/ova/virtualbox.ovf"
 MAC = "08:00:27:ab:12:cd"
@@ -29,13 +30,13 @@ def random_image() -> Path:
     return file
 
 
-def list_files(node: Machine) -> str:
-    return str(node.must(f"[ ! -d {LIBRARY} ] || find {LIBRARY} -type f -size +0"))
+def has_files(node: Machine, condition: str = NO_ISO) -> bool:
+    return bool(node.must(f"[ ! -d {LIBRARY} ] || find {LIBRARY} -type f {condition}").strip())
 
 
-def require_no_files(user: ConsoleUser) -> None:
-    for node in user.lab.each():
-        user.lab.wait(f"{node.name} has no image files", lambda node=node: not list_files(node).strip(), 60, pause=2)
+def require_no_files(user: ConsoleUser, condition: str = NO_ISO) -> None:
+    nodes = user.lab.each()
+    user.lab.wait("no files are left", lambda: not any(has_files(node, condition) for node in nodes), 60, pause=2)
 
 
 @contextlib.contextmanager
@@ -47,17 +48,21 @@ def small_file_system(node: Machine, directory: str) -> Iterator[None]:
         node.must(f"umount {directory}")
 
 
+def expect_no_space(user: ConsoleUser, node: Machine, directory: str, error: str) -> None:
+    user.go("Images")
+    with small_file_system(node, directory):
+        require(user.upload(random_image()), error)
+        require_no_files(user)
+
+
+def full_library(user: ConsoleUser) -> None:
+    expect_no_space(user, user.lab.bob, LIBRARY, "bob has only .*image-no-space")
+
+
 def full_disk(user: ConsoleUser) -> None:
     """The preflight check does not see a file system on the subdirectory, so the write itself fails there."""
-    user.go("Images")
-    for node, directory, error in (
-        (user.lab.bob, LIBRARY, "bob has only .*image-no-space"),
-        (user.lab.alice, INCOMING, f"{LIBRARY}: No space left on device.*image-upload-failed"),
-        (user.lab.bob, INCOMING, "not added.*On bob.*No space left on device"),
-    ):
-        with small_file_system(node, directory):
-            require(user.upload(random_image()), error)
-            require_no_files(user)
+    expect_no_space(user, user.lab.alice, INCOMING, "No space left on device.*image-upload-failed")
+    expect_no_space(user, user.lab.bob, INCOMING, "not added.*On bob.*No space left on device")
     user.browser.save_screenshots("full-disk")
 
 
@@ -67,7 +72,7 @@ def interrupted_upload(user: ConsoleUser) -> None:
     def begin() -> None:
         user.go("Images")
         user.start_upload(random_image())
-        user.lab.wait("a part has arrived", lambda: list_files(alice).strip(), TIMEOUT, pause=1)
+        user.lab.wait("a part has arrived", lambda: has_files(alice, f"{NO_ISO} -size +0"), TIMEOUT, pause=1)
 
     browser.limit_upload(MIB // 32)
     begin()
