@@ -59,6 +59,7 @@ final class ImageJobsTest {
   private final TestLeader leader = new TestLeader();
   private final Set<NodeName> full = new TreeSet<>();
   private final byte[] content = new byte[(1 << 20) + 77];
+  private boolean writesFail;
   @TempDir private Path directory;
 
   @BeforeEach
@@ -85,6 +86,14 @@ final class ImageJobsTest {
     assertThat(stored()).isEmpty();
     assertThat(leader.record.images()).isEmpty();
     assertThat(source()).hasBinaryContent(content);
+  }
+
+  @Test
+  void reportsADiskThatBecomesFullDuringTheCopy() throws Exception {
+    writesFail = true;
+
+    assertThat(run(add(NAME, Optional.empty())).cause()).contains("No space left on device");
+    assertThat(stored()).isEmpty();
   }
 
   @Test
@@ -297,6 +306,11 @@ final class ImageJobsTest {
                 words.getLast().replace(LibraryImage.DIRECTORY, files(peer).directory().toString());
             words.subList(ssh, words.size()).clear();
             words.addAll(List.of("sh", "-c", remote));
+            if (writesFail && ssh > 0) {
+              // Like ssh, the double reports no cause if it cannot write its output.
+              words.set(ssh - 1, "/dev/full");
+              words.set(words.size() - 1, remote + " 2>/dev/null || exit 255");
+            }
           }
           return local.run(Command.of(words, Tools.environment()), deadline);
         };

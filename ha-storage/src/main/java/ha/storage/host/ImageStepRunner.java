@@ -141,9 +141,10 @@ public final class ImageStepRunner {
       tools.run(
           CHUNK_TIMEOUT,
           List.of(
-              "sh",
+              "bash",
               "-c",
-              "\"$@\" >>\"$0\" && sync \"$0\"",
+              // ssh exits without a message if the disk is full, but cat reports that.
+              "set -o pipefail; \"$@\" | cat >>\"$0\" && sync \"$0\"",
               files.incoming(image.fileId()).toString(),
               "ssh",
               "-n",
