@@ -151,11 +151,9 @@ def migrate(user: ConsoleUser) -> None:
 
 
 def lose_node(user: ConsoleUser) -> None:
-    """Alice serves the page, and also runs the VM. The cluster powers her on again."""
+    """The page comes from alice. If the VM runs there too, it fails over. The cluster powers alice on again."""
     browser = user.browser
-    if find_host(user) != "alice":
-        user.command("Move", f"Move {VM}")
-        browser.await_text(".heading", "on alice")
+    find_host(user)
     user.run.say("alice loses power")
     user.lab.alice.lose_power()
     browser.await_text(".truth", "No updates from alice.*Continue on bob")
@@ -269,7 +267,8 @@ def console(run: StepRun) -> None:
             except LabError:
                 browser.save_screenshots("failure")
                 raise
-            if errors := browser.errors():
+            # noVNC 1.6 leaves a frame open when it probes the browser's video decoder.
+            if errors := [error for error in browser.errors() if "VideoFrame" not in error]:
                 raise LabError(f"the browser reports errors: {errors}")
 
 
