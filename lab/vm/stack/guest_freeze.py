@@ -57,8 +57,9 @@ def check_clean(run: Run, name: str) -> None:
     """The snapshot on each node has a clean file system, with a file from write_file()."""
     for each in run.lab.each():
         partition = f"'{list_snapshots(each)[0]}?offset={MIB}'"
-        if "needs_recovery" in each.must(f"dumpe2fs -h {partition}"):
-            raise LabError(f"the file system in the snapshot on {each.name} is not clean")
+        features = each.must(f"debugfs -R features {partition}")
+        if "has_journal" not in features or "needs_recovery" in features:
+            raise LabError(f"the file system in the snapshot on {each.name} is not clean: {features}")
         if name not in each.must(f"debugfs -R 'cat /{name}' {partition} 2>/dev/null"):
             raise LabError(f"the snapshot on {each.name} lacks a file that the guest had not flushed")
 

@@ -23,7 +23,8 @@ RECORDS_MIB = 16  # enough for the records of two hours
 # Comparing all CPU models can exceed the time for the preflight checks on a busy machine.
 PLATFORM = "--hypervisor qemu --cpu-model qemu64"
 # A crashed daemon needs over 30 s to restart on a stock host, and one scenario keeps it stopped for a minute.
-TIMING = ", ".join([*EMULATION, "restart-grace: 3min"])
+# The default takeover window would shorten the grace period.
+TIMING = ", ".join([*EMULATION, "restart-grace: 3min", "takeover-window: 5min"])
 
 # The boot ID of each record, by its number.
 Records = dict[int, str]

@@ -89,7 +89,8 @@ def set_timing(lab: Lab, settings: str) -> None:
     """Replaces the timing settings, and keeps the other options that "hactl init" has written."""
 
     def replace(line: re.Match[str]) -> str:
-        kept = re.sub(r", (detection|heartbeat|lease|restart-grace): \w+", "", line[0])
+        keys = "|".join(["detection", "heartbeat", "lease", "restart-grace", *re.findall(r"([\w-]+):", settings)])
+        kept = re.sub(rf", ({keys}): \w+", "", line[0])
         return f"{kept}, {settings}" if settings else kept
 
     file = layout.RUN / "cluster.yaml"
