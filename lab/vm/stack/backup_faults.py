@@ -79,7 +79,7 @@ def expect_refusal(run: Run, node: Machine, words: str, code: str) -> None:
 
 
 def list_backups(run: Run, node: Machine) -> list[str]:
-    return [backup["id"] for backup in json.loads(run.lab.hactl(node, f"vm backup list {VM} --json"))["backups"]]
+    return [backup["id"] for backup in json.loads(run.lab.hactl(node, f"vm backup list {VM} -o json"))["backups"]]
 
 
 def list_snapshots(node: Machine) -> list[str]:
