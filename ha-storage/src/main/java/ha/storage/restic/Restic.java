@@ -46,6 +46,7 @@ public final class Restic {
   private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(35);
 
   private static final Duration LOCK_RETRY = Duration.ofSeconds(10);
+  private static final Duration CHECK_TIMEOUT = Duration.ofHours(2);
   private static final Duration PRUNE_TIMEOUT = Duration.ofHours(20);
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
   private static final Path ROOT = Path.of("/");
@@ -105,7 +106,7 @@ public final class Restic {
 
   /** Needs no write access and no lock. */
   public RepositoryContents contents(Duration timeout) throws IOException, InterruptedException {
-    try (ResticProcess process = start(ROOT, List.of("--no-lock", "snapshots", "--json"))) {
+    try (ResticProcess process = start(ROOT, ResticCommands.LIST_SNAPSHOTS)) {
       String json = finish(process, timeout);
       // restic skips an unreadable snapshot and exits with 0. Its warning differs between versions.
       return new RepositoryContents(json, process.errors().lines().allMatch(HARMLESS));
@@ -224,6 +225,9 @@ public final class Restic {
         return earlier; // The step is repeated after a crash.
       }
     }
+    // restic reuses all data in its index, even if the file with that data is lost. The check
+    // reads no disk data. Its lock would be exclusive, and would block other backups.
+    var _ = run(CHECK_TIMEOUT, ROOT, List.of("--no-lock", "check", "--quiet"));
     PrivateFiles.makeDirectory(lines.work());
     Path directory = Files.createTempDirectory(lines.work(), "manifest");
     Path file = directory.resolve(BackupManifest.FILE);

@@ -20,6 +20,8 @@ import java.util.SortedMap;
 
 /** Builds restic's command lines. No secret is an argument (safety rule S12). */
 record ResticCommands(RepositoryAddress address, Path credentials, Path work) {
+  static final List<String> LIST_SNAPSHOTS = List.of("--no-lock", "snapshots", "--json");
+
   /** The program runs in {@code directory}. */
   Command command(List<String> arguments, Path directory) throws IOException {
     var _ = secret(CredentialFile.PASSWORD);
@@ -27,7 +29,9 @@ record ResticCommands(RepositoryAddress address, Path credentials, Path work) {
     List<String> words = new ArrayList<>(List.of("restic"));
     words.add("--repo=" + address);
     words.add("--password-file=" + file(CredentialFile.PASSWORD));
-    words.add("--cache-dir=" + work.resolve("cache"));
+    // A cache would hide damaged files until a new server needs them. Only the list uses one.
+    words.add(
+        arguments.equals(LIST_SNAPSHOTS) ? "--cache-dir=" + work.resolve("cache") : "--no-cache");
     // restic parses the value of this option as a CSV record.
     address
         .sshLogin()

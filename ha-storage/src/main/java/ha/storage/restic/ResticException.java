@@ -31,8 +31,10 @@ public final class ResticException extends IOException {
             + "|unable to open config file: .*(no such file|does not exist)"),
     /** The node lacks the password or the S3 keys. */
     NO_CREDENTIALS(""),
-    /** The data has the wrong size or checksum. */
-    DAMAGED(""),
+    /** A file of the repository is missing, or the data has the wrong size or checksum. */
+    DAMAGED(
+        "pack \\w+: (does not exist|unexpected file size)|not found in (index|repository)"
+            + "|ciphertext verification failed|invalid data returned|repository contains errors"),
     OTHER("");
 
     private final String signs;
@@ -123,7 +125,12 @@ public final class ResticException extends IOException {
               + (repository.type() == RepositoryType.DIRECTORY
                   ? "check that its file system is mounted on every server"
                   : "check the address, and that the server has mounted its disk");
-      case NO_CREDENTIALS, DAMAGED, OTHER -> "restic failed on " + name + why;
+      case DAMAGED ->
+          name
+              + " is damaged"
+              + why
+              + "; set up a new repository, or run 'restic rebuild-index' and repeat the backup";
+      case NO_CREDENTIALS, OTHER -> "restic failed on " + name + why;
     };
   }
 }

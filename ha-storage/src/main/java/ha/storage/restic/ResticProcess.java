@@ -19,6 +19,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** One run of restic. Other threads use its pipes, so that the caller can be interrupted. */
 final class ResticProcess implements AutoCloseable {
@@ -31,7 +32,7 @@ final class ResticProcess implements AutoCloseable {
   private final PipedProgram program;
   private final StringBuilder errors = new StringBuilder();
   private final Thread errorReader;
-  private volatile boolean full;
+  private volatile boolean unwritable;
 
   ResticProcess(RepositoryAddress repository, PipedProgram program) {
     this.repository = repository;
@@ -99,7 +100,7 @@ final class ResticProcess implements AutoCloseable {
     OptionalInt code = program.await(timeout);
     if (code.isPresent()) {
       errorReader.join(DRAIN);
-      if (code.getAsInt() != 0 || full) {
+      if (code.getAsInt() != 0 || unwritable) {
         throw ResticException.of(
             repository, errors(), ResticFailure.OTHER, "exit code " + code.getAsInt());
       }
@@ -122,8 +123,10 @@ final class ResticProcess implements AutoCloseable {
     }
   }
 
-  private List<String> failedWrites() {
-    return errors().lines().filter(line -> line.contains("Save(<")).toList();
+  private boolean hasWriteFailedPermanently() {
+    List<String> writes = errors().lines().filter(line -> line.contains("Save(<")).toList();
+    return Stream.of(ResticFailure.FULL, ResticFailure.ACCESS_DENIED)
+        .anyMatch(failure -> failure.matching(writes).findAny().isPresent());
   }
 
   private void readErrors() {
@@ -134,9 +137,9 @@ final class ResticProcess implements AutoCloseable {
           errors.append(new String(buffer, 0, count, StandardCharsets.UTF_8));
           errors.delete(0, Math.max(0, errors.length() - MAX_ERROR_CHARACTERS));
         }
-        // Version 0.14 would retry each write for a minute.
-        if (!full && ResticFailure.FULL.matching(failedWrites()).findAny().isPresent()) {
-          full = true;
+        // restic would retry each write for up to 15 minutes.
+        if (!unwritable && hasWriteFailedPermanently()) {
+          unwritable = true;
           program.interrupt();
         }
       }
