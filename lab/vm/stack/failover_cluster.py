@@ -36,21 +36,7 @@ DOMAIN = """\
   </devices>
 </domain>
 """
-VOLUME = """\
-resource {vm}-disk {{
-  net {{ protocol C; ping-int 3; ping-timeout 10; timeout 30; }}
-  disk {{ fencing resource-and-stonith; on-io-error detach; }}
-  options {{ on-no-data-accessible suspend-io; }}
-  handlers {{
-    fence-peer "/usr/share/ha/drbd/had-fence-peer";
-  }}
-  device /dev/drbd{number};
-  disk /dev/vda{number};
-  meta-disk internal;
-  on alice {{ address 192.168.9.1:{port}; }}
-  on bob {{ address 192.168.9.2:{port}; }}
-}}
-"""
+VOLUME = (layout.HERE / "stack/drbd/volume.res.template").read_text()
 
 
 def api_log_name(node: StockMachine) -> str:
