@@ -125,6 +125,19 @@ final class RepositoryConnectorTest {
   }
 
   @Test
+  void anInterruptedSetupCanBeRepeated() throws Exception {
+    Path file = Files.createDirectories(directory.resolve("data/00")).resolve("report.txt");
+    Files.createFile(file);
+    assertRefused(
+        BackupError.BACKUP_REPOSITORY_UNUSABLE,
+        "neither empty nor a repository",
+        () -> connector.connect(setup(PASSWORD, true), Optional.empty()));
+
+    Files.delete(file);
+    assertThat(connector.connect(setup(PASSWORD, true), Optional.empty()).created()).isTrue();
+  }
+
+  @Test
   void s3WithoutKeysIsRefused() {
     Commands none = (command, _) -> new CommandOutcome.NotStarted("unexpected: " + command);
     var offline =

@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -167,14 +168,28 @@ public record RepositoryConnector(ResticRepositories repositories, Duration time
           directory + " is on the root file system, so its backups would be lost with this server",
           "mount the backup storage there; or, to use the directory anyway, add --local-disk");
     }
-    if (existing.equals(directory)) {
-      try (Stream<Path> entries = Files.list(directory)) {
-        if (entries.anyMatch(entry -> !entry.endsWith("lost+found"))) {
-          throw unusable(
-              directory + " is neither empty nor a repository", "use a new subdirectory");
+    if (existing.equals(directory) && !isUnused(directory)) {
+      throw unusable(directory + " is neither empty nor a repository", "use a new subdirectory");
+    }
+  }
+
+  /** An interrupted {@code restic init} leaves its directories, without any file. */
+  private static boolean isUnused(Path directory) throws IOException {
+    List<Path> entries;
+    try (Stream<Path> all = Files.list(directory)) {
+      entries = all.filter(entry -> !entry.endsWith("lost+found")).toList();
+    }
+    for (Path entry : entries) {
+      if (Stream.of("data", "index", "keys", "locks", "snapshots").noneMatch(entry::endsWith)) {
+        return false;
+      }
+      try (Stream<Path> tree = Files.walk(entry)) {
+        if (!tree.allMatch(Files::isDirectory)) {
+          return false;
         }
       }
     }
+    return true;
   }
 
   private static Object device(Path path) throws IOException {
