@@ -12,7 +12,6 @@ import ha.model.message.Fix;
 import ha.setup.SetupFailure;
 import java.io.PrintStream;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -95,11 +94,17 @@ record Failures(Context context) {
       return List.of();
     }
     String word = unmatched.getUnmatched().getFirst();
-    boolean appliesToAnyResource =
-        List.of("start", "stop", "restart", "move", "migrate").contains(word);
-    return appliesToAnyResource && unmatched.getCommandLine().getCommandName().equals("vm")
-        ? List.of("hactl " + word)
-        : new ArrayList<>(unmatched.getSuggestions());
+    return switch (unmatched.getCommandLine().getCommandSpec().qualifiedName() + " " + word) {
+      case "hactl vm start",
+          "hactl vm stop",
+          "hactl vm restart",
+          "hactl vm move",
+          "hactl vm migrate" ->
+          List.of("hactl " + word);
+      case "hactl snapshot", "hactl vm backup restore" -> List.of("hactl vm " + word);
+      case "hactl vm backup create" -> List.of("hactl vm backup run");
+      default -> List.copyOf(unmatched.getSuggestions());
+    };
   }
 
   int execution(Exception failure, CommandLine command, ParseResult parsed) {

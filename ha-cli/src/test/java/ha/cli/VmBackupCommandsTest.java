@@ -117,6 +117,16 @@ class VmBackupCommandsTest extends CommandTest {
   }
 
   @Test
+  void commonMistakesGetTheRightAdvice() {
+    assertThat(run().hactl(words("restore web")).err()).contains("perhaps hactl vm restore");
+    assertThat(run().hactl(words("create web")).err()).contains("perhaps hactl vm backup run");
+    assertThat(run().hactl("snapshot", "web").err()).contains("perhaps hactl vm snapshot");
+    for (String keep : List.of("7", "days=7")) {
+      assertThat(run().hactl(words("setup /mnt/nas --keep " + keep)).err()).contains("daily=14");
+    }
+  }
+
+  @Test
   void removingABackupNeedsTheName() {
     assertThat(run().hactl(words("remove 12121212 --yes")).code()).isNotZero();
     assertThat(run().hactl(words("remove 12121212 --confirm web")).code()).isZero();

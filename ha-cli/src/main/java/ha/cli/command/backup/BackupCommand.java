@@ -32,7 +32,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Back up this node to a file: /etc/had with the key and passwords, the configuration with all"
           + " its revisions, the volume records, and the history.",
-      "The file contains secrets. To restore the backup, use 'hactl restore'."
+      "The file contains secrets. To restore the backup, use 'hactl restore'. To back up VMs,"
+          + " use 'hactl vm backup'."
     },
     footer = {"", "Example: hactl backup alice.zip"})
 public final class BackupCommand implements Callable<Integer> {

@@ -33,12 +33,15 @@ import ha.model.yaml.syntax.Finding;
 import ha.model.yaml.syntax.YamlEdit;
 import ha.policy.options.QuartzCron;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,6 +58,8 @@ import picocli.CommandLine.Parameters;
     },
     footer = {"", "Example: hactl vm backup setup sftp:backup@nas:/srv/backup"})
 final class SetUpBackupCommand implements Callable<Integer> {
+  private static final Pattern RETENTION = Pattern.compile("(last|daily|weekly|monthly)=(.+)");
+
   private final Context context;
   private final Map<String, Object> settings = new LinkedHashMap<>();
 
@@ -97,7 +102,7 @@ final class SetUpBackupCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "PERIOD=N",
       description = "Retention (default: last=3,daily=7,weekly=4,monthly=6).")
-  private Map<String, String> keep = new LinkedHashMap<>();
+  private List<String> keep = new ArrayList<>();
 
   @Option(
       names = "--max-rate",
@@ -149,7 +154,17 @@ final class SetUpBackupCommand implements Callable<Integer> {
     Optional.ofNullable(schedule).ifPresent(value -> settings.put("schedule", value));
     Optional.ofNullable(testSchedule).ifPresent(value -> settings.put("test-schedule", value));
     Optional.ofNullable(maxRate).ifPresent(value -> settings.put("max-rate", value));
-    keep.forEach((period, count) -> settings.put("keep-" + period, count));
+    for (String rule : keep) {
+      Matcher parts = RETENTION.matcher(rule);
+      if (!parts.matches()) {
+        throw new CommandFailure(
+            Kind.USAGE,
+            RequestError.INVALID_ARGUMENT,
+            "'" + rule + "' is not a valid value for --keep",
+            Fix.advice("use last, daily, weekly or monthly with a number, such as daily=14"));
+      }
+      settings.put("keep-" + parts.group(1), parts.group(2));
+    }
   }
 
   private Definitions configure(Session session, boolean dryRun) {
@@ -238,7 +253,7 @@ final class SetUpBackupCommand implements Callable<Integer> {
                 .flatMap(cron -> new QuartzCron().next(cron, backup.zone(), context.now()))
                 .map(at ->
                     "The next backups start " + Times.ahead(at, context.now(), context.zone()))
-                .orElse("No backups are scheduled")
+                .orElse("No backups are scheduled; --schedule changes that")
             + ". To back up now, run: hactl vm backup run");
     for (NodeName node : ready.offline()) {
       page.add(

@@ -118,7 +118,14 @@ record VmBackupCommands(Context context) {
                   .toList(),
               all.incomplete());
       context.show(
-          shown, page -> BackupView.list(page, shown, session.status().cluster(), context.zone()));
+          shown,
+          page ->
+              BackupView.list(
+                  page,
+                  shown,
+                  Optional.ofNullable(name),
+                  session.status().cluster(),
+                  context.zone()));
       return ExitCode.OK;
     }
   }

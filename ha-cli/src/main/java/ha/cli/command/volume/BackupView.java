@@ -17,17 +17,20 @@ import ha.model.job.Job;
 import ha.model.job.PruneDetail.BackupsDeleted;
 import ha.model.key.Spelling;
 import java.time.ZoneId;
+import java.util.Optional;
 
 /** Shows backups and the results of their jobs. */
 public final class BackupView {
   private BackupView() {}
 
-  public static void list(Page page, BackupList list, String cluster, ZoneId zone) {
+  public static void list(
+      Page page, BackupList list, Optional<String> name, String cluster, ZoneId zone) {
     if (list.incomplete()) {
       page.add(Line.WARNING, "restic cannot read some snapshots; run 'restic check'");
     }
     if (list.backups().isEmpty()) {
-      page.remark("No complete backup was found in " + list.repository() + ".");
+      String of = name.map(subject -> " of '" + subject + "'").orElse("");
+      page.remark("No complete backup" + of + " was found in " + list.repository() + ".");
       return;
     }
     Table table =
