@@ -38,13 +38,24 @@ def peak_mib(node: Machine) -> float:
     return int(node.must(f"awk '/^VmHWM/ {{ print $2 }}' {DAEMON}/status")) / 1024
 
 
+def is_prune(job: Job) -> bool:
+    return bool(job["plan"]["kind"] == "PRUNE_BACKUPS")
+
+
+def await_prune(run: Run) -> None:
+    """The cluster prunes the repository some seconds after a backup, which would disturb the next measurement."""
+    run.lab.wait("the prune has started", lambda: any(map(is_prune, list_jobs(run, run.lab.alice)[-1:])), PATIENCE, 2)
+
+
 def time_job(run: Run, words: str) -> tuple[float, Job]:
     """The time between the job's first and last log entry. It excludes the start of hactl."""
     alice = run.lab.alice
     drop_caches(run)
     known = {job["id"] for job in list_jobs(run, alice)}
     hactl(run, alice, words)
-    job = next(job for job in list_jobs(run, alice) if job["id"] not in known)
+    job = next(job for job in list_jobs(run, alice) if job["id"] not in known and not is_prune(job))
+    if job["plan"]["kind"] == "BACK_UP":
+        await_prune(run)
     return (datetime.fromisoformat(job["changed"]) - datetime.fromisoformat(job["started"])).total_seconds(), job
 
 
