@@ -11,6 +11,7 @@ hooks:
 watch:
   - README.md
   - SECURITY.md
+  - CHANGELOG.md
   - config-examples
 
 theme:
@@ -113,6 +114,7 @@ nav:
       - docs/reference/files.md
       - docs/reference/pcs-and-crm.md
       - docs/reference/scheduler-differences.md
+      - CHANGELOG.md
   - Development:
       - Code:
           - docs/development/architecture.md

@@ -15,7 +15,7 @@ from mkdocs.structure.files import File, Files
 
 ROOT = Path(__file__).resolve().parents[2]
 # The other files directly in docs/ only forward the links of released versions.
-PAGES = ("README.md", "SECURITY.md", "docs/README.md", "docs/*/**/*.md", "config-examples/**/README.md")
+PAGES = ("README.md", "SECURITY.md", "CHANGELOG.md", "docs/README.md", "docs/*/**/*.md", "config-examples/**/README.md")
 IMAGES = (".png", ".svg")
 LANGUAGES = {".java": "java", ".json": "json", ".xml": "xml", ".yaml": "yaml", ".yml": "yaml"}
 FILE_LINK = re.compile(r"(?<=\]\()[^)\s#:]+(?=\))")

@@ -28,6 +28,7 @@
         <include>LICENSE</include>
         <include>README.md</include>
         <include>SECURITY.md</include>
+        <include>CHANGELOG.md</include>
         <include>docs/**</include>
         <include>config-examples/**</include>
       </includes>
