@@ -92,11 +92,11 @@ tests:
         values: '1+0x3 0+0x22 1+0x3'
       - series: 'had_link_up{address="127.0.2.1",instance="127.0.1.3:9664",job="ha",link="1",peer="alice"}'
         values: '1+0x3 0+0x22 1+0x3'
-      - series: 'had_build_info{instance="127.0.1.2:9664",job="ha",node="alice",version="0.1.0-SNAPSHOT"}'
+      - series: 'had_build_info{instance="127.0.1.2:9664",job="ha",node="alice",version="1.0.0"}'
         values: '1+0x3 stale _x22 1+0x3'
-      - series: 'had_build_info{instance="127.0.1.2:9664",job="ha",node="bob",version="0.1.0-SNAPSHOT"}'
+      - series: 'had_build_info{instance="127.0.1.2:9664",job="ha",node="bob",version="1.0.0"}'
         values: '1+0x30'
-      - series: 'had_build_info{instance="127.0.1.2:9664",job="ha",node="carol",version="0.1.0-SNAPSHOT"}'
+      - series: 'had_build_info{instance="127.0.1.2:9664",job="ha",node="carol",version="1.0.0"}'
         values: '1+0x30'
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
