@@ -35,7 +35,7 @@ Last(log) == log[Len(log)]
 IsPrefix(x, y) == Len(x) <= Len(y) /\ SubSeq(y, 1, Len(x)) = x
 Newer(x, y) == Last(x).term > Last(y).term \/ (Last(x).term = Last(y).term /\ Len(x) > Len(y))
 
-(* lastMan is "no", "yes", or "ordered" after hactl quorum lead-alone. *)
+(* lastMan is "no", "yes", or "ordered" after hactl quorum force. *)
 Disk(promised, log, lastMan) == [promised |-> promised, log |-> log, lastMan |-> lastMan]
 
 NewDaemon ==
@@ -189,7 +189,7 @@ WriteRecord(n) ==
   /\ Record(n, "yes")
   /\ UNCHANGED <<power, incarnation, holds, committed, used>>
 
-(* hactl quorum lead-alone, by an administrator who is right that the peer is off *)
+(* hactl quorum force, by an administrator who is right that the peer is off *)
 LeadAlone(n) ==
   /\ Fault("leadAlone") /\ power[n] /\ ~power[Peer(n)] /\ ~daemon[n].companion
   /\ Record(n, "ordered")
