@@ -24,6 +24,7 @@ SIZES = (SMALL_MIB, 10 * SMALL_MIB)
 RESTIC = f"restic --repo /mnt/nas/plain --password-file {PASSWORD_FILE} --quiet"
 DAEMON = "/proc/$(systemctl show --property MainPID --value had)"
 CHUNK = 64 << 10
+COPY_STEPS = {"STORE_DISK": "store ", "FILL_FROM_BACKUP": "copy the backup"}
 
 Figures = dict[str, float]
 
@@ -47,22 +48,34 @@ def await_prune(run: Run) -> None:
     run.lab.wait("the prune has started", lambda: any(map(is_prune, list_jobs(run, run.lab.alice)[-1:])), PATIENCE, 2)
 
 
-def time_job(run: Run, words: str) -> tuple[float, Job]:
-    """The time between the job's first and last log entry. It excludes the start of hactl."""
+def time_job(run: Run, words: str, action: str) -> tuple[float, float, Machine]:
+    """The duration of a job without the start of hactl, that of its step with this action, and the step's node."""
     alice = run.lab.alice
     drop_caches(run)
     known = {job["id"] for job in list_jobs(run, alice)}
     hactl(run, alice, words)
-    job = next(job for job in list_jobs(run, alice) if job["id"] not in known and not is_prune(job))
+    new = [job for job in list_jobs(run, alice) if job["id"] not in known]
+    job, step = next((job, step) for job in new for step in job["plan"]["steps"] if step["action"] == action)
+    node = run.lab.nodes[step["nodes"][0]]
     if job["plan"]["kind"] == "BACK_UP":
         await_prune(run)
-    return (datetime.fromisoformat(job["changed"]) - datetime.fromisoformat(job["started"])).total_seconds(), job
+    journal = (node.directory / "journal").read_text(errors="replace")
+    lines = re.findall(rf"(\S+Z) INFO +had: job {job['id']}: (.*)", journal)
+    steps = {text: seconds(start, end) for (start, text), (end, _) in itertools.pairwise(lines)}
+    for text, took in steps.items():
+        run.say(f"{took:5.1f} s: {text}")
+    copy = next(took for text, took in steps.items() if text.startswith(COPY_STEPS[action]))
+    return seconds(job["started"], job["changed"]), copy, node
 
 
-def time_script(run: Run, nodes: list[Machine], script: str) -> float:
+def seconds(start: str, end: str) -> float:
+    return (datetime.fromisoformat(end) - datetime.fromisoformat(start)).total_seconds()
+
+
+def time_script(run: Run, node: Machine, script: str) -> float:
     drop_caches(run)
     start = time.monotonic()
-    run.lab.together(lambda node: node.must(f"set -eo pipefail; {script}", PATIENCE), nodes)
+    node.must(f"set -eo pipefail; {script}", PATIENCE)
     return time.monotonic() - start
 
 
@@ -78,20 +91,28 @@ def create_vm(run: Run, name: str, mib: int) -> None:
 
 
 def compare(run: Run, mib: int) -> Figures:
-    """Plain restic reads the same replica, and writes to the same logical volumes, as the jobs."""
+    """Plain restic reads the same replica, and writes to the same DRBD device, as the jobs."""
     lab, name = run.lab, f"bench{mib}"
     create_vm(run, name, mib)
     figures: Figures = {}
-    figures["backup"], job = time_job(run, f"vm backup run {name}")
-    reader = lab.nodes[next(step["nodes"][0] for step in job["plan"]["steps"] if step["action"] == "STORE_DISK")]
+    figures["backup"], figures["backup copy"], reader = time_job(run, f"vm backup run {name}", "STORE_DISK")
     figures["backup peak MiB"] = peak_mib(reader)
-    read = f"head -c {mib}M $(drbdadm sh-ll-dev {name}-disk/0)"
-    figures["plain backup"] = time_script(run, [reader], f"{read} | {RESTIC} backup --stdin --stdin-filename {name}")
-    figures["restore"], _ = time_job(run, f"vm restore {name} --as {name}-copy --no-start")
-    figures["restore peak MiB"] = max(peak_mib(node) for node in lab.each())
-    # Both nodes write the bytes that their replica already has, so the replicas stay equal.
-    write = f"dd of=$(drbdadm sh-ll-dev {name}-copy-disk/0) bs=1M iflag=fullblock conv=fsync"
-    figures["plain restore"] = time_script(run, lab.each(), f"{RESTIC} dump latest /{name} | {write}")
+    read = f"dd if=$(drbdadm sh-ll-dev {name}-disk/0) bs=1M count={mib} iflag=direct"
+    figures["plain backup"] = time_script(run, reader, f"{read} | {RESTIC} backup --stdin --stdin-filename {name}")
+    restore = f"vm restore {name} --as {name}-copy --no-start"
+    figures["restore"], figures["restore copy"], writer = time_job(run, restore, "FILL_FROM_BACKUP")
+    figures["restore peak MiB"] = peak_mib(writer)
+    volume = f"{name}-copy-disk"
+    await_idle(run, writer)
+    hactl(run, writer, "maintenance on --yes")
+    primary = next((node for node in lab.each() if node.must(f"drbdadm role {volume}").startswith("Primary")), None)
+    if primary is None:
+        writer.must(f"drbdadm primary {volume}")
+    write = f"dd of=$(drbdadm sh-dev {volume}/0) bs=1M iflag=fullblock conv=fsync"
+    figures["plain restore"] = time_script(run, primary or writer, f"{RESTIC} dump latest /{name} | {write}")
+    if primary is None:
+        writer.must(f"drbdadm secondary {volume}")
+    hactl(run, writer, "maintenance off --yes")
     return figures
 
 
@@ -101,7 +122,7 @@ def write_latencies(node: Machine, chunks: Iterator[int]) -> list[float]:
     numbers = " ".join(str(next(chunks)) for _ in range(5))
     loop = f"for chunk in {numbers}; do LC_ALL=C {write} 2>&1; sleep 0.1; done"
     output = node.must(f"device={two_disks.device(1)}; {loop}")
-    return [1000 * float(seconds) for seconds in re.findall(r"copied, (\S+) s", output)]
+    return [1000 * float(took) for took in re.findall(r"copied, (\S+) s", output)]
 
 
 def measure_guest(run: Run, primary: Machine) -> Figures:
@@ -140,11 +161,10 @@ def report(guest: Figures, small: Figures, large: Figures) -> None:
     for name in small:
         print(f"{name if 'MiB' in name else name + ', s':18} {small[name]:11.1f} {large[name]:11.1f}")
     for name in ("backup", "restore"):
-        ours, plain = (large[key] - small[key] for key in (name, f"plain {name}"))
-        # A job has steps whose time does not depend on the size. The difference of the two sizes excludes them.
+        plain = large[f"plain {name}"]
         print(
-            f"{name}: {large[f'plain {name}'] / large[name]:.0%} of plain restic's throughput for the whole job,"
-            f" and {plain / ours:.0%} for the additional {SIZES[1] - SIZES[0]} MiB ({ours:.1f} s and {plain:.1f} s)"
+            f"{name} of {SIZES[1]} MiB: {plain / large[f'{name} copy']:.0%} of plain restic's throughput for the copy,"
+            f" and {plain / large[name]:.0%} for the whole job"
         )
     for name, value in guest.items():
         print(f"{name}: {value:.4g}")

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * consumer run on three threads, and share a fixed number of buffers.
  */
 final class HashedStream extends InputStream {
-  private static final int CHUNK_BYTES = 1 << 20;
+  static final int CHUNK_BYTES = 1 << 20;
   private static final int CHUNKS = 8;
 
   private final BlockingQueue<ByteBuffer> free = new LinkedBlockingQueue<>();

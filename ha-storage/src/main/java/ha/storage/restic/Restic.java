@@ -18,10 +18,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.ReadableByteChannel;
-import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -177,14 +175,16 @@ public final class Restic {
       Optional<Long> bytesPerSecond,
       LongConsumer progress)
       throws IOException, InterruptedException {
-    WritableByteChannel pipe = Channels.newChannel(input);
+    // Channels.newChannel would make one system call for every 8 KiB.
+    byte[] buffer = new byte[HashedStream.CHUNK_BYTES];
     ReadRateLimit limit = new ReadRateLimit(bytesPerSecond, MonoClock.SYSTEM.now());
     for (ByteBuffer chunk = next(source, data); chunk.hasRemaining(); chunk = next(source, data)) {
       Thread.sleep(limit.delay(chunk.remaining(), MonoClock.SYSTEM.now()));
+      int length = chunk.remaining();
+      chunk.get(buffer, 0, length);
       try {
-        while (chunk.hasRemaining()) {
-          pipe.write(chunk);
-        }
+        input.write(buffer, 0, length);
+        input.flush();
       } catch (IOException e) {
         return false;
       }
@@ -196,7 +196,7 @@ public final class Restic {
               .formatted(source.path(), data.position(), source.bytes()));
     }
     source.requireReadable();
-    pipe.close();
+    input.close();
     return true;
   }
 
@@ -412,7 +412,7 @@ public final class Restic {
     public void close() {}
   }
 
-  /** Reads a whole pipe buffer per call, unlike {@link Channels#newChannel(InputStream)}. */
+  /** Reads a whole pipe buffer per call, unlike {@code Channels.newChannel}. */
   private static final class PipeChannel implements ReadableByteChannel {
     private final InputStream in;
     private final byte[] buffer = new byte[65_536];
