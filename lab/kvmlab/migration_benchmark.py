@@ -16,6 +16,7 @@ The guest has {mib} MiB of random data in its memory. "whole" is the duration of
 the guest's last record on the source and its first on the target; it writes one every 55 ms. Each value is the median
 of {runs} runs, with the minimum and the maximum. "virsh, 100 ms" uses the same downtime limit as had.
 """
+REST = 5  # seconds
 Command = Callable[[Node, Node], object]
 
 
@@ -32,6 +33,8 @@ class Benchmark:
         return source, target
 
     def measure(self, transport: str, client: str, command: Command) -> None:
+        # Memory that the last migration has just freed is faster to allocate, which would favor the shorter gap.
+        time.sleep(REST)
         source, target = self.hosts()
         pauses: list[float] = []
         watcher = threading.Thread(target=lambda: pauses.append(self._pause(source, target)), daemon=True)
