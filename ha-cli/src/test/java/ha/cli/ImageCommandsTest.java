@@ -1,6 +1,7 @@
 package ha.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import ha.api.Endpoints;
 import ha.api.Here;
@@ -10,8 +11,14 @@ import ha.api.job.VolumeRequest;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Sha256;
+import ha.model.job.Job;
+import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
+import ha.model.job.JobStep;
 import ha.model.vm.DiskImage;
 import ha.model.vm.LibraryImage;
+import ha.model.volume.ManagedVolume;
+import ha.model.volume.VerifyState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,6 +106,47 @@ class ImageCommandsTest extends CommandTest {
                 "networks.lan.bridge", "br0",
                 "networks.lan.mac", "00:50:56:8a:12:34",
                 "networks.lan2.bridge", "br1"));
+  }
+
+  @Test
+  void aDiskGetsItsDeclaredCapacityUnlessItsImageIsLarger() throws Exception {
+    String second = "ovf:diskId=\"vmdisk2\"";
+    Path ova = ova(xml -> xml.replace(second, second + " ovf:fileRef=\"file1\""));
+
+    for (long gib : List.of(10L, 100L, 300L)) {
+      daemon().on(Endpoints.START_JOB, request -> answer(request, gib << 30));
+      hactl("vm import " + ova + " --bridge br0");
+    }
+
+    assertThat(started())
+        .map(VolumeRequest.CreateVm.class::cast)
+        .extracting(VolumeRequest.CreateVm::diskBytes, vm -> vm.settings().get("disks.disk2.size"))
+        .containsExactly(
+            tuple(Optional.of(40L << 30), "200GiB"),
+            tuple(Optional.empty(), "200GiB"),
+            tuple(Optional.empty(), null));
+  }
+
+  /** A dry run plans to copy the boot image to a disk of this size. */
+  private static JobMessages.JobAnswer answer(JobMessages.JobRequest request, long imageBytes) {
+    ManagedVolume disk =
+        new ManagedVolume(
+            WEB,
+            "id",
+            imageBytes,
+            imageBytes,
+            100,
+            7900,
+            List.of(),
+            Optional.empty(),
+            false,
+            VerifyState.NONE,
+            Optional.empty());
+    Optional<DiskImage> image = ((VolumeRequest.CreateVm) request.request()).image();
+    JobStep copy =
+        new JobStep(JobAction.COPY_IMAGE, WEB, List.of(Samples.ALICE), Optional.empty(), image);
+    Job job = SampleJobs.running(1, JobPlan.JobKind.CREATE_VM, List.of(disk), copy);
+    return new JobMessages.JobAnswer(Optional.of(job).filter(_ -> request.dryRun()), "", List.of());
   }
 
   @Test

@@ -13,6 +13,7 @@ import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
+import ha.model.job.JobPlan;
 import ha.model.job.JobResult;
 import ha.model.job.JobState;
 import ha.model.job.JobStep;
@@ -81,6 +82,26 @@ final class VmImagesTest {
     assertThat(request.vmQuery().orElseThrow().images())
         .containsExactly(Map.entry("disk2", second));
     assertThat(copiedImages(submit(request))).containsExactly(first, second);
+  }
+
+  /** {@code hactl vm import} reads these sizes from a dry run. */
+  @Test
+  void theStepThatCopiesAnImageNamesADiskOfItsSize() throws Refusal {
+    DiskImage first =
+        new DiskImage(BOB, "/shop.ova", DiskImage.ImageFormat.VMDK, Optional.of("1.vmdk"));
+    Map<String, String> second =
+        Map.of(
+            "disks.disk2.image", "/shop.ova",
+            "disks.disk2.image-member", "2.vmdk",
+            "disks.disk2.image-node", "bob",
+            "disks.disk2.size", "3GiB");
+
+    JobPlan plan = submit(create(first, second)).plan();
+
+    assertThat(plan.steps())
+        .filteredOn(step -> step.image().isPresent())
+        .extracting(step -> plan.volume(step).bytes())
+        .containsExactly(GIB, 3 * GIB);
   }
 
   @Test

@@ -36,8 +36,14 @@ public record OvaVm(
   /** One disk. */
   public sealed interface OvaDisk {}
 
-  /** A disk that has the size and the content of a file in the archive. */
-  public record OvaImage(String member, DiskImage.ImageFormat format) implements OvaDisk {}
+  /**
+   * A disk that has the content of a file in the archive.
+   *
+   * @param capacityBytes the size that the descriptor declares, which can differ from the size of
+   *     the image; 0 if it is missing or invalid
+   */
+  public record OvaImage(String member, DiskImage.ImageFormat format, long capacityBytes)
+      implements OvaDisk {}
 
   public record OvaEmptyDisk(long bytes) implements OvaDisk {}
 

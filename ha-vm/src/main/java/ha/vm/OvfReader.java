@@ -210,12 +210,7 @@ final class OvfReader {
           "it has only the changes of the disk '" + id + "' since a snapshot");
     }
     if (disk.attribute("fileRef").isEmpty()) {
-      String units = disk.attribute("capacityAllocationUnits");
-      return new OvaVm.OvaEmptyDisk(
-          bytes(
-              disk.attribute("capacity"),
-              units.isEmpty() ? "byte" : units,
-              "the size of the disk '" + id + "'"));
+      return new OvaVm.OvaEmptyDisk(capacity(disk));
     }
     OvfElement file =
         envelope
@@ -228,7 +223,27 @@ final class OvfReader {
           "it has the disk " + name + " compressed with " + file.attribute("compression"));
     }
     usedFiles.add(name);
-    return new OvaVm.OvaImage(name, format(name, disk.attribute("format")));
+    return new OvaVm.OvaImage(name, format(name, disk.attribute("format")), imageCapacity(disk));
+  }
+
+  /** An image has a size of its own, so an unusable capacity does not prevent the import. */
+  private long imageCapacity(OvfElement disk) {
+    try {
+      return capacity(disk);
+    } catch (InvalidVmException e) {
+      unused.add(
+          "the capacity '%s' of the disk '%s'"
+              .formatted(disk.attribute("capacity"), disk.attribute("diskId")));
+      return 0;
+    }
+  }
+
+  private static long capacity(OvfElement disk) throws InvalidVmException {
+    String units = disk.attribute("capacityAllocationUnits");
+    return bytes(
+        disk.attribute("capacity"),
+        units.isEmpty() ? "byte" : units,
+        "the size of the disk '" + disk.attribute("diskId") + "'");
   }
 
   private static DiskImage.ImageFormat format(String name, String specification)

@@ -23,8 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** OVA files that the real {@code tar} has packed. */
 final class OvaVmTest {
 
-  private static final OvaVm.OvaDisk BOOT =
-      new OvaVm.OvaImage("disk1.vmdk", DiskImage.ImageFormat.VMDK);
+  private static final OvaVm.OvaDisk BOOT = vmdk("disk1.vmdk", 40);
 
   @TempDir private Path directory;
 
@@ -68,7 +67,7 @@ final class OvaVmTest {
 
     assertThat(vm.name()).isEqualTo("mail");
     assertThat(vm.memoryBytes()).isEqualTo(2L << 30);
-    assertThat(vm.disks()).containsExactly(BOOT);
+    assertThat(vm.disks()).containsExactly(vmdk("disk1.vmdk", 1));
     assertThat(vm.networks())
         .containsExactly(new OvaVm.OvaNetwork("NAT", Optional.of("08:00:27:ab:12:cd"), true));
     assertThat(vm.hardware(false))
@@ -80,8 +79,7 @@ final class OvaVmTest {
     shell("sha256sum --tag disk1.vmdk >shop.mf; echo attributes | tee ._shop.ovf >._shop.mf");
     Path ova = pack("--transform=s,^,./export/,", "._shop.ovf", "._shop.mf", "shop.mf");
 
-    assertThat(read(ova).disks())
-        .startsWith(new OvaVm.OvaImage("export/disk1.vmdk", DiskImage.ImageFormat.VMDK));
+    assertThat(read(ova).disks()).startsWith(vmdk("export/disk1.vmdk", 40));
     assertThat(read(ova).unused()).noneMatch(part -> part.contains("disk1") || part.contains("._"));
     assertThat(verify(ova)).isTrue();
   }
@@ -100,7 +98,7 @@ final class OvaVmTest {
                     + "<vmw:BootOrderSection vmw:instanceId='8' vmw:type='disk'/>"));
 
     assertThat(read(pack("--transform=s,shop.nvram,disk2.vmdk,")).disks())
-        .containsExactly(new OvaVm.OvaImage("disk2.vmdk", DiskImage.ImageFormat.VMDK), BOOT);
+        .containsExactly(vmdk("disk2.vmdk", 200), BOOT);
   }
 
   @Test
@@ -120,7 +118,7 @@ final class OvaVmTest {
     describe(sample("vmware").replace("disk1.vmdk", name));
 
     assertThat(read(pack("--format=" + format, "--transform=s,disk1.vmdk," + name + ",")).disks())
-        .startsWith(new OvaVm.OvaImage(name, DiskImage.ImageFormat.VMDK));
+        .startsWith(vmdk(name, 40));
   }
 
   /** Only the header is packed, and the rest of the archive is a hole. */
@@ -200,6 +198,20 @@ final class OvaVmTest {
     shell("echo x >>disk1.vmdk");
     assertThatThrownBy(() -> verify(pack("shop.mf")))
         .hasMessageContaining("checksum of disk1.vmdk differs");
+  }
+
+  @Test
+  void anImageDoesNotNeedAValidCapacity() throws Exception {
+    describe(sample("vmware").replace("ovf:capacity=\"40\"", "ovf:capacity=\"${size}\""));
+
+    OvaVm vm = read(pack());
+
+    assertThat(vm.disks()).startsWith(vmdk("disk1.vmdk", 0));
+    assertThat(vm.unused()).contains("the capacity '${size}' of the disk 'vmdisk1'");
+  }
+
+  private static OvaVm.OvaDisk vmdk(String member, long gib) {
+    return new OvaVm.OvaImage(member, DiskImage.ImageFormat.VMDK, gib << 30);
   }
 
   private static void assertRefused(Path ova, String message) {

@@ -15,6 +15,8 @@ import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.ResourceId;
 import ha.model.Sizes;
+import ha.model.job.Job;
+import ha.model.job.JobPlan;
 import ha.model.message.Fix;
 import ha.model.vm.DiskImage;
 import ha.model.vm.HypervisorType;
@@ -37,6 +39,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -117,8 +120,7 @@ final class ImportVmCommand implements Callable<Integer> {
     try (FileChannel channel = FileChannel.open(file)) {
       OvaArchive archive = OvaArchive.open(channel);
       OvaVm vm = OvaVm.in(archive);
-      request = request(vm);
-      starter.send(request, true); // A refusal should not have to wait for the checksums.
+      request = checkedRequest(vm, starter); // A refusal should not have to wait for the checksums.
       report(page -> describe(page, vm));
       boolean verified = archive.verify();
       report(page ->
@@ -191,7 +193,31 @@ final class ImportVmCommand implements Callable<Integer> {
     }
   }
 
-  private VolumeRequest.CreateVm request(OvaVm vm) {
+  /**
+   * Each disk gets its declared capacity or the size of its image, whichever is larger. Only the
+   * daemon can read the images, so their sizes come from a dry run.
+   */
+  private VolumeRequest.CreateVm checkedRequest(OvaVm vm, JobStarter starter) {
+    VolumeRequest.CreateVm imageSizes = request(vm, _ -> Optional.empty());
+    Optional<JobPlan> plan = starter.send(imageSizes, true).job().map(Job::plan);
+    VolumeRequest.CreateVm request =
+        request(vm, image -> plan.flatMap(planned -> largerCapacity(image, planned)));
+    if (!request.equals(imageSizes)) {
+      starter.send(request, true);
+    }
+    return request;
+  }
+
+  private static Optional<Long> largerCapacity(OvaVm.OvaImage image, JobPlan plan) {
+    return plan.steps().stream()
+        .filter(step -> step.image().flatMap(DiskImage::member).equals(Optional.of(image.member())))
+        .findFirst()
+        .filter(copy -> plan.volume(copy).bytes() < image.capacityBytes())
+        .map(_ -> image.capacityBytes());
+  }
+
+  private VolumeRequest.CreateVm request(
+      OvaVm vm, Function<OvaVm.OvaImage, Optional<Long>> diskBytes) {
     NodeName here = new Session(context).here();
     String path = file.toAbsolutePath().normalize().toString();
     Optional<HypervisorType> type =
@@ -203,6 +229,7 @@ final class ImportVmCommand implements Callable<Integer> {
       switch (vm.disks().get(i)) {
         case OvaVm.OvaEmptyDisk empty -> values.put(disk + "size", VmSizes.text(empty.bytes()));
         case OvaVm.OvaImage image -> {
+          diskBytes.apply(image).ifPresent(bytes -> values.put(disk + "size", VmSizes.text(bytes)));
           values.put(disk + "image", path);
           values.put(disk + "image-member", image.member());
           values.put(disk + "format", image.format().text());
@@ -222,7 +249,7 @@ final class ImportVmCommand implements Callable<Integer> {
         Optional.of(new DiskImage(here, path, boot.format(), Optional.of(boot.member()))),
         Optional.empty(),
         Optional.empty(),
-        Optional.empty(),
+        diskBytes.apply(boot),
         storage.target(pair),
         type,
         bridge(vm.networks().isEmpty() ? "" : vm.networks().getFirst().name()),
