@@ -11,6 +11,7 @@ import ha.api.ConsoleMessages.TokenList;
 import ha.api.TokenSecret;
 import ha.model.definition.AccessRole;
 import ha.model.json.Json;
+import ha.model.snapshot.Standing;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,6 +82,19 @@ final class TokenCommandsTest extends CommandTest {
     daemon().on(ConsoleEndpoints.TOKENS, _ -> new TokenList(tokens, true, true));
     Golden.check("token-list", run().width(110).hactl("token", "list").out());
     Golden.check("token-list-narrow", run().width(60).hactl("token", "list").out());
+  }
+
+  @Test
+  void revokeNamesTheOfflineServersInTextAndJson() {
+    daemon().on(ConsoleEndpoints.REVOKE_TOKEN, request -> token(request.name(), Duration.ZERO));
+    clusterIs(Samples.withNode(Samples.healthy(), Samples.BOB, Standing.LEFT));
+
+    Map<?, ?> json =
+        Json.read(run().hactl("token", "revoke", "anna", "-o", "json").out(), Map.class);
+
+    assertThat(json.get("name")).isEqualTo("anna");
+    assertThat(json.get("offline")).isEqualTo(List.of("bob"));
+    assertThat(run().hactl("token", "revoke", "anna").out()).contains("bob is offline");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package ha.cli.command.control;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import ha.api.ApiError;
 import ha.api.ClusterStatus;
 import ha.api.ConsoleEndpoints;
@@ -53,6 +54,13 @@ public record TokenCommands(Context context) {
 
   /** The JSON output of {@code hactl token create}. */
   private record CreatedToken(String name, AccessRole role, Instant expires, String token) {}
+
+  /**
+   * The JSON output of {@code hactl token revoke}.
+   *
+   * @param offline the servers that accept the token until they rejoin
+   */
+  private record RevokedToken(@JsonUnwrapped TokenInfo token, List<NodeName> offline) {}
 
   /** {@code hactl token create}. */
   @Command(
@@ -192,11 +200,12 @@ public record TokenCommands(Context context) {
       Session session = new Session(context);
       TokenInfo token =
           session.ask(ConsoleEndpoints.REVOKE_TOKEN, new TokenRevocation(name, reason));
+      List<NodeName> offline = offlineServers(session);
       context.show(
-          token,
+          new RevokedToken(token, offline),
           page -> {
             page.add(Line.GOOD, "token " + name + " is revoked");
-            for (NodeName node : offlineServers(session)) {
+            for (NodeName node : offline) {
               page.add(Line.WARNING, node + " is offline, and accepts the token until it rejoins");
             }
           });
