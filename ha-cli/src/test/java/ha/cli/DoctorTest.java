@@ -6,6 +6,7 @@ import static ha.cli.Samples.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ha.api.ApiError;
+import ha.api.BackupHealth;
 import ha.api.ClusterStatus;
 import ha.api.DoctorFinding;
 import ha.api.Endpoints;
@@ -28,6 +29,7 @@ import ha.model.DeviceId;
 import ha.model.NodeName;
 import ha.model.ResourceId;
 import ha.model.Term;
+import ha.model.backup.BackupSubject;
 import ha.model.json.Json;
 import ha.model.ledger.Revision;
 import ha.model.message.Code;
@@ -84,6 +86,7 @@ class DoctorTest extends CommandTest {
   private List<StatusProblem> problems = List.of();
   private List<ClusterStatus.DownService> down = List.of();
   private Optional<FailoverReadiness> failover = prediction(Survival.READY, "");
+  private List<BackupHealth> backups = List.of();
   private Instant changed = day(-2);
 
   private static Instant day(int fromNow) {
@@ -157,7 +160,8 @@ class DoctorTest extends CommandTest {
                     problems,
                     Optional.empty(),
                     down,
-                    failover));
+                    failover,
+                    backups));
   }
 
   private Run doctor(String... options) {
@@ -231,6 +235,23 @@ class DoctorTest extends CommandTest {
     assertThat(doctor().out()).contains("contains revision 11");
     changed = NOW.minusSeconds(3600);
     assertThat(codes()).isEmpty();
+  }
+
+  @Test
+  void backupAdviceDependsOnTheRepository() {
+    host.backup = Optional.empty();
+    assertThat(doctor().out()).contains("hactl backup FILE", "hactl vm backup setup");
+
+    backups =
+        List.of(
+            new BackupHealth(
+                BackupSubject.of("shop", BOB),
+                BackupHealth.BackupState.ON_SCHEDULE,
+                Optional.empty(),
+                Optional.empty()));
+    assertThat(doctor().out())
+        .contains("hactl vm backup run --cluster-files")
+        .doesNotContain("hactl backup FILE");
   }
 
   @Test

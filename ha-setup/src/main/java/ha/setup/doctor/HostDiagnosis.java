@@ -125,9 +125,9 @@ final class HostDiagnosis {
   }
 
   private Optional<DoctorFinding> backup(NodeName node, NodeCheckup checkup) {
-    Fix fix = Fix.hactl("backup", "FILE").after("on " + node + ", run");
+    Fix[] fixes = backupFixes(node);
     if (checkup.backup().isEmpty()) {
-      return Optional.of(warning(DoctorCode.BACKUP_MISSING, "no backup is recorded", fix));
+      return Optional.of(warning(DoctorCode.BACKUP_MISSING, "no backup is recorded", fixes));
     }
     LastBackup backup = checkup.backup().get();
     Duration age = Duration.between(backup.at(), checkup.at());
@@ -135,7 +135,7 @@ final class HostDiagnosis {
       String old =
           age.toDays() > 1 ? age.toDays() + " days" : Phrases.counted(age.toHours(), "hour");
       return Optional.of(
-          warning(DoctorCode.BACKUP_OUTDATED, "the latest backup is " + old + " old", fix));
+          warning(DoctorCode.BACKUP_OUTDATED, "the latest backup is " + old + " old", fixes));
     }
     return status
         .lastChange()
@@ -147,7 +147,17 @@ final class HostDiagnosis {
                 DoctorCode.BACKUP_OUTDATED,
                 "the latest backup contains revision %s of the configuration, but revision %s is current"
                     .formatted(backup.revision(), status.revision()),
-                fix));
+                fixes));
+  }
+
+  /** The backups in a repository include the files of each server. */
+  private Fix[] backupFixes(NodeName node) {
+    return status.backups().isEmpty()
+        ? new Fix[] {
+          Fix.hactl("backup", "FILE").after("on " + node + ", run"),
+          Fix.hactl("vm", "backup", "setup", "REPOSITORY").after("to schedule backups, run")
+        }
+        : new Fix[] {Fix.hactl("vm", "backup", "run", "--cluster-files")};
   }
 
   private void daemonVersions() {
