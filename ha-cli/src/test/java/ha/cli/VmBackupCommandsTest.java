@@ -21,6 +21,8 @@ import ha.model.backup.BackupManifest;
 import ha.model.backup.BackupSubject;
 import ha.model.backup.BackupSubject.SubjectKind;
 import ha.model.backup.StoredBackup;
+import ha.model.definition.DefinitionKeys;
+import ha.model.key.Key;
 import ha.model.ledger.Revision;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +30,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -117,11 +120,47 @@ class VmBackupCommandsTest extends CommandTest {
   }
 
   @Test
+  void theSetupReportsAChangedRepository() {
+    configurationIs(YAML + "backup:\n  repository: /mnt/old\n");
+    daemon()
+        .on(
+            Endpoints.SET_UP_BACKUP,
+            setup ->
+                new RepositoryReady(setup.repository(), false, List.of(Samples.ALICE), List.of()));
+
+    assertThat(run().hactl(words("setup /mnt/nas")).out())
+        .containsIgnoringWhitespaces("no longer listed", "hactl vm backup setup /mnt/old");
+    assertThat(run().hactl(words("setup /mnt/nas -o json")).out())
+        .contains("\"repository\" : \"/mnt/nas\"", "\"previousRepository\" : \"/mnt/old\"");
+    assertThat(run().hactl(words("setup /mnt/old")).out())
+        .contains("exists")
+        .doesNotContain("has changed");
+  }
+
+  @Test
+  void keepHasThePeriodsAndDefaultsOfTheConfiguration() {
+    List<Key> keys =
+        DefinitionKeys.of("backup").byName().values().stream()
+            .filter(key -> key.name().startsWith("keep-"))
+            .toList();
+    String defaults =
+        keys.stream()
+            .map(key -> key.name().replace("keep-", "") + "=" + key.standard())
+            .collect(Collectors.joining(","));
+
+    run().hactl(words("setup /mnt/nas --keep " + defaults));
+
+    assertThat(daemon().received(ApplyRequest.class).getLast().yaml())
+        .contains(keys.stream().map(key -> key.name() + ": " + key.standard()).toList());
+    assertThat(run().hactl(words("setup --help")).out()).containsIgnoringWhitespaces(defaults);
+  }
+
+  @Test
   void commonMistakesGetTheRightAdvice() {
     assertThat(run().hactl(words("restore web")).err()).contains("perhaps hactl vm restore");
     assertThat(run().hactl(words("create web")).err()).contains("perhaps hactl vm backup run");
     assertThat(run().hactl("snapshot", "web").err()).contains("perhaps hactl vm snapshot");
-    for (String keep : List.of("7", "days=7")) {
+    for (String keep : List.of("7", "days=7", "daily", "daily=")) {
       assertThat(run().hactl(words("setup /mnt/nas --keep " + keep)).err()).contains("daily=14");
     }
   }

@@ -1,5 +1,7 @@
 package ha.cli.command.vm;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import ha.api.ApiError;
 import ha.api.ApiError.Kind;
 import ha.api.ApplyRequest;
@@ -18,12 +20,14 @@ import ha.cli.Session;
 import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Times;
+import ha.cli.text.Tone;
 import ha.model.NodeName;
 import ha.model.Phrases;
 import ha.model.backup.BackupSettings;
 import ha.model.backup.BackupSubject;
 import ha.model.backup.RepositoryAddress;
 import ha.model.backup.RepositoryAddress.CredentialFile;
+import ha.model.definition.DefinitionKeys;
 import ha.model.definition.Definitions;
 import ha.model.ledger.BackupCoverage;
 import ha.model.ledger.Revision;
@@ -40,8 +44,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -58,7 +60,16 @@ import picocli.CommandLine.Parameters;
     },
     footer = {"", "Example: hactl vm backup setup sftp:backup@nas:/srv/backup"})
 final class SetUpBackupCommand implements Callable<Integer> {
-  private static final Pattern RETENTION = Pattern.compile("(last|daily|weekly|monthly)=(.+)");
+  private static final String RETENTION_PREFIX = "keep-";
+
+  /**
+   * The JSON output.
+   *
+   * @param previousRepository present if the command has changed the repository
+   */
+  private record BackupSetupOutput(
+      @JsonUnwrapped RepositoryReady ready,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> previousRepository) {}
 
   private final Context context;
   private final Map<String, Object> settings = new LinkedHashMap<>();
@@ -129,8 +140,28 @@ final class SetUpBackupCommand implements Callable<Integer> {
     var _ = configure(session, true);
     RepositoryReady ready = connect(session, address);
     Definitions after = configure(session, false);
-    context.show(ready, page -> show(page, ready, after, session.ask(Endpoints.MANAGED_VOLUMES)));
+    Optional<String> previous =
+        before
+            .map(BackupSettings::repository)
+            .filter(old -> !old.equals(address))
+            .map(RepositoryAddress::text);
+    context.show(
+        new BackupSetupOutput(ready, previous),
+        page -> {
+          show(page, ready, after, session.ask(Endpoints.MANAGED_VOLUMES));
+          previous.ifPresent(old -> warnOfChange(page, old));
+        });
     return ExitCode.OK;
+  }
+
+  private static void warnOfChange(Page page, String previous) {
+    page.add(
+        Line.WARNING,
+        "the repository has changed; the backups in %s remain there, but are no longer listed or pruned"
+            .formatted(previous));
+    page.add(
+        Line.of("  To restore one of them, first switch back with: ")
+            .plus(Tone.COMMAND, Fix.hactl("vm", "backup", "setup", previous).text()));
   }
 
   /** The error omits the argument, which may contain a password. */
@@ -154,16 +185,21 @@ final class SetUpBackupCommand implements Callable<Integer> {
     Optional.ofNullable(schedule).ifPresent(value -> settings.put("schedule", value));
     Optional.ofNullable(testSchedule).ifPresent(value -> settings.put("test-schedule", value));
     Optional.ofNullable(maxRate).ifPresent(value -> settings.put("max-rate", value));
+    List<String> periods =
+        DefinitionKeys.of(BackupSettings.SECTION).names().stream()
+            .filter(key -> key.startsWith(RETENTION_PREFIX))
+            .map(key -> key.substring(RETENTION_PREFIX.length()))
+            .toList();
     for (String rule : keep) {
-      Matcher parts = RETENTION.matcher(rule);
-      if (!parts.matches()) {
+      String[] parts = rule.split("=", 2);
+      if (parts.length < 2 || !periods.contains(parts[0]) || parts[1].isEmpty()) {
         throw new CommandFailure(
             Kind.USAGE,
             RequestError.INVALID_ARGUMENT,
             "'" + rule + "' is not a valid value for --keep",
-            Fix.advice("use last, daily, weekly or monthly with a number, such as daily=14"));
+            Fix.advice("use " + Phrases.any(periods) + " with a number, such as daily=14"));
       }
-      settings.put("keep-" + parts.group(1), parts.group(2));
+      settings.put(RETENTION_PREFIX + parts[0], parts[1]);
     }
   }
 
