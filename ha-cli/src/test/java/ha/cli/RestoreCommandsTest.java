@@ -6,6 +6,7 @@ import ha.api.Endpoints;
 import ha.api.job.BackupMessages.BackupDescription;
 import ha.api.job.BackupMessages.BackupList;
 import ha.api.job.JobMessages.JobAnswer;
+import ha.api.job.JobMessages.JobList;
 import ha.api.job.JobMessages.JobRequest;
 import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.api.job.VolumeRequest;
@@ -15,24 +16,28 @@ import ha.api.job.VolumeRequest.RestoreRequest;
 import ha.api.job.VolumeRequest.TestRestore;
 import ha.model.ResourceId;
 import ha.model.backup.BackupManifest;
+import ha.model.backup.BackupSettings;
 import ha.model.backup.BackupSubject;
 import ha.model.backup.RepositoryAddress;
 import ha.model.backup.StoredBackup;
+import ha.model.definition.Definitions;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
 import ha.model.job.JobPlan.JobKind;
-import ha.model.job.JobResult;
 import ha.model.job.JobState;
 import ha.model.job.JobStep;
+import ha.model.job.PruneDetail;
 import ha.model.job.RestoreDetail;
 import ha.model.job.RestoreTestDetail;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VerifyState;
+import ha.model.yaml.YamlReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -105,6 +110,42 @@ class RestoreCommandsTest extends CommandTest {
     assertThat(request.start()).isEmpty();
   }
 
+  @Test
+  void aWaitingRestoreNamesThePruneJobAndHowToCancelIt() {
+    BackupSettings settings =
+        YamlReader.definitionsIn(
+                "cluster.yaml",
+                """
+                cluster: {name: ha}
+                nodes: {alice: {links: [10.0.0.1]}}
+                backup: {repository: /nas}
+                """)
+            .flatMap(Definitions::backup)
+            .orElseThrow();
+    JobStep pruning = new JobStep(JobAction.PRUNE_REPOSITORY, FILES, List.of(Samples.BOB));
+    JobPlan prune =
+        SampleJobs.plan(JobKind.PRUNE_BACKUPS, List.of(), pruning)
+            .with(new PruneDetail(settings, List.of(), Optional.empty(), true));
+    Job done = done(new RestoreInPlace(FILES, "b".repeat(64), manifest("ha", "own"), "own", false));
+    JobList queue =
+        new JobList(
+            List.of(
+                SampleJobs.job(6, prune, JobState.RUNNING),
+                SampleJobs.job(7, done.plan(), JobState.RUNNING)));
+    AtomicInteger queries = new AtomicInteger();
+    daemon()
+        .on(
+            Endpoints.JOBS,
+            _ -> queries.incrementAndGet() <= 5 ? queue : new JobList(List.of(done)));
+
+    for (String command : List.of("jobs", "jobs show 7", "jobs wait 7")) {
+      assertThat(run().width(200).hactl(command.split(" ", -1)).out())
+          .as(command)
+          .containsOnlyOnce("job 7 waits for job 6 (vm backup prune)")
+          .contains("hactl jobs cancel 6");
+    }
+  }
+
   private List<VolumeRequest> started() {
     return daemon().received(JobRequest.class).stream()
         .filter(request -> !request.dryRun())
@@ -150,18 +191,6 @@ class RestoreCommandsTest extends CommandTest {
                     ? new RestoreTestDetail(NAS, test.subject(), test.backup(), Duration.ZERO)
                     : new RestoreDetail(
                         "vm restore files", NAS, request.backup(), Samples.NOW, List.of()));
-    return new Job(
-        7,
-        plan,
-        "root@alice",
-        Samples.NOW,
-        Samples.NOW,
-        JobState.DONE,
-        0,
-        List.of(),
-        Optional.empty(),
-        Optional.empty(),
-        List.of(),
-        JobResult.NONE);
+    return SampleJobs.job(7, plan, JobState.DONE);
   }
 }

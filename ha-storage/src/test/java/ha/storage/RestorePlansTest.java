@@ -10,9 +10,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ha.api.Refusal;
 import ha.api.job.JobMessages.JobAnswer;
+import ha.api.job.JobMessages.JobCancel;
 import ha.api.job.JobMessages.StepOutcome;
+import ha.api.job.JobMessages.StepVerdict;
 import ha.api.job.VolumeRequest;
 import ha.api.job.VolumeRequest.ChangeVm;
+import ha.api.job.VolumeRequest.PruneBackups;
 import ha.api.job.VolumeRequest.RestoreAsNew;
 import ha.api.job.VolumeRequest.RestoreInPlace;
 import ha.api.job.VolumeRequest.StorageTarget;
@@ -25,6 +28,7 @@ import ha.model.backup.BackupStatus.RestoreTestResult;
 import ha.model.backup.BackupSubject;
 import ha.model.backup.CronTimes;
 import ha.model.backup.StoredBackup;
+import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobResult;
 import ha.model.job.JobState;
@@ -39,6 +43,7 @@ import ha.model.vm.VmDevice.DeviceType;
 import ha.model.vm.VmRecord;
 import ha.model.volume.ManagedVolume;
 import ha.model.volume.VolumeFileSystem;
+import ha.storage.job.JobLeader;
 import ha.storage.job.RestoreTests;
 import ha.vm.TypedVms;
 import ha.vm.VmPlanner;
@@ -81,6 +86,41 @@ final class RestorePlansTest {
   @BeforeEach
   void createVm() throws Refusal {
     cluster.create(WEB);
+  }
+
+  @Test
+  void aRestoreOvertakesAPruneJobThatIsStillWaiting() throws Refusal {
+    Job prune = submitPrune();
+    Job restore = cluster.submit(asNew("copy", cluster.backUp(WEB))).job().orElseThrow();
+
+    assertThat(isQueued(restore)).isFalse();
+    assertThat(isQueued(prune)).isTrue();
+    assertThat(cluster.finish().state()).isEqualTo(JobState.DONE);
+    assertThat(isQueued(prune)).isFalse();
+  }
+
+  @Test
+  void aRestoreWaitsForARunningPruneJobUntilThatIsCanceled() throws Refusal {
+    Job prune = submitPrune();
+    Job restore = cluster.submit(asNew("copy", cluster.backUp(WEB))).job().orElseThrow();
+    assertThat(isQueued(prune)).isFalse();
+    assertThat(isQueued(restore)).isTrue();
+
+    leader.commit(
+        new JobLeader(leader.context()).cancel(new JobCancel(prune.id(), false), "root").entries());
+    assertThat(isQueued(restore)).isTrue();
+    Job canceled = leader.record.job(prune.id()).orElseThrow();
+    leader.report(
+        canceled.stepId(), canceled.waitingFor().getFirst(), new StepOutcome.StepInterrupted());
+    assertThat(isQueued(restore)).isFalse();
+  }
+
+  private Job submitPrune() throws Refusal {
+    return cluster.submit(new PruneBackups(Optional.empty(), false)).job().orElseThrow();
+  }
+
+  private boolean isQueued(Job job) {
+    return leader.report(job.stepId(), ALICE, new StepOutcome.StepReady()) == StepVerdict.ASK_AGAIN;
   }
 
   @Test

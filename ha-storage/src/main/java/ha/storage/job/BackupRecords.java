@@ -5,7 +5,6 @@ import ha.model.backup.RepositoryAddress;
 import ha.model.job.BackupDetail;
 import ha.model.job.Job;
 import ha.model.job.JobDetail;
-import ha.model.job.JobPlan.JobKind;
 import ha.model.job.PruneDetail;
 import ha.model.job.PruneDetail.BackupsDeleted;
 import ha.model.ledger.BackupCoverage;
@@ -15,22 +14,6 @@ import java.util.stream.Stream;
 
 /** The leader's part of backup and prune jobs. */
 record BackupRecords(JobContext context, Job job) {
-  /**
-   * Backups run one at a time. A prune job runs alone, because it would take the disks of a running
-   * backup for leftovers, and could delete a backup that is being restored.
-   */
-  boolean isQueued() {
-    JobKind kind = job.plan().kind();
-    return context.record().jobs().stream()
-        .filter(other -> other.id() < job.id() && other.state().isActive())
-        .filter(other -> other.plan().detail().filter(JobDetail::usesRepository).isPresent())
-        .map(other -> other.plan().kind())
-        .anyMatch(other ->
-            kind == JobKind.PRUNE_BACKUPS
-                || other == JobKind.PRUNE_BACKUPS
-                || (kind == JobKind.BACK_UP && other == JobKind.BACK_UP));
-  }
-
   /** The results of a job that has ended. They are committed together with its end. */
   List<LedgerEntry> results() {
     Stream<BackupStatus> changed =

@@ -10,6 +10,7 @@ import ha.model.definition.ResourceDefinition;
 import ha.model.job.Job;
 import ha.model.job.JobAction;
 import ha.model.job.JobPlan;
+import ha.model.job.RepositoryQueue;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
 import ha.model.volume.ManagedVolume;
@@ -46,7 +47,9 @@ record LeaderSteps(JobContext context, Job job) {
       case BEGIN_OVERWRITE -> new OverwriteRecords(context, job).begin();
       case END_OVERWRITE -> Optional.of(new OverwriteRecords(context, job).end());
       case WAIT_FOR_REPOSITORY ->
-          new BackupRecords(context, job).isQueued() ? Optional.empty() : Optional.of(List.of());
+          new RepositoryQueue(context.record().jobs()).blocker(job).isPresent()
+              ? Optional.empty()
+              : Optional.of(List.of());
       case RECORD_IMAGE -> Optional.of(List.of(imageChanged()));
       case RECORD_DISK -> Optional.of(DiskRecords.entries(context, job));
       case RESTART_RESOURCES -> Optional.of(log().liftOwnOverrides());

@@ -42,7 +42,7 @@ public final class JobFollower {
   private final Session session;
   private long lastNoteNanos = System.nanoTime();
   private String lastNote = "";
-  private final Set<String> shownFailures = new HashSet<>();
+  private final Set<String> shown = new HashSet<>();
 
   public JobFollower(Context context) {
     this.context = context;
@@ -85,9 +85,10 @@ public final class JobFollower {
           && job.step().filter(enough).isEmpty()
           && timeout.compareTo(Duration.ofNanos(System.nanoTime() - began)) > 0) {
         LockSupport.parkNanos(POLL.toNanos());
-        Job next = latest(job);
+        List<Job> all = jobs(start);
+        Job next = all.stream().filter(one -> one.id() == start.id()).findFirst().orElse(job);
         if (!context.json()) {
-          report(job, next);
+          report(job, next, all);
         }
         job = next;
       }
@@ -98,15 +99,12 @@ public final class JobFollower {
   }
 
   /** Outlasts a leader election and a restart of the daemon. */
-  private Job latest(Job known) {
+  private List<Job> jobs(Job known) {
     long end = System.nanoTime() + MAX_UNREACHABLE.toNanos();
     while (true) {
       switch (session.attempt(Endpoints.JOBS)) {
         case Reply.Done<JobList>(JobList list) -> {
-          return list.jobs().stream()
-              .filter(job -> job.id() == known.id())
-              .findFirst()
-              .orElse(known);
+          return list.jobs();
         }
         case Reply.Failed<JobList>(ApiError error) -> {
           if (error.kind() == ApiError.Kind.DENIED || System.nanoTime() - end > 0) {
@@ -123,7 +121,7 @@ public final class JobFollower {
     }
   }
 
-  private void report(Job before, Job now) {
+  private void report(Job before, Job now, List<Job> all) {
     Page page = context.page();
     boolean sameList = (before.state() == JobState.ROLLING_BACK) == JobView.isRollback(now);
     if (!sameList && JobView.isRollback(now)) {
@@ -134,8 +132,11 @@ public final class JobFollower {
       page.add(Line.of("  ").plus(Line.GOOD), steps.get(i).text());
       lastNoteNanos = System.nanoTime();
     }
+    JobView.queued(now, all)
+        .filter(shown::add)
+        .ifPresent(text -> page.add(Line.of(Tone.FAINT, "  → "), text));
     failedStarts(now).stream()
-        .filter(shownFailures::add)
+        .filter(shown::add)
         .forEach(text -> page.add(Line.of("  ").plus(Line.BAD), text));
     if (now.state().isActive() && System.nanoTime() - lastNoteNanos > BETWEEN_NOTES.toNanos()) {
       lastNoteNanos = System.nanoTime();

@@ -14,11 +14,13 @@ import ha.model.job.Job;
 import ha.model.job.JobPlan;
 import ha.model.job.JobState;
 import ha.model.job.JobStep;
+import ha.model.job.RepositoryQueue;
 import ha.model.vm.PlannedVm;
 import ha.model.volume.ManagedVolume;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /** Shows jobs. */
 final class JobView {
@@ -46,6 +48,18 @@ final class JobView {
           Line.of(job.state().isActive() ? current(job) : job.cause()));
     }
     table.onto(page, 0);
+    jobs.forEach(job -> queued(job, jobs).ifPresent(page::add));
+  }
+
+  /** Names the job for which {@code job} waits, if it is in the queue of the backup repository. */
+  static Optional<String> queued(Job job, List<Job> all) {
+    return new RepositoryQueue(all)
+        .blocker(job)
+        .map(other ->
+            "job %d waits for job %d (%s)".formatted(job.id(), other.id(), other.plan().title())
+                + (other.plan().kind() == JobPlan.JobKind.PRUNE_BACKUPS
+                    ? ", which you can cancel with: hactl jobs cancel " + other.id()
+                    : ""));
   }
 
   static Line[] titles(String... titles) {

@@ -12,6 +12,7 @@ import ha.cli.Session;
 import ha.cli.text.Line;
 import ha.model.job.Job;
 import ha.model.message.Fix;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -44,17 +45,20 @@ public final class JobsCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private Job find(long id) {
-    return new Session(context)
-        .ask(Endpoints.JOBS).jobs().stream()
-            .filter(job -> job.id() == id)
-            .findFirst()
-            .orElseThrow(() ->
-                new CommandFailure(
-                    ApiError.Kind.NOT_FOUND,
-                    VolumeError.NO_SUCH_JOB,
-                    "there is no job " + id,
-                    Fix.hactl("jobs")));
+  private List<Job> jobs() {
+    return new Session(context).ask(Endpoints.JOBS).jobs();
+  }
+
+  private static Job find(List<Job> jobs, long id) {
+    return jobs.stream()
+        .filter(job -> job.id() == id)
+        .findFirst()
+        .orElseThrow(() ->
+            new CommandFailure(
+                ApiError.Kind.NOT_FOUND,
+                VolumeError.NO_SUCH_JOB,
+                "there is no job " + id,
+                Fix.hactl("jobs")));
   }
 
   @Command(
@@ -74,8 +78,14 @@ public final class JobsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-      Job job = find(id);
-      context.show(job, page -> JobView.show(page, job, context.now()));
+      List<Job> jobs = jobs();
+      Job job = find(jobs, id);
+      context.show(
+          job,
+          page -> {
+            JobView.show(page, job, context.now());
+            JobView.queued(job, jobs).ifPresent(page::add);
+          });
       return ExitCode.OK;
     }
   }
@@ -89,7 +99,7 @@ public final class JobsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-      return new JobFollower(context).follow(find(id));
+      return new JobFollower(context).follow(find(jobs(), id));
     }
   }
 
