@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 public final class ResticException extends IOException {
   private static final long serialVersionUID = 1L;
   private static final int MAX_DETAIL = 400;
+  private static final int EXIT_SIGKILL = 137;
 
   /** The causes, with the messages by which restic, ssh and the S3 client report them. */
   public enum ResticFailure {
@@ -95,6 +96,19 @@ public final class ResticException extends IOException {
             .map(line -> ending + ": " + line)
             .orElse(ending);
     return new ResticException(otherwise, text(otherwise, repository, detail), locking);
+  }
+
+  /** The error output of a killed process has only the errors that restic has retried. */
+  static ResticException killed(RepositoryAddress repository, int exitCode) {
+    return new ResticException(
+        ResticFailure.OTHER,
+        "restic was killed by a signal (exit code %d) while it used the repository %s; %s, and then retry"
+            .formatted(
+                exitCode,
+                repository,
+                exitCode == EXIT_SIGKILL
+                    ? "the node may have run out of memory, so check 'journalctl -k'"
+                    : "check whether a user or a script has stopped it"));
   }
 
   private static String text(ResticFailure failure, RepositoryAddress repository, String detail) {

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 final class ResticProcess implements AutoCloseable {
   private static final int MAX_ERROR_CHARACTERS = 16_384;
   private static final int MAX_OUTPUT_BYTES = 32 << 20;
+  private static final int SIGNAL_EXIT_BASE = 128;
   private static final Duration POLL = Duration.ofMillis(200);
   private static final Duration DRAIN = Duration.ofSeconds(2);
 
@@ -100,6 +101,9 @@ final class ResticProcess implements AutoCloseable {
     OptionalInt code = program.await(timeout);
     if (code.isPresent()) {
       errorReader.join(DRAIN);
+      if (code.getAsInt() > SIGNAL_EXIT_BASE && !unwritable) {
+        throw ResticException.killed(repository, code.getAsInt());
+      }
       if (code.getAsInt() != 0 || unwritable) {
         throw ResticException.of(
             repository, errors(), ResticFailure.OTHER, "exit code " + code.getAsInt());

@@ -228,10 +228,7 @@ final class ResticTest {
     Path locks = node.root.resolve("repository/locks");
     try (PipedProgram writer = node.open(restic.command("backup", "--stdin"))) {
       writer.input().write(DATA);
-      ProcessHandle.current()
-          .children()
-          .filter(child -> child.info().commandLine().orElse("").contains(node.root.toString()))
-          .forEach(ProcessHandle::destroyForcibly);
+      killRestic();
       assertThat(writer.await(TIMEOUT)).isPresent();
     }
     assertThat(locks).isNotEmptyDirectory();
@@ -239,6 +236,24 @@ final class ResticTest {
     restic.prune();
 
     assertThat(locks).isEmptyDirectory();
+  }
+
+  @Test
+  void aKilledProcessIsReportedWithAdvice() throws Exception {
+    BackupSource source = node.source(DATA);
+
+    assertFails(
+        ResticFailure.OTHER,
+        "(exit code 137) while it used the repository %s; the node may have run out of memory"
+            .formatted(restic.address()),
+        () -> restic.store(WEB, source, Optional.empty(), _ -> killRestic()));
+  }
+
+  private void killRestic() {
+    ProcessHandle.current()
+        .children()
+        .filter(child -> child.info().commandLine().orElse("").contains(node.root.toString()))
+        .forEach(ProcessHandle::destroyForcibly);
   }
 
   @Test
