@@ -155,7 +155,7 @@ public final class NodeCore {
   /** Includes uncommitted entries, because a node that is alone never learns of their commit. */
   public ConsoleAccess consoleAccess() {
     ConsoleAccess access = controller.record().consoleAccess();
-    for (LedgerEntry entry : agreement.uncommittedEntries()) {
+    for (LedgerEntry entry : agreement.uncommittedView()) {
       access = access.after(entry);
     }
     return access;

@@ -143,8 +143,8 @@ public final class Agreement {
     return state.takeover.view();
   }
 
-  public List<LedgerEntry> uncommittedEntries() {
-    return state.log.pending().stream().map(entry -> entry.entry()).toList();
+  public List<LedgerEntry> uncommittedView() {
+    return state.log.pendingView();
   }
 
   /** The cluster's format (protocol version). */

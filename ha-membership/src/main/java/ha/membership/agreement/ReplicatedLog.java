@@ -10,8 +10,10 @@ import ha.membership.ledger.Survivor;
 import ha.model.Term;
 import ha.model.ledger.LedgerEntry;
 import ha.model.ledger.Position;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The replicated log in memory, with its durable index and commit index. */
@@ -112,6 +114,22 @@ final class ReplicatedLog {
   /** The entries that are not known to be committed. */
   List<LogEntry> pending() {
     return List.copyOf(entries.subList((int) (commit - base.position().index()), entries.size()));
+  }
+
+  /** The content of {@link #pending} without a copy, for callers that run on every tick. */
+  List<LedgerEntry> pendingView() {
+    return new AbstractList<>() {
+      @Override
+      public LedgerEntry get(int index) {
+        Objects.checkIndex(index, size());
+        return entries.get(entries.size() - size() + index).entry();
+      }
+
+      @Override
+      public int size() {
+        return entries.size() - (int) (commit - base.position().index());
+      }
+    };
   }
 
   /** Appends entries that this node creates as the leader. */
