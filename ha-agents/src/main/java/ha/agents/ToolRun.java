@@ -69,8 +69,8 @@ public record ToolRun(AgentCall call) {
   }
 
   /** Like {@link #read}, with an additional timeout. */
-  public Answer readWithin(Duration patience, List<String> arguments) throws InterruptedException {
-    return run(arguments, false, call.clock().now().plus(patience).min(call.deadline()));
+  public Answer readWithin(Duration timeout, List<String> arguments) throws InterruptedException {
+    return run(arguments, false, call.clock().now().plus(timeout).min(call.deadline()));
   }
 
   private Answer run(List<String> arguments, boolean errorsToo, MonoTime deadline)

@@ -30,7 +30,7 @@ public record Mailbox(
   public static final Mailbox EMPTY = new Mailbox(List.of(), new TreeMap<>(), new TreeMap<>(), 0);
 
   /** The maximum number of pending alerts, of tracked sources, and of tracked problems. */
-  public static final int MOST = 500;
+  public static final int MAX_ENTRIES = 500;
 
   /** How far the clock of a witness may be ahead. */
   private static final Duration SKEW = Duration.ofDays(1);
@@ -67,7 +67,7 @@ public record Mailbox(
   /** Queues the alerts that are not already queued or finished. */
   public Mailbox with(List<Alert> alerts) {
     List<Alert> all = undone(Stream.concat(pending.stream(), alerts.stream()), done);
-    return new Mailbox(fitting(all), done, told, dropped + Math.max(0, all.size() - MOST));
+    return new Mailbox(fitting(all), done, told, dropped + Math.max(0, all.size() - MAX_ENTRIES));
   }
 
   /** Queues an alert, and records it as the latest state of its problem. */
@@ -157,7 +157,7 @@ public record Mailbox(
   private static List<Alert> fitting(List<Alert> alerts) {
     return alerts.stream()
         .sorted(Comparator.comparing(Alert::kind).thenComparing(OLDEST_FIRST.reversed()))
-        .limit(MOST)
+        .limit(MAX_ENTRIES)
         .sorted(OLDEST_FIRST)
         .toList();
   }
@@ -174,7 +174,7 @@ public record Mailbox(
     SortedMap<String, T> kept = new TreeMap<>();
     all.entrySet().stream()
         .sorted(Map.Entry.comparingByValue(order.reversed()))
-        .limit(MOST)
+        .limit(MAX_ENTRIES)
         .forEach(entry -> kept.put(entry.getKey(), entry.getValue()));
     return kept;
   }

@@ -50,7 +50,7 @@ public final class ServerCertificate {
    *
    * @param name may contain letters, digits, spaces and {@code ._-}
    */
-  public static ServerCertificate create(String name, Duration life) throws IOException {
+  public static ServerCertificate create(String name, Duration lifetime) throws IOException {
     Path directory =
         Files.createTempDirectory(
             "ha-certificate",
@@ -62,7 +62,7 @@ public final class ServerCertificate {
       new SecureRandom().nextBytes(random);
       String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(random);
       Files.writeString(password, secret);
-      runKeytool(name, life, store, password);
+      runKeytool(name, lifetime, store, password);
       KeyStore keys = KeyStore.getInstance(store.toFile(), secret.toCharArray());
       return new ServerCertificate(
           (PrivateKey) keys.getKey(ALIAS, secret.toCharArray()),
@@ -74,7 +74,7 @@ public final class ServerCertificate {
     }
   }
 
-  private static void runKeytool(String name, Duration life, Path store, Path password)
+  private static void runKeytool(String name, Duration lifetime, Path store, Path password)
       throws IOException {
     List<String> command =
         List.of(
@@ -93,7 +93,7 @@ public final class ServerCertificate {
             "-ext",
             "ExtendedKeyUsage=serverAuth",
             "-validity",
-            Long.toString(life.toDays()),
+            Long.toString(lifetime.toDays()),
             "-storetype",
             "PKCS12",
             "-keystore",

@@ -11,7 +11,7 @@ import java.util.List;
  * does not report CPU time, which is the only reliable figure on a busy host.
  */
 final class ProcessorTime {
-  private static final int MOST_CALLS = 120;
+  private static final int MAX_CALLS = 120;
   private static final long ENOUGH_NANOS = 6_000_000_000L;
 
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -42,7 +42,7 @@ final class ProcessorTime {
   private static double median(Runnable call) {
     List<Double> all = new ArrayList<>();
     double sum = 0;
-    while (all.size() < MOST_CALLS && sum < ENOUGH_NANOS / 1e6) {
+    while (all.size() < MAX_CALLS && sum < ENOUGH_NANOS / 1e6) {
       double millis = millis(call);
       all.add(millis);
       sum += millis;

@@ -29,9 +29,9 @@ public record Context(
     Map<String, String> environment,
     Surroundings surroundings,
     GlobalOptions options) {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** Added to {@link #PATIENCE}, this matches the daemon's own time limit for a request. */
+  /** Added to {@link #TIMEOUT}, this matches the daemon's own time limit for a request. */
   private static final Duration PLANNING = Duration.ofSeconds(50);
 
   public Context {
@@ -57,10 +57,10 @@ public record Context(
    *
    * @throws CommandFailure if the variable is not a duration
    */
-  public Duration patience() {
+  public Duration requestTimeout() {
     String given = environment.getOrDefault("HACTL_ANSWER", "");
     if (given.isEmpty()) {
-      return PATIENCE;
+      return TIMEOUT;
     }
     return Durations.read(given)
         .filter(Duration::isPositive)

@@ -25,7 +25,7 @@ public final class Hactl {
   private static final Set<String> FILE_WRITERS = Set.of("import", "report");
 
   /** The minimum help width that picocli accepts. */
-  private static final int LEAST_WIDTH = 55;
+  private static final int MIN_WIDTH = 55;
 
   private Hactl() {}
 
@@ -141,7 +141,7 @@ public final class Hactl {
       }
       boolean help = line.isUsageHelpRequested() || spec.helpCommand();
       if (help && surroundings.outputIsTerminal()) {
-        int width = Math.max(LEAST_WIDTH, surroundings.width().getAsInt());
+        int width = Math.max(MIN_WIDTH, surroundings.width().getAsInt());
         spec.root().commandLine().setUsageHelpWidth(width);
       }
     }

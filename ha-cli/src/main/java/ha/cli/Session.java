@@ -43,7 +43,7 @@ public final class Session {
 
   /** Talks to the daemon that {@code context} names. */
   public Session(Context context) {
-    this.client = new ApiClient(context.socket(), context.patience());
+    this.client = new ApiClient(context.socket(), context.requestTimeout());
     this.grace = context.grace();
   }
 

@@ -41,14 +41,14 @@ class UpgradeTest extends CommandTest {
                     List.of()));
   }
 
-  private static ClusterStatus withCarol(Standing standing, Incarnation life, int votes) {
+  private static ClusterStatus withCarol(Standing standing, Incarnation incarnation, int votes) {
     NodeStatus c = SampleNodes.member(Samples.CAROL, 3);
     NodeStatus carol =
         new NodeStatus(
             c.name(),
             standing,
             c.since(),
-            life,
+            incarnation,
             "",
             false,
             false,

@@ -74,9 +74,9 @@ final class DemoCluster implements AutoCloseable {
    *
    * @throws DemoFailed on timeout
    */
-  ClusterStatus await(String what, Duration patience, Predicate<ClusterStatus> wanted)
+  ClusterStatus await(String what, Duration timeout, Predicate<ClusterStatus> wanted)
       throws InterruptedException, DemoFailed {
-    long end = System.nanoTime() + patience.toNanos();
+    long end = System.nanoTime() + timeout.toNanos();
     Optional<ClusterStatus> last = Optional.empty();
     while (System.nanoTime() - end < 0) {
       for (DemoNode node : nodes.values()) {
@@ -92,7 +92,7 @@ final class DemoCluster implements AutoCloseable {
     }
     throw new DemoFailed(
         "waited "
-            + patience.toSeconds()
+            + timeout.toSeconds()
             + " s without success; expected: "
             + what
             + last.map(s -> "; problems: " + s.problems()).orElse(""));

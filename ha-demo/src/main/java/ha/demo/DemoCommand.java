@@ -16,8 +16,8 @@ import picocli.CommandLine.Option;
     description = "Start a real cluster on this machine and watch a failover.",
     mixinStandardHelpOptions = true)
 final class DemoCommand implements Callable<Integer> {
-  private static final int FEWEST = 2;
-  private static final int MOST = 8;
+  private static final int MIN_NODES = 2;
+  private static final int MAX_NODES = 8;
 
   private final Context context;
 
@@ -48,16 +48,16 @@ final class DemoCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    if (nodes < FEWEST || nodes > MOST) {
+    if (nodes < MIN_NODES || nodes > MAX_NODES) {
       context
           .err()
           .println(
               "hactl demo: --nodes "
                   + nodes
                   + " is out of range; choose a number from "
-                  + FEWEST
+                  + MIN_NODES
                   + " to "
-                  + MOST);
+                  + MAX_NODES);
       return ExitCode.USAGE;
     }
     Path home = home();

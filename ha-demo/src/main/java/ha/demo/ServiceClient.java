@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Polls the service, and records the times of its responses. */
 final class ServiceClient implements AutoCloseable {
   private static final int PAUSE_MS = 10;
-  private static final int PATIENCE_MS = 300;
+  private static final int TIMEOUT_MS = 300;
 
   private final InetSocketAddress address;
   private final Thread thread;
@@ -53,8 +53,8 @@ final class ServiceClient implements AutoCloseable {
 
   private boolean ask() {
     try (Socket socket = new Socket()) {
-      socket.connect(address, PATIENCE_MS);
-      socket.setSoTimeout(PATIENCE_MS);
+      socket.connect(address, TIMEOUT_MS);
+      socket.setSoTimeout(TIMEOUT_MS);
       socket
           .getOutputStream()
           .write("GET / HTTP/1.1\r\nHost: demo\r\n\r\n".getBytes(StandardCharsets.US_ASCII));

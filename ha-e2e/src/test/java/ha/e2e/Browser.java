@@ -29,7 +29,7 @@ import org.openqa.selenium.logging.LogType;
 
 /** The local Chromium, restricted to loopback addresses. */
 final class Browser implements AutoCloseable {
-  private static final int MOST_TABS = 100;
+  private static final int MAX_TABS = 100;
 
   private final ChromeDriver driver;
 
@@ -106,7 +106,7 @@ final class Browser implements AutoCloseable {
   /** Presses Tab until the focused element's label starts with this text. */
   void tabTo(String text) {
     List<String> passed = new ArrayList<>();
-    while (passed.size() < MOST_TABS) {
+    while (passed.size() < MAX_TABS) {
       press(Keys.TAB);
       passed.add(
           String.valueOf(

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Uses the service continuously, and measures its downtime. */
 final class Client implements AutoCloseable {
   private static final long PAUSE_NANOS = Duration.ofMillis(20).toNanos();
-  private static final int PATIENCE_MS = 300;
+  private static final int TIMEOUT_MS = 300;
 
   private final InetSocketAddress address;
   private final Thread thread;
@@ -41,8 +41,8 @@ final class Client implements AutoCloseable {
 
   private Optional<String> ask() {
     try (Socket socket = new Socket()) {
-      socket.connect(address, PATIENCE_MS);
-      socket.setSoTimeout(PATIENCE_MS);
+      socket.connect(address, TIMEOUT_MS);
+      socket.setSoTimeout(TIMEOUT_MS);
       String answer =
           new String(socket.getInputStream().readNBytes(64), StandardCharsets.US_ASCII).strip();
       return answer.isEmpty() ? Optional.empty() : Optional.of(answer);

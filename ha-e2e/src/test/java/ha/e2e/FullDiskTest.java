@@ -29,7 +29,7 @@ class FullDiskTest {
       String leader = cluster.leader();
 
       disk.fill();
-      long revision = cluster.applyWithPatience(leader, "written");
+      long revision = cluster.applyWithRetries(leader, "written");
       cluster.await(leader, "the new resource runs", s -> runs(s, "written"));
       assertThat(cluster.site().text(node.name())).contains("Cannot write to the state disk");
 

@@ -118,8 +118,8 @@ final class TestCluster implements AutoCloseable {
   }
 
   private <Q extends Record, A> Reply<A> call(
-      String asked, Duration patience, Endpoint<Q, A> endpoint, Q request) {
-    return new ApiClient(site.socket(asked), patience).call(endpoint, request);
+      String asked, Duration timeout, Endpoint<Q, A> endpoint, Q request) {
+    return new ApiClient(site.socket(asked), timeout).call(endpoint, request);
   }
 
   Optional<ClusterStatus> status(String asked) {
@@ -344,7 +344,7 @@ final class TestCluster implements AutoCloseable {
    * Like {@link #applyWith}, but retries until the change is acknowledged. A failed attempt may
    * still have been committed.
    */
-  long applyWithPatience(String asked, String resource) {
+  long applyWithRetries(String asked, String resource) {
     AtomicReference<Long> revision = new AtomicReference<>(0L);
     // Too long for the free space in a file's last block, so that a full disk rejects it.
     String yaml =

@@ -27,9 +27,9 @@ final class PowerOffLimit {
   /**
    * Why the incarnation may not be powered off now; empty if it may.
    *
-   * @param anew true for the first level of a pass; later levels follow a failure without a pause
+   * @param firstLevel true for the first level of a pass; later levels follow a failure without a pause
    */
-  Optional<String> objection(Incarnation incarnation, boolean anew, MonoTime now) {
+  Optional<String> objection(Incarnation incarnation, boolean firstLevel, MonoTime now) {
     Duration window = settings.window();
     while (!spent.isEmpty() && now.since(spent.getFirst()).compareTo(window) >= 0) {
       spent.removeFirst();
@@ -41,7 +41,7 @@ final class PowerOffLimit {
     }
     return unconfirmed
         .filter(
-            last -> anew && last.life.equals(incarnation) && now.before(last.at.plus(pause(last))))
+            last -> firstLevel && last.life.equals(incarnation) && now.before(last.at.plus(pause(last))))
         .map(last -> last.result + next(last.at.plus(pause(last)), now));
   }
 

@@ -33,7 +33,7 @@ final class PowerOffPhase {
   private FenceStage stage = FenceStage.BEHIND;
 
   /** The incarnation being fenced, or a later one that is also confirmed off. */
-  private Incarnation life;
+  private Incarnation incarnation;
 
   /** The latest incarnation seen before the current reading. Later ones may have started since. */
   private Incarnation heardBefore = Incarnation.UNKNOWN;
@@ -59,7 +59,7 @@ final class PowerOffPhase {
     this.calls = calls;
     this.commands = commands;
     this.report = report;
-    this.life = request.incarnation();
+    this.incarnation = request.incarnation();
     this.levels = new FenceLevels(request.levels(), settings);
     this.polling = new PowerPolling(settings);
     this.now = now;
@@ -83,7 +83,7 @@ final class PowerOffPhase {
   }
 
   Incarnation incarnation() {
-    return life;
+    return incarnation;
   }
 
   /** The earliest time of the next power reading. */
@@ -183,7 +183,7 @@ final class PowerOffPhase {
   }
 
   private boolean isLimited() {
-    return report.limited(budget.objection(life, levels.number() == 1, now));
+    return report.limited(budget.objection(incarnation, levels.number() == 1, now));
   }
 
   private void powerOffAnswered(List<FenceDevice> devices) {
@@ -195,7 +195,7 @@ final class PowerOffPhase {
         devices.stream().filter(d -> calls.has(d, Cause.OFF_CONFIRMED)).toList());
     if (!commands.isEmpty() && calls.any(Cause::mayHaveActed)) {
       commands.markPending(devices);
-      budget.record(life, report.failures(), now);
+      budget.record(incarnation, report.failures(), now);
     }
     if (!calls.areOff(devices)) {
       nextLevel();
@@ -232,7 +232,7 @@ final class PowerOffPhase {
       return;
     }
     boolean hasNoPower = off && devices.stream().allMatch(FenceDevice::readsPower);
-    life = hasNoPower && heardBefore.newerThan(life) ? heardBefore : life;
+    incarnation = hasNoPower && heardBefore.newerThan(incarnation) ? heardBefore : incarnation;
     if (off || devices.size() == 1) {
       confirm(devices);
     } else {
@@ -291,7 +291,7 @@ final class PowerOffPhase {
 
   /** Handles a reading of off. If a newer incarnation has appeared, reads the power again. */
   private void off(List<FenceDevice> devices) {
-    if (requests.returnedIncarnation().newerThan(life)) {
+    if (requests.returnedIncarnation().newerThan(incarnation)) {
       verify(devices);
     } else {
       confirm(devices);

@@ -58,7 +58,7 @@ public final class Durations {
   private static final Pattern ONE = Pattern.compile("[0-9]+ *[a-zA-Z]+");
 
   /** Digits that are certain to fit a {@code long} of milliseconds in any unit. */
-  private static final int MOST_DIGITS = 9;
+  private static final int MAX_DIGITS = 9;
 
   private Durations() {}
 
@@ -68,7 +68,7 @@ public final class Durations {
     return parts
         .anyUnit()
         .filter(unit -> unit.name.equals(parts.unit))
-        .filter(unit -> parts.number.length() <= MOST_DIGITS)
+        .filter(unit -> parts.number.length() <= MAX_DIGITS)
         .map(unit -> min(unit.length.multipliedBy(Long.parseLong(parts.number)), MAX));
   }
 

@@ -11,7 +11,7 @@ import java.time.InstantSource;
 /** Enables and starts the daemon's systemd unit. */
 record DaemonStart(Commands commands, InstantSource clock) {
   /** Longer than the unit's start timeout of two minutes. */
-  private static final Duration PATIENCE = Duration.ofSeconds(150);
+  private static final Duration TIMEOUT = Duration.ofSeconds(150);
 
   /**
    * Returns when the daemon is running.
@@ -44,7 +44,7 @@ record DaemonStart(Commands commands, InstantSource clock) {
 
   private CommandOutcome run(String program, String... words) throws SetupFailure {
     try {
-      return commands.run(Tools.command(program, words), MonoClock.SYSTEM.now().plus(PATIENCE));
+      return commands.run(Tools.command(program, words), MonoClock.SYSTEM.now().plus(TIMEOUT));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new SetupFailure(SetupCode.DAEMON_DID_NOT_START, "interrupted", "");

@@ -17,13 +17,13 @@ import java.util.zip.CRC32;
  * The code that the user copies from {@code hactl init} to {@code hactl join}. It has only
  * lowercase letters and digits, so a double click selects it, and it needs no shell quoting.
  *
- * @param addresses the listener's addresses, best first; at most {@value #MOST_ADDRESSES}
+ * @param addresses the listener's addresses, best first; at most {@value #MAX_ADDRESSES}
  * @param fingerprint the first 128 bits of the SHA-256 hash of its certificate, in hexadecimal
  * @param secret 128 random bits, in hexadecimal
  */
 record JoinCode(List<InetAddress> addresses, int port, String fingerprint, String secret) {
   static final int SECRET_BYTES = 16;
-  static final int MOST_ADDRESSES = 8;
+  static final int MAX_ADDRESSES = 8;
   private static final int RADIX = 36;
   private static final byte VERSION = 1;
   private static final int CHECK_BYTES = 2;

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * a code that leaks later cannot decrypt recorded traffic.
  */
 public final class JoinListener implements AutoCloseable {
-  private static final int MOST_WRONG = 5;
+  private static final int MAX_WRONG_CODES = 5;
 
   /** For the TLS handshake and the first message together. */
   private static final Duration AUTHENTICATION_TIMEOUT = Duration.ofSeconds(10);
@@ -61,12 +61,12 @@ public final class JoinListener implements AutoCloseable {
       List<ServerSocket> listeners,
       SSLSocketFactory tls,
       JoinCode code,
-      Duration life,
+      Duration lifetime,
       Duration timeout) {
     this.listeners = listeners;
     this.tls = tls;
     this.code = code;
-    this.end = System.nanoTime() + life.toNanos();
+    this.end = System.nanoTime() + lifetime.toNanos();
     this.timeout = timeout;
   }
 
@@ -76,15 +76,15 @@ public final class JoinListener implements AutoCloseable {
    * @param addresses the only local addresses to listen on
    * @param port the TCP port, or 0 for any
    */
-  public static JoinListener open(List<InetAddress> addresses, int port, Duration life)
+  public static JoinListener open(List<InetAddress> addresses, int port, Duration lifetime)
       throws IOException {
-    return open(addresses, port, life, AUTHENTICATION_TIMEOUT);
+    return open(addresses, port, lifetime, AUTHENTICATION_TIMEOUT);
   }
 
   /**
    * Like {@link #open(List, int, Duration)}, but with a custom timeout for presenting the secret.
    */
-  static JoinListener open(List<InetAddress> addresses, int port, Duration life, Duration timeout)
+  static JoinListener open(List<InetAddress> addresses, int port, Duration lifetime, Duration timeout)
       throws IOException {
     ServerCertificate certificate = ServerCertificate.create("hactl init", Duration.ofDays(2));
     SSLSocketFactory tls = certificate.context().getSocketFactory();
@@ -93,11 +93,11 @@ public final class JoinListener implements AutoCloseable {
     new SecureRandom().nextBytes(secret);
     JoinCode code =
         new JoinCode(
-            addresses.subList(0, Math.min(addresses.size(), JoinCode.MOST_ADDRESSES)),
+            addresses.subList(0, Math.min(addresses.size(), JoinCode.MAX_ADDRESSES)),
             listeners.getFirst().getLocalPort(),
             JoinCode.fingerprint(certificate.certificate()),
             HexFormat.of().formatHex(secret));
-    JoinListener door = new JoinListener(listeners, tls, code, life, timeout);
+    JoinListener door = new JoinListener(listeners, tls, code, lifetime, timeout);
     listeners.forEach(
         listener -> Thread.ofVirtual().name("door").start(() -> door.welcome(listener)));
     return door;
@@ -143,7 +143,7 @@ public final class JoinListener implements AutoCloseable {
 
   /** True if too many wrong secrets have closed the listener. */
   public boolean guessed() {
-    return wrong.get() >= MOST_WRONG;
+    return wrong.get() >= MAX_WRONG_CODES;
   }
 
   private void welcome(ServerSocket listener) {
@@ -228,7 +228,7 @@ public final class JoinListener implements AutoCloseable {
             && MessageDigest.isEqual(
                 secret.getBytes(StandardCharsets.US_ASCII),
                 code.secret().getBytes(StandardCharsets.US_ASCII));
-    if (!correct && wrong.incrementAndGet() >= MOST_WRONG) {
+    if (!correct && wrong.incrementAndGet() >= MAX_WRONG_CODES) {
       close();
     }
     return correct;

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 class JoinListenerTest {
   private static final HostFacts BOB = Machines.of("bob");
 
-  private static JoinListener open(Duration life) throws Exception {
-    return JoinListener.open(List.of(InetAddress.getLoopbackAddress()), 0, life);
+  private static JoinListener open(Duration lifetime) throws Exception {
+    return JoinListener.open(List.of(InetAddress.getLoopbackAddress()), 0, lifetime);
   }
 
   private static String with(String code, String fingerprint, String secret) {

@@ -146,23 +146,23 @@ final class OutageRun {
     if (pacer.isStopped()) {
       return;
     }
-    Incarnation life = victim.daemon().orElseThrow().life();
+    Incarnation incarnation = victim.daemon().orElseThrow().life();
     fault.run();
     pacer.require(
         takeoverTime().plus(extra),
         outage + " at " + victim,
         () ->
-            isInFullTerm(victim, life)
+            isInFullTerm(victim, incarnation)
                 ? Optional.of(victim + " is still a member")
                 : health.whyNotRunning(Set.of()));
   }
 
-  private boolean isInFullTerm(Machine victim, Incarnation life) {
+  private boolean isInFullTerm(Machine victim, Incarnation incarnation) {
     return health
         .leader()
         .map(leader -> leader.core().agreement().view().members())
         .filter(members -> members.size() == world.machines().size())
-        .filter(members -> life.equals(members.get(victim.name())))
+        .filter(members -> incarnation.equals(members.get(victim.name())))
         .isPresent();
   }
 

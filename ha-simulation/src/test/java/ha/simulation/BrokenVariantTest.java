@@ -12,20 +12,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The simulator detects deliberate defects. {@code bin/simulate --variants} checks all of them. */
 final class BrokenVariantTest {
-  private static final int MOST = 60;
+  private static final int MAX_SEEDS = 60;
 
   /** Larger clusters take many times longer. */
   private static final int NODES = 2;
 
   private static Run caught(String name, long first, Predicate<Run> wanted) {
     Variant variant = Variant.named(name).orElseThrow();
-    for (long seed = first; seed < first + MOST; seed++) {
+    for (long seed = first; seed < first + MAX_SEEDS; seed++) {
       Run run = SimulationTest.run(seed, NODES, variant);
       if (run.violation().isPresent() && wanted.test(run)) {
         return run;
       }
     }
-    throw new AssertionError(name + " is not noticed by " + MOST + " seeds from " + first);
+    throw new AssertionError(name + " is not noticed by " + MAX_SEEDS + " seeds from " + first);
   }
 
   /** To save time, the search starts shortly before the first seed that detects the defect. */

@@ -19,7 +19,7 @@ final class CommandFollower implements Following {
   private static final Logger LOG = LoggerFactory.getLogger(CommandFollower.class);
   private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
-  private static final Duration KILL_PATIENCE = Duration.ofSeconds(2);
+  private static final Duration KILL_TIMEOUT = Duration.ofSeconds(2);
 
   private final Command command;
   private final Consumer<String> lines;
@@ -102,7 +102,7 @@ final class CommandFollower implements Following {
 
   private void end(Process process) {
     try {
-      new ProcessSession(processes, process.pid()).kill(KILL_PATIENCE);
+      new ProcessSession(processes, process.pid()).kill(KILL_TIMEOUT);
     } catch (IOException e) {
       process.destroyForcibly();
     }

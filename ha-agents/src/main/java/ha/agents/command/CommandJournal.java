@@ -17,7 +17,7 @@ import java.util.Optional;
  * could complete after a probe had found the resource stopped.
  */
 public final class CommandJournal {
-  private static final Duration KILL_PATIENCE = Duration.ofSeconds(5);
+  private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
 
   private final Optional<Path> directory;
   private final ProcFs processes;
@@ -125,7 +125,7 @@ public final class CommandJournal {
   private List<String> kill(Entry entry) throws IOException {
     ProcessSession session = new ProcessSession(processes, entry.pid());
     List<ProcessView> members = session.members();
-    List<ProcessView> left = session.kill(KILL_PATIENCE);
+    List<ProcessView> left = session.kill(KILL_TIMEOUT);
     return members.stream()
         .map(m ->
             left.stream().anyMatch(l -> l.pid() == m.pid())

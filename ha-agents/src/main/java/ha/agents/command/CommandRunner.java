@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class CommandRunner implements Commands {
   private static final Logger LOG = LoggerFactory.getLogger(CommandRunner.class);
-  private static final Duration KILL_PATIENCE = Duration.ofSeconds(2);
+  private static final Duration KILL_TIMEOUT = Duration.ofSeconds(2);
 
   /**
    * The interval between reads while output arrives. A program with a full pipe waits this long.
@@ -171,7 +171,7 @@ public final class CommandRunner implements Commands {
     List<ProcessView> left;
     try {
       running = session.members();
-      left = session.kill(KILL_PATIENCE);
+      left = session.kill(KILL_TIMEOUT);
     } catch (IOException e) {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly();

@@ -60,13 +60,13 @@ public record ProcessSession(ProcFs processes, long leader) {
   }
 
   /**
-   * Kills the members repeatedly until none is left or {@code patience} has elapsed.
+   * Kills the members repeatedly until none is left or {@code timeout} has elapsed.
    *
    * @return the survivors, such as processes that are blocked on a failed disk
    * @throws IOException if processes cannot be listed
    */
-  public List<ProcessView> kill(Duration patience) throws IOException {
-    long end = System.nanoTime() + patience.toNanos();
+  public List<ProcessView> kill(Duration timeout) throws IOException {
+    long end = System.nanoTime() + timeout.toNanos();
     boolean interrupted = false;
     List<ProcessView> left = signal(Signals.KILL);
     while (!left.isEmpty() && System.nanoTime() - end < 0) {

@@ -171,7 +171,7 @@ public final class DrbdAgent implements ResourceAgent {
 
   /** Gives the connection a little time, so that a promotion that follows finds the peer. */
   private AgentResult started(AgentCall call, Drbd drbd) throws InterruptedException {
-    var end = call.clock().now().plus(DrbdParameters.patience(call));
+    var end = call.clock().now().plus(DrbdParameters.connectTimeout(call));
     while (true) {
       Found found = drbd.look();
       if (!(found instanceof Found.There(DrbdState state))) {
@@ -238,7 +238,7 @@ public final class DrbdAgent implements ResourceAgent {
     }
     Drbd drbd = drbd(call, resource.get());
     OutdatedPeers left = new OutdatedPeers(settings.cluster(), resource.get(), call.clock());
-    var end = call.clock().now().plus(DrbdParameters.patience(call));
+    var end = call.clock().now().plus(DrbdParameters.connectTimeout(call));
     String refusal = "";
     while (refusal.isEmpty() || (call.clock().now().before(end) && call.pause(POLL))) {
       ReplicaMarks marks = marks(call, drbd);

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 /** The parameters of {@code drbd}. */
 final class DrbdParameters {
   private static final String RESOURCE = "resource";
-  private static final String PATIENCE = "connect-timeout";
-  private static final Duration USUAL_PATIENCE = Duration.ofSeconds(15);
+  private static final String CONNECT_TIMEOUT = "connect-timeout";
+  private static final Duration DEFAULT_CONNECT_TIMEOUT = Duration.ofSeconds(15);
 
   /** A name that begins with '-' would be taken for an option. */
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.][A-Za-z0-9_.+-]*");
@@ -26,8 +26,8 @@ final class DrbdParameters {
     return call.parameter(RESOURCE).filter(n -> NAME.matcher(n).matches());
   }
 
-  static Duration patience(AgentCall call) {
-    return call.parameter(PATIENCE).flatMap(Durations::readAny).orElse(USUAL_PATIENCE);
+  static Duration connectTimeout(AgentCall call) {
+    return call.parameter(CONNECT_TIMEOUT).flatMap(Durations::readAny).orElse(DEFAULT_CONNECT_TIMEOUT);
   }
 
   static Optional<String> problem(AgentCall call) {
@@ -41,7 +41,7 @@ final class DrbdParameters {
               + call.parameter(RESOURCE).orElse("")
               + "' is not a valid DRBD resource name; expected a name from drbd.conf, such as r0");
     }
-    return call.parameter(PATIENCE)
+    return call.parameter(CONNECT_TIMEOUT)
         .filter(t -> Durations.readAny(t).isEmpty())
         .map(
             t -> "parameter 'connect-timeout': '" + t + "' is not a duration such as 500ms or 15s");

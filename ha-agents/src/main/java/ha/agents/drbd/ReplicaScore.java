@@ -28,8 +28,8 @@ final class ReplicaScore {
     if (peers.areConnected(state)) {
       return state.isUpToDate() ? Optional.of(IN_SYNC) : Optional.empty();
     }
-    boolean peerLives =
+    boolean peerAlive =
         !peers.areKnown() || peers.apart(state).values().stream().anyMatch(s -> s != Standing.LOST);
-    return peerLives || !state.isConsistent() ? Optional.empty() : Optional.of(ALONE);
+    return peerAlive || !state.isConsistent() ? Optional.empty() : Optional.of(ALONE);
   }
 }

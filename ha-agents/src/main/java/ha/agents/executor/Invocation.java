@@ -34,7 +34,7 @@ final class Invocation {
   private static final Duration GRACE = Duration.ofMillis(500);
 
   /** The time for an interrupted agent to kill its programs and return. */
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final Thread thread = Thread.currentThread();
   private final Duration timeout;
@@ -94,7 +94,7 @@ final class Invocation {
     overdue = Optional.of(reason);
     // Schedule this first. Interrupting can itself hang, because it closes the file on which the
     // thread is blocked.
-    var _ = AgentThreads.after(PATIENCE, () -> giveUp(reason));
+    var _ = AgentThreads.after(TIMEOUT, () -> giveUp(reason));
     synchronized (this) {
       if (!returned) {
         thread.interrupt();

@@ -14,7 +14,7 @@ import java.util.List;
 
 /** The first bytes of a disk, read by a separate process because a failed disk can hang. */
 record DiskHead(ByteBuffer all) {
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
   /** Reads a NUL-terminated string from a fixed-length field. */
   String text(int at, int length) {
@@ -42,7 +42,7 @@ record DiskHead(ByteBuffer all) {
             "--read-bytes=" + count,
             "--",
             device);
-    MonoTime until = call.clock().now().plus(PATIENCE).min(call.deadline());
+    MonoTime until = call.clock().now().plus(TIMEOUT).min(call.deadline());
     CommandOutcome outcome = call.commands().run(command, until);
     if (!(outcome instanceof CommandOutcome.Exited exited)) {
       return new Seen.Unclear<>(Tools.unfinished(call, command, outcome));

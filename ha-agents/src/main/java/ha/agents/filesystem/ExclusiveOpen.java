@@ -32,7 +32,7 @@ final class ExclusiveOpen {
   private static final Set<Integer> NOBODY = Set.of(2, 6, 19, 123, 124, 1, 13);
 
   /** Opening a disk that has disappeared can block. */
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
   private static final SystemCall OPEN = SystemCall.variadic("open", ValueLayout.ADDRESS, INT);
@@ -57,7 +57,7 @@ final class ExclusiveOpen {
         .daemon()
         .name("claim of " + number)
         .start(() -> said.set(ask(device.get())))
-        .join(PATIENCE);
+        .join(TIMEOUT);
     return said.get();
   }
 

@@ -39,7 +39,7 @@ public final class FilesystemAgent implements ResourceAgent {
   private static final Duration TIDY_TIME = Duration.ofSeconds(1);
 
   /** A longer chain of symbolic links is assumed to be a loop. */
-  private static final int MOST_LINKS = 8;
+  private static final int MAX_LINKS = 8;
 
   private final ClusterView cluster;
   private final Path system;
@@ -222,7 +222,7 @@ public final class FilesystemAgent implements ResourceAgent {
   private static Path real(Path directory, Mounts mounts) {
     Path named = directory;
     try {
-      for (int links = 0; links <= MOST_LINKS && named.getParent() != null; links++) {
+      for (int links = 0; links <= MAX_LINKS && named.getParent() != null; links++) {
         named = named.getParent().toRealPath().resolve(String.valueOf(named.getFileName()));
         if (mounts.at(named).isPresent() || !Files.isSymbolicLink(named)) {
           return named;

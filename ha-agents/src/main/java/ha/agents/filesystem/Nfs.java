@@ -102,7 +102,7 @@ final class Nfs {
   /** Connects once, and returns the error if any. Uses a thread, because name lookups can hang. */
   private static Optional<String> knock(InetSocketAddress server, Duration left)
       throws InterruptedException {
-    Duration patience = Durations.min(left, ONE_TRY);
+    Duration timeout = Durations.min(left, ONE_TRY);
     AtomicReference<Optional<String>> said = new AtomicReference<>(Optional.of("no answer"));
     Thread asking =
         Thread.ofPlatform()
@@ -110,7 +110,7 @@ final class Nfs {
             .start(() -> {
               var address = new InetSocketAddress(server.getHostString(), server.getPort());
               try (Socket socket = new Socket()) {
-                socket.connect(address, Math.max(1, Math.toIntExact(patience.toMillis())));
+                socket.connect(address, Math.max(1, Math.toIntExact(timeout.toMillis())));
                 said.set(Optional.empty());
               } catch (IOException | IllegalArgumentException e) {
                 said.set(
@@ -120,7 +120,7 @@ final class Nfs {
                             : String.valueOf(e.getMessage())));
               }
             });
-    asking.join(patience.plusMillis(1));
+    asking.join(timeout.plusMillis(1));
     return said.get();
   }
 

@@ -29,7 +29,7 @@ record Unmounter(
   /** The timeout is divided by this to get the delay between SIGTERM and SIGKILL. */
   private static final int KILL_SHARE = 3;
 
-  private static final Duration MOST_PATIENCE = Duration.ofSeconds(10);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
   AgentResult run() throws InterruptedException {
     Pause pause = new Pause();
@@ -91,7 +91,7 @@ record Unmounter(
 
   /** True during the grace period before SIGKILL. */
   private boolean patient() {
-    Duration asking = call.share(KILL_SHARE, MOST_PATIENCE);
+    Duration asking = call.share(KILL_SHARE, MAX_WAIT);
     return call.timeout().minus(call.remaining()).compareTo(asking) < 0;
   }
 

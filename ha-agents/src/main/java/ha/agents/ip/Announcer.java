@@ -16,7 +16,7 @@ final class Announcer {
   private static final Duration BETWEEN = Duration.ofMillis(300);
 
   /** The active series for each address. A new series or a stop cancels it. */
-  private final Map<InetAddress, AtomicBoolean> underWay = new ConcurrentHashMap<>();
+  private final Map<InetAddress, AtomicBoolean> inFlight = new ConcurrentHashMap<>();
 
   private final Duration followUp;
 
@@ -43,7 +43,7 @@ final class Announcer {
   void announce(Announcement announcement, int interfaceIndex, int times) throws IOException {
     end(announcement.address());
     AtomicBoolean wanted = new AtomicBoolean(true);
-    underWay.put(announcement.address(), wanted);
+    inFlight.put(announcement.address(), wanted);
     // Open the socket on the caller's thread, which is in the right network namespace.
     PacketSocket socket = PacketSocket.open(announcement.protocol(), interfaceIndex);
     try {
@@ -59,7 +59,7 @@ final class Announcer {
 
   /** Cancels the remaining announcements of an address. */
   void end(InetAddress address) {
-    AtomicBoolean wanted = underWay.remove(address);
+    AtomicBoolean wanted = inFlight.remove(address);
     if (wanted != null) {
       wanted.set(false);
     }

@@ -23,20 +23,20 @@ record ConflictDetection(MonoClock clock) {
   private static final byte[] NOBODY = new byte[4];
 
   /**
-   * Probes for up to {@code patience}. Returns the MAC address of the host that has the address, or
+   * Probes for up to {@code timeout}. Returns the MAC address of the host that has the address, or
    * empty if none responds.
    *
    * @throws IOException if the probe cannot be sent
    */
   Optional<String> holder(
-      Inet4Address address, byte[] hardware, int interfaceIndex, Duration patience)
+      Inet4Address address, byte[] hardware, int interfaceIndex, Duration timeout)
       throws IOException, InterruptedException {
     byte[] wanted = address.getAddress();
     byte[] question =
         Announcement.arp(Announcement.ARP_REQUEST, hardware, NOBODY, new byte[6], wanted);
     byte[] everybody = {-1, -1, -1, -1, -1, -1};
     try (PacketSocket socket = PacketSocket.open(PacketSocket.ARP, interfaceIndex)) {
-      Duration share = patience.dividedBy(PROBES);
+      Duration share = timeout.dividedBy(PROBES);
       for (int i = 0; i < PROBES; i++) {
         socket.send(question, everybody);
         Optional<String> found = listen(socket, wanted, hardware, clock.now().plus(share));

@@ -42,7 +42,7 @@ public final class ProcessAgent implements ResourceAgent {
   /** The stop timeout is divided by this to get the time that is reserved for SIGKILL. */
   private static final int KILL_SHARE = 4;
 
-  private static final Duration MOST_FOR_KILL = Duration.ofSeconds(10);
+  private static final Duration MAX_KILL_WAIT = Duration.ofSeconds(10);
 
   private final AgentSettings settings;
   private final Launcher launcher = Launcher.system();
@@ -229,7 +229,7 @@ public final class ProcessAgent implements ResourceAgent {
   }
 
   private AgentResult end(AgentCall call, RunRecord record) throws InterruptedException {
-    Duration forKill = call.share(KILL_SHARE, MOST_FOR_KILL);
+    Duration forKill = call.share(KILL_SHARE, MAX_KILL_WAIT);
     Duration poll = FIRST_POLL;
     try {
       programs.signal(record, record.stopSignal());

@@ -13,7 +13,7 @@ import java.util.Optional;
 /** Provides {@code systemd:UNIT}. */
 public final class SystemdProvider implements AgentProvider {
   static final String STANDARD = "systemd";
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final Systemctl systemctl;
 
@@ -45,7 +45,7 @@ public final class SystemdProvider implements AgentProvider {
     }
     try {
       CommandOutcome outcome =
-          settings.commands().run(systemctl.list(), settings.clock().now().plus(PATIENCE));
+          settings.commands().run(systemctl.list(), settings.clock().now().plus(TIMEOUT));
       return outcome instanceof CommandOutcome.Exited exited && exited.code() == 0
           ? exited
               .output()

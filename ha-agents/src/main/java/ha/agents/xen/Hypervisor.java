@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 /** Runs {@code xl} for one operation, locally or on another host over SSH. */
 final class Hypervisor {
   private static final Duration LOOK = Duration.ofSeconds(15);
-  private static final Duration LEAST_CONNECT = Duration.ofSeconds(5);
-  private static final Duration MOST_CONNECT = Duration.ofSeconds(60);
+  private static final Duration MIN_CONNECT_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration MAX_CONNECT_TIMEOUT = Duration.ofSeconds(60);
 
   /** A host that is busy with a migration of ten minutes may take a minute to answer. */
   private static final int CONNECT_SHARE = 10;
@@ -57,8 +57,8 @@ final class Hypervisor {
   }
 
   private static Duration connectTimeout(AgentCall call) {
-    Duration share = call.share(CONNECT_SHARE, MOST_CONNECT);
-    return Durations.max(share, LEAST_CONNECT);
+    Duration share = call.share(CONNECT_SHARE, MAX_CONNECT_TIMEOUT);
+    return Durations.max(share, MIN_CONNECT_TIMEOUT);
   }
 
   /**

@@ -90,7 +90,7 @@ class XenAgentTest extends AgentContract {
   void whatRebootsIsNotStopped() throws Exception {
     started();
     Process watcher = watcher();
-    xen.looksBetweenLives = 2;
+    xen.pollsDuringReboot = 2;
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
 
     xen.here.clear();

@@ -87,7 +87,7 @@ final class XenDouble implements Commands {
   boolean reachableAfterMigration = true;
 
   /** The number of listings from which rebooting domains are missing. */
-  int looksBetweenLives;
+  int pollsDuringReboot;
 
   boolean heedsShutdown = true;
 
@@ -141,7 +141,7 @@ final class XenDouble implements Commands {
   private CommandOutcome xl(List<String> words, boolean remote) {
     List<Guest> host = remote ? there : here;
     return switch (words.getFirst()) {
-      case "list" -> said(0, list(looksBetweenLives-- > 0 ? List.of() : host));
+      case "list" -> said(0, list(pollsDuringReboot-- > 0 ? List.of() : host));
       case "info" -> said(0, info(remote));
       case "create" -> create(Path.of(words.getLast()), host);
       case "shutdown" -> shutdown(guest(words.getLast(), host), host);

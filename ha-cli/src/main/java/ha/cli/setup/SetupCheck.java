@@ -20,7 +20,7 @@ import java.util.function.IntSupplier;
 /** Verifies that the new cluster is healthy, and that its nodes can fence each other. */
 record SetupCheck(Context context, SetupQuestions questions) {
   private static final int MAX_ATTEMPTS = 3;
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
 
   /** Tests the fence devices of both nodes, and offers a real power cycle. */
@@ -87,7 +87,7 @@ record SetupCheck(Context context, SetupQuestions questions) {
   /** Waits until all nodes are members and the cluster has settled. */
   void awaitWhole() throws SetupFailure {
     Session session = new Session(context);
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     while (System.nanoTime() < end) {
       if (session.attempt(Endpoints.STATUS)
               instanceof Reply.Done<ClusterStatus>(ClusterStatus status)

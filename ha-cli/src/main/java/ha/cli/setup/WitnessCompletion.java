@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 
 /** Brings a witness and the watchdogs into service. Each step can be repeated. */
 record WitnessCompletion(Context context, Dialogue dialogue, ClusterYaml cluster) {
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
 
   static boolean hasOnlineWitness(ClusterStatus status) {
@@ -102,9 +102,9 @@ record WitnessCompletion(Context context, Dialogue dialogue, ClusterYaml cluster
   }
 
   private boolean await(String goal, Predicate<ClusterStatus> condition) {
-    dialogue.say("Waiting up to " + PATIENCE.toSeconds() + " s until " + goal);
+    dialogue.say("Waiting up to " + TIMEOUT.toSeconds() + " s until " + goal);
     Session session = new Session(context);
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     while (session.attempt(Endpoints.STATUS).done().filter(condition).isEmpty()) {
       if (System.nanoTime() - end > 0) {
         return false;

@@ -82,7 +82,7 @@ final class AlertPeers {
           store.changeShared(boxes -> boxes.with(name, box -> box.merged(believed)));
         }
       }
-      Duration pause = reply.succeeded() ? SenderRole.SIGN_OF_LIFE : SHARING.multipliedBy(2);
+      Duration pause = reply.succeeded() ? SenderRole.KEEPALIVE_INTERVAL : SHARING.multipliedBy(2);
       exchanges.put(node, new Exchange(view.term(), mine, view.now().plus(pause)));
     });
   }
@@ -129,8 +129,8 @@ final class AlertPeers {
   }
 
   private <Q extends Record> CompletableFuture<ApiReply> ask(
-      Endpoint<Q, ?> endpoint, NodeName node, Q request, Duration patience) {
+      Endpoint<Q, ?> endpoint, NodeName node, Q request, Duration timeout) {
     return api.apply(ApiCall.toNode(node, endpoint, request, "had@" + self))
-        .completeOnTimeout(SILENT, patience.toMillis(), TimeUnit.MILLISECONDS);
+        .completeOnTimeout(SILENT, timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 }

@@ -54,7 +54,7 @@ final class AlertSender {
   private final DeliveryOrder order;
 
   private int relays;
-  private Optional<Thread> underWay = Optional.empty();
+  private Optional<Thread> inProgress = Optional.empty();
   private Optional<Instant> delivered = Optional.empty();
   private Optional<DeliveryFailure> trouble = Optional.empty();
   private boolean dismissed;
@@ -120,7 +120,7 @@ final class AlertSender {
 
   /** Starts an attempt if alerts are pending and the schedule allows it. */
   synchronized void look(AlertView view, boolean forAll, AlertText words) {
-    if (underWay.isPresent()) {
+    if (inProgress.isPresent()) {
       return;
     }
     List<Alert> waiting = waiting(forAll);
@@ -129,8 +129,8 @@ final class AlertSender {
         troubled(Optional.empty()); // The new sender reports its own failures.
       }
     } else if (schedule.isDue(view.now())) {
-      underWay = Optional.of(context.threads().newThread(new Attempt(waiting, view, words)));
-      underWay.get().start();
+      inProgress = Optional.of(context.threads().newThread(new Attempt(waiting, view, words)));
+      inProgress.get().start();
     }
   }
 
@@ -259,7 +259,7 @@ final class AlertSender {
   }
 
   private synchronized void ended(boolean done, Optional<Duration> retryAfter) {
-    underWay = Optional.empty();
+    inProgress = Optional.empty();
     if (done) {
       schedule.delivered(context.clock().now());
     } else {
@@ -274,7 +274,7 @@ final class AlertSender {
 
   /** Sends a test message synchronously and returns whether it was accepted. */
   boolean test(AlertMessage message) throws InterruptedException {
-    Optional<DeliveryException> failure = deliver(message, patience());
+    Optional<DeliveryException> failure = deliver(message, timeout());
     synchronized (this) {
       failure.ifPresentOrElse(e -> report(e, true), schedule::works);
     }
@@ -283,10 +283,10 @@ final class AlertSender {
 
   /** Delivers a message for another node, which is responsible for reporting a failure. */
   Optional<DeliveryException> relayed(AlertMessage message) throws InterruptedException {
-    return deliver(message, patience());
+    return deliver(message, timeout());
   }
 
-  private Duration patience() {
+  private Duration timeout() {
     return Durations.min(definition.timeout(), AlertPeers.LONGEST);
   }
 
@@ -343,8 +343,8 @@ final class AlertSender {
   synchronized Optional<Thread> dismiss() {
     troubled(Optional.empty());
     dismissed = true;
-    underWay.ifPresent(Thread::interrupt);
-    return underWay;
+    inProgress.ifPresent(Thread::interrupt);
+    return inProgress;
   }
 
   synchronized NodeAlerts.Recipient shown(boolean forAll) {

@@ -64,7 +64,7 @@ public final class Alerting {
   private final AlertSender.Context context;
   private final AlertStore store;
   private final SenderRole role;
-  private final String life;
+  private final String incarnation;
   private final AtomicLong numbers = new AtomicLong();
   private final SortedMap<String, AlertSender> senders = new ConcurrentSkipListMap<>();
   private volatile String cluster = "";
@@ -109,7 +109,7 @@ public final class Alerting {
     this.store = context.store();
     this.redefined = context.clock().now();
     this.role = new SenderRole(redefined);
-    this.life = self + " " + context.wall().millis();
+    this.incarnation = self + " " + context.wall().millis();
   }
 
   /** Updates the recipients. Those that remain keep their pending alerts. */
@@ -139,7 +139,7 @@ public final class Alerting {
         switch (told) {
           case CoreEffect.AlertEntry e -> EventAlerts.of(e);
           case CoreEffect.AlertResult e ->
-              EventAlerts.of(e.result(), self, id(life + " results"), now).stream().toList();
+              EventAlerts.of(e.result(), self, id(incarnation + " results"), now).stream().toList();
         };
     told.definitions()
         .alerts()
@@ -191,7 +191,7 @@ public final class Alerting {
       } else {
         sender.watch().forget();
       }
-      sender.drops().announce(sends, view, () -> id(life + " drops"));
+      sender.drops().announce(sends, view, () -> id(incarnation + " drops"));
       sender.look(view.by(name), sends, words);
     });
     var _ = store.save();
@@ -201,7 +201,7 @@ public final class Alerting {
     ProblemWatch.Changes changes =
         sender
             .watch()
-            .changes(sender.definition(), view, store.shared().of(name).open(), () -> id(life));
+            .changes(sender.definition(), view, store.shared().of(name).open(), () -> id(incarnation));
     if (sends) {
       changes
           .adopted()
@@ -289,7 +289,7 @@ public final class Alerting {
     if (chosen.isEmpty() && name.isPresent()) {
       return unknown(name.get());
     }
-    AlertMessage message = words().test(id(life + " tests"), context.wall().instant(), author);
+    AlertMessage message = words().test(id(incarnation + " tests"), context.wall().instant(), author);
     List<Callable<Boolean>> tests = new ArrayList<>();
     chosen.values().forEach(sender -> tests.add(() -> sender.test(message)));
     try (ExecutorService threads = Executors.newThreadPerTaskExecutor(context.threads())) {

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 final class DroppedAlerts {
   private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final String NOTICE = "dropped alerts";
-  private static final String OVERFLOW = "more than " + Mailbox.MOST + " alerts are pending";
+  private static final String OVERFLOW = "more than " + Mailbox.MAX_ENTRIES + " alerts are pending";
 
   private final String name;
   private final AlertDefinition definition;
@@ -125,7 +125,7 @@ final class DroppedAlerts {
     boolean due = (forAll && shared.dropped() > announcedShared) || own.dropped() > announcedOwn;
     List<Alert> pending = (forAll ? shared : own).pending();
     if (!due
-        || pending.size() >= Mailbox.MOST
+        || pending.size() >= Mailbox.MAX_ENTRIES
         || pending.stream().anyMatch(DroppedAlerts::isNotice)) {
       return;
     }

@@ -65,7 +65,7 @@ final class ProblemWatch {
     Map<String, Alert> reported = reported(present, open, view.leads());
     List<Alert> alerts = resolved(recipient, view, without(open, reported.values()), ids);
     List<Alert> adopted = new ArrayList<>();
-    int room = Mailbox.MOST - open.size();
+    int room = Mailbox.MAX_ENTRIES - open.size();
     for (Map.Entry<String, StatusProblem> entry : present.entrySet()) {
       StatusProblem problem = entry.getValue();
       Duration lasts = view.now().since(appeared.computeIfAbsent(entry.getKey(), _ -> view.now()));

@@ -12,7 +12,7 @@ final class SenderRole {
   static final Duration WITHOUT_LEADER = Duration.ofSeconds(10);
 
   /** The maximum interval between calls from the sending node. */
-  static final Duration SIGN_OF_LIFE = Duration.ofSeconds(30);
+  static final Duration KEEPALIVE_INTERVAL = Duration.ofSeconds(30);
 
   private MonoTime led;
   private MonoTime heard;
@@ -33,7 +33,7 @@ final class SenderRole {
       led = view.now();
       return view.leads();
     }
-    return view.first() || !view.now().before(heard.max(led).plus(SIGN_OF_LIFE.multipliedBy(3)));
+    return view.first() || !view.now().before(heard.max(led).plus(KEEPALIVE_INTERVAL.multipliedBy(3)));
   }
 
   synchronized boolean sends(AlertView view) {

@@ -47,13 +47,13 @@ public final class ApiHandler {
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
   /** Equal to the timeout of a forwarded call. */
-  private static final Duration PATIENCE = Duration.ofSeconds(45);
+  private static final Duration TIMEOUT = Duration.ofSeconds(45);
 
   /** The maximum number of progress polls. Beyond it, the oldest one is answered early. */
-  private static final int MOST_WAITING = 500;
+  private static final int MAX_WAITING = 500;
 
   /** The maximum number of evaluations of a call while the cluster state keeps changing. */
-  private static final int MOST_TRIES = 5;
+  private static final int MAX_ATTEMPTS = 5;
 
   /** Endpoints that are handled by the node named in the URL. */
   public static final List<Endpoint<?, ?>> NODE_LOCAL =
@@ -198,7 +198,7 @@ public final class ApiHandler {
         conclude(number, Lane.SHORT, CallResult.bug(call.toString(), e), ClusterRecord.EMPTY, out);
       }
     } else {
-      Queued queued = new Queued(number, call, endpoint.get(), now.plus(PATIENCE), 1);
+      Queued queued = new Queued(number, call, endpoint.get(), now.plus(TIMEOUT), 1);
       if (queue.add(queued)) {
         next(queued.lane(), situation, now, out);
       } else {
@@ -273,7 +273,7 @@ public final class ApiHandler {
         (acts && !precondition.isAs(running.ground()))
             || (what instanceof CallResult.ToCommit request
                 && PromisedMigrations.isOutdated(request, situation));
-    if (stale && queued.tries() < MOST_TRIES) {
+    if (stale && queued.tries() < MAX_ATTEMPTS) {
       evaluate(queued.again(), situation.get(), out);
       return out;
     }
@@ -365,18 +365,18 @@ public final class ApiHandler {
       answer(number, ApiReply.malformed(e), out);
       return;
     }
-    Duration patience = query.patience().orElse(Duration.ZERO);
-    if (patience.compareTo(LONGEST_WAIT) > 0) {
-      patience = LONGEST_WAIT;
+    Duration timeout = query.patience().orElse(Duration.ZERO);
+    if (timeout.compareTo(LONGEST_WAIT) > 0) {
+      timeout = LONGEST_WAIT;
     }
-    boolean nothingToWaitFor = patience.isZero() || feed.hasNews(query.since());
+    boolean nothingToWaitFor = timeout.isZero() || feed.hasNews(query.since());
     if (nothingToWaitFor) {
       write(number, Lane.SHORT, feed.after(query.since()), out);
       return;
     }
     Optional<String> since = Optional.of(query.since().orElse(feed.cursor()));
-    waiting.put(number, new Waiting(since, now.plus(patience)));
-    if (waiting.size() > MOST_WAITING) {
+    waiting.put(number, new Waiting(since, now.plus(timeout)));
+    if (waiting.size() > MAX_WAITING) {
       var first = waiting.pollFirstEntry();
       write(first.getKey(), Lane.SHORT, feed.after(first.getValue().since()), out);
     }

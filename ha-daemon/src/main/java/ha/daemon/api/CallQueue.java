@@ -18,7 +18,7 @@ import java.util.SequencedMap;
  */
 final class CallQueue {
   /** The maximum number of waiting calls per lane, far above normal use. */
-  static final int MOST = 500;
+  static final int MAX_WAITING = 500;
 
   /** The maximum total length of waiting calls in characters, because the heap is small. */
   static final long LONGEST = 8L << 20;
@@ -59,7 +59,7 @@ final class CallQueue {
   boolean add(Queued queued) {
     SequencedMap<Asker, Deque<Queued>> lane = of(queued.lane());
     Asker asker = new Asker(queued.call().author(), queued.call().browser().isPresent());
-    boolean many = lane.values().stream().mapToInt(Deque::size).sum() >= MOST;
+    boolean many = lane.values().stream().mapToInt(Deque::size).sum() >= MAX_WAITING;
     boolean tooLong = length + queued.call().body().length() > LONGEST;
     boolean first = !lane.containsKey(asker);
     boolean firstOfRoot = first && queued.call().groups().isEmpty();

@@ -55,21 +55,21 @@ public final class BlackBox implements Recorder, AutoCloseable {
           Thread.ofPlatform().daemon().name("black-box").factory());
   private volatile boolean failing;
   private long number;
-  private Incarnation life;
+  private Incarnation incarnation;
   private Instant lastBeat = Instant.EPOCH;
 
   private BlackBox(
       SlotFile file,
       String boot,
       List<Note> before,
-      Incarnation life,
+      Incarnation incarnation,
       InstantSource wall,
       Duration closeTimeout) {
     this.file = file;
     this.closeTimeout = closeTimeout;
     this.boot = boot;
     this.wall = wall;
-    this.life = life;
+    this.incarnation = incarnation;
     this.number = before.isEmpty() ? 0 : before.getLast().number();
     this.formerEnd = FormerEnd.of(before, boot, init, wall.instant());
   }
@@ -80,10 +80,10 @@ public final class BlackBox implements Recorder, AutoCloseable {
    *
    * @param directory the state directory
    */
-  public static BlackBox open(Path directory, Incarnation life, InstantSource wall)
+  public static BlackBox open(Path directory, Incarnation incarnation, InstantSource wall)
       throws IOException {
     String boot = Files.isReadable(BOOT) ? Files.readString(BOOT).strip() : "";
-    return open(directory, life, wall, boot, LAST_WORDS);
+    return open(directory, incarnation, wall, boot, LAST_WORDS);
   }
 
   /**
@@ -91,10 +91,10 @@ public final class BlackBox implements Recorder, AutoCloseable {
    * closeTimeout}.
    */
   public static BlackBox open(
-      Path directory, Incarnation life, InstantSource wall, String boot, Duration closeTimeout)
+      Path directory, Incarnation incarnation, InstantSource wall, String boot, Duration closeTimeout)
       throws IOException {
     SlotFile file = SlotFile.open(directory.resolve("black-box"));
-    return new BlackBox(file, boot, file.read(), life, wall, closeTimeout);
+    return new BlackBox(file, boot, file.read(), incarnation, wall, closeTimeout);
   }
 
   private static String initStart() {
@@ -121,7 +121,7 @@ public final class BlackBox implements Recorder, AutoCloseable {
 
   /** Records that the main loop is running in this incarnation. */
   public synchronized void beat(Incarnation present) {
-    life = present;
+    incarnation = present;
     if (lastBeat.equals(Instant.EPOCH)) {
       add(Note.Kind.BEGAN, "");
     }
@@ -174,7 +174,7 @@ public final class BlackBox implements Recorder, AutoCloseable {
 
   private synchronized Future<?> add(Note.Kind kind, String text, Optional<Note.Order> order) {
     String line = text.lines().findFirst().orElse("");
-    Note note = new Note(++number, wall.instant(), life, boot, kind, line, order);
+    Note note = new Note(++number, wall.instant(), incarnation, boot, kind, line, order);
     try {
       return CompletableFuture.runAsync(() -> write(note), writer);
     } catch (RejectedExecutionException e) {

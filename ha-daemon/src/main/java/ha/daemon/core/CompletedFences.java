@@ -22,16 +22,16 @@ final class CompletedFences {
 
   private static final class Completed {
     private final long request;
-    private final Incarnation life;
+    private final Incarnation incarnation;
     private final FenceProgress.OffConfirmed off;
     private Optional<FenceProgress> end = Optional.empty();
 
     /** The later request that waits for the end of this one. */
     private Optional<Long> repeatedAs = Optional.empty();
 
-    Completed(long request, Incarnation life, FenceProgress.OffConfirmed off) {
+    Completed(long request, Incarnation incarnation, FenceProgress.OffConfirmed off) {
       this.request = request;
-      this.life = life;
+      this.incarnation = incarnation;
       this.off = off;
     }
   }
@@ -56,7 +56,7 @@ final class CompletedFences {
   /** The progress so far if this request repeats a confirmed fence; otherwise empty. */
   List<FenceProgress> repeat(CoreEffect.Fence e) {
     Completed fence = newest.get(e.node());
-    if (fence == null || e.mode() != FenceMode.REBOOT || !e.incarnation().equals(fence.life)) {
+    if (fence == null || e.mode() != FenceMode.REBOOT || !e.incarnation().equals(fence.incarnation)) {
       return List.of();
     }
     fence.repeatedAs = Optional.of(e.request());

@@ -30,7 +30,7 @@ final class OpenCalls {
   private static final Duration FORWARD_TIMEOUT = Duration.ofSeconds(45);
 
   /** A change may itself end the term, and the former leader's answer is then still on its way. */
-  private static final Duration ANSWER_UNDER_WAY = Duration.ofSeconds(2);
+  private static final Duration LATE_ANSWER_GRACE = Duration.ofSeconds(2);
 
   private final Map<Long, Origin> open = new TreeMap<>();
   private final Map<Long, Forwarded> forwarded = new TreeMap<>();
@@ -120,7 +120,7 @@ final class OpenCalls {
   void leaderIs(Optional<NodeName> leader, List<CoreEffect> out) {
     forwarded.replaceAll((_, call) ->
         call.asLeader() && !call.leaderLost() && !leader.equals(Optional.of(call.on()))
-            ? new Forwarded(call.on(), true, call.changes(), true, lastTick.plus(ANSWER_UNDER_WAY))
+            ? new Forwarded(call.on(), true, call.changes(), true, lastTick.plus(LATE_ANSWER_GRACE))
             : call);
     end(call -> call.leaderLost() && !call.changes(), out);
   }

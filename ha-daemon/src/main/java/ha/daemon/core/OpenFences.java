@@ -100,7 +100,7 @@ final class OpenFences {
       return Optional.empty();
     }
     told = nodes;
-    return Optional.of(new AgreementEvent.FencesUnderWay(nodes));
+    return Optional.of(new AgreementEvent.FencesInProgress(nodes));
   }
 
   /** A node is back, so its fence is cancelled. */

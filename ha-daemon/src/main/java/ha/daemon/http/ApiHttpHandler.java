@@ -42,7 +42,7 @@ public final class ApiHttpHandler {
   private static final Logger LOG = LoggerFactory.getLogger(ApiHttpHandler.class);
 
   /** Limits the responses that non-root users have not read yet, because the heap is small. */
-  private static final long MOST_UNREAD_BYTES = 32 << 20;
+  private static final long MAX_UNREAD_BYTES = 32 << 20;
 
   /** The timeout for a reply from the main loop. */
   public static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -212,7 +212,7 @@ public final class ApiHttpHandler {
 
   private void sendIfRoom(ApiReply reply, Response response, Callback callback) {
     int bytes = reply.body().length();
-    if (bytes > RequestMemory.NOTHING_BYTES && unreadBytes.get() > MOST_UNREAD_BYTES) {
+    if (bytes > RequestMemory.NOTHING_BYTES && unreadBytes.get() > MAX_UNREAD_BYTES) {
       String message = "too many large responses are waiting to be read";
       send(
           ApiReply.failed(

@@ -46,7 +46,7 @@ public final class Audit implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LOGGER);
 
   /** The limit per user, result and {@link #WINDOW}. Further entries are only counted. */
-  static final int MOST_ATTEMPTS = 20;
+  static final int MAX_ATTEMPTS = 20;
 
   private static final Duration WINDOW = Duration.ofMinutes(1);
   private static final Duration FAREWELL = Duration.ofSeconds(1);
@@ -187,7 +187,7 @@ public final class Audit implements AutoCloseable {
             new Source(entry.user(), entry.result()),
             new Flood(1, entry),
             (before, _) -> new Flood(before.count() + 1, entry));
-    if (flood.count() <= MOST_ATTEMPTS) {
+    if (flood.count() <= MAX_ATTEMPTS) {
       thread.execute(() -> write(attempts, entry));
     }
   }
@@ -200,10 +200,10 @@ public final class Audit implements AutoCloseable {
   /** One summary entry for each source that exceeded the limit in the current window. */
   private synchronized List<AuditEntry> counted() {
     return floods.values().stream()
-        .filter(flood -> flood.count() > MOST_ATTEMPTS)
+        .filter(flood -> flood.count() > MAX_ATTEMPTS)
         .map(flood -> {
           AuditEntry e = flood.last();
-          String what = (flood.count() - MOST_ATTEMPTS) + " more, the last: " + e.what();
+          String what = (flood.count() - MAX_ATTEMPTS) + " more, the last: " + e.what();
           return new AuditEntry(
               e.at(),
               node,

@@ -16,10 +16,10 @@ import java.util.concurrent.TimeUnit;
 /** Looks up the groups of callers, and caches them for a short time. Thread-safe. */
 public final class Callers {
   /** A remote user directory may not respond. */
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private static final Duration REMEMBERED = Duration.ofSeconds(30);
-  private static final int MOST_REMEMBERED = 1000;
+  private static final int MAX_REMEMBERED = 1000;
 
   private record Known(CompletableFuture<List<String>> groups, long sinceNanos) {
     boolean isOld() {
@@ -42,7 +42,7 @@ public final class Callers {
   }
 
   private CompletableFuture<List<String>> groups(String user) {
-    if (known.size() > MOST_REMEMBERED) {
+    if (known.size() > MAX_REMEMBERED) {
       known.clear();
     }
     return known
@@ -60,13 +60,13 @@ public final class Callers {
     try {
       Process id = new ProcessBuilder("id", "-Gnz", "--", user).start();
       return id.onExit()
-          .orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+          .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
           .handle((ended, late) -> {
             if (late == null) {
               return names(ended);
             }
             id.destroyForcibly();
-            throw new CompletionException(SocketUsers.directoryTimeout(PATIENCE));
+            throw new CompletionException(SocketUsers.directoryTimeout(TIMEOUT));
           });
     } catch (IOException e) {
       return CompletableFuture.completedFuture(List.of());

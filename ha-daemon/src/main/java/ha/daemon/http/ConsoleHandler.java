@@ -56,7 +56,7 @@ final class ConsoleHandler extends Handler.Abstract {
   private static final int LONGEST_LOGIN_BYTES = 1024;
 
   /** The total limit on concurrent requests, so that clients cannot exhaust the memory. */
-  private static final int MOST_UNDER_WAY = 800;
+  private static final int MAX_CONCURRENT_REQUESTS = 800;
 
   private static final Fix NEW_LINK =
       Fix.hactl("console").after("use a token, or get a login link with this command on this node");
@@ -87,7 +87,7 @@ final class ConsoleHandler extends Handler.Abstract {
   private final ApiHttpHandler api;
   private final ImageUploads uploads;
   private final Pages pages = new Pages();
-  private final Semaphore places = new Semaphore(MOST_UNDER_WAY);
+  private final Semaphore places = new Semaphore(MAX_CONCURRENT_REQUESTS);
 
   /**
    * The name includes the node, because cookies ignore ports and a host may run several daemons.
@@ -343,12 +343,12 @@ final class ConsoleHandler extends Handler.Abstract {
   private Pass startSession(ConsoleLogin login, String browser, Response response) throws Refusal {
     Optional<Sessions.Granted> ofLink = sessions.logIn(login.token());
     boolean remember = ofLink.isEmpty() && login.remember().orElse(false);
-    Duration life = remember ? Sessions.REMEMBERED_LIFE : Sessions.SESSION_LIFE;
+    Duration lifetime = remember ? Sessions.REMEMBERED_LIFE : Sessions.SESSION_LIFETIME;
     Sessions.Granted granted =
         ofLink.isPresent()
             ? ofLink.get()
-            : sessions.logIn(verify(login.token(), browser, "log in"), life);
-    setCookie(response, granted.secret(), life);
+            : sessions.logIn(verify(login.token(), browser, "log in"), lifetime);
+    setCookie(response, granted.secret(), lifetime);
     return granted.pass();
   }
 
@@ -371,12 +371,12 @@ final class ConsoleHandler extends Handler.Abstract {
         });
   }
 
-  private void setCookie(Response response, String value, Duration life) {
+  private void setCookie(Response response, String value, Duration lifetime) {
     Response.addCookie(
         response,
         HttpCookie.build(cookie, value)
             .path("/")
-            .maxAge(life.toSeconds())
+            .maxAge(lifetime.toSeconds())
             .secure(true)
             .httpOnly(true)
             .sameSite(HttpCookie.SameSite.STRICT)

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  */
 record ConsoleIdentity(NodeName node, NodeConfig.Console config, Path own) {
   /** Apple's systems refuse a certificate that lasts longer than 825 days. */
-  private static final Duration LIFE = Duration.ofDays(800);
+  private static final Duration LIFETIME = Duration.ofDays(800);
 
   private static final Duration RENEWED_BEFORE = Duration.ofDays(7);
 
@@ -58,7 +58,7 @@ record ConsoleIdentity(NodeName node, NodeConfig.Console config, Path own) {
         return kept;
       }
     }
-    ServerCertificate made = ServerCertificate.create("had on " + node, LIFE);
+    ServerCertificate made = ServerCertificate.create("had on " + node, LIFETIME);
     PrivateFiles.replaceForGood(own, made.pem().getBytes(StandardCharsets.US_ASCII));
     return made;
   }

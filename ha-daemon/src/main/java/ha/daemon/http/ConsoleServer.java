@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 final class ConsoleServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ConsoleServer.class);
   private static final int THREADS = 6;
-  private static final int MOST_CONNECTIONS = 400;
+  private static final int MAX_CONNECTIONS = 400;
   private static final int WINDOW_BYTES = 64 << 10;
 
   /** The idle timeout, which is longer than any response takes. */
@@ -63,9 +63,9 @@ final class ConsoleServer implements AutoCloseable {
             http2(http),
             new HttpConnectionFactory(http));
     connector.setIdleTimeout(SILENCE.toMillis());
-    connector.setAcceptQueueSize(MOST_CONNECTIONS);
+    connector.setAcceptQueueSize(MAX_CONNECTIONS);
     server.addConnector(connector);
-    server.addBean(new NetworkConnectionLimit(MOST_CONNECTIONS, connector));
+    server.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, connector));
     streams = new EventStreams(backend, beat);
     server.setHandler(new ConsoleHandler(backend, sessions, streams, serial, threads));
   }

@@ -25,10 +25,10 @@ final class EventStreams implements AutoCloseable {
   static final Duration BEAT = Duration.ofSeconds(2);
 
   /** The maximum number of streams per user. */
-  static final int MOST = 100;
+  static final int MAX_PER_USER = 100;
 
   /** A client that misses this many keepalives is dropped. Browsers reconnect automatically. */
-  private static final int MOST_MISSED = 5;
+  private static final int MAX_MISSED = 5;
 
   private final ScheduledExecutorService thread =
       new ScheduledThreadPoolExecutor(
@@ -65,9 +65,9 @@ final class EventStreams implements AutoCloseable {
       Response response,
       Callback callback) {
     thread.execute(() -> {
-      if (readers.stream().filter(reader -> reader.user().equals(user)).count() >= MOST) {
+      if (readers.stream().filter(reader -> reader.user().equals(user)).count() >= MAX_PER_USER) {
         String message =
-            user + " already has " + MOST + " open event streams, which is the maximum";
+            user + " already has " + MAX_PER_USER + " open event streams, which is the maximum";
         ApiHttpHandler.send(
             ApiReply.failed(
                 ApiError.Kind.REFUSED,
@@ -107,7 +107,7 @@ final class EventStreams implements AutoCloseable {
   private void beat() {
     ByteBuffer event = EventStream.event("beat", Json.text(new Beat(confirmed)));
     for (Reader reader : readers) {
-      if (reader.stream().beat(event) >= MOST_MISSED) {
+      if (reader.stream().beat(event) >= MAX_MISSED) {
         reader.stream().end();
       }
       var _ =

@@ -31,16 +31,16 @@ import org.slf4j.LoggerFactory;
 final class Sessions {
   private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
 
-  static final Duration LINK_LIFE = Duration.ofMinutes(5);
+  static final Duration LINK_LIFETIME = Duration.ofMinutes(5);
 
   /** The length of a work shift. */
-  static final Duration SESSION_LIFE = Duration.ofHours(12);
+  static final Duration SESSION_LIFETIME = Duration.ofHours(12);
 
   /** For a user who logs in with a token and chooses to stay logged in. */
   static final Duration REMEMBERED_LIFE = Duration.ofDays(30);
 
   /** The maximum number of links, and of sessions, per user. A new one evicts the oldest. */
-  static final int MOST = 64;
+  static final int MAX_PER_USER = 64;
 
   private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
   private static final int SECRET_BYTES = 32;
@@ -94,7 +94,7 @@ final class Sessions {
 
   /** The token of a link. */
   synchronized Granted link(String user, boolean root) {
-    return grant(links, user, root, Optional.empty(), LINK_LIFE);
+    return grant(links, user, root, Optional.empty(), LINK_LIFETIME);
   }
 
   /** Whether the text has the form of a link's secret. */
@@ -107,15 +107,15 @@ final class Sessions {
     Optional<Granted> session =
         Optional.ofNullable(links.remove(hash(token)))
             .filter(this::isGood)
-            .map(link -> grant(sessions, link.user(), link.root(), link.tokenId(), SESSION_LIFE));
+            .map(link -> grant(sessions, link.user(), link.root(), link.tokenId(), SESSION_LIFETIME));
     session.ifPresent(_ -> keep());
     return session;
   }
 
   /** Starts a session for a token whose secret was verified. */
-  synchronized Granted logIn(ApiToken token, Duration life) {
+  synchronized Granted logIn(ApiToken token, Duration lifetime) {
     Pass bearer = Pass.bearing(token);
-    Granted session = grant(sessions, bearer.user(), false, bearer.tokenId(), life);
+    Granted session = grant(sessions, bearer.user(), false, bearer.tokenId(), lifetime);
     keep();
     return session;
   }
@@ -125,16 +125,16 @@ final class Sessions {
       String user,
       boolean root,
       Optional<String> tokenId,
-      Duration life) {
+      Duration lifetime) {
     passes.values().stream()
         .filter(pass -> pass.user().equals(user))
         .sorted(Comparator.comparing(Pass::until).reversed())
-        .skip(MOST - 1)
+        .skip(MAX_PER_USER - 1)
         .forEach(oldest -> passes.remove(oldest.hash()));
     byte[] bytes = new byte[SECRET_BYTES];
     random.nextBytes(bytes);
     String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-    Pass pass = new Pass(hash(secret), user, root, clock.instant().plus(life), tokenId);
+    Pass pass = new Pass(hash(secret), user, root, clock.instant().plus(lifetime), tokenId);
     passes.put(pass.hash(), pass);
     return new Granted(secret, pass);
   }
@@ -186,10 +186,10 @@ final class Sessions {
       return false;
     }
     // Setting the clock back must not prolong a link or a session beyond its lifetime.
-    Duration ofLink = sessions.containsKey(pass.hash()) ? SESSION_LIFE : LINK_LIFE;
-    Duration life = pass.tokenId().isPresent() ? REMEMBERED_LIFE : ofLink;
+    Duration ofLink = sessions.containsKey(pass.hash()) ? SESSION_LIFETIME : LINK_LIFETIME;
+    Duration lifetime = pass.tokenId().isPresent() ? REMEMBERED_LIFE : ofLink;
     Duration left = Duration.between(clock.instant(), pass.until());
-    return left.isPositive() && left.compareTo(life.plus(CLOCK_TOLERANCE)) <= 0;
+    return left.isPositive() && left.compareTo(lifetime.plus(CLOCK_TOLERANCE)) <= 0;
   }
 
   /**

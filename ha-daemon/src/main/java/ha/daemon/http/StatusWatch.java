@@ -23,13 +23,13 @@ import java.util.regex.Pattern;
  */
 final class StatusWatch {
   private static final Duration AT_THE_LATEST = Duration.ofSeconds(1);
-  private static final Duration LEAST_PAUSE = Duration.ofMillis(200);
+  private static final Duration MIN_PAUSE = Duration.ofMillis(200);
 
   /** The pause as a multiple of the time that the status took, to limit load in large clusters. */
   private static final int REST = 3;
 
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** Matches the timestamp, which differs even if the status is unchanged. */
   private static final Pattern MOMENT = Pattern.compile("^\\{\"at\":\"[^\"]*\",");
@@ -70,7 +70,7 @@ final class StatusWatch {
           long pause =
               Math.clamp(
                   REST * (System.nanoTime() - began),
-                  LEAST_PAUSE.toNanos(),
+                  MIN_PAUSE.toNanos(),
                   LONGEST_PAUSE.toNanos());
           var _ = thread.schedule(this::awaitProgress, pause, TimeUnit.NANOSECONDS);
         });
@@ -96,7 +96,7 @@ final class StatusWatch {
   private void ask(ApiCall call, Consumer<Optional<String>> then) {
     var _ =
         loop.apply(call)
-            .orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+            .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
             .handle((reply, _) ->
                 Optional.ofNullable(reply).filter(ApiReply::succeeded).map(ApiReply::body))
             .thenAcceptAsync(then, thread);

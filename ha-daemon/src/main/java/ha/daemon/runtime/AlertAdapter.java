@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 final class AlertAdapter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("had");
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
-  private static final Duration LEAST_BETWEEN = Duration.ofMillis(200);
+  private static final Duration MIN_CHECK_INTERVAL = Duration.ofMillis(200);
 
   /** The time allowed for deliveries at shutdown. The remaining alerts stay on disk. */
   private static final Duration LAST_WORDS = Duration.ofSeconds(3);
@@ -139,14 +139,14 @@ final class AlertAdapter implements AutoCloseable {
                 ? Optional.ofNullable(views.poll(BETWEEN_LOOKS.toMillis(), TimeUnit.MILLISECONDS))
                 : Optional.empty();
         look(here, view);
-        Thread.sleep(LEAST_BETWEEN);
+        Thread.sleep(MIN_CHECK_INTERVAL);
         var _ =
-            news.tryAcquire(BETWEEN_LOOKS.minus(LEAST_BETWEEN).toMillis(), TimeUnit.MILLISECONDS);
+            news.tryAcquire(BETWEEN_LOOKS.minus(MIN_CHECK_INTERVAL).toMillis(), TimeUnit.MILLISECONDS);
       }
       look(here, Optional.empty());
       for (long end = System.nanoTime() + LAST_WORDS.toNanos();
           !here.flush() && System.nanoTime() - end < 0; ) {
-        Thread.sleep(LEAST_BETWEEN);
+        Thread.sleep(MIN_CHECK_INTERVAL);
       }
       here.close();
     } catch (InterruptedException e) {

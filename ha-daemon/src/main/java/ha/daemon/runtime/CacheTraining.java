@@ -50,7 +50,7 @@ public final class CacheTraining {
 
   private static final Duration LONGEST = Duration.ofSeconds(45);
   private static final Duration BEFORE_ASKING_AGAIN = Duration.ofMillis(50);
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private CacheTraining() {}
 
@@ -76,7 +76,7 @@ public final class CacheTraining {
           .daemon()
           .start(() -> {
             try {
-              ApiClient client = new ApiClient(config.socket(), PATIENCE);
+              ApiClient client = new ApiClient(config.socket(), TIMEOUT);
               waitUntilSettled(client);
               askAsPeopleDo(client);
             } catch (InterruptedException e) {
@@ -99,7 +99,7 @@ public final class CacheTraining {
     while (System.nanoTime() < end) {
       Reply<ProgressPage> reply =
           client.call(
-              Endpoints.PROGRESS, new Queries.OfProgress(since, Optional.of(PATIENCE)), PATIENCE);
+              Endpoints.PROGRESS, new Queries.OfProgress(since, Optional.of(TIMEOUT)), TIMEOUT);
       if (reply instanceof Reply.Done<ProgressPage>(ProgressPage page)) {
         since = Optional.of(page.cursor());
         begun |= !page.events().isEmpty();

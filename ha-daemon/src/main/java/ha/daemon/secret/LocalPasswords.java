@@ -28,7 +28,7 @@ import java.util.function.BiFunction;
 /** The passwords of the fence devices, as stored on this node. */
 record LocalPasswords(FenceDevices devices) {
   /** The timeout for one device. */
-  private static final Duration PATIENCE = Duration.ofSeconds(12);
+  private static final Duration TIMEOUT = Duration.ofSeconds(12);
 
   /** A device with its files. */
   private record Known(FenceDeviceDefinition definition, PasswordFiles files) {}
@@ -73,7 +73,7 @@ record LocalPasswords(FenceDevices devices) {
       boolean changing = each.files().isChanging();
       FenceDeviceDefinition next =
           changing ? each.files().withNext(each.definition()) : each.definition();
-      trial = trial(asked(next, (d, target) -> d.monitor(target, Deadline.after(PATIENCE))));
+      trial = trial(asked(next, (d, target) -> d.monitor(target, Deadline.after(TIMEOUT))));
       if (!trial.works()) {
         return trial;
       }
@@ -87,7 +87,7 @@ record LocalPasswords(FenceDevices devices) {
     return trial(
         asked(
             device.definition(),
-            (d, _) -> d.changePassword(device.files().next(), Deadline.after(PATIENCE))));
+            (d, _) -> d.changePassword(device.files().next(), Deadline.after(TIMEOUT))));
   }
 
   /**
@@ -104,7 +104,7 @@ record LocalPasswords(FenceDevices devices) {
             definition,
             (d, target) ->
                 PasswordFallbackDevice.around(d, definition, devices.directory(), devices::build)
-                    .monitor(target, Deadline.after(PATIENCE)));
+                    .monitor(target, Deadline.after(TIMEOUT)));
     boolean neither = result.cause().lasting() || result.cause() == Cause.FAILED;
     if (!result.success() && !neither) {
       throw new Refusal(

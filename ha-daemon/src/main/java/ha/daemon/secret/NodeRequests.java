@@ -34,7 +34,7 @@ import java.util.function.Function;
 record NodeRequests(Function<ApiCall, CompletableFuture<ApiReply>> api, String author) {
 
   /** Longer than a fence device may take to answer. */
-  private static final Duration PATIENCE = Duration.ofSeconds(16);
+  private static final Duration TIMEOUT = Duration.ofSeconds(16);
 
   /** The cluster, as its leader sees it. */
   ClusterStatus status() throws Refusal {
@@ -63,7 +63,7 @@ record NodeRequests(Function<ApiCall, CompletableFuture<ApiReply>> api, String a
             Kind.TIMED_OUT, RequestError.DAEMON_TIMEOUT, "no answer", Fix.hactl("status"));
     ApiReply reply =
         api.apply(call)
-            .completeOnTimeout(silent, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+            .completeOnTimeout(silent, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
             .join();
     if (reply.succeeded()) {
       return reply;

@@ -62,8 +62,8 @@ public final class FenceDisks {
   }
 
   /** Promises that this incarnation resets within the watchdog timeout after a fence message. */
-  public synchronized void promise(Incarnation life, Duration watchdog) {
-    watches.values().forEach(w -> w.promise(life, watchdog));
+  public synchronized void promise(Incarnation incarnation, Duration watchdog) {
+    watches.values().forEach(w -> w.promise(incarnation, watchdog));
   }
 
   /**

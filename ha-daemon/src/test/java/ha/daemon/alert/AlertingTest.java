@@ -63,12 +63,12 @@ class AlertingTest {
   @Test
   void aFailoverIsOneMessageFromOneNode() throws InterruptedException {
     try (AlertScene scene = mail()) {
-      Incarnation life = new Incarnation(1);
-      scene.commit(new LedgerEntry.NodeLost(scene.wall(), BOB, life, "silent for 1 s"));
+      Incarnation incarnation = new Incarnation(1);
+      scene.commit(new LedgerEntry.NodeLost(scene.wall(), BOB, incarnation, "silent for 1 s"));
       scene.pass(1);
       scene.commit(
           new LedgerEntry.FenceConfirmed(
-              scene.wall(), BOB, life, "bob-bmc", "cluster", "read back"));
+              scene.wall(), BOB, incarnation, "bob-bmc", "cluster", "read back"));
       scene.pass(60);
 
       assertThat(scene.taken).hasSize(1);
@@ -343,7 +343,7 @@ class AlertingTest {
   @Test
   void leastSevereAlertsAreDroppedOnOverflow() {
     List<Alert> alerts = new ArrayList<>();
-    for (int i = 0; i < Mailbox.MOST + 5; i++) {
+    for (int i = 0; i < Mailbox.MAX_ENTRIES + 5; i++) {
       Instant at = Instant.ofEpochSecond(i);
       AlertKind kind = i == 0 ? AlertKind.FENCING : AlertKind.FAILURE;
       alerts.add(
@@ -363,7 +363,7 @@ class AlertingTest {
     }
     Mailbox box = Mailbox.EMPTY.with(alerts);
 
-    assertThat(box.pending()).hasSize(Mailbox.MOST).startsWith(alerts.get(0), alerts.get(6));
+    assertThat(box.pending()).hasSize(Mailbox.MAX_ENTRIES).startsWith(alerts.get(0), alerts.get(6));
     assertThat(box.dropped()).isEqualTo(5);
   }
 

@@ -235,13 +235,13 @@ class RejectedAlertsTest {
       scene.stop(AlertScene.BOB);
       scene.stop(AlertScene.CAROL);
       scene.fails("overflowing");
-      names(Mailbox.MOST).forEach(scene::fails);
+      names(Mailbox.MAX_ENTRIES).forEach(scene::fails);
       for (int i = 0; i < 60; i++) {
         scene.pass(1);
         scene.skip(60);
       }
 
-      assertThat(resources(scene)).isEqualTo(names(Mailbox.MOST));
+      assertThat(resources(scene)).isEqualTo(names(Mailbox.MAX_ENTRIES));
       assertThat(scene.told()).containsOnlyOnce(NOTICE + " (at least 1 alert in total)");
       assertThat(log.lines).anyMatch(line -> line.matches(".*of overflowing .* are pending"));
     }

@@ -140,7 +140,7 @@ final class ApiHandlerTest extends HandlerScene {
 
   @Test
   void anOrderAboutACloneIsLiftedUnderTheNameOfItsCopiesToo() {
-    inForce = read(YAML.replace("{agent: dummy}", "{agent: dummy, clone: {}}"));
+    activeConfig = read(YAML.replace("{agent: dummy}", "{agent: dummy, clone: {}}"));
     var stopped = new OperatorOverride.TargetRole(WEB, Role.STOPPED, Optional.empty());
     commit(new LedgerEntry.OverrideSet(AT, stopped, "root@alice", "of an older version"));
 
@@ -151,7 +151,7 @@ final class ApiHandlerTest extends HandlerScene {
 
   @Test
   void whatTheCopiesOfACloneSayThemselvesIsWhatIsDefined() {
-    inForce =
+    activeConfig =
         read(YAML.replace("{agent: dummy}", "{agent: dummy, clone: {}, target-role: stopped}"));
 
     assertThat(targetRole(Role.STARTED)).hasSize(1);
@@ -303,7 +303,7 @@ final class ApiHandlerTest extends HandlerScene {
     assertThat(error(order(leadAlone, alone())).message())
         .contains("the voters are alice, bob, carol");
 
-    inForce = read(YAML.replace("127.0.0.3]", "127.0.0.3], votes: 0"));
+    activeConfig = read(YAML.replace("127.0.0.3]", "127.0.0.3], votes: 0"));
     assertThat(order(confirm, alone())).hasAtLeastOneElementOfType(ApiEffect.ConfirmNodeOff.class);
     assertThat(order(leadAlone, alone())).hasAtLeastOneElementOfType(ApiEffect.ForceQuorum.class);
   }
@@ -311,7 +311,7 @@ final class ApiHandlerTest extends HandlerScene {
   /** A client that follows the progress of a confirmation does not get earlier events. */
   @Test
   void newsOfAWordBeginWithIt() {
-    inForce = read(YAML.replace("127.0.0.3]", "127.0.0.3], votes: 0"));
+    activeConfig = read(YAML.replace("127.0.0.3]", "127.0.0.3], votes: 0"));
     handler
         .feed()
         .add(

@@ -20,7 +20,7 @@ final class CallQueueTest {
 
   @Test
   void callersTakeTurnsAlsoWhenOneHasFilledTheQueue() {
-    for (int i = 0; i < CallQueue.MOST; i++) {
+    for (int i = 0; i < CallQueue.MAX_WAITING; i++) {
       assertThat(add("carl@alice")).isTrue();
     }
     assertThat(add("carl@alice")).isFalse();

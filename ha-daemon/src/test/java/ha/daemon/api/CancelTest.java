@@ -50,7 +50,7 @@ class CancelTest extends HandlerScene {
     assertThat(error(order(cancel, leading())).code())
         .contains(RequestError.MIGRATION_NOT_CANCELABLE.code());
 
-    inForce =
+    activeConfig =
         read(
             YAML.replace(
                 "agent: dummy", "agent: dummy, operations: {migrate_to: {on-fail: stay}}"));
@@ -62,7 +62,7 @@ class CancelTest extends HandlerScene {
 
   @Test
   void stayFromTheOperationDefaultsAllowsACancellation() {
-    inForce = read(YAML + "defaults: {operations: {on-fail: stay}}\n");
+    activeConfig = read(YAML + "defaults: {operations: {on-fail: stay}}\n");
     String progress =
         Json.text(new MigrationProgress("m1", 40, Optional.empty(), Optional.empty()));
     commit(
@@ -76,7 +76,7 @@ class CancelTest extends HandlerScene {
   @Test
   void theStopOfARemovedResourceCanBeCleared() {
     submit(new Order.TargetRoleOrder(WEB, Role.STOPPED, Optional.empty(), ""));
-    inForce = read(YAML.replace("web:", "other:"));
+    activeConfig = read(YAML.replace("web:", "other:"));
     submit(new Order.TargetRoleOrder(WEB, Role.STARTED, Optional.empty(), ""));
     assertThat(record.overrides()).isEmpty();
   }
@@ -121,7 +121,7 @@ class CancelTest extends HandlerScene {
     submit(new Order.FenceOrder(BOB, FenceMode.REBOOT, "test"));
     plan =
         Scheduler.decide(
-            inForce.orElseThrow(), leading().planInputs(inForce.orElseThrow()).snapshot(), AT);
+            activeConfig.orElseThrow(), leading().planInputs(activeConfig.orElseThrow()).snapshot(), AT);
 
     assertRefused();
   }

@@ -28,7 +28,7 @@ final class FailureBansTest extends HandlerScene {
   private List<String> problems() {
     onAlice = List.of();
     commit(new LedgerEntry.NodeLeft(AT, CAROL, new Incarnation(1)));
-    plan = leading().planInputs(inForce.orElseThrow()).decide(Scheduler::decide);
+    plan = leading().planInputs(activeConfig.orElseThrow()).decide(Scheduler::decide);
     return new PlanProblems(plan, record, AT)
         .all().stream().map(p -> p.text() + " | " + p.remedy()).toList();
   }
@@ -73,7 +73,7 @@ final class FailureBansTest extends HandlerScene {
 
   @Test
   void cloneIsReportedOnce() {
-    inForce = read(YAML.replace("{agent: dummy}", "{agent: dummy, clone: {}}"));
+    activeConfig = read(YAML.replace("{agent: dummy}", "{agent: dummy, clone: {}}"));
     fencedBecauseOfWeb(BOB);
 
     assertThat(problems())

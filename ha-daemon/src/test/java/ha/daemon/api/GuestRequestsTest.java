@@ -34,12 +34,12 @@ final class GuestRequestsTest extends HandlerScene {
 
   @BeforeEach
   void webIsAVm() {
-    inForce =
+    activeConfig =
         read(YAML.replace("{agent: dummy}", "{agent: libvirt, with: {config: /etc/had/web.xml}}"));
   }
 
   private void request(Order order, int format) throws Refusal {
-    new OperatorRequestHandler(leadingIn(format), inForce.orElseThrow(), "root@alice")
+    new OperatorRequestHandler(leadingIn(format), activeConfig.orElseThrow(), "root@alice")
         .take(order)
         .entries()
         .forEach(this::commit);
@@ -55,7 +55,7 @@ final class GuestRequestsTest extends HandlerScene {
     assertThat(record.history().getLast().text()).contains("forced power-off of web");
     assertThatThrownBy(() -> request(POWER_OFF, Build.TYPED_VMS - 1))
         .hasMessageContaining("on all nodes");
-    inForce = definitions();
+    activeConfig = definitions();
     assertThatThrownBy(() -> request(POWER_OFF, Build.TYPED_VMS))
         .hasMessageContaining("applies only");
   }

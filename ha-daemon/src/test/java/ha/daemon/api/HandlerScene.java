@@ -72,7 +72,7 @@ public abstract class HandlerScene {
           Scheduler::decide, new ApplyHandler((label, yaml) -> new YamlReader().read(label, yaml)));
   protected ClusterRecord record = ClusterRecord.EMPTY;
   protected Plan plan = Plan.EMPTY;
-  protected Optional<Definitions> inForce = definitions();
+  protected Optional<Definitions> activeConfig = definitions();
   protected Set<NodeName> members = Set.of(ALICE, BOB);
   protected List<OperationRecord> onAlice = List.of(started());
   protected List<OperationRecord> onBob = List.of();
@@ -80,9 +80,9 @@ public abstract class HandlerScene {
 
   @BeforeEach
   protected void definitionsAreInForce() {
-    TreeMap<NodeName, Incarnation> lives = new TreeMap<>();
-    members.forEach(m -> lives.put(m, new Incarnation(1)));
-    commit(new LedgerEntry.TermBegan(AT, new Term(1), ALICE, lives));
+    TreeMap<NodeName, Incarnation> incarnations = new TreeMap<>();
+    members.forEach(m -> incarnations.put(m, new Incarnation(1)));
+    commit(new LedgerEntry.TermBegan(AT, new Term(1), ALICE, incarnations));
     commit(new LedgerEntry.DefinitionsApplied(AT, YAML, "root@alice", "first"));
   }
 
@@ -118,7 +118,7 @@ public abstract class HandlerScene {
         AT,
         ALICE,
         record,
-        inForce,
+        activeConfig,
         new Term(1),
         Optional.of(ALICE),
         Optional.of(
@@ -145,7 +145,7 @@ public abstract class HandlerScene {
         AT,
         ALICE,
         record,
-        inForce,
+        activeConfig,
         new Term(1),
         Optional.empty(),
         Optional.empty(),

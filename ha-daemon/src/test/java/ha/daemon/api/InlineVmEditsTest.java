@@ -111,7 +111,7 @@ final class InlineVmEditsTest extends HandlerScene {
 
   @Test
   void refusesOnlyARestartThatWouldFail() {
-    inForce = read(LIBVIRT);
+    activeConfig = read(LIBVIRT);
     String typo = LIBVIRT.replace("virtio", "virtoi");
     StartObstacle rejected = StartObstacle.rejected("no such bus");
     assertThat(isValid(typo, ALICE, rejected)).isFalse();
@@ -157,7 +157,7 @@ final class InlineVmEditsTest extends HandlerScene {
   })
   void newParametersNeedUpgradedNodes(String agent, String parameter) {
     String yaml = InlineVmSamples.yaml(agent);
-    inForce = read(yaml);
+    activeConfig = read(yaml);
     String body =
         Json.text(
             new ApplyRequest(

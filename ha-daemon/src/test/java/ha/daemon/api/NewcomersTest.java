@@ -14,7 +14,7 @@ final class NewcomersTest extends HandlerScene {
 
   @Test
   void addedNodeIsKnownToRunNothing() {
-    inForce = read(WITHOUT_CAROL);
+    activeConfig = read(WITHOUT_CAROL);
 
     assertThat(NodeChanges.newcomers(leading(), definitions().orElseThrow()))
         .containsExactly(new LedgerEntry.NodeLeft(AT, CAROL, Incarnation.UNKNOWN));
@@ -22,7 +22,7 @@ final class NewcomersTest extends HandlerScene {
 
   @Test
   void formerMemberIsNoNewcomer() {
-    inForce = read(WITHOUT_CAROL);
+    activeConfig = read(WITHOUT_CAROL);
     commit(new LedgerEntry.NodeLost(AT, CAROL, new Incarnation(1), "not heard any more"));
 
     assertThat(NodeChanges.newcomers(leading(), definitions().orElseThrow())).isEmpty();
@@ -31,7 +31,7 @@ final class NewcomersTest extends HandlerScene {
   @Test
   void nobodyIsAddedByTheFirstDefinitionsNorByTheSameAgain() {
     assertThat(NodeChanges.newcomers(leading(), definitions().orElseThrow())).isEmpty();
-    inForce = Optional.empty();
+    activeConfig = Optional.empty();
     assertThat(NodeChanges.newcomers(leading(), definitions().orElseThrow())).isEmpty();
   }
 }

@@ -120,7 +120,7 @@ class NodeLacksTest extends HandlerScene {
         });
     assertThat(risks(fresh.plan())).containsExactly(sentence);
 
-    inForce = read(SITE);
+    activeConfig = read(SITE);
     ApplyAnswer again =
         (ApplyAnswer) dryRun(SITE.replace("client", "other")).answer().apply(answers);
     assertThat(messages(again)).containsExactly(sentence);
@@ -197,7 +197,7 @@ class NodeLacksTest extends HandlerScene {
           + "  site: {agent: 'ocf:heartbeat:nginx', with: {httpd: /usr/sbin/nginx}}\n";
 
   private List<ApiEffect> dryRunBy(String user, String yaml) {
-    inForce = read(WITH_ROLES);
+    activeConfig = read(WITH_ROLES);
     String body = Json.text(new ApplyRequest("new.yaml", yaml, true, Optional.empty(), ""));
     ApiCall call =
         new ApiCall(

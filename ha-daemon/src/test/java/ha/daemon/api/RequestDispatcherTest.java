@@ -134,7 +134,7 @@ final class RequestDispatcherTest extends HandlerScene {
 
   @Test
   void anOrderIsUndoneUnderTheNameThatItHas() {
-    inForce =
+    activeConfig =
         read(
             YAML
                 + "  site: {group: {addr: {agent: dummy}, httpd: {agent: dummy}}}\n"
@@ -202,7 +202,7 @@ final class RequestDispatcherTest extends HandlerScene {
   /** Computes a plan for the current state, explains {@code name}, and returns the first answer. */
   private Answer explained(String name) {
     LeaderView leading = leading().leading().orElseThrow();
-    var inputs = PlanInputs.of(inForce.orElseThrow(), record, leading, AT);
+    var inputs = PlanInputs.of(activeConfig.orElseThrow(), record, leading, AT);
     plan = Scheduler.decide(inputs.definitions(), inputs.snapshot(), AT);
     return answer(call(Endpoints.EXPLAIN, "resource=" + name, "", leading()), Explanation.class)
         .answers()
@@ -356,7 +356,7 @@ final class RequestDispatcherTest extends HandlerScene {
 
   @Test
   void resourcesAreShownInWhatHoldsThem() {
-    inForce =
+    activeConfig =
         read(
             YAML.replace("{agent: dummy}", "{agent: dummy, promotable: true}")
                 + "  site: {group: {address: {agent: dummy}}}\n"

@@ -50,11 +50,11 @@ class UnfinishedVmsTest extends HandlerScene {
   @Test
   void eachResourceIsLeftAloneUntilItsRecordIsComplete() {
     commit(new LedgerEntry.DefinitionsApplied(AT, CONFIG, "root@alice", ""));
-    inForce = read(CONFIG);
+    activeConfig = read(CONFIG);
     VmRecord vm =
         InlineVms.record(
             SHOP,
-            inForce.orElseThrow().vms().firstEntry().getValue(),
+            activeConfig.orElseThrow().vms().firstEntry().getValue(),
             new VmPlatform("pc-q35-7.2", "EPYC", List.of()),
             VOLUME);
     commit(new LedgerEntry.VmChanged(AT, SHOP, Optional.of(vm.withComplete(false))));
@@ -95,7 +95,7 @@ class UnfinishedVmsTest extends HandlerScene {
   @Test
   void onlyAStoppedResourceWithARecordBecomesTypedWithoutAJob() {
     var spec = read(CONFIG).orElseThrow().vms().firstEntry().getValue();
-    inForce = read(YAML + "  shop: {agent: libvirt, with: {config: /shop.xml}}\n");
+    activeConfig = read(YAML + "  shop: {agent: libvirt, with: {config: /shop.xml}}\n");
     String body = Json.text(new ApplyRequest("f", CONFIG, true, Optional.empty(), ""));
     assertThat(error(call(Endpoints.APPLY, "", body, leading())).message()).contains("vm convert");
     commit(
@@ -111,7 +111,7 @@ class UnfinishedVmsTest extends HandlerScene {
   }
 
   private Plan plan() {
-    return PlanInputs.of(inForce.orElseThrow(), record, leading().leading().orElseThrow(), AT)
+    return PlanInputs.of(activeConfig.orElseThrow(), record, leading().leading().orElseThrow(), AT)
         .decide(Scheduler::decide);
   }
 

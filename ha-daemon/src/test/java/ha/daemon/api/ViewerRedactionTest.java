@@ -42,7 +42,7 @@ final class ViewerRedactionTest extends HandlerScene {
 
   @Test
   void onlyOperatorsReadTheConfigurationInJobsAndVolumes() {
-    inForce = read(YAML + "access: {viewer: 'user:vera', operator: 'user:otto'}\n");
+    activeConfig = read(YAML + "access: {viewer: 'user:vera', operator: 'user:otto'}\n");
     commit(new LedgerEntry.VolumeChanged(AT, WEB, Optional.of(VOLUME)));
     commit(new LedgerEntry.JobChanged(AT, JobUpdate.start(1, creation(), "root", AT), ""));
 

@@ -59,7 +59,7 @@ class WrongVolumeTest extends HandlerScene {
             .formatted(needs, device);
     for (String user : List.of(vm("test", needs, device), mount)) {
       configure(BASE + user);
-      assertThat(VolumeOwnership.conflicts(inForce.orElseThrow(), record))
+      assertThat(VolumeOwnership.conflicts(activeConfig.orElseThrow(), record))
           .extracting(conflict -> conflict.resource().value())
           .isEqualTo(wrong ? List.of("test") : List.of());
     }
@@ -96,17 +96,17 @@ class WrongVolumeTest extends HandlerScene {
     VmRecord db =
         InlineVms.record(
             new ResourceId("db"),
-            inForce.orElseThrow().vms().firstEntry().getValue(),
+            activeConfig.orElseThrow().vms().firstEntry().getValue(),
             new VmPlatform("pc-q35-7.2", "EPYC", List.of()),
             record.volume(new ResourceId("spare")).orElseThrow());
     commit(new LedgerEntry.VmChanged(AT, db.name(), Optional.of(db)));
-    assertThat(VolumeOwnership.conflicts(inForce.orElseThrow(), record))
+    assertThat(VolumeOwnership.conflicts(activeConfig.orElseThrow(), record))
         .extracting(conflict -> conflict.resource().value())
         .containsExactly("test");
   }
 
   private boolean isPlaced() {
-    return PlanInputs.of(inForce.orElseThrow(), record, leading().leading().orElseThrow(), AT)
+    return PlanInputs.of(activeConfig.orElseThrow(), record, leading().leading().orElseThrow(), AT)
         .decide(Scheduler::decide)
         .placement()
         .stream()
@@ -144,7 +144,7 @@ class WrongVolumeTest extends HandlerScene {
       commit(new LedgerEntry.VolumeChanged(AT, volume.name(), Optional.of(volume)));
     }
     commit(new LedgerEntry.DefinitionsApplied(AT, yaml, "root@alice", ""));
-    inForce = read(yaml);
+    activeConfig = read(yaml);
   }
 
   private static String drbd(String name) {

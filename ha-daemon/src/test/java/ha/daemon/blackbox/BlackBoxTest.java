@@ -21,14 +21,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class BlackBoxTest {
-  private static final Incarnation LIFE = new Incarnation(7);
+  private static final Incarnation INCARNATION = new Incarnation(7);
 
   @TempDir private Path directory;
   private Instant wall = Instant.parse("2026-01-01T00:00:00Z");
 
   private BlackBox open(String boot) throws IOException {
     InstantSource clock = () -> wall;
-    return BlackBox.open(directory, LIFE, clock, boot, Duration.ofMinutes(1));
+    return BlackBox.open(directory, INCARNATION, clock, boot, Duration.ofMinutes(1));
   }
 
   private FormerEnd reopened(String boot) throws IOException {
@@ -50,7 +50,7 @@ final class BlackBoxTest {
   void tellsOfTheDaemonBefore() throws IOException {
     Instant last = wall.plusSeconds(60);
     try (BlackBox box = open("boot-1")) {
-      box.beat(LIFE);
+      box.beat(INCARNATION);
       box.note(Note.Kind.WATCHDOG_STARVED, "may not act");
       wall = last;
       box.beat(new Incarnation(8));
@@ -69,7 +69,7 @@ final class BlackBoxTest {
 
   private void endAfter(Optional<String> unproven, Consumer<BlackBox> then) throws IOException {
     try (BlackBox box = open("boot-1")) {
-      box.beat(LIFE);
+      box.beat(INCARNATION);
       box.powerOffBegins(new NodeName("bob"), "bob-bmc", unproven);
       then.accept(box);
     }
@@ -98,7 +98,7 @@ final class BlackBoxTest {
             box -> box.note(Note.Kind.WATCHDOG_STARVED, "may not act"),
             box -> {
               wall = wall.plusSeconds(40);
-              box.beat(LIFE);
+              box.beat(INCARNATION);
             });
     for (Consumer<BlackBox> then : others) {
       endAfter(Optional.of("key"), then);
@@ -109,7 +109,7 @@ final class BlackBoxTest {
   @Test
   void aDaemonThatNeverRanIsNotRemembered() throws IOException {
     try (BlackBox box = open("boot-1")) {
-      box.beat(LIFE);
+      box.beat(INCARNATION);
       box.note(Note.Kind.ENDED, "asked to");
     }
     open("boot-1").close();
@@ -120,11 +120,11 @@ final class BlackBoxTest {
   @Test
   void whatCameBeforeTheNewestDaemonIsLeftOut() throws IOException {
     try (BlackBox box = open("boot-1")) {
-      box.beat(LIFE);
+      box.beat(INCARNATION);
       box.note(Note.Kind.ENDED, "asked to");
     }
     try (BlackBox box = open("boot-1")) {
-      box.beat(LIFE);
+      box.beat(INCARNATION);
     }
 
     FormerEnd end = reopened("boot-1");
@@ -136,11 +136,11 @@ final class BlackBoxTest {
   @Test
   void manyBeatsPushNoLineOut() throws IOException {
     try (BlackBox box = open("boot-1")) {
-      box.beat(LIFE);
+      box.beat(INCARNATION);
       box.note(Note.Kind.FENCE_ORDERED, "stop of web failed");
       for (int i = 0; i < 150; i++) {
         wall = wall.plusSeconds(5);
-        box.beat(LIFE);
+        box.beat(INCARNATION);
       }
     }
 
@@ -153,7 +153,7 @@ final class BlackBoxTest {
   @Test
   void longLinesAreCutAndTheFileNeverGrows() throws IOException {
     try (BlackBox box = open("boot-1")) {
-      box.beat(LIFE);
+      box.beat(INCARNATION);
       for (int i = 0; i < 100; i++) {
         box.note(Note.Kind.ALONE, "ä\"\\".repeat(400));
       }
@@ -168,7 +168,7 @@ final class BlackBoxTest {
   @Test
   void tornSectorsCostTheirLinesOnly() throws IOException {
     try (BlackBox box = open("boot-1")) {
-      box.beat(LIFE);
+      box.beat(INCARNATION);
       box.note(Note.Kind.ALONE, "first");
       box.note(Note.Kind.MEMBER, "second");
     }

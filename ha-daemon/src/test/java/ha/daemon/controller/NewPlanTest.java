@@ -127,11 +127,11 @@ final class NewPlanTest {
   /** A restart needs its own promotion, even if one is in flight (simulator seed 3885). */
   @Test
   void doesNotTakeAPromotionUnderWayForTheOneAfterARestart() {
-    RunOperation underWay = leads(PROMOTE);
-    accepted(underWay);
+    RunOperation inProgress = leads(PROMOTE);
+    accepted(inProgress);
     RunOperation stopping = next(Samples.chain(STOP, START, PROMOTE)).getFirst();
 
-    ended(1, underWay);
+    ended(1, inProgress);
     RunOperation starting = ended(2, stopping).getFirst();
 
     assertThat(ended(3, starting)).extracting(RunOperation::action).containsExactly(PROMOTE);
@@ -143,11 +143,11 @@ final class NewPlanTest {
    */
   @Test
   void isFollowedByAnotherOnceWhatWasUnderWayHasEnded() {
-    RunOperation underWay = leads(START);
+    RunOperation inProgress = leads(START);
     next(Samples.plan(START));
     alice.plan = Samples.plan(STOP);
 
-    assertThat(ended(1, underWay)).extracting(RunOperation::action).containsExactly(STOP);
+    assertThat(ended(1, inProgress)).extracting(RunOperation::action).containsExactly(STOP);
   }
 
   @Test

@@ -121,14 +121,14 @@ public final class Stage {
   public List<ControllerEffect> lead(NodeName... members) {
     term = term.next();
     TreeMap<NodeName, AgreementEffect.Member> all = new TreeMap<>();
-    TreeMap<NodeName, Incarnation> lives = new TreeMap<>();
+    TreeMap<NodeName, Incarnation> incarnations = new TreeMap<>();
     Stream.of(members)
         .forEach(m -> {
           NodeReport report = m.equals(self) ? controller.report() : NodeReport.EMPTY;
           all.put(m, new AgreementEffect.Member(new Incarnation(1), JsonText.of(report)));
-          lives.put(m, new Incarnation(1));
+          incarnations.put(m, new Incarnation(1));
         });
-    commit(new LedgerEntry.TermBegan(wall, term, self, lives));
+    commit(new LedgerEntry.TermBegan(wall, term, self, incarnations));
     return step(new AgreementEffect.Leading(term, all, withdraws ? Build.NEWEST : 0));
   }
 

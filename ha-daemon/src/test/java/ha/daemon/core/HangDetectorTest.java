@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Only one of the sequences that lead to a fence can indicate a mere pause. */
 final class HangDetectorTest {
   private static final NodeName BOB = new NodeName("bob");
-  private static final Incarnation LIFE = new Incarnation(7);
+  private static final Incarnation INCARNATION = new Incarnation(7);
   private static final String SILENT = "alice has not heard it for 1s";
   private static final String SWITCHED = "is off, read back by bob-bmc";
 
@@ -39,19 +39,19 @@ final class HangDetectorTest {
   }
 
   private List<Silence> after(String lost, String off, Note.Kind lastNote) {
-    return after(new LedgerEntry.NodeLost(now(), BOB, LIFE, lost), off, Optional.empty(), lastNote);
+    return after(new LedgerEntry.NodeLost(now(), BOB, INCARNATION, lost), off, Optional.empty(), lastNote);
   }
 
   private List<Silence> after(
       LedgerEntry lost, String off, Optional<Boolean> poweredOff, Note.Kind lastNote) {
     add(lost);
-    add(new LedgerEntry.FenceOrdered(now(), BOB, LIFE, "it has to be"));
-    add(new LedgerEntry.FenceConfirmed(now(), BOB, LIFE, "bob-bmc", "cluster", off, poweredOff));
+    add(new LedgerEntry.FenceOrdered(now(), BOB, INCARNATION, "it has to be"));
+    add(new LedgerEntry.FenceConfirmed(now(), BOB, INCARNATION, "bob-bmc", "cluster", off, poweredOff));
     List<Note> notes =
         List.of(
-            new Note(1, now(), LIFE, "", Note.Kind.MEMBER, ""),
-            new Note(2, now(), LIFE, "", lastNote, ""));
-    Optional<String> box = Optional.of(new FormerEnd(LIFE, now(), false, now(), notes).write());
+            new Note(1, now(), INCARNATION, "", Note.Kind.MEMBER, ""),
+            new Note(2, now(), INCARNATION, "", lastNote, ""));
+    Optional<String> box = Optional.of(new FormerEnd(INCARNATION, now(), false, now(), notes).write());
     add(new LedgerEntry.AttributeChanged(now(), BOB, FormerEnd.ATTRIBUTE, box, "cluster"));
     return hangs.newHangs(record, Duration.ofSeconds(1));
   }
@@ -66,7 +66,7 @@ final class HangDetectorTest {
   @CsvSource({"NO_HEARTBEAT,true,1", "NO_HEARTBEAT,false,0", "PORT_CLOSED,true,0"})
   void typedFieldsDecideWhateverTheTextIs(NodeLoss.Cause cause, boolean poweredOff, int hangs) {
     Optional<NodeLoss> loss = Optional.of(new NodeLoss(cause, Optional.empty(), now()));
-    LedgerEntry lost = new LedgerEntry.NodeLost(now(), BOB, LIFE, SILENT, loss);
+    LedgerEntry lost = new LedgerEntry.NodeLost(now(), BOB, INCARNATION, SILENT, loss);
     assertThat(after(lost, SWITCHED, Optional.of(poweredOff), Note.Kind.MEMBER)).hasSize(hangs);
   }
 
@@ -88,7 +88,7 @@ final class HangDetectorTest {
 
   @Test
   void notOneThatFellSilentBecauseItWasFenced() {
-    add(new LedgerEntry.FenceOrdered(now(), BOB, LIFE, "a stop failed"));
+    add(new LedgerEntry.FenceOrdered(now(), BOB, INCARNATION, "a stop failed"));
     assertThat(after(SILENT, SWITCHED, Note.Kind.MEMBER)).isEmpty();
   }
 }

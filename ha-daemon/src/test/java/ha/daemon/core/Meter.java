@@ -19,7 +19,7 @@ final class Meter {
   private static final ThreadMXBean THREAD = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
   /** Allows for a step that commits thousands of entries. */
-  private static final long MOST_BYTES = 16L << 20;
+  private static final long MAX_BYTES = 16L << 20;
 
   final Map<String, LongSummaryStatistics> bytes = new TreeMap<>();
 
@@ -32,7 +32,7 @@ final class Meter {
   }
 
   void assertEachStepIsSmall() {
-    bytes.forEach((event, steps) -> assertThat(steps.getMax()).as(event).isLessThan(MOST_BYTES));
+    bytes.forEach((event, steps) -> assertThat(steps.getMax()).as(event).isLessThan(MAX_BYTES));
   }
 
   private static String name(CoreEvent event) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 final class OpenFencesTest {
   private static final NodeName BOB = new NodeName("bob");
-  private static final Incarnation LIFE = new Incarnation(7);
+  private static final Incarnation INCARNATION = new Incarnation(7);
 
   private final PeerFencing rules =
       new PeerFencing(Optional.empty(), ClusterRecord.EMPTY, Instant.EPOCH);
@@ -41,7 +41,7 @@ final class OpenFencesTest {
   /** This node waits for its only peer, and no other node could power that peer on. */
   @Test
   void powerOnOfAPreviousIncarnationIsPendingUntilItSucceeds() {
-    fences.restore(new AgreementEffect.RestorePeer(BOB, LIFE, List.of()), rules, out);
+    fences.restore(new AgreementEffect.RestorePeer(BOB, INCARNATION, List.of()), rules, out);
     assertThat(staysOff()).contains(new AgreementEvent.PowerRestored(BOB, true));
   }
 
@@ -49,7 +49,7 @@ final class OpenFencesTest {
   @Test
   void pendingPowerOnEndsWithTheLeadersFence() {
     fences.begin(
-        CoreEffect.Fence.now(3, BOB, LIFE, FenceMode.REBOOT, "a stop failed"),
+        CoreEffect.Fence.now(3, BOB, INCARNATION, FenceMode.REBOOT, "a stop failed"),
         rules,
         new MonoTime(0),
         out);
@@ -63,7 +63,7 @@ final class OpenFencesTest {
     fences.termBegan(began);
 
     fences.begin(
-        CoreEffect.Fence.now(3, BOB, LIFE, FenceMode.REBOOT, "lost"),
+        CoreEffect.Fence.now(3, BOB, INCARNATION, FenceMode.REBOOT, "lost"),
         rules,
         began.plus(Duration.ofSeconds(2)),
         out);
@@ -75,7 +75,7 @@ final class OpenFencesTest {
   @Test
   void nodeFencedByThisIncarnationGetsOnePowerOnAttempt() {
     fences.begin(
-        new AgreementEffect.FencePeer(BOB, LIFE, Duration.ZERO, Turns.ANY_TIME, "not heard"),
+        new AgreementEffect.FencePeer(BOB, INCARNATION, Duration.ZERO, Turns.ANY_TIME, "not heard"),
         rules,
         out);
     assertThat(staysOff()).contains(new AgreementEvent.PowerRestored(BOB, false));

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Test;
 final class OutageReportsTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final NodeName BOB = new NodeName("bob");
-  private static final Incarnation LIFE = new Incarnation(1);
+  private static final Incarnation INCARNATION = new Incarnation(1);
   private static final Duration A_WHILE = Duration.ofSeconds(4);
   private static final String YAML =
       """
@@ -189,7 +189,7 @@ final class OutageReportsTest {
   void theSurvivorRecordsThePowerOffAndThePowerOn() {
     bus.silent.add(BOB);
     bus.pass(A_WHILE);
-    report(new FenceProgress.OffConfirmed("pdu", "any text", LIFE, true, Optional.of(true)));
+    report(new FenceProgress.OffConfirmed("pdu", "any text", INCARNATION, true, Optional.of(true)));
     bus.pass(Duration.ofSeconds(1));
     assertThat(ask(Endpoints.STATUS, "").problems())
         .filteredOn(problem -> problem.is(NodeProblems.NodeOffline.class))

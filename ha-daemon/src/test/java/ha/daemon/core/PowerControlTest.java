@@ -44,7 +44,7 @@ final class PowerControlTest {
   private static final NodeName BOB = new NodeName("bob");
   private static final NodeName CAROL = new NodeName("carol");
   private static final NodeName DAVE = new NodeName("dave");
-  private static final Incarnation LIFE = new Incarnation(1);
+  private static final Incarnation INCARNATION = new Incarnation(1);
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
   private static final Duration A_WHILE = Duration.ofSeconds(4);
 
@@ -87,7 +87,7 @@ final class PowerControlTest {
     Bus bus = cluster(ALICE, BOB);
     order(bus, new Order.FenceOrder(BOB, mode, "a test"));
     bus.silent.add(BOB);
-    report(bus, new FenceProgress.OffConfirmed("pdu", "off", LIFE, mode == FenceMode.REBOOT));
+    report(bus, new FenceProgress.OffConfirmed("pdu", "off", INCARNATION, mode == FenceMode.REBOOT));
     assertThat(bus.fenced)
         .filteredOn(fence -> fence.node().equals(BOB))
         .extracting(CoreEffect.Fence::mode)
@@ -118,7 +118,7 @@ final class PowerControlTest {
             new Now(new MonoTime(A_WHILE.toNanos()), NOW, true, false));
     bus.silent.add(CAROL);
     bus.pass(A_WHILE);
-    report(bus, new FenceProgress.OffConfirmed("pdu", "off", LIFE, true));
+    report(bus, new FenceProgress.OffConfirmed("pdu", "off", INCARNATION, true));
 
     bus.silent.add(ALICE);
     bus.pass(A_WHILE);
@@ -137,7 +137,7 @@ final class PowerControlTest {
     bus.pass(A_WHILE);
     bus.silent.add(BOB);
     bus.pass(A_WHILE);
-    report(bus, new FenceProgress.OffConfirmed("pdu", "off", LIFE, true));
+    report(bus, new FenceProgress.OffConfirmed("pdu", "off", INCARNATION, true));
     bus.silent.remove(BOB);
     bus.pass(A_WHILE);
     ClusterRecord record = bus.core(ALICE).controller().record();
@@ -153,7 +153,7 @@ final class PowerControlTest {
     Bus bus = cluster(ALICE, BOB, CAROL);
     bus.silent.add(CAROL);
     bus.pass(A_WHILE);
-    report(bus, new FenceProgress.OffConfirmed("pdu", "off", LIFE, true));
+    report(bus, new FenceProgress.OffConfirmed("pdu", "off", INCARNATION, true));
     assertThat(bus.brokenOff).isEmpty();
 
     order(bus, new Order.FenceConfirmOrder(CAROL, "I am working on it"));
@@ -167,13 +167,13 @@ final class PowerControlTest {
     Bus bus = cluster(ALICE, BOB, CAROL);
     bus.silent.add(CAROL);
     bus.pass(A_WHILE);
-    report(bus, new FenceProgress.OffConfirmed("pdu", "off", LIFE, true));
+    report(bus, new FenceProgress.OffConfirmed("pdu", "off", INCARNATION, true));
     report(bus, new FenceProgress.OnEnded(true, "on"));
 
     order(bus, new Order.FenceOrder(CAROL, FenceMode.OFF, "it is in a reboot loop"));
     bus.fenced.removeFirst();
     assertThat(bus.fenced).extracting(CoreEffect.Fence::mode).containsExactly(FenceMode.OFF);
-    report(bus, new FenceProgress.OffConfirmed("pdu", "off", LIFE, false));
+    report(bus, new FenceProgress.OffConfirmed("pdu", "off", INCARNATION, false));
     report(bus, new FenceProgress.OnEnded(false, "it stays off"));
     assertThat(bus.fenced).hasSize(1);
     assertThat(bus.core(ALICE).controller().record().overrides()).isEmpty();
@@ -305,9 +305,9 @@ final class PowerControlTest {
   void aRestartedDaemonDoesNotPowerOnANodeThatAnAdministratorHasConfirmedOff() {
     ClusterRecord record =
         ClusterRecord.EMPTY.apply(
-            Position.START, new LedgerEntry.FenceConfirmed(NOW, BOB, LIFE, "", "root@alice", "x"));
+            Position.START, new LedgerEntry.FenceConfirmed(NOW, BOB, INCARNATION, "", "root@alice", "x"));
     List<CoreEffect> out = new ArrayList<>();
-    var restore = new AgreementEffect.RestorePeer(BOB, LIFE, List.of());
+    var restore = new AgreementEffect.RestorePeer(BOB, INCARNATION, List.of());
     assertThat(
             new OpenFences().restore(restore, new PeerFencing(Optional.empty(), record, NOW), out))
         .contains(new AgreementEvent.PowerRestored(BOB, false));

@@ -172,8 +172,8 @@ final class AuditTest {
     call(ANNA, Endpoints.CONFIG, new Queries.All(), DENIED);
 
     List<AuditEntry> entries = entries();
-    assertThat(entries).hasSize(Audit.MOST_ATTEMPTS + 2).allMatch(e -> e.reason().length() < 400);
-    assertThat(entries.get(Audit.MOST_ATTEMPTS).what()).startsWith("480 more, the last: Standby");
+    assertThat(entries).hasSize(Audit.MAX_ATTEMPTS + 2).allMatch(e -> e.reason().length() < 400);
+    assertThat(entries.get(Audit.MAX_ATTEMPTS).what()).startsWith("480 more, the last: Standby");
     assertThat(entries.getLast().user()).isEqualTo("anna(root)");
   }
 

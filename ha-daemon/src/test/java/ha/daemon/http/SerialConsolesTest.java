@@ -206,7 +206,7 @@ final class SerialConsolesTest extends ConsoleScene {
     loggedOut.awaitEnd("UNAUTHORIZED");
 
     SerialTab expired = new SerialTab(loggedIn(), "vm0");
-    now = now.plus(Sessions.SESSION_LIFE).minusSeconds(1);
+    now = now.plus(Sessions.SESSION_LIFETIME).minusSeconds(1);
     Browser later = loggedIn();
     now = now.plusSeconds(1);
     expired.awaitEnd("UNAUTHORIZED");

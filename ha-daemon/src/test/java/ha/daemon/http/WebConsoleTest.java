@@ -70,11 +70,11 @@ final class WebConsoleTest extends ConsoleScene {
     Browser late = browser();
     Browser inTime = loggedIn();
 
-    now = now.plus(Sessions.LINK_LIFE);
+    now = now.plus(Sessions.LINK_LIFETIME);
     assertThat(late.logIn().statusCode()).isEqualTo(401);
     assertThat(inTime.status("/v1/status")).isEqualTo(200);
 
-    now = now.plus(Sessions.SESSION_LIFE).minus(Sessions.LINK_LIFE).minusSeconds(1);
+    now = now.plus(Sessions.SESSION_LIFETIME).minus(Sessions.LINK_LIFETIME).minusSeconds(1);
     var _ = browser(); // so that the port stays open
     now = now.plusSeconds(1);
     assertThat(inTime.status("/v1/status")).isEqualTo(401);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the loop of an idle single-node leader that receives heartbeats. */
 class IdleLoopTest {
   private static final NodeName OTHER = new NodeName("bob");
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final String YAML =
       """
       cluster: {name: test, fencing: false}
@@ -73,7 +73,7 @@ class IdleLoopTest {
                 Thread.currentThread().interrupt();
               }
             });
-    await().atMost(PATIENCE).until(() -> calm);
+    await().atMost(TIMEOUT).until(() -> calm);
   }
 
   @AfterEach
@@ -93,7 +93,7 @@ class IdleLoopTest {
   void aBeatThatDoesNotWakeItIsAnsweredAllTheSame() {
     hears();
 
-    await().atMost(PATIENCE).until(() -> beats.getLast().echoes().containsKey(OTHER));
+    await().atMost(TIMEOUT).until(() -> beats.getLast().echoes().containsKey(OTHER));
   }
 
   @Test
@@ -107,7 +107,7 @@ class IdleLoopTest {
     }
 
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(said).anyMatch(s -> s.contains("was paused for")));
   }
 }

@@ -42,7 +42,7 @@ final class BmcLink implements AutoCloseable {
 
   private static final long CANCEL_POLL_MILLIS = 10;
 
-  private static final Duration FIRST_PATIENCE = Duration.ofSeconds(4);
+  private static final Duration INITIAL_TIMEOUT = Duration.ofSeconds(4);
   private static final Duration MAX_TIMEOUT = Duration.ofSeconds(12);
 
   private final DatagramSocket socket;
@@ -56,7 +56,7 @@ final class BmcLink implements AutoCloseable {
   /** Whether {@link #learnedNanos} was measured without a retransmission. */
   private boolean paceKnown;
 
-  private Duration patience = FIRST_PATIENCE;
+  private Duration timeout = INITIAL_TIMEOUT;
   private boolean heard;
   private boolean refused;
   private int sent;
@@ -109,12 +109,12 @@ final class BmcLink implements AutoCloseable {
    */
   <T> T exchange(Supplier<byte[]> message, Function<RmcpPacket, Optional<T>> accept)
       throws IpmiFailure {
-    Duration limit = patience;
+    Duration limit = timeout;
     try {
       return exchange(message, accept, deadline, limit);
     } catch (IpmiFailure e) {
       if (!pings.works()) {
-        patience = Durations.min(patience.multipliedBy(2), MAX_TIMEOUT);
+        timeout = Durations.min(timeout.multipliedBy(2), MAX_TIMEOUT);
       }
       throw e;
     }

@@ -17,7 +17,7 @@ import java.util.OptionalInt;
  * session and are not replays. Not thread-safe.
  */
 final class IpmiSession {
-  private static final Duration DOWN_PATIENCE = Duration.ofMillis(600);
+  private static final Duration POWER_DOWN_TIMEOUT = Duration.ofMillis(600);
   private static final Duration BUSY_PAUSE = Duration.ofMillis(100);
 
   private final BmcLink link;
@@ -130,7 +130,7 @@ final class IpmiSession {
     lateAnswer = OptionalInt.empty();
     try {
       return accepted(
-          link.exchange(() -> datagram, frame -> answer(frame, request), DOWN_PATIENCE)
+          link.exchange(() -> datagram, frame -> answer(frame, request), POWER_DOWN_TIMEOUT)
               .completion());
     } catch (IpmiFailure e) {
       if (e.remedy() == IpmiFailure.Recovery.SILENCE) {

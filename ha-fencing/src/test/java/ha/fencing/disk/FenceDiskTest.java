@@ -32,8 +32,8 @@ final class FenceDiskTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final NodeName BOB = new NodeName("bob");
   private static final Incarnation FORMER = new Incarnation(6);
-  private static final Incarnation LIFE = new Incarnation(7);
-  private static final Target TARGET = new Target(BOB, LIFE);
+  private static final Incarnation INCARNATION = new Incarnation(7);
+  private static final Target TARGET = new Target(BOB, INCARNATION);
   private static final Duration COUNTDOWN = Duration.ofSeconds(1);
   private static final Duration LOSS = Duration.ofSeconds(3);
   private static final Duration MARGIN = Duration.ofMillis(200);
@@ -59,8 +59,8 @@ final class FenceDiskTest {
   }
 
   private DiskSlotPoller bobWatches() {
-    DiskSlotPoller poller = new DiskSlotPoller(path, BOB, LIFE);
-    poller.promise(LIFE, COUNTDOWN);
+    DiskSlotPoller poller = new DiskSlotPoller(path, BOB, INCARNATION);
+    poller.promise(INCARNATION, COUNTDOWN);
     await().until(() -> device.monitor(TARGET, Deadline.after(LONG)).success());
     return poller;
   }
@@ -128,7 +128,7 @@ final class FenceDiskTest {
 
     try (DiskSlotPoller bob = bobWatches()) {
       assertThat(bob.resetMessage()).isEmpty();
-      send(BOB, LIFE);
+      send(BOB, INCARNATION);
       await().until(() -> bob.resetMessage().isPresent());
     }
   }

@@ -21,40 +21,40 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class WatchdogDeviceTest {
-  private static final Target LIFE = new Target(new NodeName("bob"), new Incarnation(7));
-  private static final Target NEXT_LIFE = new Target(new NodeName("bob"), new Incarnation(8));
+  private static final Target INCARNATION = new Target(new NodeName("bob"), new Incarnation(7));
+  private static final Target NEXT_INCARNATION = new Target(new NodeName("bob"), new Incarnation(8));
   private static final Duration COUNTDOWN = Duration.ofMillis(300);
 
   private final FenceDevice device =
       new WatchdogDevice(
           new DeviceId("self"),
           Duration.ofMillis(200),
-          target -> target.equals(LIFE) ? Optional.of(COUNTDOWN) : Optional.empty());
+          target -> target.equals(INCARNATION) ? Optional.of(COUNTDOWN) : Optional.empty());
 
   @Test
   void nodeCountsAsOffOnlyWhenItsCountdownAndTheMarginHavePassed() {
     long began = System.nanoTime();
-    FenceResult result = device.off(LIFE, Deadline.after(Duration.ofSeconds(30)));
+    FenceResult result = device.off(INCARNATION, Deadline.after(Duration.ofSeconds(30)));
 
     assertThat(result.cause()).isEqualTo(Cause.OFF_CONFIRMED);
     assertThat(Duration.ofNanos(System.nanoTime() - began))
         .isGreaterThanOrEqualTo(Duration.ofMillis(500));
-    assertThat(device.status(LIFE, Deadline.after(COUNTDOWN)).off()).isTrue();
+    assertThat(device.status(INCARNATION, Deadline.after(COUNTDOWN)).off()).isTrue();
   }
 
   @Test
   void attemptThatEndsEarlyProvesNothingAndTheNextGoesOnWhereItEnded() {
-    FenceResult early = device.off(LIFE, Deadline.after(Duration.ofMillis(50)));
+    FenceResult early = device.off(INCARNATION, Deadline.after(Duration.ofMillis(50)));
     assertThat(early.off()).isFalse();
     assertThat(early.detail()).contains("remaining");
-    assertThat(device.status(LIFE, Deadline.after(COUNTDOWN)).off()).isFalse();
+    assertThat(device.status(INCARNATION, Deadline.after(COUNTDOWN)).off()).isFalse();
 
-    assertThat(device.off(LIFE, Deadline.after(Duration.ofSeconds(30))).off()).isTrue();
+    assertThat(device.off(INCARNATION, Deadline.after(Duration.ofSeconds(30))).off()).isTrue();
   }
 
   @Test
   void lifeThatHasNoWatchdogOnRecordIsNeverOff() {
-    FenceResult result = device.off(NEXT_LIFE, Deadline.after(Duration.ofMillis(900)));
+    FenceResult result = device.off(NEXT_INCARNATION, Deadline.after(Duration.ofMillis(900)));
 
     assertThat(result.off()).isFalse();
     assertThat(result.cause().lasting()).isTrue();

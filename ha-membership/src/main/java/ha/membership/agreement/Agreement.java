@@ -240,7 +240,7 @@ public final class Agreement {
         state.power.restored(restored);
         state.takeover.powerRestored(restored);
       }
-      case AgreementEvent.FencesUnderWay under -> {
+      case AgreementEvent.FencesInProgress under -> {
         state.detector.fenced(under.nodes());
         state.power.underWay(under.nodes());
       }

@@ -87,8 +87,8 @@ public sealed interface AgreementEvent {
    * The complete set of nodes that this daemon is fencing. A power-off command cannot be recalled,
    * so these nodes may rejoin only after their fence has finished.
    */
-  record FencesUnderWay(SortedSet<NodeName> nodes) implements AgreementEvent {
-    public FencesUnderWay {
+  record FencesInProgress(SortedSet<NodeName> nodes) implements AgreementEvent {
+    public FencesInProgress {
       nodes = Collections.unmodifiableSortedSet(new TreeSet<>(nodes));
     }
   }

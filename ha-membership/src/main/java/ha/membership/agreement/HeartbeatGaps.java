@@ -40,7 +40,7 @@ final class HeartbeatGaps {
 
   private final List<PendingGap> news = new ArrayList<>();
   private Term term = Term.NONE;
-  private Incarnation ownLife = Incarnation.UNKNOWN;
+  private Incarnation ownIncarnation = Incarnation.UNKNOWN;
   private MonoTime tellAt;
 
   /** The length of this daemon's latest pause, which ended at {@link #wokeAt}. */
@@ -112,7 +112,7 @@ final class HeartbeatGaps {
   /** Whether this node has a new incarnation, or a new leader that is not yet a partner. */
   private boolean isBetweenTerms() {
     Optional<NodeName> leader = state.role.leader();
-    return !ownLife.equals(state.incarnation)
+    return !ownIncarnation.equals(state.incarnation)
         || leader
             .filter(node -> !node.equals(state.self) && !partners.containsKey(node))
             .isPresent();
@@ -193,11 +193,11 @@ final class HeartbeatGaps {
 
   private void opened(NodeName leader) {
     TreeMap<NodeName, Partner> former = new TreeMap<>(partners);
-    if (!ownLife.equals(state.incarnation)) {
+    if (!ownIncarnation.equals(state.incarnation)) {
       former.clear();
     }
     term = state.role.term();
-    ownLife = state.incarnation;
+    ownIncarnation = state.incarnation;
     partners.clear();
     givenUp.putAll(former);
     for (var member : state.role.members().entrySet()) {

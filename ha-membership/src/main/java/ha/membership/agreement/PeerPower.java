@@ -52,7 +52,7 @@ final class PeerPower {
    * Records the targets of the leader's fences. These fences do not wait for the write: a target
    * may still be a member, and a leader with a hanging disk must be able to fence it.
    */
-  void underWay(Set<NodeName> nodes) {
+  void inProgress(Set<NodeName> nodes) {
     note(
         nodes.stream().map(n -> new NodeIncarnation(n, state.latestIncarnation(n))).toList(),
         () -> {});

@@ -63,7 +63,7 @@ final class TwoNodeQuorum {
   private final TreeSet<NodeName> companions = new TreeSet<>();
 
   private final TreeMap<NodeName, EndEvidence> over = new TreeMap<>();
-  private final TreeMap<NodeName, Incarnation> goodbyes = new TreeMap<>();
+  private final TreeMap<NodeName, Incarnation> cleanShutdowns = new TreeMap<>();
   private @Nullable PendingFence asked;
   private Duration retry = FIRST_RETRY;
   private MonoTime nextAttempt;
@@ -153,12 +153,12 @@ final class TwoNodeQuorum {
   }
 
   boolean announcedShutdown(NodeName node, Incarnation incarnation) {
-    return incarnation.equals(goodbyes.get(node));
+    return incarnation.equals(cleanShutdowns.get(node));
   }
 
   void beat(NodeName from, Incarnation incarnation, PeerMessage.Beat beat) {
     if (beat.leaving()) {
-      goodbyes.put(from, incarnation);
+      cleanShutdowns.put(from, incarnation);
     }
     if (isOther(from)) {
       race.beat(from, incarnation, beat);

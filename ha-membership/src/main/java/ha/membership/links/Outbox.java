@@ -34,10 +34,10 @@ final class Outbox {
   private boolean lastWasBetween;
 
   /** Unacknowledged frames. The latest has the number {@code next - 1}. */
-  private final Deque<byte[]> underWay = new ArrayDeque<>();
+  private final Deque<byte[]> inFlight = new ArrayDeque<>();
 
   private long waitingBytes;
-  private int bytesUnderWay;
+  private int bytesInFlight;
   private byte @Nullable [] current;
   private int currentOffset;
   private int epoch;
@@ -75,7 +75,7 @@ final class Outbox {
     }
     queue.addLast(message);
     waitingBytes += message.length;
-    if (underWay.isEmpty()) {
+    if (inFlight.isEmpty()) {
       progressNanos = nowNanos;
     }
     pump();
@@ -87,7 +87,7 @@ final class Outbox {
     if (taken.epoch() != epoch) {
       return;
     }
-    long base = next - underWay.size();
+    long base = next - inFlight.size();
     if (taken.next() < base) {
       LOG.info("node {} has dropped this connection; opening a new one", peer);
       restart(false);
@@ -95,7 +95,7 @@ final class Outbox {
       progressNanos = nowNanos;
       stallNanos = STALL_NANOS;
       for (long number = base; number < Math.min(taken.next(), next); number++) {
-        bytesUnderWay -= underWay.removeFirst().length;
+        bytesInFlight -= inFlight.removeFirst().length;
       }
     }
     pump();
@@ -103,19 +103,19 @@ final class Outbox {
 
   /** Resends the frames in flight if their acknowledgment is overdue. */
   synchronized void resendIfStalled(long nowNanos) {
-    if (underWay.isEmpty() || nowNanos - progressNanos < stallNanos) {
+    if (inFlight.isEmpty() || nowNanos - progressNanos < stallNanos) {
       return;
     }
-    LOG.debug("sending {} parts to node {} again", underWay.size(), peer);
+    LOG.debug("sending {} parts to node {} again", inFlight.size(), peer);
     progressNanos = nowNanos;
     stallNanos = Math.min(2 * stallNanos, MAX_STALL_NANOS);
-    underWay.forEach(out);
+    inFlight.forEach(out);
   }
 
   /** Drops everything; returns how many bytes that was. */
   synchronized long drop() {
-    long dropped = waitingBytes + bytesUnderWay;
-    if (dropped > 0 || !underWay.isEmpty()) {
+    long dropped = waitingBytes + bytesInFlight;
+    if (dropped > 0 || !inFlight.isEmpty()) {
       restart(true);
     }
     return dropped;
@@ -129,8 +129,8 @@ final class Outbox {
   private void restart(boolean dropWaiting) {
     epoch = epochs.getAsInt();
     next = 0;
-    underWay.clear();
-    bytesUnderWay = 0;
+    inFlight.clear();
+    bytesInFlight = 0;
     if (current != null) {
       waitingBytes -= current.length;
       current = null;
@@ -149,7 +149,7 @@ final class Outbox {
   }
 
   private void pump() {
-    while (bytesUnderWay < MAX_BYTES_IN_FLIGHT && underWay.size() < MAX_PARTS_IN_FLIGHT) {
+    while (bytesInFlight < MAX_BYTES_IN_FLIGHT && inFlight.size() < MAX_PARTS_IN_FLIGHT) {
       if (current == null) {
         current = takeTurns();
         currentOffset = 0;
@@ -167,8 +167,8 @@ final class Outbox {
         current = null;
         waitingBytes -= message.length;
       }
-      underWay.addLast(frame);
-      bytesUnderWay += frame.length;
+      inFlight.addLast(frame);
+      bytesInFlight += frame.length;
       out.accept(frame);
     }
   }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The simulation detects each omitted rule within a few seeds. */
 final class BrokenVariantsTest {
-  private static final int MOST = 120;
+  private static final int MAX_SEEDS = 120;
 
   /**
    * Carol is excluded although her heartbeats still reach the leader. She may act until her lease
@@ -74,7 +74,7 @@ final class BrokenVariantsTest {
 
   private static void isNoticed(String rule, Set<Unsafe> out, Consumer<World> breaks, int first) {
     int caught = -1;
-    for (int seed = first; caught < 0 && seed < first + MOST; seed++) {
+    for (int seed = first; caught < 0 && seed < first + MAX_SEEDS; seed++) {
       Chaos chaos = new Chaos(seed, out, false);
       breaks.accept(chaos.world);
       boolean wrong = chaos.run().isPresent() || chaos.world.bothFenced > 0;

@@ -31,11 +31,11 @@ final class PromiseTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final NodeName BOB = new NodeName("bob");
   private static final NodeName CAROL = new NodeName("carol");
-  private static final Incarnation LIFE = new Incarnation(1);
+  private static final Incarnation INCARNATION = new Incarnation(1);
 
   private static final Duration APPLIED_LEASE = Duration.ofSeconds(6);
 
-  private Agreement carol = agreement(PersistentState.fresh(LIFE));
+  private Agreement carol = agreement(PersistentState.fresh(INCARNATION));
   private final List<AgreementEffect> effects = new ArrayList<>();
   private long millis;
 
@@ -48,7 +48,7 @@ final class PromiseTest {
             World.electorate("alice", "bob", "carol"),
             World.reader(),
             _ -> Optional.of(APPLIED_LEASE)),
-        LIFE,
+        INCARNATION,
         held,
         World::report,
         new MonoTime(0));
@@ -87,11 +87,11 @@ final class PromiseTest {
     long seq = newestBeat();
     for (NodeName from : peers) {
       TreeMap<NodeName, PeerMessage.Echo> echoes =
-          new TreeMap<>(Map.of(CAROL, new PeerMessage.Echo(LIFE, seq)));
+          new TreeMap<>(Map.of(CAROL, new PeerMessage.Echo(INCARNATION, seq)));
       step(
           new AgreementEvent.PeerSaid(
               from,
-              LIFE,
+              INCARNATION,
               new PeerMessage.Beat(
                   seq,
                   Term.NONE,
@@ -116,11 +116,11 @@ final class PromiseTest {
 
   private void propose(NodeName from, long term) {
     TreeMap<NodeName, Incarnation> members = new TreeMap<>();
-    List.of(ALICE, BOB, CAROL).forEach(node -> members.put(node, LIFE));
+    List.of(ALICE, BOB, CAROL).forEach(node -> members.put(node, INCARNATION));
     step(
         new AgreementEvent.PeerSaid(
             from,
-            LIFE,
+            INCARNATION,
             new PeerMessage.Propose(new Term(term), members, 5, false, Position.START)));
   }
 
@@ -137,24 +137,24 @@ final class PromiseTest {
     hear();
     Incarnation newer = new Incarnation(7);
     step(new AgreementEvent.PeerSaid(BOB, newer, new PeerMessage.Farewell(newer)));
-    step(new AgreementEvent.PeerSaid(BOB, LIFE, new PeerMessage.Farewell(LIFE)));
+    step(new AgreementEvent.PeerSaid(BOB, INCARNATION, new PeerMessage.Farewell(INCARNATION)));
 
     assertThat(sent(BOB, PeerMessage.Outcast.class))
-        .containsExactly(new PeerMessage.Outcast(LIFE, Standing.LOST, newer));
+        .containsExactly(new PeerMessage.Outcast(INCARNATION, Standing.LOST, newer));
   }
 
   /** That incarnation made a promise before the entry was written, committed or not. */
   @Test
   void newerIncarnationIsKnownFromAnUncommittedEntry() {
     Incarnation newer = new Incarnation(7);
-    TreeMap<NodeName, Incarnation> members = new TreeMap<>(Map.of(BOB, newer, CAROL, LIFE));
+    TreeMap<NodeName, Incarnation> members = new TreeMap<>(Map.of(BOB, newer, CAROL, INCARNATION));
     LedgerEntry began = new LedgerEntry.TermBegan(World.EPOCH, new Term(2), BOB, members);
     List<LogEntry> entries = List.of(new LogEntry(1, new Term(2), began));
-    carol = agreement(new PersistentState(Meta.fresh(LIFE), LedgerSnapshot.EMPTY, entries, 0));
-    step(new AgreementEvent.PeerSaid(BOB, LIFE, new PeerMessage.Farewell(LIFE)));
+    carol = agreement(new PersistentState(Meta.fresh(INCARNATION), LedgerSnapshot.EMPTY, entries, 0));
+    step(new AgreementEvent.PeerSaid(BOB, INCARNATION, new PeerMessage.Farewell(INCARNATION)));
 
     assertThat(sent(BOB, PeerMessage.Outcast.class))
-        .containsExactly(new PeerMessage.Outcast(LIFE, Standing.LOST, newer));
+        .containsExactly(new PeerMessage.Outcast(INCARNATION, Standing.LOST, newer));
   }
 
   @Test
@@ -170,20 +170,20 @@ final class PromiseTest {
   /** The lease time that a restarted carol reports when alice proposes a term without bob. */
   private Duration waitForBob(LedgerEntry... uncommitted) {
     Term term = new Term(2);
-    TreeMap<NodeName, Incarnation> members = new TreeMap<>(Map.of(ALICE, LIFE, BOB, LIFE));
+    TreeMap<NodeName, Incarnation> members = new TreeMap<>(Map.of(ALICE, INCARNATION, BOB, INCARNATION));
     List<LogEntry> entries = new ArrayList<>();
     entries.add(new LogEntry(1, term, new LedgerEntry.TermBegan(World.EPOCH, term, BOB, members)));
     for (LedgerEntry entry : uncommitted) {
       entries.add(new LogEntry(entries.size() + 1, term, entry));
     }
-    carol = agreement(new PersistentState(Meta.fresh(LIFE), LedgerSnapshot.EMPTY, entries, 0));
+    carol = agreement(new PersistentState(Meta.fresh(INCARNATION), LedgerSnapshot.EMPTY, entries, 0));
     effects.clear();
     millis = 0;
     hear(ALICE);
-    members = new TreeMap<>(Map.of(ALICE, LIFE, CAROL, LIFE));
+    members = new TreeMap<>(Map.of(ALICE, INCARNATION, CAROL, INCARNATION));
     step(
         new AgreementEvent.PeerSaid(
-            ALICE, LIFE, new PeerMessage.Propose(new Term(4), members, 5, false, Position.START)));
+            ALICE, INCARNATION, new PeerMessage.Propose(new Term(4), members, 5, false, Position.START)));
     step(new AgreementEvent.Persisted(write().ticket()));
     return sent(ALICE, PeerMessage.Promise.class).getFirst().leases();
   }
@@ -193,7 +193,7 @@ final class PromiseTest {
     Incarnation known = new Incarnation(World.EPOCH.toEpochMilli() + 1_000_000);
     step(
         new AgreementEvent.PeerSaid(
-            ALICE, LIFE, new PeerMessage.Outcast(LIFE, Standing.LOST, known)));
+            ALICE, INCARNATION, new PeerMessage.Outcast(INCARNATION, Standing.LOST, known)));
     step(new AgreementEvent.Persisted(write().ticket()));
 
     assertThat(carol.incarnation().newerThan(known)).isTrue();
@@ -271,14 +271,14 @@ final class PromiseTest {
     effects.clear();
     step(
         new AgreementEvent.PeerSaid(
-            ALICE, LIFE, new PeerMessage.Append(new Term(4), Position.START, List.of(), 0)));
+            ALICE, INCARNATION, new PeerMessage.Append(new Term(4), Position.START, List.of(), 0)));
     assertThat(sent(ALICE, PeerMessage.Appended.class)).isEmpty();
   }
 
   @Test
   void messageOfAnOlderIncarnationIsDropped() {
     hear();
-    step(new AgreementEvent.PeerSaid(ALICE, new Incarnation(7), new PeerMessage.Farewell(LIFE)));
+    step(new AgreementEvent.PeerSaid(ALICE, new Incarnation(7), new PeerMessage.Farewell(INCARNATION)));
     propose(ALICE, 4);
     assertThat(effects.stream().filter(AgreementEffect.Persist.class::isInstance)).isEmpty();
   }
@@ -290,7 +290,7 @@ final class PromiseTest {
     for (int i = 1; i <= 3; i++) {
       entries.add(new LogEntry(i, new Term(2), World.note("entry " + i)));
     }
-    carol = agreement(new PersistentState(Meta.fresh(LIFE), LedgerSnapshot.EMPTY, entries, 1));
+    carol = agreement(new PersistentState(Meta.fresh(INCARNATION), LedgerSnapshot.EMPTY, entries, 1));
     hear();
     propose(ALICE, 4);
     step(new AgreementEvent.Persisted(write().ticket()));
@@ -298,7 +298,7 @@ final class PromiseTest {
         new LedgerSnapshot(new Position(new Term(2), 2), MembershipRecord.EMPTY, "as of 2");
     step(
         new AgreementEvent.PeerSaid(
-            ALICE, LIFE, new PeerMessage.Install(new Term(4), snapshot, false)));
+            ALICE, INCARNATION, new PeerMessage.Install(new Term(4), snapshot, false)));
 
     assertThat(carol.view().commit()).isEqualTo(2);
     assertThat(carol.view().last().index()).isEqualTo(3);

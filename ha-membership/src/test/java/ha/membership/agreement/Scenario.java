@@ -78,7 +78,7 @@ final class Scenario {
       case "fencing" -> fencing(rest);
       case "disk" -> disk(host(rest[0]), rest[1]);
       case "snapshot" -> some(rest).forEach(Host::snapshot);
-      case "fences" -> event(rest[0], new AgreementEvent.FencesUnderWay(names(rest, 1)));
+      case "fences" -> event(rest[0], new AgreementEvent.FencesInProgress(names(rest, 1)));
       case "record" -> record();
       case "show" -> some(rest).forEach(this::show);
       default -> throw new IllegalArgumentException("unknown command: " + line);

@@ -60,7 +60,7 @@ final class LedgerStoreTest {
   }
 
   /** A sequence that uses every kind of write. */
-  private static final List<DiskWrite> LIFE =
+  private static final List<DiskWrite> WRITES =
       List.of(
           promise(1),
           append(1, 3, 1),
@@ -85,7 +85,7 @@ final class LedgerStoreTest {
   private static String after(int writes) throws IOException {
     MemoryDisk disk = new MemoryDisk();
     try (LedgerStore store = LedgerStore.open(disk, WALL)) {
-      for (DiskWrite write : LIFE.subList(0, writes)) {
+      for (DiskWrite write : WRITES.subList(0, writes)) {
         store.perform(write);
       }
     }
@@ -105,7 +105,7 @@ final class LedgerStoreTest {
   void atEachStepOfEachWriteACrashLeavesTheStateBeforeOrAfterIt() throws IOException {
     int crashes = 0;
     List<String> states = new ArrayList<>();
-    for (int i = 0; i <= LIFE.size(); i++) {
+    for (int i = 0; i <= WRITES.size(); i++) {
       states.add(after(i));
     }
     for (int step = 1; ; step++) {
@@ -118,7 +118,7 @@ final class LedgerStoreTest {
         boolean opened = false;
         try (LedgerStore store = LedgerStore.open(disk, WALL)) {
           opened = true;
-          for (DiskWrite write : LIFE) {
+          for (DiskWrite write : WRITES) {
             store.perform(write);
             done++;
           }
@@ -129,7 +129,7 @@ final class LedgerStoreTest {
         disk.crash(random::nextInt);
         try (LedgerStore again = LedgerStore.open(disk, WALL)) {
           String held = content(again.durable());
-          String next = states.get(Math.min(done + (opened ? 1 : 0), LIFE.size()));
+          String next = states.get(Math.min(done + (opened ? 1 : 0), WRITES.size()));
           assertThat(held).as("step %s seed %s", step, seed).isIn(states.get(done), next);
           again.perform(promise(9));
         }
@@ -145,7 +145,7 @@ final class LedgerStoreTest {
   void aWriteThatFailedMayBeTriedAgain() throws IOException {
     MemoryDisk disk = new MemoryDisk();
     try (LedgerStore store = LedgerStore.open(disk, WALL)) {
-      for (DiskWrite write : LIFE) {
+      for (DiskWrite write : WRITES) {
         disk.setFull(true);
         assertThatThrownBy(() -> store.perform(write)).hasMessageContaining("No space left");
         disk.setFull(false);
@@ -153,7 +153,7 @@ final class LedgerStoreTest {
       }
     }
     try (LedgerStore again = LedgerStore.open(disk, WALL)) {
-      assertThat(content(again.durable())).isEqualTo(after(LIFE.size()));
+      assertThat(content(again.durable())).isEqualTo(after(WRITES.size()));
       assertThat(again.notes()).isEmpty();
     }
   }
@@ -164,7 +164,7 @@ final class LedgerStoreTest {
     for (int i = 0; i < 300; i++) {
       MemoryDisk disk = new MemoryDisk();
       try (LedgerStore store = LedgerStore.open(disk, WALL)) {
-        for (DiskWrite write : LIFE.subList(0, 5)) {
+        for (DiskWrite write : WRITES.subList(0, 5)) {
           store.perform(write);
         }
       }
@@ -183,7 +183,7 @@ final class LedgerStoreTest {
   void aLogCutAnywhereLosesNoMoreThanWhatWasCut() throws IOException {
     MemoryDisk full = new MemoryDisk();
     try (LedgerStore store = LedgerStore.open(full, WALL)) {
-      for (DiskWrite write : LIFE.subList(0, 5)) {
+      for (DiskWrite write : WRITES.subList(0, 5)) {
         store.perform(write);
       }
     }
@@ -240,7 +240,7 @@ final class LedgerStoreTest {
     Path directory = parent.resolve("ledger");
     try (DirectoryDisk disk = DirectoryDisk.open(directory);
         LedgerStore store = LedgerStore.open(disk, WALL)) {
-      for (DiskWrite write : LIFE) {
+      for (DiskWrite write : WRITES) {
         store.perform(write);
       }
       assertThatThrownBy(() -> DirectoryDisk.open(directory)).hasMessageContaining("in use");
@@ -255,7 +255,7 @@ final class LedgerStoreTest {
     }
     try (DirectoryDisk disk = DirectoryDisk.open(directory);
         LedgerStore again = LedgerStore.open(disk, WALL)) {
-      assertThat(content(again.durable())).isEqualTo(after(LIFE.size()));
+      assertThat(content(again.durable())).isEqualTo(after(WRITES.size()));
     }
     Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
     assertThatThrownBy(() -> DirectoryDisk.open(directory)).hasMessageContaining("chmod 700");

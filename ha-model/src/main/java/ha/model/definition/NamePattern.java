@@ -12,7 +12,7 @@ import java.util.regex.PatternSyntaxException;
  */
 public final class NamePattern {
   /** A normal expression reads each character only a few times. */
-  private static final int MOST_READS = 100_000;
+  private static final int MAX_READS = 100_000;
 
   private NamePattern() {}
 
@@ -38,7 +38,7 @@ public final class NamePattern {
   public record Search(Optional<MatchResult> match, int reads) {
     /** True if the search was abandoned, so that it has no match. */
     public boolean abandoned() {
-      return reads > MOST_READS;
+      return reads > MAX_READS;
     }
   }
 
@@ -72,7 +72,7 @@ public final class NamePattern {
 
     @Override
     public char charAt(int index) {
-      if (++reads > MOST_READS) {
+      if (++reads > MAX_READS) {
         throw new TooLong();
       }
       return text.charAt(index);

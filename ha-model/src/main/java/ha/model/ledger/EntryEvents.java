@@ -217,7 +217,7 @@ final class EntryEvents implements OutageUpdate.Listener {
           case OperatorOverride.Move _,
               OperatorOverride.Restart _,
               OperatorOverride.FenceWanted _ ->
-              e.author().equals(LedgerEntry.CLUSTER) && override.isInForce(e.at());
+              e.author().equals(LedgerEntry.CLUSTER) && override.isActiveAt(e.at());
           case OperatorOverride _ -> false;
         };
     ofOverride(

@@ -24,7 +24,7 @@ public sealed interface OperatorOverride {
   Optional<Instant> expires();
 
   /** Whether the override has not expired. */
-  default boolean isInForce(Instant at) {
+  default boolean isActiveAt(Instant at) {
     return expires().map(at::isBefore).orElse(true);
   }
 

@@ -291,12 +291,12 @@ final class RecordUpdate {
     if (known.incarnation().newerThan(incarnation)) {
       return;
     }
-    boolean sameLife = known.incarnation().equals(incarnation);
+    boolean sameIncarnation = known.incarnation().equals(incarnation);
     NodeFact fact = new NodeFact(incarnation, standing, at, detail);
-    if (sameLife) {
+    if (sameIncarnation) {
       fact = fact.watched(known.resetWithin());
     }
-    if (sameLife && standing == Standing.LEFT) {
+    if (sameIncarnation && standing == Standing.LEFT) {
       fact = fact.keeping(known.keeps());
     }
     nodes = with(nodes, node, fact);

@@ -40,9 +40,9 @@ public final class StaysOff {
    * Records {@code fence now --off} for this incarnation. The override alone would not do: it
    * expires, and a request for a reboot can replace it.
    */
-  public static LedgerEntry requested(Instant at, NodeName node, Incarnation life, String author) {
+  public static LedgerEntry requested(Instant at, NodeName node, Incarnation incarnation, String author) {
     return new LedgerEntry.AttributeChanged(
-        at, node, ATTRIBUTE, Optional.of(life.toString()), author);
+        at, node, ATTRIBUTE, Optional.of(incarnation.toString()), author);
   }
 
   /** Ends a request that the node stays off. */

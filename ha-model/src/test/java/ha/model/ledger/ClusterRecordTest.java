@@ -72,8 +72,8 @@ class ClusterRecordTest {
   }
 
   private static Optional<HistoryEvent.Gravity> ofLoss(
-      ClusterRecord before, NodeName node, Incarnation life) {
-    LedgerEntry lost = new LedgerEntry.NodeLost(Instant.EPOCH, node, life, "no beats");
+      ClusterRecord before, NodeName node, Incarnation incarnation) {
+    LedgerEntry lost = new LedgerEntry.NodeLost(Instant.EPOCH, node, incarnation, "no beats");
     return then(before, lost).history().getLast().gravity();
   }
 

@@ -24,7 +24,7 @@ final class OutageRecordsTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final NodeName BOB = new NodeName("bob");
   private static final ResourceId WEB = new ResourceId("web");
-  private static final Incarnation LIFE = new Incarnation(1);
+  private static final Incarnation INCARNATION = new Incarnation(1);
 
   private ClusterRecord record = ClusterRecord.EMPTY;
 
@@ -59,9 +59,9 @@ final class OutageRecordsTest {
             at(101),
             Optional.of(at(101)),
             List.of(failed));
-    add(new LedgerEntry.NodeLost(at(190), ALICE, LIFE, "no heartbeat", Optional.of(loss)));
+    add(new LedgerEntry.NodeLost(at(190), ALICE, INCARNATION, "no heartbeat", Optional.of(loss)));
     assertThat(record.fences()).isEmpty();
-    add(new LedgerEntry.FenceConfirmed(at(190), ALICE, LIFE, "", "root@bob", "unplugged"));
+    add(new LedgerEntry.FenceConfirmed(at(190), ALICE, INCARNATION, "", "root@bob", "unplugged"));
     add(List.of(runs(192, BOB)));
 
     assertThat(record.history())

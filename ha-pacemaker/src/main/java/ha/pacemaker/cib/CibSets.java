@@ -18,14 +18,14 @@ import java.util.function.UnaryOperator;
  */
 record CibSets(CibReferences references, CibRules rules, UnaryOperator<String> amount) {
   /** Pacemaker's maximum utilization value. */
-  private static final long MOST = Integer.MAX_VALUE;
+  private static final long MAX_UTILIZATION = Integer.MAX_VALUE;
 
   /** Options of operations that Pacemaker does not look for in sets. */
   static final Set<String> ONLY_ATTRIBUTES = Set.of("enabled", "role");
 
   /** Limits a value to 2³¹ − 1, as Pacemaker does. */
   static String counted(String amount) {
-    return Long.toString(Math.clamp(OptionValues.amount(amount), -MOST, MOST));
+    return Long.toString(Math.clamp(OptionValues.amount(amount), -MAX_UTILIZATION, MAX_UTILIZATION));
   }
 
   /** The utilization sets of an element. */

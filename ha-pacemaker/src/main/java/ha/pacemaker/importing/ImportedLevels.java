@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /** The levels in which fence devices are used. */
 record ImportedLevels(Notes notes, ImportedDevices devices) {
-  private static final int MOST_LEVELS = 9;
+  private static final int MAX_LEVELS = 9;
 
   /** The levels of all nodes: from the topology, or else one level per device. */
   List<FencingLevel> of(List<FencingLevel> topology, Collection<NodeName> nodes) {
@@ -35,7 +35,7 @@ record ImportedLevels(Notes notes, ImportedDevices devices) {
       } else if (level.target() instanceof Target.Node of) {
         notes.leftOut(
             level.position(), "fencing level for node " + of.name() + ", which is not defined");
-      } else if (level.index() < 1 || level.index() > MOST_LEVELS) {
+      } else if (level.index() < 1 || level.index() > MAX_LEVELS) {
         notes.leftOut(level.position(), "fencing level " + level.index(), "levels are 1 to 9");
       } else {
         others.add(new FencingLevel(level.target(), level.index(), known, level.position()));
@@ -79,7 +79,7 @@ record ImportedLevels(Notes notes, ImportedDevices devices) {
       NodeName node, SortedMap<Integer, List<DeviceId>> byIndex, SourcePosition place) {
     List<FencingLevel> levels = new ArrayList<>();
     for (List<DeviceId> devices : byIndex.values()) {
-      if (levels.size() == MOST_LEVELS) {
+      if (levels.size() == MAX_LEVELS) {
         notes.leftOut(
             place,
             "the remaining fence devices of node " + node,

@@ -24,7 +24,7 @@ final class RareMutation {
       case 0 -> health();
       case 1 -> shutdownLock();
       case 2, 3 -> migration();
-      case 4, 5 -> underWay();
+      case 4, 5 -> inProgress();
       case 6 -> connection();
       case 7, 8 -> set();
       case 9 -> discovery();
@@ -147,7 +147,7 @@ final class RareMutation {
         .findFirst();
   }
 
-  private boolean underWay() {
+  private boolean inProgress() {
     if (histories().isEmpty()) {
       return false;
     }

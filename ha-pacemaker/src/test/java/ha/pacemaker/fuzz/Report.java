@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Formats the differences between two plans as text. */
 final class Report {
-  private static final int MOST_LINES = 12;
+  private static final int MAX_LINES = 12;
 
   private Report() {}
 
@@ -17,9 +17,9 @@ final class Report {
     int elements = Xml.all(cib, e -> true).size();
     text.append("== ").append(name).append(" (").append(elements).append(" elements)\n");
     List<Difference> lines = verdict.differences();
-    lines.stream().limit(MOST_LINES).forEach(d -> text.append("   ").append(d).append('\n'));
-    if (lines.size() > MOST_LINES) {
-      text.append("   and ").append(lines.size() - MOST_LINES).append(" more\n");
+    lines.stream().limit(MAX_LINES).forEach(d -> text.append("   ").append(d).append('\n'));
+    if (lines.size() > MAX_LINES) {
+      text.append("   and ").append(lines.size() - MAX_LINES).append(" more\n");
     }
     return text.toString();
   }

@@ -175,11 +175,11 @@ public final class RecurringActions {
         && next.isActive()
         && !OperationOptions.ambiguous(r, operation)
         && !fits(options, next)
-        && !(beginsAnew(r, node, next) && !whenStopped(options));
+        && !(restartsInSameRole(r, node, next) && !whenStopped(options));
   }
 
   /** A restart that keeps the role cancels the monitors implicitly. */
-  private boolean beginsAnew(Resource r, Node node, Role next) {
+  private boolean restartsInSameRole(Resource r, Node node, Role next) {
     @Nullable Action start = graph.action(r, "start", node);
     return r.managed && start != null && start.required && r.role.compareTo(next) <= 0;
   }

@@ -88,11 +88,11 @@ final class NodeStateExplainer {
         Remedy.edit(position, "remove " + attribute + " from the attributes of " + node));
   }
 
-  private Cause fencing(Unavailable recorded, boolean underWay) {
+  private Cause fencing(Unavailable recorded, boolean inProgress) {
     boolean told = recorded.requiresFencing();
     String why = told ? " (" + recorded.detail() + ")" : "";
     String off = "the node must be fenced first" + why;
-    if (underWay) {
+    if (inProgress) {
       return Cause.of(
           off,
           Remedy.wait(

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 
 /** Explains which actions a decision waits for. */
 final class WaitExplainer {
-  private static final int MOST = 4;
+  private static final int MAX_LISTED = 4;
 
   private final PlanFacts known;
   private final List<List<Integer>> before = new ArrayList<>();
@@ -43,7 +43,7 @@ final class WaitExplainer {
     }
     return Optional.of(
         Cause.of(
-            "before that: " + Phrases.few(words, MOST, ", "),
+            "before that: " + Phrases.few(words, MAX_LISTED, ", "),
             Remedy.wait("the cluster continues automatically; follow it with hactl status -w")));
   }
 

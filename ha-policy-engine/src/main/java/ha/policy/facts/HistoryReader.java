@@ -79,7 +79,7 @@ public final class HistoryReader {
       if (mayHold) {
         reader.node(node);
       } else if (node.remote()) {
-        NodeStateReader.forgetFormerLife(facts, node);
+        NodeStateReader.forgetEarlierActivation(facts, node);
       }
     }
     reader.readLast.forEach(Runnable::run);
@@ -202,7 +202,7 @@ public final class HistoryReader {
     Resource r = instances.named(node, id, operations.getFirst());
     facts.histories.add(
         new DecisionFacts.History(
-            r, node, operations.getLast().agent(), RecurringOperations.presentLife(operations)));
+            r, node, operations.getLast().agent(), RecurringOperations.sinceLastActivation(operations)));
     Role saved = r.role;
     OperationResults reader = new OperationResults(facts, r, node, operations);
     reader.readAll();

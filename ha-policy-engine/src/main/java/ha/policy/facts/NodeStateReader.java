@@ -63,7 +63,7 @@ public final class NodeStateReader {
    * Discards the transient attributes and failures of an earlier incarnation. Standby and
    * maintenance are kept.
    */
-  static void forgetFormerLife(DecisionFacts facts, Node node) {
+  static void forgetEarlierActivation(DecisionFacts facts, Node node) {
     node.attributes.clear();
     node.forgetFailures();
     node.shutdown = false;

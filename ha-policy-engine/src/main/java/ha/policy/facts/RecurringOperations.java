@@ -46,7 +46,7 @@ public final class RecurringOperations {
   }
 
   /** The operations since the resource last became active, oldest first. */
-  static List<OperationRecord> presentLife(List<OperationRecord> operations) {
+  static List<OperationRecord> sinceLastActivation(List<OperationRecord> operations) {
     int stop = lastOf(operations, "stop");
     int since = activeSince(operations, stop);
     return since < 0 ? List.of() : operations.subList(Math.max(since, stop + 1), operations.size());

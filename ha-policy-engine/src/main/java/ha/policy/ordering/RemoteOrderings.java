@@ -172,10 +172,10 @@ public final class RemoteOrderings {
     return host.unclean || !host.online || moving ? ConnectionState.RESTING : ConnectionState.ALIVE;
   }
 
-  /** Makes the action depend on the start. If {@code anew}, each start repeats the action. */
-  private void afterStart(Resource connection, Action action, boolean anew) {
+  /** Makes the action depend on the start. If {@code repeatOnStart}, each start repeats the action. */
+  private void afterStart(Resource connection, Action action, boolean repeatOnStart) {
     Flag[] flags =
-        anew ? new Flag[] {Flag.NEEDS_FIRST, Flag.THEN_TOO} : new Flag[] {Flag.NEEDS_FIRST};
+        repeatOnStart ? new Flag[] {Flag.NEEDS_FIRST, Flag.THEN_TOO} : new Flag[] {Flag.NEEDS_FIRST};
     graph.order(
         StartActions.of(graph, connection),
         action,

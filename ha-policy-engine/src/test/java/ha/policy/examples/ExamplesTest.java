@@ -39,7 +39,7 @@ final class ExamplesTest {
   /** A Monday noon, outside of every window of the examples. */
   private static final Instant NOW = Instant.parse("2026-06-01T12:00:00Z");
 
-  private static final int MOST_PLANS = 12;
+  private static final int MAX_PLANS = 12;
 
   /** The attributes of agents that query other hosts, with the values that the examples expect. */
   private static final Map<String, TreeMap<String, String>> HOSTS =
@@ -104,7 +104,7 @@ final class ExamplesTest {
     }
 
     private void settle() {
-      for (int i = 0; i < MOST_PLANS; i++) {
+      for (int i = 0; i < MAX_PLANS; i++) {
         scores();
         Plan plan = Scheduler.decide(definitions, world.snapshot(), NOW);
         if (plan.actions().isEmpty()) {

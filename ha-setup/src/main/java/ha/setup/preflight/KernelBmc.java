@@ -40,7 +40,7 @@ final class KernelBmc implements BmcDriver, AutoCloseable {
   private static final short BMC_CHANNEL = 0x0f;
   private static final int LONGEST = 272;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final Duration STEP = Duration.ofMillis(10);
 
   private final int descriptor;
@@ -104,7 +104,7 @@ final class KernelBmc implements BmcDriver, AutoCloseable {
     MemorySegment data = arena.allocate(LONGEST);
     MemorySegment from = arena.allocate(64, 8);
     MemorySegment answer = arena.allocate(ANSWER, 8);
-    for (long tries = PATIENCE.dividedBy(STEP); tries > 0; tries--) {
+    for (long tries = TIMEOUT.dividedBy(STEP); tries > 0; tries--) {
       answer.set(ValueLayout.ADDRESS, 8, from);
       answer.set(INT, 16, 64);
       message(answer, 32, 0, 0, LONGEST, data);

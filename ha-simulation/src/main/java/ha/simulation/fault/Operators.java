@@ -237,14 +237,14 @@ public final class Operators {
   /** {@code hactl fence now NODE --off}. */
   public void fenceOff(Machine at, Machine off) {
     // The request names the incarnation on record, and does not apply to a later one.
-    Optional<Incarnation> life = off.daemon().map(SimulatedDaemon::life);
+    Optional<Incarnation> incarnation = off.daemon().map(SimulatedDaemon::life);
     keepOff(
         at,
         off,
         new Order.FenceOrder(off.name(), FenceMode.OFF, WHY),
         daemon ->
-            life.equals(off.daemon().map(SimulatedDaemon::life))
-                && life.stream()
+            incarnation.equals(off.daemon().map(SimulatedDaemon::life))
+                && incarnation.stream()
                     .allMatch(
                         daemon.core().controller().record().node(off.name()).incarnation()
                             ::equals));

@@ -57,8 +57,8 @@ final class Fences {
   void opened(SimulatedDaemon daemon, Map<NodeName, Incarnation> members) {
     tookPart(daemon);
     long now = world.timeline().nowNanos();
-    members.forEach((node, life) -> {
-      letIn.putIfAbsent(life, now);
+    members.forEach((node, incarnation) -> {
+      letIn.putIfAbsent(incarnation, now);
       lastAdmitted.put(node, now);
     });
   }
@@ -127,10 +127,10 @@ final class Fences {
     if (machine.daemon().isEmpty() || by.daemon().isEmpty()) {
       return false;
     }
-    Incarnation life = machine.daemon().get().life();
+    Incarnation incarnation = machine.daemon().get().life();
     SimulatedDaemon fencer = by.daemon().get();
     return tookPart.getOrDefault(fencer.life(), Long.MAX_VALUE) < orderedNanos
-        && letIn.getOrDefault(life, Long.MAX_VALUE) > orderedNanos
-        && life.equals(fencer.core().agreement().view().members().get(machine.name()));
+        && letIn.getOrDefault(incarnation, Long.MAX_VALUE) > orderedNanos
+        && incarnation.equals(fencer.core().agreement().view().members().get(machine.name()));
   }
 }

@@ -18,7 +18,7 @@ import java.util.function.BiPredicate;
  */
 final class LeftAlone {
   private final Blueprint blueprint;
-  private final Duration underWay;
+  private final Duration maxCommandDelay;
   private final BiPredicate<String, NodeName> mayHold;
 
   /** The starts that were planned with this excuse, and until when their plan was current. */
@@ -27,13 +27,13 @@ final class LeftAlone {
   private record Start(Need need, NodeName node) {}
 
   /**
-   * @param underWay the maximum time until a command is executed
+   * @param maxCommandDelay the maximum time until a command is executed
    * @param mayHold whether a resource was started on a node and not seen stopped there since
    */
-  LeftAlone(Blueprint blueprint, Duration underWay, BiPredicate<String, NodeName> mayHold) {
+  LeftAlone(Blueprint blueprint, Duration maxCommandDelay, BiPredicate<String, NodeName> mayHold) {
     this.mayHold = mayHold;
     this.blueprint = blueprint;
-    this.underWay = underWay;
+    this.maxCommandDelay = maxCommandDelay;
   }
 
   /** Registers the current plan, which was made from {@code record}. */
@@ -52,7 +52,7 @@ final class LeftAlone {
   /** Whether a start on {@code node} may proceed without its dependency. */
   boolean excuses(Need need, NodeName node, ClusterRecord newest, long nowNanos) {
     Long until = untilNanos.get(new Start(need, node));
-    boolean planned = until != null && until > nowNanos - underWay.toNanos();
+    boolean planned = until != null && until > nowNanos - maxCommandDelay.toNanos();
     return planned || isLeftAlone(need, node, newest);
   }
 

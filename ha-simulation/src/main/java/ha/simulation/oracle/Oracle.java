@@ -198,9 +198,9 @@ public final class Oracle implements WorldObserver {
               + ", which nobody opened");
       return;
     }
-    all.forEach((node, life) -> {
+    all.forEach((node, incarnation) -> {
       boolean looksAt = !world.blueprint().definitions().witnesses().contains(node);
-      if (looksAt && !known.contains(knowledge(node, life, base)) && !isUnderWay(node, base)) {
+      if (looksAt && !known.contains(knowledge(node, incarnation, base)) && !isInProgress(node, base)) {
         report(
             "S3",
             "start of "
@@ -212,14 +212,14 @@ public final class Oracle implements WorldObserver {
                 + " before "
                 + node
                 + " (life "
-                + life
+                + incarnation
                 + ") was looked at");
       }
     });
   }
 
   /** The node reports the operation, also an interrupted one, so the leader assumes the worst. */
-  private boolean isUnderWay(NodeName node, String base) {
+  private boolean isInProgress(NodeName node, String base) {
     return world.machine(node).daemon().stream()
         .map(d -> d.core().controller().report())
         .anyMatch(report ->
@@ -229,8 +229,8 @@ public final class Oracle implements WorldObserver {
                         r.resource().base().equals(base) && InterruptedOperation.isRecordedBy(r)));
   }
 
-  private static String knowledge(NodeName node, Incarnation life, String base) {
-    return node + " " + life + " " + base;
+  private static String knowledge(NodeName node, Incarnation incarnation, String base) {
+    return node + " " + incarnation + " " + base;
   }
 
   @Override
@@ -239,7 +239,7 @@ public final class Oracle implements WorldObserver {
     long now = world.timeline().nowNanos();
     boolean forbidden =
         maintenances.isKnown(
-            daemon.machine(), newestRecord(), StartOrderRule.ORDERS_UNDER_WAY, now);
+            daemon.machine(), newestRecord(), StartOrderRule.MAX_COMMAND_DELAY, now);
     if (forbidden && !looks && !retreat) {
       report(
           "S11",

@@ -13,7 +13,7 @@ import java.util.List;
 /** Rule S7: a resource starts only while the resources that it depends on are running. */
 final class StartOrderRule {
   /** The time from a monitor's result to the last start that was planned without it. */
-  static final Duration ORDERS_UNDER_WAY = Duration.ofSeconds(3);
+  static final Duration MAX_COMMAND_DELAY = Duration.ofSeconds(3);
 
   private final World world;
   private final RunVerdict verdict;
@@ -25,7 +25,7 @@ final class StartOrderRule {
     this.leftAlone =
         new LeftAlone(
             world.blueprint(),
-            ORDERS_UNDER_WAY,
+            MAX_COMMAND_DELAY,
             (base, node) -> holders.of(base).contains(world.machine(node).index()));
   }
 
@@ -48,7 +48,7 @@ final class StartOrderRule {
       return;
     }
     long now = world.timeline().nowNanos();
-    long ordered = now - ORDERS_UNDER_WAY.toNanos();
+    long ordered = now - MAX_COMMAND_DELAY.toNanos();
     long lost = ordered - daemon.definitions().cluster().range().most().toNanos();
     if (places.stream()
         .flatMap(place -> place.lately(need.first(), lost).stream())

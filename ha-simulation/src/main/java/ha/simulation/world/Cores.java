@@ -25,7 +25,7 @@ import java.util.TreeMap;
 final class Cores {
   private Cores() {}
 
-  static NodeCore make(World world, Machine machine, LedgerStore store, Incarnation life) {
+  static NodeCore make(World world, Machine machine, LedgerStore store, Incarnation incarnation) {
     Blueprint.Library library = world.library();
     Optional<String> recorded = recorded(store.durable());
     String yaml = recorded.orElse(world.blueprint().yaml());
@@ -42,7 +42,7 @@ final class Cores {
     NodeCore core =
         new NodeCore(
             config,
-            life,
+            incarnation,
             store.durable(),
             world.decider(),
             library::definitions,

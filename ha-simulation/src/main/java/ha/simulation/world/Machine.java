@@ -52,7 +52,7 @@ public final class Machine {
   private boolean diesHavingFenced;
   private boolean fenced;
   private boolean wasReadOff;
-  private Optional<Incarnation> lastLife = Optional.empty();
+  private Optional<Incarnation> lastIncarnation = Optional.empty();
   private @Nullable SimulatedDaemon daemon;
 
   Machine(World world, NodeName name, int index, Dice dice) {
@@ -151,10 +151,10 @@ public final class Machine {
 
   /** The incarnation for a new daemon. */
   Incarnation named(Incarnation drawn) {
-    boolean reuses = world.has(Weakness.LIFE_IS_REUSED) && lastLife.isPresent();
-    Incarnation life = reuses ? lastLife.get() : drawn;
-    lastLife = Optional.of(life);
-    return life;
+    boolean reuses = world.has(Weakness.LIFE_IS_REUSED) && lastIncarnation.isPresent();
+    Incarnation incarnation = reuses ? lastIncarnation.get() : drawn;
+    lastIncarnation = Optional.of(incarnation);
+    return incarnation;
   }
 
   void readOff() {

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /** The BMC of a host. It has its own network. */
 public final class MachinePower {
-  private static final Duration PATIENCE = Duration.ofSeconds(4);
+  private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
   private final World world;
   private final Machine machine;
@@ -115,7 +115,7 @@ public final class MachinePower {
     boolean reached = !has(Fault.DEAD) && !cutFrom.contains(from.index());
     Duration work = work();
     Duration back = dice.millis(1, 20);
-    boolean answered = reached && !has(Fault.MUTE) && work.compareTo(PATIENCE) < 0;
+    boolean answered = reached && !has(Fault.MUTE) && work.compareTo(TIMEOUT) < 0;
     int before = healed;
     long ordered = world.timeline().nowNanos();
     if (reached) {
@@ -139,7 +139,7 @@ public final class MachinePower {
               });
     }
     if (!answered) {
-      world.timeline().after(PATIENCE, () -> answer.accept(Optional.empty()));
+      world.timeline().after(TIMEOUT, () -> answer.accept(Optional.empty()));
     }
   }
 

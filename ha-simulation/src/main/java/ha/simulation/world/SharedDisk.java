@@ -64,11 +64,11 @@ public final class SharedDisk {
 
   /** The watchdog timeout of the target; empty if that incarnation has promised nothing. */
   Optional<Duration> watchdogOf(Target target) {
-    Incarnation life = target.incarnation();
+    Incarnation incarnation = target.incarnation();
     return Optional.ofNullable(promises.get(target.node()))
         .filter(p ->
-            life.equals(Incarnation.UNKNOWN)
-                || (!p.first().newerThan(life) && !life.newerThan(p.last())))
+            incarnation.equals(Incarnation.UNKNOWN)
+                || (!p.first().newerThan(incarnation) && !incarnation.newerThan(p.last())))
         .map(Promise::watchdog);
   }
 }

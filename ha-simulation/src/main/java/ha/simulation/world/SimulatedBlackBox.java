@@ -13,8 +13,8 @@ import java.util.Optional;
 final class SimulatedBlackBox {
   private Optional<Note> last = Optional.empty();
 
-  void write(CoreEffect.BlackBoxNote line, Incarnation life, Instant at) {
-    last = Optional.of(new Note(1, at, life, "", line.kind(), line.text()));
+  void write(CoreEffect.BlackBoxNote line, Incarnation incarnation, Instant at) {
+    last = Optional.of(new Note(1, at, incarnation, "", line.kind(), line.text()));
   }
 
   /** The event with which a new daemon reports how its predecessor ended. */

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
         "Wait until a peer can no longer write. Used by the fence handlers of DRBD and DLM.")
 public final class DrbdFencePeerCommand implements Callable<Integer> {
   private static final Duration POLL = Duration.ofMillis(500);
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final Context context;
 
@@ -76,7 +76,7 @@ public final class DrbdFencePeerCommand implements Callable<Integer> {
       switch (session.attempt(
           Endpoints.FENCE_PEER,
           new FencePeerRequest(device, peer, epoch, Optional.of(asking)),
-          PATIENCE)) {
+          TIMEOUT)) {
         case Reply.Done<FencePeerAnswer>(FencePeerAnswer answer)
             when answer.word() == Word.WAIT -> {
           epoch = Optional.of(answer.epoch());

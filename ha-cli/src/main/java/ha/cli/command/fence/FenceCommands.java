@@ -181,10 +181,10 @@ public record FenceCommands(Context context) {
      * election. If it is not, the cluster would never settle, so the wait is limited.
      */
     private ClusterStatus onceLed(Session session) throws InterruptedException {
-      Duration patience = Durations.min(options.timeout(), TO_LEAD);
+      Duration timeout = Durations.min(options.timeout(), TO_LEAD);
       long began = System.nanoTime();
       ClusterStatus status = session.status();
-      while (status.leader().isEmpty() && System.nanoTime() - began < patience.toNanos()) {
+      while (status.leader().isEmpty() && System.nanoTime() - began < timeout.toNanos()) {
         Thread.sleep(BETWEEN_LOOKS);
         status = session.status();
       }
@@ -246,7 +246,7 @@ public record FenceCommands(Context context) {
     public Integer call() {
       RequestRunner runner = new RequestRunner(context, options);
       String reason = runner.requiredReason("fencing kills all resources on " + node);
-      Incarnation life =
+      Incarnation incarnation =
           runner
               .session()
               .status()
@@ -256,7 +256,7 @@ public record FenceCommands(Context context) {
       return runner.runDisruptive(
           new Order.FenceOrder(node, off ? FenceMode.OFF : FenceMode.REBOOT, reason),
           "Fence " + node + " now?",
-          Verdict.fenced(node, life));
+          Verdict.fenced(node, incarnation));
     }
   }
 }

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
           + " latency."
     })
 final class FenceTestCommand implements Callable<Integer> {
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
   private static final Duration TO_RECORD = Duration.ofSeconds(5);
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
 
@@ -93,7 +93,7 @@ final class FenceTestCommand implements Callable<Integer> {
       return before;
     }
     runner.session().order(new Order.FenceTestOrder(node, options.reason()));
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     FenceChecks now = checks(runner);
     while (!allNew(before, now) && System.nanoTime() < end) {
       LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
@@ -121,7 +121,7 @@ final class FenceTestCommand implements Callable<Integer> {
   }
 
   private static Check silent(Check check) {
-    String detail = "no response within " + Times.rough(PATIENCE);
+    String detail = "no response within " + Times.rough(TIMEOUT);
     return new Check(
         check.level(),
         check.device(),

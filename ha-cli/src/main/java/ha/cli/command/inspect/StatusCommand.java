@@ -27,7 +27,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** {@code hactl status}. */
 public final class StatusCommand implements Callable<Integer> {
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final Duration BETWEEN = Duration.ofMillis(250);
 
   private final Context context;
@@ -120,12 +120,12 @@ public final class StatusCommand implements Callable<Integer> {
         redraw(now);
         shown = news;
       }
-      Queries.OfProgress query = new Queries.OfProgress(cursor, Optional.of(PATIENCE));
+      Queries.OfProgress query = new Queries.OfProgress(cursor, Optional.of(TIMEOUT));
       cursor =
-          switch (session.attempt(Endpoints.PROGRESS, query, PATIENCE)) {
+          switch (session.attempt(Endpoints.PROGRESS, query, TIMEOUT)) {
             case Reply.Done<ProgressPage>(ProgressPage page) -> Optional.of(page.cursor());
             case Reply.Failed<ProgressPage> failed -> {
-              LockSupport.parkNanos(PATIENCE.toNanos());
+              LockSupport.parkNanos(TIMEOUT.toNanos());
               yield Optional.empty();
             }
           };

@@ -27,7 +27,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Follows what the cluster does until it has settled. */
 record Progress(Context context, Session session) {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Duration BETWEEN_UPDATES = Duration.ofSeconds(3);
   private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
 
@@ -50,17 +50,17 @@ record Progress(Context context, Session session) {
       if (left.isNegative() || Thread.currentThread().isInterrupted()) {
         return false;
       }
-      Duration patience = Durations.min(left, longest);
-      longest = isWatched() || result.isPresent() ? BETWEEN_UPDATES : PATIENCE;
-      Queries.OfProgress query = new Queries.OfProgress(Optional.of(since), Optional.of(patience));
-      switch (session.attempt(Endpoints.PROGRESS, query, patience)) {
+      Duration timeout = Durations.min(left, longest);
+      longest = isWatched() || result.isPresent() ? BETWEEN_UPDATES : TIMEOUT;
+      Queries.OfProgress query = new Queries.OfProgress(Optional.of(since), Optional.of(timeout));
+      switch (session.attempt(Endpoints.PROGRESS, query, timeout)) {
         case Reply.Done<ProgressPage>(ProgressPage page) -> {
           page.events().forEach(this::show);
           if (page.settled() || result.filter(named -> named.isFinal(page)).isPresent()) {
             return true;
           }
           since = page.cursor();
-          if (page.events().isEmpty() && !patience.isZero()) {
+          if (page.events().isEmpty() && !timeout.isZero()) {
             showMigrations(shown);
           }
         }

@@ -183,11 +183,11 @@ public record Verdict(boolean ok, String text, List<StatusProblem> causes) {
   }
 
   /** That incarnation of the node has ended: the node is fenced, or has a newer incarnation. */
-  public static Test fenced(NodeName node, Incarnation life) {
+  public static Test fenced(NodeName node, Incarnation incarnation) {
     return status -> {
       boolean over =
           status.node(node).stream()
-              .anyMatch(n -> n.standing() == Standing.FENCED || n.incarnation().newerThan(life));
+              .anyMatch(n -> n.standing() == Standing.FENCED || n.incarnation().newerThan(incarnation));
       String why = status.maintenance() ? ": the cluster is in maintenance mode" : "";
       return over
           ? new Verdict(true, node + " was fenced")

@@ -133,7 +133,7 @@ final class NodeUpgrade {
     NodeName node = outdated.node();
     await(status -> status.settled() && doubt().isEmpty());
     doubt().ifPresent(NodeUpgrade::stop);
-    Incarnation life = of(node).incarnation();
+    Incarnation incarnation = of(node).incarnation();
     Set<ResourceId> runs = running(node);
     boolean maintained = of(node).maintenance();
     Instant end = last.at().plus(LONGEST_ABSENCE);
@@ -143,7 +143,7 @@ final class NodeUpgrade {
     Optional<ApiError> refused = restart(outdated);
     boolean back =
         refused.isEmpty()
-            && await(status -> of(node).incarnation().newerThan(life) && isMember(node));
+            && await(status -> of(node).incarnation().newerThan(incarnation) && isMember(node));
     if (!back && !isMember(node)) {
       stop(away(node, maintained ? Optional.empty() : Optional.of(end)));
     }

@@ -42,7 +42,7 @@ public record PeerFencing(Optional<Definitions> definitions, ClusterRecord recor
   }
 
   public boolean isInMaintenance() {
-    return record.override("maintenance").filter(f -> f.override().isInForce(at)).isPresent()
+    return record.override("maintenance").filter(f -> f.override().isActiveAt(at)).isPresent()
         || option(OptionNames.Cluster.MAINTENANCE).equals("true");
   }
 

@@ -242,8 +242,8 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
           Fix.hactl("status"));
     }
     boolean together = Set.of(Standing.MEMBER, Standing.LEAVING).contains(situation.standing(peer));
-    Duration patience = mayBeSecondary(resource, peer) ? ROLE_CHANGE : CONNECTION;
-    if (together && request.asking().orElse(patience).compareTo(patience) < 0) {
+    Duration timeout = mayBeSecondary(resource, peer) ? ROLE_CHANGE : CONNECTION;
+    if (together && request.asking().orElse(timeout).compareTo(timeout) < 0) {
       throw new Refusal(
           Kind.REFUSED,
           RequestError.FENCE_PEER_REFUSED,
@@ -279,14 +279,14 @@ public record ReplicaHandler(ApiView situation, Definitions definitions, ApiCall
 
   /** Whether the peer is harmless, after its replica was marked as outdated with this epoch. */
   private FencePeerAnswer known(ResourceId resource, NodeName peer, long epoch) {
-    boolean inForce =
+    boolean effective =
         situation.record().overrides().stream()
             .anyMatch(o ->
                 o.override() instanceof ReplicaBehind b
                     && b.resource().equals(resource)
                     && b.node().equals(peer)
                     && b.epoch() >= epoch);
-    if (!inForce) {
+    if (!effective) {
       return wait(epoch, "the replica on " + peer + " is no longer marked as outdated");
     }
     if (DaemonAbsence.is(situation.record().node(peer))) {

@@ -72,13 +72,13 @@ record FenceRequestHandler(ApiView situation, Definitions definitions, String au
 
   /** The node is fenced already, but the cluster may be about to power it on again. */
   private ToCommit keepOff(NodeName node, String reason) {
-    Incarnation life = situation.record().node(node).incarnation();
+    Incarnation incarnation = situation.record().node(node).incarnation();
     return accepted(
         StaysOff.byAdministrator(situation.record(), node)
-                && !situation.record().isFenceOrdered(node, life)
+                && !situation.record().isFenceOrdered(node, incarnation)
             ? List.of()
             : StaysOff.entries(
-                new LedgerEntry.FenceConfirmed(situation.at(), node, life, "", author, reason)),
+                new LedgerEntry.FenceConfirmed(situation.at(), node, incarnation, "", author, reason)),
         node
             + " is already fenced; the cluster will not power it on, but the node may already be"
             + " booting");

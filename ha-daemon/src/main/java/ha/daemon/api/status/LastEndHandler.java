@@ -47,7 +47,7 @@ public final class LastEndHandler {
     this.record = CurrentState.of(situation);
     this.fact = record.node(node);
     this.box = Optional.ofNullable(said().get(FormerEnd.ATTRIBUTE)).flatMap(FormerEnd::read);
-    this.fence = isHere() ? fenceOfFormerLife() : fenceOfLatestLife();
+    this.fence = isHere() ? fenceOfPreviousIncarnation() : fenceOfLatestIncarnation();
   }
 
   /** The node's attributes. */
@@ -62,14 +62,14 @@ public final class LastEndHandler {
     return situation.reports().containsKey(node);
   }
 
-  private Optional<FenceFact> fenceOfFormerLife() {
+  private Optional<FenceFact> fenceOfPreviousIncarnation() {
     return box.flatMap(end ->
         newestFence(f ->
             !end.life().newerThan(f.incarnation())
                 && f.orderedAt().isBefore(end.nextBegan().plus(BEFORE))));
   }
 
-  private Optional<FenceFact> fenceOfLatestLife() {
+  private Optional<FenceFact> fenceOfLatestIncarnation() {
     return newestFence(f -> f.incarnation().equals(fact.incarnation()));
   }
 

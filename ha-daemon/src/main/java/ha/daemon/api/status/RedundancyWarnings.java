@@ -204,7 +204,7 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
     NodeName name = node.name();
     NodeFact fact = situation.record().node(name);
     boolean member = situation.reports().containsKey(name);
-    boolean lives = situation.diagnosis().oneWay(name).isPresent();
+    boolean alive = situation.diagnosis().oneWay(name).isPresent();
     boolean witness = node.kind() == NodeDefinition.Kind.WITNESS;
     // A witness is never fenced, so it stays lost.
     boolean off =
@@ -214,7 +214,7 @@ public record RedundancyWarnings(ApiView situation, Definitions definitions) {
     boolean meant =
         situation.record().override("maintenance/" + name).isPresent()
             || situation.record().override("standby/" + name).isPresent();
-    if (member || lives || !(fact.isNewcomer() || (node.hasLinks() && off && !meant))) {
+    if (member || alive || !(fact.isNewcomer() || (node.hasLinks() && off && !meant))) {
       return Optional.empty();
     }
     ProblemKind kind =

@@ -45,7 +45,7 @@ public final class WhatIfHandler {
       EnumSet.of(Decision.Kind.RESTART, Decision.Kind.RECOVER, Decision.Kind.RE_PROMOTE);
 
   /** The maximum number of resources that a summary names. */
-  private static final int MOST_NAMED = 3;
+  private static final int MAX_NAMED = 3;
 
   private final SurvivingNodes survivors;
   private final Plan plan;
@@ -234,6 +234,6 @@ public final class WhatIfHandler {
   }
 
   private static String listed(List<?> names) {
-    return Phrases.few(names, MOST_NAMED, ", ");
+    return Phrases.few(names, MAX_NAMED, ", ");
   }
 }

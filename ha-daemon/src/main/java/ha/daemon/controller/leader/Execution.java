@@ -180,8 +180,8 @@ final class Execution {
 
   /** The deferred actions. Empty while an operation in flight could still release them. */
   List<DeferredAction> heldBack() {
-    boolean underWay = members.values().stream().anyMatch(member -> !member.inFlight().isEmpty());
-    return underWay ? List.of() : List.copyOf(held);
+    boolean inFlight = members.values().stream().anyMatch(member -> !member.inFlight().isEmpty());
+    return inFlight ? List.of() : List.copyOf(held);
   }
 
   /** Starts all actions that are ready. */

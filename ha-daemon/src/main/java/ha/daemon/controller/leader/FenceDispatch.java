@@ -107,7 +107,7 @@ record FenceDispatch(
     return view.record()
         .override("fence/" + node)
         .filter(order -> !FenceRequests.isFulfilled(view.record(), node, order))
-        .filter(order -> order.override().isInForce(now.wall()))
+        .filter(order -> order.override().isActiveAt(now.wall()))
         .flatMap(order ->
             order.override() instanceof OperatorOverride.FenceWanted wanted
                 ? Optional.of(wanted.mode())

@@ -107,7 +107,7 @@ public final class OverrideExpiry {
 
   private static Optional<String> reasonToLift(
       OverrideFact fact, Leadership leadership, ControllerView view, Now now) {
-    if (!fact.override().isInForce(now.wall())) {
+    if (!fact.override().isActiveAt(now.wall())) {
       return DaemonAbsence.isBoundedBy(fact.override(), view.record())
           ? Optional.empty()
           : Optional.of("expired");

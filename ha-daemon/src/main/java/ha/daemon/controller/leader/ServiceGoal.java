@@ -79,7 +79,7 @@ record ServiceGoal(boolean promoted, boolean stopped, boolean managed, boolean r
       Map<String, String> options = new HashMap<>();
       for (OverrideFact fact : view.record().overrides()) {
         switch (fact.override()) {
-          case OperatorOverride o when !o.isInForce(at) -> {}
+          case OperatorOverride o when !o.isActiveAt(at) -> {}
           case OperatorOverride.TargetRole o when o.resource().equals(resource) ->
               options.put(OptionNames.Resource.TARGET_ROLE, o.role().name());
           case OperatorOverride.Unmanaged o when o.resource().equals(resource) ->

@@ -32,9 +32,9 @@ public final class StartupHold {
 
   /** The nodes to wait for. Empty when planning may start. */
   public Set<NodeName> waitingFor(ControllerView view, Collection<NodeName> members, MonoTime now) {
-    Duration patience = view.definitions().cluster().startupWait();
+    Duration timeout = view.definitions().cluster().startupWait();
     Set<NodeName> missing = new TreeSet<>();
-    if (now.since(booted).compareTo(patience) >= 0) {
+    if (now.since(booted).compareTo(timeout) >= 0) {
       return missing;
     }
     for (NodeName node : view.definitions().nodes().keySet()) {

@@ -45,8 +45,8 @@ public final class UncleanExit {
               + (ledByOthers ? LED : ALONE).toMinutes()
               + " min");
     }
-    Duration patience = ledByOthers ? LED : ALONE;
-    if (step.mono().since(since.get()).compareTo(patience) >= 0) {
+    Duration timeout = ledByOthers ? LED : ALONE;
+    if (step.mono().since(since.get()).compareTo(timeout) >= 0) {
       over = true;
       step.add(new CoreEffect.StopsFailed(stuck));
       step.add(new CoreEffect.ExitUncleanly());

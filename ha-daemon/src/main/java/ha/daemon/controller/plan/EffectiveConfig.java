@@ -63,7 +63,7 @@ public final class EffectiveConfig {
       Definitions definitions, List<OverrideFact> overrides, Instant at) {
     EffectiveConfig overlay = new EffectiveConfig(definitions);
     overrides.stream()
-        .filter(fact -> fact.override().isInForce(at))
+        .filter(fact -> fact.override().isActiveAt(at))
         .forEach(fact -> overlay.add(fact.override()));
     return new Definitions(
         definitions.cluster(),

@@ -58,7 +58,7 @@ public final class SnapshotBuilder {
   private SortedMap<String, TicketState> tickets() {
     TreeMap<String, TicketState> tickets = new TreeMap<>();
     for (ClusterRecord.OverrideFact fact : record.overrides()) {
-      if (fact.override() instanceof OperatorOverride.Ticket t && t.isInForce(at)) {
+      if (fact.override() instanceof OperatorOverride.Ticket t && t.isActiveAt(at)) {
         tickets.put(
             t.ticket(),
             new TicketState(
@@ -114,7 +114,7 @@ public final class SnapshotBuilder {
       all.putAll(LastingAttributes.plain(record.attributes().get(name)));
     }
     for (ClusterRecord.OverrideFact fact : record.overrides()) {
-      if (fact.override().isInForce(at)) {
+      if (fact.override().isActiveAt(at)) {
         switch (fact.override()) {
           case OperatorOverride.Standby o when o.node().equals(name) -> all.put("standby", "on");
           case OperatorOverride.NodeMaintenance o when o.node().equals(name) ->

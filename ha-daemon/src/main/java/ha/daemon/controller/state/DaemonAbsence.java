@@ -25,7 +25,7 @@ public final class DaemonAbsence {
     return is(record.node(node))
         && record
             .override("maintenance/" + node)
-            .filter(order -> !order.override().isInForce(at))
+            .filter(order -> !order.override().isActiveAt(at))
             .isPresent();
   }
 

@@ -22,7 +22,7 @@ import java.util.Optional;
 
 /** Expands the constraints between resources into pairs, each with a description. */
 public final class DependencyPairs {
-  private static final int MOST = 5000;
+  private static final int MAX_PAIRS = 5000;
 
   private final Map<ResourceId, List<ResourceId>> several;
   private final List<Dependency> found = new ArrayList<>();
@@ -44,7 +44,7 @@ public final class DependencyPairs {
             pairs.addGroup(group);
           }
         });
-    return new Dependencies(pairs.found.stream().limit(MOST).toList(), pairs.isFull());
+    return new Dependencies(pairs.found.stream().limit(MAX_PAIRS).toList(), pairs.isFull());
   }
 
   /** The resources on one side of a constraint, with a verb such as "starts" or "is promoted". */
@@ -163,7 +163,7 @@ public final class DependencyPairs {
   }
 
   private boolean isFull() {
-    return found.size() > MOST;
+    return found.size() > MAX_PAIRS;
   }
 
   private Side doing(List<ResourceId> names, String action) {

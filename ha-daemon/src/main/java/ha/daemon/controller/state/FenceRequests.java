@@ -23,7 +23,7 @@ public final class FenceRequests {
             : Optional.empty();
     boolean began =
         meant
-            .map(life -> node.incarnation().newerThan(life))
+            .map(incarnation -> node.incarnation().newerThan(incarnation))
             .orElseGet(() -> node.since().isAfter(order.since()));
     return (node.standing() == Standing.MEMBER && began)
         || (node.standing() == Standing.FENCED && !record.isFenceOrdered(name, node.incarnation()));

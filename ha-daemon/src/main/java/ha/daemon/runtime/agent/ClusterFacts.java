@@ -51,7 +51,7 @@ public record ClusterFacts(
     Supplier<Optional<MonoTime>> shutdown,
     Supplier<Optional<Definitions>> definitions)
     implements ClusterView {
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   @Override
   public Optional<MonoTime> shutdownDeadline() {
@@ -95,7 +95,7 @@ public record ClusterFacts(
   private Optional<ApiReply> ask(Endpoint<?, ?> endpoint, String body) {
     ApiCall call = ApiCall.to(endpoint, body, "agent@" + self.value());
     try {
-      return Optional.of(api.apply(call).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS));
+      return Optional.of(api.apply(call).get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Optional.empty();

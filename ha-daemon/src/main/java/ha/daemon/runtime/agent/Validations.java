@@ -27,7 +27,7 @@ record Validations(Executor executor, NodeName node) {
   private static final int AT_ONCE = 8;
 
   /** After this timeout, the result of a validation is unknown. */
-  private static final Duration PATIENCE = Duration.ofMillis(2500);
+  private static final Duration TIMEOUT = Duration.ofMillis(2500);
 
   List<Lack> lacks(NodeNeeds needs, VmChecks.CheckRound vms) {
     // Platform threads: a hanging read of a secret file would block a virtual thread's carrier.
@@ -75,7 +75,7 @@ record Validations(Executor executor, NodeName node) {
             Operation.VALIDATE.wireName(),
             node,
             Duration.ZERO,
-            PATIENCE,
+            TIMEOUT,
             false,
             OcfExitCode.OK,
             need.parameters(),

@@ -9,20 +9,20 @@ import java.util.function.Function;
 /** An LRU cache of parsed texts. Thread-safe. */
 final class TextCache<V> {
   /** Always keeps the active and the next configuration, regardless of their size. */
-  private static final int AT_LEAST = 2;
+  private static final int MIN_ENTRIES = 2;
 
   private final Function<String, V> reader;
-  private final long mostCharacters;
+  private final long maxCharacters;
   private final Map<String, V> known = new LinkedHashMap<>(16, 0.75f, true);
   private long characters;
 
   /**
    * @param reader a pure function
-   * @param mostCharacters the maximum total length of the cached texts
+   * @param maxCharacters the maximum total length of the cached texts
    */
-  TextCache(Function<String, V> reader, long mostCharacters) {
+  TextCache(Function<String, V> reader, long maxCharacters) {
     this.reader = reader;
-    this.mostCharacters = mostCharacters;
+    this.maxCharacters = maxCharacters;
   }
 
   /** Parses the text on a cache miss, without blocking other threads. */
@@ -45,7 +45,7 @@ final class TextCache<V> {
       characters += text.length();
     }
     Iterator<String> oldest = known.keySet().iterator();
-    while (characters > mostCharacters && known.size() > AT_LEAST) {
+    while (characters > maxCharacters && known.size() > MIN_ENTRIES) {
       characters -= oldest.next().length();
       oldest.remove();
     }

@@ -361,16 +361,16 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
   }
 
   /** Unfences this node, if its devices require that, after it has joined as this incarnation. */
-  public void joined(Incarnation life) {
-    if (!life.equals(unfencing)) {
-      unfencing = life;
-      Thread.ofVirtual().name("unfence").start(() -> unfence(life));
+  public void joined(Incarnation incarnation) {
+    if (!incarnation.equals(unfencing)) {
+      unfencing = incarnation;
+      Thread.ofVirtual().name("unfence").start(() -> unfence(incarnation));
     }
   }
 
-  private void unfence(Incarnation life) {
+  private void unfence(Incarnation incarnation) {
     try {
-      while (life.equals(unfencing) && !unfenced(life)) {
+      while (incarnation.equals(unfencing) && !unfenced(incarnation)) {
         Thread.sleep(UNFENCE_AGAIN);
       }
     } catch (InterruptedException e) {
@@ -378,7 +378,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
     }
   }
 
-  private boolean unfenced(Incarnation life) {
+  private boolean unfenced(Incarnation incarnation) {
     Devices present = devices;
     List<DeviceId> ids =
         present.definitions().map(d -> FenceTopology.unfencing(d, self)).orElse(List.of());
@@ -387,7 +387,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
       FenceResult result =
           device == null
               ? FenceResult.failed(Cause.BAD_CONFIGURATION, "the fence device cannot be used")
-              : device.on(new Target(self, life), Deadline.after(device.timeout()));
+              : device.on(new Target(self, incarnation), Deadline.after(device.timeout()));
       if (result.cause() != Cause.ON_CONFIRMED) {
         LOG.warn("no resource starts on this node until {} has unfenced the node: {}", id, result);
         return false;
@@ -397,7 +397,7 @@ public final class FenceAdapter implements FenceDevices, AutoCloseable {
       LOG.info("unfenced by {}", ids);
       loop.accept(
           new CoreEvent.AttributeSet(
-              UnfencedAttribute.ATTRIBUTE, Optional.of(UnfencedAttribute.write(life))));
+              UnfencedAttribute.ATTRIBUTE, Optional.of(UnfencedAttribute.write(incarnation))));
     }
     return true;
   }

@@ -38,7 +38,7 @@ public final class ServiceNotifier {
   private static final SystemCall CLOSE = SystemCall.of("close", INT);
 
   private final Optional<String> socket;
-  private final Optional<Duration> patience;
+  private final Optional<Duration> timeout;
   private final Consumer<String> trouble;
 
   /** Confined to the loop's thread. */
@@ -54,12 +54,12 @@ public final class ServiceNotifier {
     this.socket =
         Optional.ofNullable(environment.get("NOTIFY_SOCKET"))
             .filter(s -> !s.isEmpty() && s.length() <= LONGEST_PATH);
-    this.patience = patience(environment);
+    this.timeout = timeout(environment);
     this.trouble = trouble;
   }
 
   /** The watchdog timeout, if it applies to this process; see sd_watchdog_enabled(3). */
-  private static Optional<Duration> patience(Map<String, String> environment) {
+  private static Optional<Duration> timeout(Map<String, String> environment) {
     String own = Long.toString(ProcessHandle.current().pid());
     return environment.getOrDefault("WATCHDOG_PID", own).equals(own)
         ? Optional.ofNullable(environment.get("WATCHDOG_USEC"))
@@ -78,10 +78,10 @@ public final class ServiceNotifier {
 
   /** Sends a keepalive if the systemd watchdog is enabled and one is due. */
   public void loopIsAlive(MonoTime now) {
-    if (patience.isPresent() && nextSign.filter(now::before).isEmpty()) {
-      nextSign = Optional.of(now.plus(patience.get().dividedBy(SIGNS)));
+    if (timeout.isPresent() && nextSign.filter(now::before).isEmpty()) {
+      nextSign = Optional.of(now.plus(timeout.get().dividedBy(SIGNS)));
       // The timeout is repeated in each message, because a message can be lost.
-      long micros = TimeUnit.MICROSECONDS.convert(Durations.max(patience.get(), minimumTimeout));
+      long micros = TimeUnit.MICROSECONDS.convert(Durations.max(timeout.get(), minimumTimeout));
       send(
           "WATCHDOG_USEC=" + micros + "\nWATCHDOG=1",
           "the systemd watchdog is not being notified: ");

@@ -55,7 +55,7 @@ public final class Loop {
   private static final Duration LONGEST_CALM = Duration.ofMillis(500);
 
   /** The maximum number of deferred heartbeats. Further ones use the normal, bounded queue. */
-  private static final int MOST_UNHURRIED = 1_000;
+  private static final int MAX_DEFERRED_HEARTBEATS = 1_000;
 
   private final Consumer<CoreEffect> edges;
   private final LongSupplier nanos;
@@ -111,7 +111,7 @@ public final class Loop {
     boolean repeated =
         event instanceof CoreEvent.ForAgreement(AgreementEvent.PeerSaid _)
             || event instanceof CoreEvent.ControllerSaid;
-    if (calm && event.isBeat() && waitingBeats.incrementAndGet() < MOST_UNHURRIED) {
+    if (calm && event.isBeat() && waitingBeats.incrementAndGet() < MAX_DEFERRED_HEARTBEATS) {
       unhurried.add(new Arrival(event, now()));
       if (!calm) {
         queue.add(Optional.empty());

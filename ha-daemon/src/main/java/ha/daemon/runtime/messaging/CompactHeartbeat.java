@@ -39,9 +39,9 @@ public final class CompactHeartbeat {
     return payload.length > 0 && payload[0] == MARK;
   }
 
-  public static byte[] write(Incarnation life, PeerMessage.Beat beat) {
+  public static byte[] write(Incarnation incarnation, PeerMessage.Beat beat) {
     Writer out = new Writer();
-    out.number(MARK).number(life.number()).number(beat.seq()).number(beat.term().number());
+    out.number(MARK).number(incarnation.number()).number(beat.seq()).number(beat.term().number());
     out.flag(beat.leader().isPresent());
     beat.leader().ifPresent(leader -> out.text(leader.value()));
     out.number(beat.leaderIncarnation().number()).text(beat.role().name());

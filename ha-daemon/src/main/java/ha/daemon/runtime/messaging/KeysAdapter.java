@@ -49,14 +49,14 @@ public final class KeysAdapter implements NodeKeys.Heard {
   }
 
   /** Schedules a resend, because the peer may have missed an update. */
-  void heardAnew(NodeName peer) {
+  void onLinkUp(NodeName peer) {
     told.remove(peer);
   }
 
   /** Detects a restart that was too quick for the link to go down. */
   void heard(NodeName peer, Incarnation process) {
     if (!process.equals(processes.put(peer, process))) {
-      heardAnew(peer);
+      onLinkUp(peer);
     }
   }
 

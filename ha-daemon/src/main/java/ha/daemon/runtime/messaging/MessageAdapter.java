@@ -52,7 +52,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
   private static final int HARMFUL_LOSS = 10;
 
   /** The backlog limit per node in bytes. A message counts in full until it is completely sent. */
-  private static final long MUCH_UNDER_WAY = 256L << 10;
+  private static final long MAX_BACKLOG_BYTES = 256L << 10;
 
   private static final Duration PROMISE_AGAIN = Duration.ofMillis(500);
 
@@ -149,7 +149,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
     long now = System.nanoTime();
     boolean lately =
         promise.term().equals(promised) && now - promisedNanos < PROMISE_AGAIN.toNanos();
-    if (lately || links.backlog(to) >= MUCH_UNDER_WAY) {
+    if (lately || links.backlog(to) >= MAX_BACKLOG_BYTES) {
       return false;
     }
     promised = promise.term();
@@ -335,7 +335,7 @@ public final class MessageAdapter implements LinksListener, AutoCloseable {
       }
       case PeerHint.LinkUp h -> {
         LOG.info("link {} to {} is up", h.link(), h.peer());
-        keys.heardAnew(h.peer());
+        keys.onLinkUp(h.peer());
         look();
       }
       case PeerHint.DuplicateName h -> {

@@ -23,7 +23,7 @@ final class MetricPage {
   private static final Duration FRESH = Duration.ofSeconds(1);
 
   /** Well below the 10 s that Prometheus waits. */
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final Function<ApiCall, CompletableFuture<ApiReply>> loop;
   private final String author;
@@ -76,7 +76,7 @@ final class MetricPage {
     CompletableFuture<ApiReply> answer = loop.apply(ApiCall.to(endpoint, "", author));
     return answer
         .copy()
-        .orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+        .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .handleAsync(
             (reply, failure) -> {
               if (failure != null) {

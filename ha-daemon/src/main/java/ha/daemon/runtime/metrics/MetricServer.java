@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class MetricServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MetricServer.class);
   private static final int THREADS = 4;
-  private static final int MOST_CONNECTIONS = 32;
+  private static final int MAX_CONNECTIONS = 32;
 
   /** The idle timeout of a connection. */
   private static final Duration SILENCE = Duration.ofSeconds(20);
@@ -69,7 +69,7 @@ public final class MetricServer implements AutoCloseable {
     connector.setPort(address.getPort());
     connector.setIdleTimeout(SILENCE.toMillis());
     server.addConnector(connector);
-    server.addBean(new NetworkConnectionLimit(MOST_CONNECTIONS, connector));
+    server.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, connector));
     server.setHandler(new MetricHandler(new MetricPage(loop, node, threads, System::nanoTime)));
     return new MetricServer(server, connector);
   }

@@ -55,7 +55,7 @@ final class RemovalPreviewTest extends HandlerScene {
     String yaml = YAML + DISK + VM;
     commit(new LedgerEntry.DefinitionsApplied(AT, yaml, "root", ""));
     commit(new LedgerEntry.NodeLeft(AT, CAROL, new Incarnation(1)));
-    inForce = read(yaml);
+    activeConfig = read(yaml);
     onAlice =
         List.of(
             started(),

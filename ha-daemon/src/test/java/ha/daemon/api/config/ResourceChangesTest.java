@@ -45,7 +45,7 @@ final class ResourceChangesTest extends HandlerScene {
 
   private void apply(String resource) throws Refusal {
     ((CallResult.ToCommit) request(resource)).entries().forEach(this::commit);
-    inForce = read(record.revision().orElseThrow().yaml());
+    activeConfig = read(record.revision().orElseThrow().yaml());
   }
 
   private void bobLeavesAndKeepsWeb() {
@@ -90,7 +90,7 @@ final class ResourceChangesTest extends HandlerScene {
     Order cleanup = new Order.CleanupOrder(Optional.of(WEB), Optional.empty(), "");
 
     assertThat(
-            new OperatorRequestHandler(leading(), inForce.orElseThrow(), "root")
+            new OperatorRequestHandler(leading(), activeConfig.orElseThrow(), "root")
                 .take(cleanup)
                 .entries())
         .singleElement()
@@ -106,7 +106,7 @@ final class ResourceChangesTest extends HandlerScene {
 
     apply("site: {group: {web: {agent: dummy}}}");
 
-    assertThat(leading().planInputs(inForce.orElseThrow()).decide(Scheduler::decide).decisions())
+    assertThat(leading().planInputs(activeConfig.orElseThrow()).decide(Scheduler::decide).decisions())
         .extracting(Decision::kind)
         .containsOnly(Decision.Kind.REMAIN_STOPPED);
   }
@@ -118,7 +118,7 @@ final class ResourceChangesTest extends HandlerScene {
             AT, new OperatorOverride.NodeMaintenance(ALICE, Optional.empty()), "root", ""));
     Definitions next = read(YAML.replace("web:", "www:")).orElseThrow();
 
-    assertThat(new ResourceChanges(leading(), inForce.orElseThrow(), next).warnings(next))
+    assertThat(new ResourceChanges(leading(), activeConfig.orElseThrow(), next).warnings(next))
         .singleElement()
         .asString()
         .contains("www", "web is stopped on alice");

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** Disconnected lock managers ask whether they may release each other's locks. */
 final class LocksHandlerTest extends FencePeerScene {
-  private static final Incarnation LIFE = new Incarnation(1);
+  private static final Incarnation INCARNATION = new Incarnation(1);
 
   private Instant now = AT.plusSeconds(60);
 
@@ -73,10 +73,10 @@ final class LocksHandlerTest extends FencePeerScene {
   void lostNodeHoldsItsLocksUntilItIsOff() {
     reports(ALICE, started("locks:0"));
     assertThat(word(ALICE, BOB)).as("never seen").isEqualTo(Word.WAIT);
-    commit(new LedgerEntry.NodeLost(AT, BOB, LIFE, "not heard"));
+    commit(new LedgerEntry.NodeLost(AT, BOB, INCARNATION, "not heard"));
     assertThat(word(ALICE, BOB)).isEqualTo(Word.WAIT);
 
-    commit(new LedgerEntry.FenceConfirmed(AT, BOB, LIFE, "pdu", "alice", "read off"));
+    commit(new LedgerEntry.FenceConfirmed(AT, BOB, INCARNATION, "pdu", "alice", "read off"));
     assertThat(word(ALICE, BOB)).isEqualTo(Word.OFF);
 
     commit(new LedgerEntry.NodeLost(AT, BOB, new Incarnation(2), "not heard"));
@@ -86,11 +86,11 @@ final class LocksHandlerTest extends FencePeerScene {
   @Test
   void nodeThatLeftHoldsNoneUnlessItLeftThingsRunning() {
     reports(ALICE, started("locks:0"));
-    commit(new LedgerEntry.NodeLeft(AT, BOB, LIFE));
+    commit(new LedgerEntry.NodeLeft(AT, BOB, INCARNATION));
     assertThat(word(ALICE, BOB)).isEqualTo(Word.OFF);
 
     TreeSet<ResourceId> kept = new TreeSet<>(Set.of(new ResourceId("locks")));
-    commit(new LedgerEntry.NodeKeeps(AT, BOB, LIFE, kept));
+    commit(new LedgerEntry.NodeKeeps(AT, BOB, INCARNATION, kept));
     assertThat(word(ALICE, BOB)).isEqualTo(Word.WAIT);
   }
 

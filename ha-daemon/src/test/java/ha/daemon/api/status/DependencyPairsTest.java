@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class DependencyPairsTest extends HandlerScene {
   private List<String> sentences(String constraints) {
-    inForce =
+    activeConfig =
         read(
             """
             cluster: {name: test, fencing: false}
@@ -50,10 +50,10 @@ final class DependencyPairsTest extends HandlerScene {
 
   @Test
   void theMembersOfAGroupDependOnEachOther() {
-    inForce =
+    activeConfig =
         read(
             YAML.replace("{agent: dummy}", "{group: {ip: {agent: dummy}, nginx: {agent: dummy}}}"));
-    assertThat(DependencyPairs.of(inForce).dependencies())
+    assertThat(DependencyPairs.of(activeConfig).dependencies())
         .extracting(Dependency::text)
         .containsExactly("nginx starts after ip starts", "nginx runs where ip runs");
   }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /** The identity, latency and password of fence devices in the status. */
 final class IdentityViewTest extends HandlerScene {
-  private static final Incarnation LIFE = new Incarnation(1);
+  private static final Incarnation INCARNATION = new Incarnation(1);
   private static final String TWO =
       """
       cluster: {name: test, fence-delay: 5s}
@@ -45,11 +45,11 @@ final class IdentityViewTest extends HandlerScene {
 
   @BeforeEach
   void twoNodes() {
-    inForce = read(TWO);
+    activeConfig = read(TWO);
   }
 
   private PowerLevel level() {
-    return PowerLevel.of(inForce.orElseThrow(), BOB).getFirst();
+    return PowerLevel.of(activeConfig.orElseThrow(), BOB).getFirst();
   }
 
   private void set(NodeName node, String name, String value) {
@@ -61,7 +61,7 @@ final class IdentityViewTest extends HandlerScene {
   }
 
   private Proof proof() {
-    return new FenceView(leading(), inForce.orElseThrow()).devices(BOB).getFirst().proof();
+    return new FenceView(leading(), activeConfig.orElseThrow()).devices(BOB).getFirst().proof();
   }
 
   @Test
@@ -76,9 +76,9 @@ final class IdentityViewTest extends HandlerScene {
   void theProofEndsWithAnotherAddressButNotWithAnotherNameOrAccount() {
     share(LevelEvidence.NEW.tested());
 
-    inForce = read(TWO.replace("bob-bmc", "ilo").replace("user: ha", "user: root, timeout: 9s"));
+    activeConfig = read(TWO.replace("bob-bmc", "ilo").replace("user: ha", "user: root, timeout: 9s"));
     assertThat(proof()).isEqualTo(Proof.REAL_FENCE);
-    inForce = read(TWO.replace("127.0.0.12", "127.0.0.13"));
+    activeConfig = read(TWO.replace("127.0.0.12", "127.0.0.13"));
     assertThat(proof()).isEqualTo(Proof.UNPROVEN);
   }
 
@@ -95,7 +95,7 @@ final class IdentityViewTest extends HandlerScene {
           assertThat(problem.remedy()).startsWith("set 'fence-delay' to at least 7s");
         });
 
-    inForce =
+    activeConfig =
         read(TWO.replace("nodes:\n", "nodes:\n  carol: {links: [127.0.0.3], kind: witness}\n"));
     assertThat(new StatusBuilder(leading()).problems())
         .noneMatch(problem -> problem.text().contains("fence-delay"));
@@ -107,14 +107,14 @@ final class IdentityViewTest extends HandlerScene {
         TWO.replaceFirst("bob-bmc: .*", "bob-bmc: {agent: fence_redfish, ip: 127.0.0.12}");
     assertThat(new YamlReader().read("test", yaml).findings().toString())
         .contains("warning", "'bob-bmc' has no 'systems-uri");
-    inForce = read(yaml);
+    activeConfig = read(yaml);
     assertThat(new StatusBuilder(leading()).problems())
         .singleElement()
         .matches(p -> p.text().contains("systems-uri"));
 
     share(LevelEvidence.NEW.tested());
     assertThat(new StatusBuilder(leading()).problems()).isEmpty();
-    inForce = read(yaml.replace("ip: ", "systems_uri: /redfish/v1/Systems/1, ip: "));
+    activeConfig = read(yaml.replace("ip: ", "systems_uri: /redfish/v1/Systems/1, ip: "));
     assertThat(new StatusBuilder(leading()).problems()).isEmpty();
   }
 
@@ -136,8 +136,8 @@ final class IdentityViewTest extends HandlerScene {
 
   @Test
   void aRejectedPasswordNamesTheCommandThatWorksInThisSituation() {
-    commit(new LedgerEntry.NodeLost(AT, BOB, LIFE, "no heartbeats"));
-    commit(new LedgerEntry.FenceOrdered(AT, BOB, LIFE, "bob is lost"));
+    commit(new LedgerEntry.NodeLost(AT, BOB, INCARNATION, "no heartbeats"));
+    commit(new LedgerEntry.FenceOrdered(AT, BOB, INCARNATION, "bob is lost"));
     members = Set.of(ALICE);
     FenceCheckResult check =
         new FenceCheckResult(ALICE, new DeviceId("bob-bmc"), BOB, false, AT, "BAD_PASSWORD (no)");
@@ -147,7 +147,7 @@ final class IdentityViewTest extends HandlerScene {
         .extracting(StatusProblem::remedy)
         .anyMatch(remedy -> remedy.contains("hactl fence password bob-bmc --without bob; or"));
     assertThat(
-            new FenceView(alone(), inForce.orElseThrow())
+            new FenceView(alone(), activeConfig.orElseThrow())
                 .passwordFix(BOB)
                 .map(fix -> fix.command()))
         .contains(List.of("hactl", "fence", "password", "bob-bmc"));
@@ -155,24 +155,24 @@ final class IdentityViewTest extends HandlerScene {
 
   @Test
   void aCanceledTestIsNoLongerShownAsAFenceInProgress() {
-    commit(new LedgerEntry.FenceOrdered(AT, BOB, LIFE, "somebody asked for it"));
-    commit(new LedgerEntry.FenceFailed(AT, BOB, LIFE, "bob-bmc", "refused"));
+    commit(new LedgerEntry.FenceOrdered(AT, BOB, INCARNATION, "somebody asked for it"));
+    commit(new LedgerEntry.FenceFailed(AT, BOB, INCARNATION, "bob-bmc", "refused"));
 
     assertThat(new StatusBuilder(leading()).build().node(BOB).orElseThrow().pending()).isEmpty();
     assertThat(new StatusBuilder(leading()).problems()).isEmpty();
   }
 
   private boolean isExplained(boolean alone) {
-    return new FatalPowerOff(ALICE, BOB, LIFE, AT, alone)
-        .isExplained(record, inForce.orElseThrow());
+    return new FatalPowerOff(ALICE, BOB, INCARNATION, AT, alone)
+        .isExplained(record, activeConfig.orElseThrow());
   }
 
   @Test
   void aLostFenceRaceExplainsAPowerLossButAManualConfirmationDoesNot() {
-    commit(new LedgerEntry.FenceConfirmed(AT, ALICE, LIFE, "", "root@bob", "I looked"));
+    commit(new LedgerEntry.FenceConfirmed(AT, ALICE, INCARNATION, "", "root@bob", "I looked"));
     assertThat(isExplained(true)).isFalse();
 
-    commit(new LedgerEntry.FenceConfirmed(AT, ALICE, LIFE, "alice-bmc", "", FenceFact.SWITCHED));
+    commit(new LedgerEntry.FenceConfirmed(AT, ALICE, INCARNATION, "alice-bmc", "", FenceFact.SWITCHED));
     assertThat(isExplained(true)).isTrue();
     assertThat(isExplained(false)).isFalse();
   }
@@ -187,7 +187,7 @@ final class IdentityViewTest extends HandlerScene {
   }
 
   private void bobEnded(Instant at) {
-    Note alone = new Note(1, AT, LIFE, "", Note.Kind.ALONE, "");
-    set(BOB, FormerEnd.ATTRIBUTE, new FormerEnd(LIFE, at, false, at, List.of(alone)).write());
+    Note alone = new Note(1, AT, INCARNATION, "", Note.Kind.ALONE, "");
+    set(BOB, FormerEnd.ATTRIBUTE, new FormerEnd(INCARNATION, at, false, at, List.of(alone)).write());
   }
 }

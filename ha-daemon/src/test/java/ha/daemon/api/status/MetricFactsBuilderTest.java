@@ -39,7 +39,7 @@ final class MetricFactsBuilderTest extends HandlerScene {
 
   @Test
   void tellsWhatIsDefined() {
-    inForce = read(DEFINED);
+    activeConfig = read(DEFINED);
 
     MetricFacts facts = facts(leading());
 
@@ -56,7 +56,7 @@ final class MetricFactsBuilderTest extends HandlerScene {
 
   @Test
   void countsTheVotesOfThoseWhoAgree() {
-    inForce = read(DEFINED);
+    activeConfig = read(DEFINED);
 
     assertThat(facts(leading()).votes()).containsOnlyKeys(ALICE, BOB).containsEntry(ALICE, 2);
     assertThat(facts(alone()).votes()).containsOnlyKeys(ALICE);
@@ -64,7 +64,7 @@ final class MetricFactsBuilderTest extends HandlerScene {
 
   @Test
   void attributesAreThoseOfDefinitionsAndAgentsOnly() {
-    inForce = read(DEFINED);
+    activeConfig = read(DEFINED);
     commit(new LedgerEntry.AttributeChanged(AT, ALICE, "ping", Optional.of("1000"), "agent"));
     commit(new LedgerEntry.AttributeChanged(AT, ALICE, "#watchdog", Optional.of("10"), "daemon"));
 

@@ -58,7 +58,7 @@ final class RedundancyWarningsTest extends HandlerScene {
 
   @Test
   void resourceWithoutAPromotedInstanceIsUnhealthy() {
-    inForce =
+    activeConfig =
         read(YAML + "  store: {agent: stateful, promotable: {promoted-max: 1}, interleave: true}");
     OperationRecord store = Ended.well("store", "stateful", "start", 2, OcfExitCode.OK);
     onAlice = List.of(started(), store);

@@ -77,7 +77,7 @@ class LinkDiagnosisTest extends HandlerScene {
       assertThat(error.kind()).isEqualTo(ApiError.Kind.REFUSED);
       assertThat(error.message()).endsWith(DEAF.formatted(order.node()));
     }
-    inForce = read(YAML.replace("127.0.0.3]", "127.0.0.3], votes: 0"));
+    activeConfig = read(YAML.replace("127.0.0.3]", "127.0.0.3], votes: 0"));
     Order leadAlone = new Order.LeadAloneOrder(List.of(BOB), "I think");
     assertThat(error(order(leadAlone, seen(alone()))).message()).endsWith(DEAF.formatted(BOB));
     Order confirm = new Order.FenceConfirmOrder(CAROL, "I think");

@@ -81,7 +81,7 @@ final class PreNotificationsTest {
             Optional.of(run.operationId()), Samples.result(action, exitCode, Samples.EPOCH)));
   }
 
-  private List<ControllerEffect> decidesAnew() {
+  private List<ControllerEffect> recomputesPlan() {
     int before = alice.decisions;
     List<ControllerEffect> effects =
         alice.commit(
@@ -101,8 +101,8 @@ final class PreNotificationsTest {
   @Test
   void notificationIsNotRepeatedWhileItsOperationWaits() {
     List<ControllerEffect> begun = begins();
-    assertThat(Stage.runs(decidesAnew())).isEmpty();
-    assertThat(Stage.runs(decidesAnew())).isEmpty();
+    assertThat(Stage.runs(recomputesPlan())).isEmpty();
+    assertThat(Stage.runs(recomputesPlan())).isEmpty();
 
     only(ends(only(begun, "stop", WEB), OcfExitCode.OK), "stop", DISK);
   }
@@ -111,7 +111,7 @@ final class PreNotificationsTest {
   void somethingElseIsTold() {
     begins();
     alice.plan = plan(notification("web stops later"));
-    only(decidesAnew(), "notify", DISK);
+    only(recomputesPlan(), "notify", DISK);
   }
 
   @Test
@@ -126,7 +126,7 @@ final class PreNotificationsTest {
     alice.plan = plan(TELLS);
     OperationRequest first = only(alice.lead(ALICE), "notify", DISK);
     alice.plan = plan(notification("web stops later"));
-    OperationRequest second = only(decidesAnew(), "notify", DISK);
+    OperationRequest second = only(recomputesPlan(), "notify", DISK);
     assertThat(second.action().environment()).containsEntry("text", "web stops later");
 
     assertThat(Stage.runs(ends(first, OcfExitCode.OK))).as("the second still runs").isEmpty();

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests how alice uses bob's BMC, which speaks IPMI on loopback. */
 class FenceAdapterTest {
   private static final NodeName BOB = new NodeName("bob");
-  private static final Incarnation LIFE = new Incarnation(7);
+  private static final Incarnation INCARNATION = new Incarnation(7);
   private static final Duration AMPLE = Duration.ofMinutes(1);
   private static final String YAML =
       """
@@ -56,7 +56,7 @@ class FenceAdapterTest {
   @BeforeEach
   void define(@TempDir Path directory) throws IOException {
     PrivateFiles.replace(directory.resolve("password"), "secret");
-    edge = new FenceAdapter(directory, new NodeName("alice"), LIFE, told::add);
+    edge = new FenceAdapter(directory, new NodeName("alice"), INCARNATION, told::add);
     edge.use(
         ConfigLoader.recorded(YAML.replace("PORT", Integer.toString(bmc.port()))).orElseThrow());
   }
@@ -71,9 +71,9 @@ class FenceAdapterTest {
     checkUntil("ON_CONFIRMED");
     power.powerOff();
 
-    edge.read(new AgreementEffect.ReadPower(BOB, LIFE, Duration.ZERO, AMPLE));
+    edge.read(new AgreementEffect.ReadPower(BOB, INCARNATION, Duration.ZERO, AMPLE));
 
-    CoreEvent off = new CoreEvent.ForAgreement(new AgreementEvent.PowerIsOff(BOB, LIFE));
+    CoreEvent off = new CoreEvent.ForAgreement(new AgreementEvent.PowerIsOff(BOB, INCARNATION));
     await().atMost(AMPLE).until(() -> told.contains(off));
   }
 
@@ -83,7 +83,7 @@ class FenceAdapterTest {
     edge.hearBy(_ -> true);
     checkUntil("bob is powered off, but bob is online");
 
-    edge.fence(CoreEffect.Fence.now(1, BOB, LIFE, FenceMode.REBOOT, "lost"));
+    edge.fence(CoreEffect.Fence.now(1, BOB, INCARNATION, FenceMode.REBOOT, "lost"));
 
     assertThat(told)
         .filteredOn(CoreEvent.FenceProgressed.class::isInstance)

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class CompactHeartbeatTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final NodeName BOB = new NodeName("bob");
-  private static final Incarnation LIFE = new Incarnation(1_767_225_600_000L);
+  private static final Incarnation INCARNATION = new Incarnation(1_767_225_600_000L);
 
   static final PeerMessage.Beat FULL =
       new PeerMessage.Beat(
@@ -71,8 +71,8 @@ class CompactHeartbeatTest {
   @Test
   void saysWhatItsJsonSays() {
     for (PeerMessage.Beat beat : new PeerMessage.Beat[] {FULL, BARE}) {
-      DaemonMessage said = new DaemonMessage.Peer(LIFE, beat);
-      assertThat(MessageAdapter.read(CompactHeartbeat.write(LIFE, beat)))
+      DaemonMessage said = new DaemonMessage.Peer(INCARNATION, beat);
+      assertThat(MessageAdapter.read(CompactHeartbeat.write(INCARNATION, beat)))
           .isEqualTo(said)
           .isEqualTo(MessageAdapter.read(Json.bytes(said)));
     }
@@ -80,7 +80,7 @@ class CompactHeartbeatTest {
 
   @Test
   void itsBytesStay() {
-    assertThat(HexFormat.of().formatHex(CompactHeartbeat.write(LIFE, FULL)))
+    assertThat(HexFormat.of().formatHex(CompactHeartbeat.write(INCARNATION, FULL)))
         .isEqualTo(
             "0180d0eab6b733ac02070105616c69636509074c454144494e4706e807e707fbffffff"
                 + "ffffffffff010101000180cee4cd028090bcfd020103626f620b0c0205616c69636503"
@@ -89,14 +89,14 @@ class CompactHeartbeatTest {
 
   @Test
   void whatALaterVersionAppendsIsOverlooked() {
-    byte[] bytes = CompactHeartbeat.write(LIFE, FULL);
+    byte[] bytes = CompactHeartbeat.write(INCARNATION, FULL);
     assertThat(CompactHeartbeat.read(Arrays.copyOf(bytes, bytes.length + 9)).message())
         .isEqualTo(FULL);
   }
 
   @Test
   void noPartOfItIsTakenForABeat() {
-    byte[] bytes = CompactHeartbeat.write(LIFE, FULL);
+    byte[] bytes = CompactHeartbeat.write(INCARNATION, FULL);
     for (int length = 1; length < bytes.length; length++) {
       byte[] part = Arrays.copyOf(bytes, length);
       assertThatIllegalArgumentException().isThrownBy(() -> CompactHeartbeat.read(part));

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 
 final class MetricServerTest {
   private static final NodeName ALICE = new NodeName("alice");
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final ApiReply FACTS =
       ApiReply.ok(
           new MetricFacts(
@@ -95,14 +95,14 @@ final class MetricServerTest {
     HttpRequest request =
         HttpRequest.newBuilder(page.resolve("/metrics"))
             .method(method, HttpRequest.BodyPublishers.noBody())
-            .timeout(PATIENCE)
+            .timeout(TIMEOUT)
             .build();
     return client.sendAsync(request, BodyHandlers.ofString());
   }
 
   private void awaitOpen() {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptions()
         .until(() -> {
           try (Socket socket = new Socket(address.getAddress(), address.getPort())) {
@@ -142,7 +142,7 @@ final class MetricServerTest {
       awaitOpen();
       List<CompletableFuture<HttpResponse<String>>> pages =
           Stream.generate(() -> ask(client, "GET")).limit(20).toList();
-      await().atMost(PATIENCE).until(() -> calls.get() == 2);
+      await().atMost(TIMEOUT).until(() -> calls.get() == 2);
 
       facts.complete(FACTS);
 
@@ -180,7 +180,7 @@ final class MetricServerTest {
       other.close();
 
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .ignoreExceptions()
           .until(() -> ask(client, "GET").get().statusCode() == 200);
     } finally {

@@ -43,7 +43,7 @@ record NodeChecks(
             .findFirst()
             .orElse(members.getFirst());
     for (NodeDefinition node : members) {
-      boolean tooMany = node.links().size() > NodeReader.MOST_LINKS;
+      boolean tooMany = node.links().size() > NodeReader.MAX_LINKS;
       // A witness cannot be connected to the direct cable between two servers.
       boolean fewerAllowed =
           node.kind() == NodeDefinition.Kind.WITNESS && node.links().size() < model.links().size();

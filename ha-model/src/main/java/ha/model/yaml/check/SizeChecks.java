@@ -17,8 +17,8 @@ final class SizeChecks {
   /** Leaves room for the suffixes of each replica's container, address and node. */
   static final int LONGEST_BUNDLE_NAME = 220;
 
-  static final int MOST_RESOURCES = 10_000;
-  static final int MOST_NODES = 64;
+  static final int MAX_RESOURCES = 10_000;
+  static final int MAX_NODES = 64;
 
   private SizeChecks() {}
 
@@ -28,24 +28,24 @@ final class SizeChecks {
     definitions.resources().values().stream()
         .filter(Bundle.class::isInstance)
         .forEach(bundle -> name(bundle, LONGEST_BUNDLE_NAME, findings));
-    if (primitives.size() > MOST_RESOURCES) {
+    if (primitives.size() > MAX_RESOURCES) {
       findings.error(
           FindingCode.CONFIG_TOO_LARGE,
-          primitives.get(MOST_RESOURCES).position(),
+          primitives.get(MAX_RESOURCES).position(),
           "there are " + primitives.size() + " resources",
-          "at most " + MOST_RESOURCES,
+          "at most " + MAX_RESOURCES,
           "divide them among several clusters");
     }
     InstanceChecks.run(definitions, findings);
     PatternChecks.run(definitions, findings);
     List<NodeDefinition> nodes =
         definitions.nodes().values().stream().filter(NodeDefinition::hasLinks).toList();
-    if (nodes.size() > MOST_NODES) {
+    if (nodes.size() > MAX_NODES) {
       findings.error(
           FindingCode.CONFIG_TOO_LARGE,
-          nodes.get(MOST_NODES).position(),
+          nodes.get(MAX_NODES).position(),
           "there are " + nodes.size() + " nodes with links",
-          "at most " + MOST_NODES,
+          "at most " + MAX_NODES,
           "divide them among several clusters");
     }
   }

@@ -160,7 +160,7 @@ record AgentReader(ReadContext context) {
     String all =
         names.isEmpty()
             ? "no parameters"
-            : names.size() > Fields.MOST_LISTED
+            : names.size() > Fields.MAX_LISTED
                 ? "one of its " + names.size() + " parameters (see hactl agents show " + agent + ")"
                 : "one of " + String.join(", ", names);
     context.findings.add(

@@ -26,7 +26,7 @@ public final class ClusterReader {
   private static final String NAMELESS = "cluster";
 
   private static final int LONGEST_NAME = 63;
-  private static final int LEAST_BEATS = 5;
+  private static final int MIN_HEARTBEATS = 5;
 
   private static final List<String> OPTIONS_OF_FORMAT_5 =
       List.of(
@@ -115,7 +115,7 @@ public final class ClusterReader {
       return; // An invalid value was already reported, and the others cannot be compared.
     }
     String detection = Durations.text(settings.detection());
-    Duration least = settings.heartbeat().multipliedBy(LEAST_BEATS);
+    Duration least = settings.heartbeat().multipliedBy(MIN_HEARTBEATS);
     if (settings.detection().compareTo(least) < 0) {
       error(
           fields,
@@ -172,7 +172,7 @@ public final class ClusterReader {
   private static void bounds(ClusterSettings settings, Fields fields) {
     DetectionBounds bounds = settings.range();
     Duration detection = settings.detection();
-    Duration beats = settings.heartbeat().multipliedBy(LEAST_BEATS);
+    Duration beats = settings.heartbeat().multipliedBy(MIN_HEARTBEATS);
     if (bounds.least().compareTo(bounds.most()) > 0 && fields.has("detection-min")) {
       notWithin(
           fields,

@@ -30,7 +30,7 @@ record DeviceReader(ReadContext context) {
   private static final Set<String> SECRETS =
       Set.of("password", "passwd", "passphrase", "secret", "privpass", "login_passwd");
 
-  private static final int MOST_LEVELS = 9;
+  private static final int MAX_LEVELS = 9;
   private static final Keys DEVICE = DefinitionKeys.of("fence device");
   private static final Keys LEVEL = DefinitionKeys.of("fencing level");
   private static final Pattern AGENT = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]*");
@@ -123,13 +123,13 @@ record DeviceReader(ReadContext context) {
 
   /** Reads a node's {@code fence}: a device, or a list with one element per level. */
   List<FencingLevel> levels(NodeName node, Yaml value) {
-    if (value.items().size() > MOST_LEVELS) {
-      context.wrong(value, "fence", "at most " + MOST_LEVELS + " levels", "remove some levels");
+    if (value.items().size() > MAX_LEVELS) {
+      context.wrong(value, "fence", "at most " + MAX_LEVELS + " levels", "remove some levels");
     }
     List<FencingLevel> levels = new ArrayList<>();
     for (Yaml item : value.items()) {
       List<DeviceId> names = context.each(item, this::name);
-      if (!names.isEmpty() && levels.size() < MOST_LEVELS) {
+      if (!names.isEmpty() && levels.size() < MAX_LEVELS) {
         levels.add(
             new FencingLevel(new Target.Node(node), levels.size() + 1, names, item.position()));
       }

@@ -21,7 +21,7 @@ public final class Fields {
       Map.of("ram", "memory", "mem", "memory", "vcpu", "cpus", "cores", "cpus", "cdrom", "iso");
 
   /** The most valid keys that an error message lists. */
-  static final int MOST_LISTED = 14;
+  static final int MAX_LISTED = 14;
 
   /**
    * The owner of top-level keys. Errors list them all, as it may not be a cluster configuration.
@@ -201,7 +201,7 @@ public final class Fields {
           FindingCode.CONFIG_UNKNOWN_KEY,
           entry.position(),
           "unknown key '" + entry.key() + "' in " + owner,
-          keys.names().size() <= MOST_LISTED || owner.equals(WHOLE_FILE)
+          keys.names().size() <= MAX_LISTED || owner.equals(WHOLE_FILE)
               ? "one of " + String.join(", ", keys.names())
               : "a key that is listed in docs/reference/configuration.md",
           fix(entry));

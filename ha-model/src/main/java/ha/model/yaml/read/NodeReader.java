@@ -19,7 +19,7 @@ import java.util.TreeMap;
 
 /** Reads {@code nodes:}. */
 public final class NodeReader {
-  public static final int MOST_LINKS = 8;
+  public static final int MAX_LINKS = 8;
 
   private static final int LONGEST_NAME = 63;
   private static final Keys KEYS = DefinitionKeys.of("node");
@@ -108,12 +108,12 @@ public final class NodeReader {
       return List.of();
     }
     List<Yaml> items = list.get().items();
-    if (items.size() > MOST_LINKS || (items.isEmpty() && kind != NodeDefinition.Kind.REMOTE)) {
+    if (items.size() > MAX_LINKS || (items.isEmpty() && kind != NodeDefinition.Kind.REMOTE)) {
       context.findings.error(
           FindingCode.CONFIG_LINKS_MISMATCH,
           list.get().position(),
           fields.owner() + " has " + items.size() + " links",
-          "1 to " + MOST_LINKS + " addresses",
+          "1 to " + MAX_LINKS + " addresses",
           items.isEmpty() ? "add the node's address on each link" : "remove some links");
     }
     List<String> links = new ArrayList<>();

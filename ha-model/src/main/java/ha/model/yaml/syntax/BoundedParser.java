@@ -12,10 +12,10 @@ final class BoundedParser extends ParserImpl {
   private static final int DEEPEST = 40;
 
   /** Counted after aliases are resolved. Reading this many values takes 100 MiB. */
-  static final long MOST_VALUES = 250_000;
+  static final long MAX_VALUES = 250_000;
 
   /** A scalar is one event. A list or mapping also has an end event. */
-  private static final long MOST_EVENTS = 2 * MOST_VALUES;
+  private static final long MAX_EVENTS = 2 * MAX_VALUES;
 
   private int depth;
   private int documents;
@@ -34,11 +34,11 @@ final class BoundedParser extends ParserImpl {
       case MappingEnd, SequenceEnd -> depth--;
       case Alias, Scalar, Comment, DocumentEnd, StreamStart, StreamEnd -> {}
     }
-    if (++events > MOST_EVENTS) {
+    if (++events > MAX_EVENTS) {
       throw new OutOfBounds(
           FindingCode.CONFIG_TOO_LARGE,
           event,
-          "the file has more than " + MOST_VALUES + " values",
+          "the file has more than " + MAX_VALUES + " values",
           "",
           "use templates and defaults, or divide the resources among several clusters");
     }

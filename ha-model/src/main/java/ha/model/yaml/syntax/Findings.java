@@ -14,7 +14,7 @@ import java.util.TreeSet;
 /** Collects findings and drops duplicates. */
 public final class Findings {
   /** The maximum number of findings shown. */
-  public static final int MOST = 200;
+  public static final int MAX_SHOWN = 200;
 
   private static final int LONGEST = 400;
 
@@ -61,7 +61,7 @@ public final class Findings {
 
   /** Notes something that is valid, but that a daemon of format 4 or older cannot read. */
   public void needsUpgrade(SourcePosition position, String feature, String workaround) {
-    if (beforeUpgrade.size() < MOST) {
+    if (beforeUpgrade.size() < MAX_SHOWN) {
       beforeUpgrade.add(
           new Finding(
               FindingCode.CONFIG_NEEDS_UPGRADE,
@@ -96,14 +96,14 @@ public final class Findings {
 
   /** True if there are more findings than will be shown. */
   public boolean isFull() {
-    return all.size() > MOST;
+    return all.size() > MAX_SHOWN;
   }
 
   public boolean hasErrors() {
     return all.stream().anyMatch(finding -> finding.severity() == Severity.ERROR);
   }
 
-  /** Sorted by position. Findings beyond {@value #MOST} are only counted. */
+  /** Sorted by position. Findings beyond {@value #MAX_SHOWN} are only counted. */
   public List<Finding> sorted() {
     List<Finding> result = new ArrayList<>(all);
     for (Map.Entry<SourcePosition, ConfusableCharacter> suspect : suspects.entrySet()) {
@@ -112,10 +112,10 @@ public final class Findings {
       }
     }
     Collections.sort(result);
-    if (result.size() > MOST) {
-      int more = result.size() - MOST;
-      SourcePosition where = result.get(MOST).position();
-      result = new ArrayList<>(result.subList(0, MOST));
+    if (result.size() > MAX_SHOWN) {
+      int more = result.size() - MAX_SHOWN;
+      SourcePosition where = result.get(MAX_SHOWN).position();
+      result = new ArrayList<>(result.subList(0, MAX_SHOWN));
       result.add(
           new Finding(
               FindingCode.CONFIG_TOO_MANY_FINDINGS,

@@ -89,7 +89,7 @@ public final class YamlParser {
       findings.error(
           FindingCode.CONFIG_TOO_LARGE,
           root.position(),
-          "with aliases expanded, the file has more than " + BoundedParser.MOST_VALUES + " values",
+          "with aliases expanded, the file has more than " + BoundedParser.MAX_VALUES + " values",
           "",
           "use fewer aliases, or use templates instead");
       return Optional.empty();
@@ -104,13 +104,13 @@ public final class YamlParser {
   /** An aliased value counts once per use. */
   private static boolean isTooLarge(Yaml root) {
     List<Yaml> all = new ArrayList<>(List.of(root));
-    for (int i = 0; i < all.size() && all.size() <= BoundedParser.MOST_VALUES; i++) {
+    for (int i = 0; i < all.size() && all.size() <= BoundedParser.MAX_VALUES; i++) {
       all.get(i).entries().forEach(entry -> all.add(entry.value()));
       if (all.get(i) instanceof Yaml.Sequence list) {
         all.addAll(list.items());
       }
     }
-    return all.size() > BoundedParser.MOST_VALUES;
+    return all.size() > BoundedParser.MAX_VALUES;
   }
 
   private void empty(SourcePosition position) {

@@ -43,7 +43,7 @@ final class SizeChecksTest {
   @Test
   void tooManyResourcesAreRefused() {
     StringBuilder resources = new StringBuilder();
-    for (int i = 0; i <= SizeChecks.MOST_RESOURCES; i++) {
+    for (int i = 0; i <= SizeChecks.MAX_RESOURCES; i++) {
       resources.append("  r").append(i).append(": {agent: dummy}\n");
     }
     ReadResult read = read(new YamlReader(), resources.toString());
