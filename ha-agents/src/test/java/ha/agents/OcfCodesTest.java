@@ -36,7 +36,7 @@ class OcfCodesTest {
   }
 
   @Test
-  void whatIsNotKnownIsNotDone() {
+  void unknownAndTimedOutResultsKeepTheirStatus() {
     assertThat(OcfCodes.status(new AgentResult.Unknown("?"))).isEqualTo(Status.UNKNOWN);
     assertThat(OcfCodes.status(new AgentResult.TimedOut("!"))).isEqualTo(Status.TIMED_OUT);
     assertThat(OcfCodes.exitCode(new AgentResult.Unknown("?")))

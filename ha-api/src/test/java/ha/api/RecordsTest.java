@@ -71,7 +71,7 @@ class RecordsTest {
   }
 
   @Test
-  void whatIsMissingIsNamed() {
+  void errorNamesTheMissingField() {
     assertThatIllegalArgumentException()
         .isThrownBy(() ->
             ApiJson.read(

@@ -113,7 +113,7 @@ class AgentsTest extends CommandTest {
   }
 
   @Test
-  void whatTheClusterManagesIsLeftToIt() throws IOException {
+  void refusesToRunTheAgentOfAManagedResource() throws IOException {
     String yaml = Files.readString(definitions()).replace("  job:", "  web:");
     daemon().on(Endpoints.CONFIG, query -> new Revision(1, Instant.EPOCH, yaml, "root", ""));
     Run refused = run().hactl("agent", "run", "web", "stop", "--yes");

@@ -45,7 +45,7 @@ class AnswersTest extends CommandTest {
   private static final ResourceId WEB = new ResourceId("web");
 
   @Test
-  void patienceThatIsNoDuration() {
+  void rejectsAnInvalidAnswerTimeout() {
     Run run = run().env("HACTL_ANSWER", "soon").hactl("history");
 
     assertThat(run.code()).isEqualTo(ExitCode.USAGE);
@@ -299,7 +299,7 @@ class AnswersTest extends CommandTest {
   }
 
   @Test
-  void configHistoryMarksTheOneInForce() {
+  void configHistoryMarksTheActiveRevision() {
     daemon()
         .on(
             Endpoints.CONFIG_REVISIONS,

@@ -114,7 +114,7 @@ class BackupTest extends CommandTest {
   }
 
   @Test
-  void whatWasLostIsBackWithTheNewestDefinitions() throws IOException {
+  void restoresLostFilesWithTheLatestConfiguration() throws IOException {
     Run written = backup();
     assertThat(written.code()).as(written.err()).isEqualTo(ExitCode.OK);
     assertThat(written.out()).contains("contains the cluster key and passwords");
@@ -226,7 +226,7 @@ class BackupTest extends CommandTest {
   }
 
   @Test
-  void whereARecordIsNothingIsRestored() throws IOException {
+  void refusesToRestoreOverExistingClusterState() throws IOException {
     assertThat(backup().code()).isEqualTo(ExitCode.OK);
     Path ledger = Files.createDirectories(root.resolve("state/ledger"));
     Files.writeString(ledger.resolve("meta"), "{}");

@@ -167,7 +167,7 @@ class CheckTest {
   }
 
   @Test
-  void whatIsNotTextIsRefused() throws IOException {
+  void rejectsInvalidUtf8() throws IOException {
     Path file = directory.resolve("ha.yaml");
     Files.write(file, "cluster:\n  name: b\u00fcro\n".getBytes(StandardCharsets.ISO_8859_1));
 

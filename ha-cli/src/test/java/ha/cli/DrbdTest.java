@@ -329,7 +329,7 @@ class DrbdTest extends CommandTest {
   /** A failure of {@code drbdadm connect} is ignored only if the peer has already reconnected. */
   @ParameterizedTest
   @CsvSource({"Connected,0", "StandAlone,5", "'',5"})
-  void whatDoesNotConnectAgainIsNotResolved(String state, int code) throws Exception {
+  void resolveFailsIfTheReplicaDoesNotReconnect(String state, int code) throws Exception {
     split();
     daemon().on(Endpoints.HERE, all -> new Here(BOB));
     Run run =

@@ -176,7 +176,7 @@ class ExplainTest {
 
   /** The name can also be lost because {@code --cib} treats all later arguments as files. */
   @Test
-  void whatToExplainMustBeNamed() {
+  void requiresAResourceOrNode() {
     Run run = run(directory, "explain --cib cib.xml web");
 
     assertThat(run.err()).contains("RESOURCE|NODE").doesNotContain("bug in hactl");

@@ -59,7 +59,7 @@ class FenceDiskTest extends CommandTest {
   }
 
   @Test
-  void whatIsNoFenceDiskIsSaidToBeNone() throws IOException {
+  void reportsAnUninitializedDisk() throws IOException {
     Run run = run().hactl("fence", "disk", "list", disk());
 
     assertThat(run.code()).isEqualTo(ExitCode.FAILED);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class QuickAnswersTest {
   private static final String AWKWARD = "\"\\/\n\t\0 ä€😀";
 
-  private static <T> void isReadAlike(byte[] json, Class<T> type) {
+  private static <T> void matchesJackson(byte[] json, Class<T> type) {
     assertThat(QuickJson.read(json, type)).contains(ApiJson.read(json, type));
   }
 
@@ -48,7 +48,7 @@ class QuickAnswersTest {
             Samples.waitingForPeer(),
             Samples.blocked(),
             Samples.maintenance())) {
-      isReadAlike(Json.bytes(status), ClusterStatus.class);
+      matchesJackson(Json.bytes(status), ClusterStatus.class);
     }
   }
 
@@ -62,7 +62,7 @@ class QuickAnswersTest {
             "preview", PlanSummary.class,
             "progress", ProgressPage.class);
     for (Map.Entry<String, Class<?>> answer : types.entrySet()) {
-      isReadAlike(recorded(answer.getKey()), answer.getValue());
+      matchesJackson(recorded(answer.getKey()), answer.getValue());
     }
   }
 
@@ -79,18 +79,18 @@ class QuickAnswersTest {
 
       assertThat(ApiJson.read(QuickJson.bytes(request).orElseThrow(), OrderRequest.class))
           .isEqualTo(request);
-      isReadAlike(Json.bytes(request), OrderRequest.class);
+      matchesJackson(Json.bytes(request), OrderRequest.class);
     }
   }
 
   @Test
-  void whatIsDamagedIsReadAlikeOrLeftToJackson() throws IOException {
+  void damagedJsonMatchesJacksonOrFallsBackToIt() throws IOException {
     String whole = Json.text(Json.read(recorded("history"), HistoryPage.class));
     for (int at = 0; at < whole.length(); at++) {
       for (String instead : List.of("", "\"", "\\", ",", "0", "-", "}", "]", "1.5", "null")) {
         byte[] json = (whole.substring(0, at) + instead + whole.substring(at + 1)).getBytes(UTF_8);
         if (QuickJson.read(json, HistoryPage.class).isPresent()) {
-          isReadAlike(json, HistoryPage.class);
+          matchesJackson(json, HistoryPage.class);
         }
       }
     }

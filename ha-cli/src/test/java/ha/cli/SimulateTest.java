@@ -66,7 +66,7 @@ class SimulateTest {
   }
 
   @Test
-  void whatFailsRanWhereItFails() throws IOException {
+  void injectedFailureAssumesTheResourceRanOnThatNode() throws IOException {
     for (String node : List.of("alice", "bob")) {
       assertThat(simulate("-f", yaml(), "--fail", "web:monitor@" + node + "=1").out())
           .containsPattern(" " + node + " +stop web ")

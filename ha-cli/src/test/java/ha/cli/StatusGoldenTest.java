@@ -96,7 +96,7 @@ class StatusGoldenTest {
   }
 
   @Test
-  void whatStillRunsIsNotCalledStopped() throws IOException {
+  void runningResourceIsNotShownAsStopped() throws IOException {
     ClusterStatus s = Samples.healthy();
     ResourceStatus vm = Samples.vm();
     ResourceStatus unwanted =
@@ -208,7 +208,7 @@ class StatusGoldenTest {
 
   /** The retry time is shown next to the failure, for example while a switch restarts. */
   @Test
-  void whatIsTriedAgain() throws IOException {
+  void showsAPendingRetry() throws IOException {
     Instant at = Samples.NOW.plusSeconds(16);
     ResourceId id = new ResourceId("vip");
     ResourceStatus vip =

@@ -49,7 +49,7 @@ class VerdictsTest extends CommandTest {
   }
 
   @Test
-  void whatHasFailedDoesNotRun() {
+  void blockedResourceFailsTheCommand() {
     clusterIs(Samples.blocked());
 
     for (String command : List.of("restart", "start", "migrate")) {
@@ -163,7 +163,7 @@ class VerdictsTest extends CommandTest {
   }
 
   @Test
-  void whereNobodyLeadsNobodyKnowsWhatRuns() {
+  void resourceStateIsUnknownWithoutALeader() {
     clusterIs(Samples.noQuorum());
 
     for (String command : List.of("stop", "start")) {
@@ -178,7 +178,7 @@ class VerdictsTest extends CommandTest {
   }
 
   @Test
-  void whoIsNoMemberYetOrStillOnStandbyIsNotSaidToTakePart() {
+  void unstandbyReportsAnOfflineNodeOrConfiguredStandby() {
     clusterIs(Samples.withNode(Samples.healthy(), Samples.CAROL, Standing.LEFT));
     Run away = run().hactl("unstandby", "carol");
     clusterIs(Samples.maintenance());
@@ -194,7 +194,7 @@ class VerdictsTest extends CommandTest {
   }
 
   @Test
-  void whereNobodyLeadsTheWordThatANodeIsOffIsTakenAndNothingSettles() {
+  void fenceConfirmWithoutALeaderDoesNotWait() {
     clusterIs(Samples.waitingForPeer());
 
     Run run =

@@ -17,7 +17,7 @@ class WatchTest extends CommandTest {
   private static final Duration LONG = Duration.ofSeconds(30);
 
   @Test
-  void showsItAnewWhenSomethingHappens() throws Exception {
+  void redrawsAfterAnEvent() throws Exception {
     Run run = watch(run());
 
     assertThat(run.out()).contains("✔ healthy").contains("✖ 1 problem");

@@ -361,7 +361,7 @@ class FencerTest {
   }
 
   @Test
-  void laterIncarnationTakesOverAndIsProvedByItself() {
+  void laterIncarnationTakesOverAndIsConfirmedSeparately() {
     first.faults(BmcFaults.of(f -> f.powerDropDelay = Duration.ofMillis(800)));
     FenceSpy old = fence(FenceSpy.request(7, FenceMode.REBOOT, NONE, LONG, List.of(one)));
     await().until(() -> first.bmc.powerCommands() == 1);

@@ -90,7 +90,7 @@ class SpawnTest {
   }
 
   @Test
-  void whatIsKilledSaysByWhichSignal() throws Exception {
+  void exitCodeIdentifiesTheSignal() throws Exception {
     Process process = Spawn.start(new ProcessBuilder("sleep", "600"));
 
     assertThat(process.isAlive()).isTrue();
@@ -98,7 +98,7 @@ class SpawnTest {
   }
 
   @Test
-  void whatCannotBeStartedNamesTheFileAndLeavesNoPipeOpen() throws IOException {
+  void failedStartNamesTheFileAndLeaksNoPipe() throws IOException {
     ProcessBuilder program =
         shell("true").redirectOutput(directory.resolve("missing/log").toFile());
     long before = openFiles();

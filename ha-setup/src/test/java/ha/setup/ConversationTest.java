@@ -131,7 +131,7 @@ class ConversationTest {
   }
 
   @Test
-  void whereNodesAreKnownByTheirKeysBothSidesLearnThem() throws Exception {
+  void bothSidesLearnTheNodeKeys() throws Exception {
     prepare();
     keys.put(new NodeName("alice"), alice.key().text());
     try (JoinListener door = door()) {
@@ -361,7 +361,7 @@ class ConversationTest {
   }
 
   @Test
-  void whatThisServerDoesNotHaveIsAskedForAgain() throws Exception {
+  void asksAgainIfAnAnswerDoesNotFitThisServer() throws Exception {
     atAlice
         .answers("that moves", "10.0.1.100/24", "10.0.0.100/24")
         .answers("units", "ngnix", "nginx");

@@ -146,7 +146,7 @@ class JoinListenerTest {
   }
 
   @Test
-  void itClosesByItself() throws Exception {
+  void closesWhenItExpires() throws Exception {
     try (JoinListener door = open(Duration.ofMillis(10))) {
       assertThat(door.next()).isEmpty();
       assertThatThrownBy(() -> JoinClient.knock(door.code(), BOB))

@@ -192,7 +192,7 @@ class DlmAgentTest extends AgentContract {
   }
 
   @Test
-  void whatDoesNotEndTimesOut() throws Exception {
+  void stopTimesOutIfTheDaemonIgnoresSignals() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     heedsSignals = false;
     assertThat(quickly(Operation.STOP)).isInstanceOf(TimedOut.class);

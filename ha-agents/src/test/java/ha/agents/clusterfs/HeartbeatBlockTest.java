@@ -43,7 +43,7 @@ class HeartbeatBlockTest {
   }
 
   @Test
-  void afterLeavingOnlyTheLifeIsGone() {
+  void leavingKeepsTheNodeNumberAndSequence() {
     HeartbeatBlock left = new HeartbeatBlock(new HeartbeatBlock(block(NODE_2)).afterLeaving());
     assertThat(left.isOf(2)).isTrue();
     assertThat(left.hasLeft()).isTrue();

@@ -139,7 +139,7 @@ class O2cbAgentTest extends AgentContract {
   }
 
   @Test
-  void whatWasStartedIsFoundAndStoppedThoughAnotherClusterIsDefinedByNow() throws Exception {
+  void stopsTheStartedClusterAfterTheParameterChanges() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     calls.with(Map.of("cluster", "other"));
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);

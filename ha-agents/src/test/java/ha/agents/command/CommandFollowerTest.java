@@ -71,7 +71,7 @@ class CommandFollowerTest {
   }
 
   @Test
-  void whatEndsIsStartedAgain() {
+  void restartsACommandThatExits() {
     try (Following _ =
         follow("echo one; test -e $1/again || { : > $1/again; exit; }; sleep 3600")) {
       await().until(() -> lines.equals(List.of("one", "one")));
@@ -79,7 +79,7 @@ class CommandFollowerTest {
   }
 
   @Test
-  void whatIsNotThereIsTriedAgainAndHarmsNothing() throws Exception {
+  void retriesAMissingProgram() throws Exception {
     Path program = directory.resolve("program");
     Command command =
         Command.of(List.of(program.toString()), new TreeMap<>(Map.of("PATH", "/usr/bin:/bin")));

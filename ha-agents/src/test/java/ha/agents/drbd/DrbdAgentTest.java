@@ -78,7 +78,7 @@ class DrbdAgentTest extends AgentContract {
   }
 
   @Test
-  void singlePrimaryLife() throws Exception {
+  void singlePrimaryLifecycle() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(new Ok(false));
     assertThat(score()).isEqualTo("10000");
     assertThat(perform(Operation.PROMOTE)).isEqualTo(AgentResult.OK);
@@ -401,7 +401,7 @@ class DrbdAgentTest extends AgentContract {
   }
 
   @Test
-  void version84IsReadAlike() throws Exception {
+  void supportsVersion84() throws Exception {
     drbd.version84 = true;
     assertThat(perform(Operation.START)).isEqualTo(new Ok(false));
     assertThat(perform(Operation.PROMOTE)).isEqualTo(AgentResult.OK);
@@ -437,7 +437,7 @@ class DrbdAgentTest extends AgentContract {
 
   /** Versions of 8.4 before Debian 12 number their events and omit the connection name. */
   @Test
-  void numberedEventsAreReadAlike() {
+  void parsesNumberedEvents() {
     String events =
         """
         1* exists resource name:r0 role:Primary suspended:no

@@ -35,7 +35,7 @@ class OutdatedPeersTest {
   }
 
   @Test
-  void whoIsWaitedForKeepsNobodyElseOffTheRecord() {
+  void waitingForOnePeerDoesNotDelayMarkingAnother() {
     OutdatedPeers left = new OutdatedPeers(new Cluster(), "r0", MonoClock.SYSTEM);
 
     assertThat(left.refusal(new TreeSet<>(List.of(BOB, CAROL))).orElse(""))

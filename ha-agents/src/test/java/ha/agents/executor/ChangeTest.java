@@ -34,7 +34,7 @@ final class ChangeTest extends ExecutorFixture {
   }
 
   @Test
-  void whatChangesDuringALookIsLookedAtAgain() {
+  void changeDuringAMonitorTriggersAnotherMonitor() {
     Executor executor = watched();
     CountDownLatch gate = new CountDownLatch(1);
     agent.on("monitor", until(gate));

@@ -45,7 +45,7 @@ final class ExecutorTest extends ExecutorFixture {
 
   /** A script that suggests a stop timeout of 90 s is not killed after 20 s. */
   @Test
-  void whereNothingIsDefinedOfItsTimeAnAgentGetsWhatItSuggests() {
+  void unsetTimeoutUsesTheAgentsSuggestion() {
     agent.description =
         new AgentMetadata(
             "scripted",

@@ -35,7 +35,7 @@ class ExclusiveMountTest extends MountContract {
   }
 
   @Test
-  void whatAContainerStillHasIsNotStoppedByForceEither() throws Exception {
+  void forcedStopFailsWhileAContainerHasTheMount() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     machine.write(CONTAINER, "70 1 8:16 / /data rw - ext4 /dev/sdb rw\n");
     String held = "mount namespaces of processes 2000000015";
@@ -49,7 +49,7 @@ class ExclusiveMountTest extends MountContract {
   }
 
   @Test
-  void whatABindMountShowsMayStayMounted() throws Exception {
+  void sourceOfABindMountMayStayMounted() throws Exception {
     machine.others = "60 21 8:16 / /whole rw - ext4 /dev/sdb rw\n";
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     assertFailedSoon(Operation.STOP, "the same file system is still mounted");
@@ -61,7 +61,7 @@ class ExclusiveMountTest extends MountContract {
   }
 
   @Test
-  void whatMayYetBeMountedIsNotStopped() throws Exception {
+  void pendingMountIsNotReportedAsStopped() throws Exception {
     machine.stuck = true;
     assertThat(perform(Operation.START)).isInstanceOf(TimedOut.class);
     String late = "may still mount the file system";
@@ -75,7 +75,7 @@ class ExclusiveMountTest extends MountContract {
   }
 
   @Test
-  void whatSeveralMayMountAtOnceMayYetBeMounted() throws Exception {
+  void pendingMountOfASharedFileSystemIsTolerated() throws Exception {
     machine.stuck = true;
     assertThat(perform(Operation.START)).isInstanceOf(TimedOut.class);
     machine.write("proc/" + MountDouble.STUCK + "/cmdline", "mount\0--\0disk\0" + point() + "\0");

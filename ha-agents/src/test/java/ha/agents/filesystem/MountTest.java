@@ -54,7 +54,7 @@ class MountTest {
   }
 
   @Test
-  void whatLiesOnTopIsUnmountedFirst() throws Exception {
+  void topmostMountIsUnmountedFirst() throws Exception {
     Mounts mounts =
         mounts(
             """
@@ -70,7 +70,7 @@ class MountTest {
   }
 
   @Test
-  void whatIsMountedLastHidesTheOthers() throws Exception {
+  void latestMountHidesEarlierOnes() throws Exception {
     Mounts mounts =
         mounts(
             """

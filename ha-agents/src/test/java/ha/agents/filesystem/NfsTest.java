@@ -160,7 +160,7 @@ class NfsTest extends MountContract {
   }
 
   @Test
-  void whatWasOnlyReadHoldsNothingBack() throws Exception {
+  void readOnlyMountStopsWithoutTheServer() throws Exception {
     calls.with(parameters(",ro"));
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     machine.silent = true;

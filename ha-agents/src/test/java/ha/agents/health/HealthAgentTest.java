@@ -60,7 +60,7 @@ class HealthAgentTest extends AgentContract {
   }
 
   @Test
-  void whatTheKernelDoesNotTellIsNotGood() throws Exception {
+  void missingKernelDataSetsNoHealthAttribute() throws Exception {
     HealthAgent health = new HealthAgent(agents().settings(), directory.resolve("empty"));
     assertThat(health.start(calls.of(Operation.START))).isEqualTo(AgentResult.OK);
     assertThat(calls.attributes).containsOnlyKeys("#health-disk");

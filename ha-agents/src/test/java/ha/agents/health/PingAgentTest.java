@@ -79,7 +79,7 @@ class PingAgentTest extends AgentContract {
   }
 
   @Test
-  void whatAStartThatFailedHasSetGoesWithItsStop() throws Exception {
+  void stopClearsTheAttributesOfAFailedStart() throws Exception {
     given("hosts", "127.0.0.1 10.98.7.6", "fail-below", "2");
     assertThat(perform(Operation.START)).isInstanceOf(Failed.class);
     assertThat(calls.attributes).containsEntry("connectivity", "1");

@@ -90,7 +90,7 @@ class ClusterProgramsTest {
   }
 
   @Test
-  void whatAnotherNodeHasChangedIsChangedBack() throws Exception {
+  void restoresAnAttributeChangedByAnotherNode() throws Exception {
     run("attrd_updater -n status -U HS:alone");
     cluster.order(ALICE, "status", Optional.of("HS:sync"), false);
     assertThat(run("crm_attribute -l reboot -N alice -n status -G -q")).isEqualTo("HS:sync\n");
@@ -122,7 +122,7 @@ class ClusterProgramsTest {
   }
 
   @Test
-  void whereResourcesRunIsTold() throws Exception {
+  void reportsResourceLocations() throws Exception {
     String xml = run("crm_mon -1 --output-as=xml");
     assertThat(xml)
         .containsPattern("<node name=\"bob\" .* online=\"true\"")
@@ -199,7 +199,7 @@ class ClusterProgramsTest {
 
   /** As in Pacemaker, where an attribute without a node is a cluster property. */
   @Test
-  void whatNamesNoNodeIsSharedByAll() throws Exception {
+  void attributeWithoutANodeIsClusterWide() throws Exception {
     cluster.attributes.put(ALICE, new TreeMap<>(Map.of("site", "of the node")));
     assertThat(run("crm_attribute -n site -v north; crm_attribute -n site -G -q"))
         .isEqualTo("north\n");

@@ -150,7 +150,7 @@ class ExecAgentTest extends AgentContract {
 
   /** The file system with its commands is mounted only where the job is to run. */
   @Test
-  void whereItsCommandsAreMissingItDoesNotRun() throws Exception {
+  void missingCommandsMeanNotRunning() throws Exception {
     Path mounted = directory.resolve("mounted");
     for (String parameter : List.of("monitor", "directory")) {
       given(parameter, mounted.toString());
@@ -164,7 +164,7 @@ class ExecAgentTest extends AgentContract {
   }
 
   @Test
-  void whatWasSeenHereIsNotStoppedBecauseItsCommandsVanish() throws Exception {
+  void runningResourceFailsIfItsCommandsDisappear() throws Exception {
     Files.createFile(state());
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
     given("monitor", directory.resolve("mounted").toString());
@@ -174,7 +174,7 @@ class ExecAgentTest extends AgentContract {
   }
 
   @Test
-  void whatWasStoppedByHandMayLoseItsCommands() throws Exception {
+  void manuallyStoppedResourceMayLoseItsCommands() throws Exception {
     Files.createFile(state());
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
     Files.delete(state());

@@ -160,7 +160,7 @@ class ProcessAgentTest extends AgentContract {
   }
 
   @Test
-  void whatEndsAtOnceIsNotStarted() throws Exception {
+  void startFailsIfTheProcessExitsImmediately() throws Exception {
     calls.with(Map.of("command", "sh -c 'echo no such port; exit 4'", "settle", "10s"));
     assertThat(perform(Operation.START))
         .isInstanceOf(Failed.class)

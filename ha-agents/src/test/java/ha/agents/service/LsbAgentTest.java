@@ -122,7 +122,7 @@ class LsbAgentTest extends AgentContract {
   }
 
   @Test
-  void whatOthersCanChangeOrIsNotThereIsNotRun() throws Exception {
+  void refusesAWritableOrMissingScript() throws Exception {
     Path script = scripts().resolve("legacy");
     Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xrwx"));
     assertThat(perform(Operation.START).reason()).contains("chmod o-w");

@@ -170,7 +170,7 @@ class RealSystemdTest extends AgentContract {
 
   /** For example, the daemon starts after libvirtd, and may also manage it. */
   @Test
-  void whatTheDaemonNeedsStopsWhileTheDaemonIsBeingStopped() throws Exception {
+  void stopsARequiredUnitDuringDaemonShutdown() throws Exception {
     unit("needed", "ExecStart=/bin/sleep 1000");
     String waits = "while systemctl --user --quiet is-active needed; do sleep 0.1; done";
     unit(
@@ -191,7 +191,7 @@ class RealSystemdTest extends AgentContract {
   }
 
   @Test
-  void whatFailsIsNotRestartedBySystemd() throws Exception {
+  void systemdDoesNotRestartAFailedUnit() throws Exception {
     assertThat(perform("doomed", Operation.START)).isInstanceOf(Failed.class);
     assertThat(perform("doomed", Operation.MONITOR))
         .isInstanceOfSatisfying(
@@ -272,7 +272,7 @@ class RealSystemdTest extends AgentContract {
 
   /** A Debian generator does this for each database. */
   @Test
-  void whatAnotherUnitStartsAtBootIsToldOf() throws Exception {
+  void reportsAUnitThatAnotherStartsAtBoot() throws Exception {
     unit("databases", "ExecStart=/bin/true");
     unit("database", "ExecStart=/bin/sleep 1000");
     startedWith("default.target", "databases.service");

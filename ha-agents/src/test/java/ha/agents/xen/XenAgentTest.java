@@ -87,7 +87,7 @@ class XenAgentTest extends AgentContract {
 
   /** During a reboot, xl sleeps for two seconds between destroying and recreating the domain. */
   @Test
-  void whatRebootsIsNotStopped() throws Exception {
+  void rebootingDomainIsNotReportedAsStopped() throws Exception {
     started();
     Process watcher = watcher();
     xen.pollsDuringReboot = 2;
@@ -102,7 +102,7 @@ class XenAgentTest extends AgentContract {
   }
 
   @Test
-  void whatRebootsWhileItIsStoppedStaysStopped() throws Exception {
+  void domainStoppedDuringARebootStaysStopped() throws Exception {
     started();
     Process watcher = watcher();
     xen.here.clear();
@@ -175,7 +175,7 @@ class XenAgentTest extends AgentContract {
   }
 
   @Test
-  void whatDoesNotDieTimesOut() throws Exception {
+  void stopTimesOutIfTheDomainCannotBeDestroyed() throws Exception {
     started();
     xen.heedsShutdown = false;
     xen.canDie = false;
@@ -211,7 +211,7 @@ class XenAgentTest extends AgentContract {
   }
 
   @Test
-  void whatWasStartedIsStoppedThoughItsFileTellsAnotherUuidByNow() throws Exception {
+  void stopsTheStartedDomainAfterTheUuidInItsFileChanges() throws Exception {
     started();
     Files.writeString(directory.resolve("web.cfg"), "name='web'\nuuid='" + OTHER + "'\n");
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
@@ -407,7 +407,7 @@ class XenAgentTest extends AgentContract {
 
   /** xl pauses the source's copy before destroying it, and only after the target's copy runs. */
   @Test
-  void whatIsBeingDestroyedAfterAMigrationIsNotResumed() {
+  void dyingDomainIsNotResumedAfterMigration() {
     String sent =
         """
         Name  ID  Mem VCPUs\tState\tTime(s)  UUID  Reason-Code\tSecurity Label

@@ -62,7 +62,7 @@ class XenRemainsTest {
 
   /** Its disk requests may still be in progress. */
   @Test
-  void whatHasLostItsNameIsNotStopped() throws Exception {
+  void namelessDomainIsNotReportedAsStopped() throws Exception {
     Guest guest = started();
     xen.heedsShutdown = false;
     xen.canDie = false;
@@ -84,7 +84,7 @@ class XenRemainsTest {
 
   /** This happens if the daemon dies during a stop, or the domain is destroyed manually. */
   @Test
-  void whatLostItsNameBehindOurBackIsKnownByItsUuid() throws Exception {
+  void namelessDomainIsRecognizedByUuid() throws Exception {
     started().lingers("--ps-d");
     assertFailed(perform(Operation.MONITOR, Duration.ofSeconds(1)), "without a name");
   }

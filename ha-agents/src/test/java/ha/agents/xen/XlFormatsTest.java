@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class XlFormatsTest {
   /** The output of Xen 4.17 while the source's copy still exists. */
   @Test
-  void whatWasSentAwayIsSuspended() {
+  void migratedDomainIsSuspended() {
     String heading = "Name  ID  Mem VCPUs\tState\tTime(s)  UUID  Reason-Code\tSecurity Label\n";
     String host = "Domain-0  0  800  1  r-----  197.7 00000000-0000-0000-0000-000000000000  -  -\n";
     String sent =

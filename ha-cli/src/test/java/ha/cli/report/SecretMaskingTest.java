@@ -11,7 +11,7 @@ class SecretMaskingTest {
   private final SecretMasking masking = new SecretMasking();
 
   @Test
-  void whatIsCalledLikeASecretIsHiddenInYamlJsonAndCommands() {
+  void masksSecretKeysInYamlJsonAndCommands() {
     assertThat(masking.masked("with: {user: ann, password: hunter2, port: 1}"))
         .isEqualTo("with: {user: ann, password: <masked>, port: 1}");
     assertThat(masking.masked("  db-passwd: \"a b, c\"\n"))

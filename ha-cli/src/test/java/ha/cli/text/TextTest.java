@@ -81,7 +81,7 @@ class TextTest {
   }
 
   @Test
-  void whatIsDueIsNow() {
+  void overdueTimeIsShownAsNow() {
     Instant now = Instant.parse("2026-03-04T12:00:00Z");
 
     assertThat(Times.ahead(now.minusSeconds(5), now, ZoneOffset.UTC)).isEqualTo("now");

@@ -150,7 +150,7 @@ final class ApiHandlerTest extends HandlerScene {
   }
 
   @Test
-  void whatTheCopiesOfACloneSayThemselvesIsWhatIsDefined() {
+  void targetRoleOfCloneInstancesCountsAsConfigured() {
     activeConfig =
         read(YAML.replace("{agent: dummy}", "{agent: dummy, clone: {}, target-role: stopped}"));
 

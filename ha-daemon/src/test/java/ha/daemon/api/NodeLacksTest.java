@@ -153,7 +153,7 @@ class NodeLacksTest extends HandlerScene {
   }
 
   @Test
-  void whereSomethingMovesIsAskedBefore() {
+  void queriesTheTargetNodeBeforeAMove() {
     Order order = new Order.MigrateOrder(WEB, Optional.of(BOB), Optional.empty(), "");
     CallResult.NeedsNodeQuery asking =
         asked(call(Endpoints.PREVIEW, "", Json.text(new OrderRequest(order)), leading()));

@@ -154,7 +154,7 @@ final class RequestDispatcherTest extends HandlerScene {
   }
 
   @Test
-  void whatGoesOnWithoutItsDaemonIsNotCalledStopped() {
+  void resourceRunningWithoutItsDaemonIsNotShownAsStopped() {
     commit(new LedgerEntry.NodeKeeps(AT, BOB, new Incarnation(1), new TreeSet<>(Set.of(WEB))));
     commit(new LedgerEntry.NodeLeft(AT, BOB, new Incarnation(1)));
     members = Set.of(ALICE);
@@ -169,7 +169,7 @@ final class RequestDispatcherTest extends HandlerScene {
   }
 
   @Test
-  void whatIsOrderedToMoveIsExplainedByTheOrder() {
+  void explanationNamesTheMoveRequest() {
     OperatorOverride move =
         new OperatorOverride.Move(WEB, Optional.of(BOB), Optional.of(ALICE), Optional.empty());
     commit(new LedgerEntry.OverrideSet(AT, move, "root@alice", "noise"));
@@ -318,7 +318,7 @@ final class RequestDispatcherTest extends HandlerScene {
   }
 
   @Test
-  void whatKeepsAFencingFromItsEndIsSaidWhileItLasts() {
+  void reportsWhyFencingIsStuck() {
     commit(new LedgerEntry.NodeLost(AT, BOB, new Incarnation(1), "no beats"));
     commit(new LedgerEntry.FenceOrdered(AT, BOB, new Incarnation(1), "bob is lost"));
     FenceCheckResult bad =
@@ -393,7 +393,7 @@ final class RequestDispatcherTest extends HandlerScene {
   }
 
   @Test
-  void whatMayRunOnALostNodeIsNotCalledStopped() {
+  void resourceOnALostNodeIsUnknown() {
     members = Set.of(ALICE);
     onAlice = List.of();
 
@@ -411,7 +411,7 @@ final class RequestDispatcherTest extends HandlerScene {
   }
 
   @Test
-  void whatRunsNowhereIsStoppedOnlyWhereSomebodyLeads() {
+  void inactiveResourceIsShownAsStoppedOnlyWithALeader() {
     onAlice = List.of();
     Instance led = status(leading()).resources().getFirst().instances().getFirst();
     Instance alone = status(alone()).resources().getFirst().instances().getFirst();
@@ -462,7 +462,7 @@ final class RequestDispatcherTest extends HandlerScene {
   }
 
   @Test
-  void patienceEndsAlsoWithoutALeader() {
+  void progressWaitTimesOutWithoutALeader() {
     assertThat(call(Endpoints.PROGRESS, "patience=PT5M", "", alone())).isEmpty();
 
     MonoTime later = NOW.plus(Duration.ofSeconds(30));

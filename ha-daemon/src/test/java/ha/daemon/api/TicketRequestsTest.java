@@ -72,7 +72,7 @@ final class TicketRequestsTest extends HandlerScene {
   }
 
   @Test
-  void whatNeedsATicketRunsWhileItIsHeld() {
+  void resourceRunsOnlyWhileItsTicketIsGranted() {
     assertThat(fate(AT)).isEqualTo(Decision.Kind.STOP);
 
     done(State.GRANTED, Optional.empty());

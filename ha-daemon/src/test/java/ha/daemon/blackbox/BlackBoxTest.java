@@ -118,7 +118,7 @@ final class BlackBoxTest {
   }
 
   @Test
-  void whatCameBeforeTheNewestDaemonIsLeftOut() throws IOException {
+  void omitsNotesOfEarlierDaemonRuns() throws IOException {
     try (BlackBox box = open("boot-1")) {
       box.beat(INCARNATION);
       box.note(Note.Kind.ENDED, "asked to");

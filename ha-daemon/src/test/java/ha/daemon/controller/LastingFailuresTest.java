@@ -94,7 +94,7 @@ final class LastingFailuresTest {
 
   /** For example, it was restarted manually while unmanaged, and is moved days later. */
   @Test
-  void whatWasWellWhenItWasStoppedMayRunElsewhere() {
+  void resourceThatWasHealthyAtStopHasNoLastingFailure() {
     done("start");
     ended("monitor", INTERVAL, OcfExitCode.NOT_RUNNING);
     ended("monitor", INTERVAL, OcfExitCode.OK);

@@ -201,7 +201,7 @@ final class MemberCommandsTest {
   }
 
   @Test
-  void newDecisionDoesNotOrderAgainWhatIsUnderWay() {
+  void newDecisionDoesNotRepeatRunningOperations() {
     ordered();
 
     List<ControllerEffect> effects =

@@ -126,7 +126,7 @@ final class NewPlanTest {
 
   /** A restart needs its own promotion, even if one is in flight (simulator seed 3885). */
   @Test
-  void doesNotTakeAPromotionUnderWayForTheOneAfterARestart() {
+  void runningPromotionDoesNotReplaceTheOneAfterARestart() {
     RunOperation inProgress = leads(PROMOTE);
     accepted(inProgress);
     RunOperation stopping = next(Samples.chain(STOP, START, PROMOTE)).getFirst();
@@ -142,7 +142,7 @@ final class NewPlanTest {
    * came with the next unrelated event and surprised users (simulator seed 12765).
    */
   @Test
-  void isFollowedByAnotherOnceWhatWasUnderWayHasEnded() {
+  void replansAfterRunningOperationsFinish() {
     RunOperation inProgress = leads(START);
     next(Samples.plan(START));
     alice.plan = Samples.plan(STOP);

@@ -83,7 +83,7 @@ final class PendingPlansTest {
   }
 
   @Test
-  void whereSomethingChangesAllTheTimeAPlanIsUsedInTheEnd() {
+  void constantChangesDoNotStarveThePlan() {
     int runs = 0;
     Duration passed = Duration.ZERO;
     while (runs == 0 && passed.toSeconds() < 10) {
@@ -98,7 +98,7 @@ final class PendingPlansTest {
 
   /** Otherwise, a plan would wait forever for a result that was never processed. */
   @Test
-  void whereSomethingChangesAllTheTimeMembersAreHeardInTheEnd() {
+  void constantChangesDoNotStarveMemberReports() {
     alice.hear(BOB, failure(1));
     for (int i = 0; i < 30; i++) {
       attributeChanges(i);

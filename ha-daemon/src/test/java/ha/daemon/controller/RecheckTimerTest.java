@@ -110,7 +110,7 @@ final class RecheckTimerTest {
   }
 
   @Test
-  void afterWakingItDecidesAnew() {
+  void replansAfterWakeUp() {
     Stage alice = new Stage(ALICE, YAML);
     alice.lead(ALICE, BOB);
     int before = alice.decisions;

@@ -61,7 +61,7 @@ final class ReloadTest {
   }
 
   @Test
-  void whatOnlyAReloadIsGivenLeadsToNothingElse() {
+  void reloadableChangeCausesOnlyAReload() {
     assertThat(planned(80)).contains("start");
     assertThat(planned(80)).isEmpty();
 

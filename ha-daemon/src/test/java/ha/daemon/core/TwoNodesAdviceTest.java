@@ -116,7 +116,7 @@ final class TwoNodesAdviceTest {
   }
 
   @Test
-  void whoLostTheOtherIsAdvisedToConfirmItOffAndThatHelps() {
+  void advisedFenceConfirmRestoresALeader() {
     Bus bus = running(ALICE, BOB);
     bus.silent.add(BOB);
     bus.pass(Duration.ofSeconds(2));
@@ -209,7 +209,7 @@ final class TwoNodesAdviceTest {
   }
 
   @Test
-  void whatHasMovedIsNotExplainedAsAboutToMove() {
+  void completedMoveIsNotExplainedAsPending() {
     Bus bus = running(ALICE, BOB);
     assertThat(explained(bus, "alice").places())
         .extracting(Answer.Place::verdict)

@@ -130,7 +130,7 @@ final class WhatIfTest {
   }
 
   @Test
-  void whatIsForetoldWithoutQuorumComesTrue() {
+  void predictionForQuorumLossMatchesTheOutcome() {
     for (String[] names :
         List.of(new String[] {"alice", "bob"}, new String[] {"alice", "bob", "carol"})) {
       Bus bus = running(names);

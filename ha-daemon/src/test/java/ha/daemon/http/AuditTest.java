@@ -144,7 +144,7 @@ final class AuditTest {
   }
 
   @Test
-  void whatCannotBeReadIsWrittenDownAsSuch() {
+  void recordsAnUnreadableRequest() {
     ApiCall call = ANNA.call("POST", Endpoints.APPLY.path(), "", "null");
     audit.watched(call, _ -> CompletableFuture.completedFuture(DENIED)).join();
 

@@ -202,7 +202,7 @@ class PasswordChangeTest {
   }
 
   @Test
-  void whatTheDeviceDoesNotTakeIsForgotten() throws IOException {
+  void discardsAPasswordThatTheDeviceRejects() throws IOException {
     ApiReply refused = change(NEXT, false);
     assertThat(refused.body())
         .contains("no node can log in to bob-bmc", "wrong password for this BMC user")

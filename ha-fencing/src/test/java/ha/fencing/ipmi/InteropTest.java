@@ -95,7 +95,7 @@ class InteropTest {
   }
 
   @Test
-  void ipmitoolFindsTheBestSuiteByItself() throws Exception {
+  void ipmitoolNegotiatesTheBestSuite() throws Exception {
     Programs.need("ipmitool", "ipmitool");
     Ran ran =
         Programs.run(

@@ -53,7 +53,7 @@ final class WatchdogDeviceTest {
   }
 
   @Test
-  void lifeThatHasNoWatchdogOnRecordIsNeverOff() {
+  void incarnationWithoutARecordedWatchdogIsNeverOff() {
     FenceResult result = device.off(NEXT_INCARNATION, Deadline.after(Duration.ofMillis(900)));
 
     assertThat(result.off()).isFalse();

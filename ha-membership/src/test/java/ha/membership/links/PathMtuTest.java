@@ -55,7 +55,7 @@ class PathMtuTest {
   }
 
   @Test
-  void aPathThatWasMendedIsNoticed() {
+  void detectsARepairedPath() {
     carries = 1252;
     run(40);
     carries = WHOLE;

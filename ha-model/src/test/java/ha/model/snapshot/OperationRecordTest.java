@@ -53,7 +53,7 @@ final class OperationRecordTest {
   }
 
   @Test
-  void whatAnOlderVersionDidNotWriteIsNotKnown() {
+  void fieldsMissingInOlderRecordsGetDefaults() {
     String older =
         """
         {"resource":"web","operation":"start","interval":"PT0S","callId":1,"status":"DONE",\

@@ -12,14 +12,14 @@ class FileOwnerTest {
   @TempDir private Path directory;
 
   @Test
-  void whatThisProcessMakesIsItsOwn() throws IOException {
+  void trustsFilesCreatedByThisProcess() throws IOException {
     Path file = Files.createFile(directory.resolve("file"));
     assertThat(Files.getAttribute(file, "unix:uid")).isEqualTo(FileOwner.processUser());
     assertThat(FileOwner.isRootOrUs(file)).isTrue();
   }
 
   @Test
-  void whatBelongsToRootIsTrusted() throws IOException {
+  void trustsFilesOwnedByRoot() throws IOException {
     assertThat(FileOwner.isRootOrUs(Path.of("/proc/sys"))).isTrue();
   }
 }

@@ -34,7 +34,7 @@ class DefinitionKeysTest {
 
   /** An invalid default would otherwise be noticed only when the key is omitted. */
   @Test
-  void whatUsuallyHoldsIsAValue() {
+  void everyDefaultIsAValidValue() {
     DefinitionKeys.tables()
         .forEach((table, keys) ->
             keys.byName()

@@ -10,7 +10,7 @@ class RoundTripTest {
   private static final int CASES = 300;
 
   @Test
-  void whatIsWrittenComesBack() {
+  void randomConfigurationsSurviveARoundTrip() {
     for (long seed = 0; seed < CASES; seed++) {
       RoundTrip.check("seed " + seed, RandomDefinitions.of(seed));
     }

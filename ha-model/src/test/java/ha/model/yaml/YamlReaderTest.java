@@ -110,7 +110,7 @@ class YamlReaderTest {
   }
 
   @Test
-  void whatIsOnlyUnderAConditionWins() {
+  void conditionalDefaultsTakePrecedence() {
     Definitions definitions =
         read(
             """

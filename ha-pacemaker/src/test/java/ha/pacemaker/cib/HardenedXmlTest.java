@@ -55,7 +55,7 @@ class HardenedXmlTest {
   }
 
   @Test
-  void whatIsNoXmlIsToldOfWithItsPlace() {
+  void reportsMalformedXmlWithItsPosition() {
     assertThatThrownBy(() -> read("<cib>\n  <configuration></cib>"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("cib.xml:2:");

@@ -68,7 +68,7 @@ class HistoryInContainersTest {
       """;
 
   @Test
-  void whatIsLeftInAFormerContainerTakesNoCopyFromTheOthers() {
+  void historyInAFormerContainerTakesNoCloneInstance() {
     byte[] text = CIB.replace("STARTED", STARTED).getBytes(StandardCharsets.UTF_8);
     Cib cib = CibReader.read("cib.xml", text);
     DecisionFacts s = new DecisionFacts(cib.definitions(), cib.snapshot(), Instant.EPOCH);

@@ -102,7 +102,7 @@ class XmlReaderTest {
   }
 
   @Test
-  void whatIsNotUtf8IsRefused() {
+  void rejectsInvalidUtf8() {
     byte[] bytes = "<a b='ü'/>".getBytes(StandardCharsets.ISO_8859_1);
 
     assertThatThrownBy(() -> XmlReader.read("x", bytes)).hasMessageStartingWith("x:1:");
@@ -147,7 +147,7 @@ class XmlReaderTest {
   }
 
   @Test
-  void whateverIsCutOffIsRefused() throws IOException {
+  void rejectsTruncatedInput() throws IOException {
     byte[] whole = Files.readAllBytes(example());
     int last = new String(whole, StandardCharsets.UTF_8).lastIndexOf('>');
     for (int length = 0; length < last; length += 7) {

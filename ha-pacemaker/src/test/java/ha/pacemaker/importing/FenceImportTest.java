@@ -26,7 +26,7 @@ class FenceImportTest {
 
   /** Spellings that Pacemaker's own reader takes. */
   @Test
-  void whatADeviceCallsTheNodesIsReadAsPacemakerDoes() {
+  void parsesTheHostMapLikePacemaker() {
     assertThat(HostMap.read("alice:1;bob=2,3 carol:a=b\\tdave:4".replace("\\t", "\t")))
         .containsExactly(
             entry("alice", "1"), entry("bob", "2,3"), entry("carol", "a=b"), entry("dave", "4"));
@@ -189,7 +189,7 @@ class FenceImportTest {
 
   /** A delay before a node is fenced means that this node should survive a split. */
   @Test
-  void whoIsFencedLaterIsPreferred() {
+  void nodeWithALongerFenceDelayIsPreferred() {
     Imported each =
         imported(
             TWO,

@@ -198,7 +198,7 @@ class HeartbeatKeepalivedTest {
   }
 
   @Test
-  void whatIsNotClosedIsShownInItsPlace() {
+  void reportsThePositionOfAnUnclosedBlock() {
     assertThatThrownBy(() -> keepalived("k", "\nvrrp_instance a {\n interface b\n"))
         .hasMessage("k:2:1: this block is not closed");
     assertThatThrownBy(() -> keepalived("k", "a\n}\n}")).hasMessageStartingWith("k:2:1: ");

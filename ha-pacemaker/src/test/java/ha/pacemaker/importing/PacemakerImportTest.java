@@ -250,7 +250,7 @@ class PacemakerImportTest {
   }
 
   @Test
-  void whatGoesInPartIsToldToo() {
+  void reportsPartlyImportedElements() {
     String cib =
         """
         <cib>

@@ -45,7 +45,7 @@ class WhatIfTest {
   }
 
   @Test
-  void whatCameUpIsFresh() {
+  void nodeThatCameUpIsAMember() {
     Snapshot down = apply(new Injection.NodeDown(ALICE)).snapshot();
     Snapshot up =
         WhatIf.apply(DEFINITIONS, down, NOW, List.of(new Injection.NodeUp(ALICE))).snapshot();

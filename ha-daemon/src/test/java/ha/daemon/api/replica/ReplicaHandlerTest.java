@@ -215,7 +215,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
   }
 
   @Test
-  void ofTwoPromotedOneGoesOnWhoeverAsksFirst() {
+  void oneOfTwoPrimariesContinuesInEitherRequestOrder() {
     reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
     reports(BOB, done("disk:1", "start"), done("disk:1", "promote"));
 
@@ -264,7 +264,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
   }
 
   @Test
-  void whatRunsThereCountsMoreThanThePreference() {
+  void runningResourcesOutweighNodePreference() {
     reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
     reports(BOB, done("disk:1", "start"), done("disk:1", "promote"), done("web", "start"));
 
@@ -273,7 +273,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
   }
 
   @Test
-  void whoIsBehindDoesNotGoOnAlone() {
+  void outdatedReplicaDoesNotContinueAlone() {
     reports(ALICE, done("disk:0", "start"));
     reports(BOB, done("disk:1", "start"));
     commit(ask(ALICE, BOB));

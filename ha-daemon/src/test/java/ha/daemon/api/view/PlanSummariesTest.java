@@ -36,7 +36,7 @@ final class PlanSummariesTest extends HandlerScene {
   }
 
   @Test
-  void whatIsWrongAnywayIsNoRiskOfAnOrder() {
+  void existingProblemIsNotARiskOfTheRequest() {
     plan = fencing(BOB, "web");
 
     assertThat(PlanSummaries.of(fencing(BOB, "web"), leading()).risks()).isEmpty();

@@ -83,7 +83,7 @@ final class ObsoleteFailuresTest {
 
   /** A different position in the file is not a change. */
   @Test
-  void whereItIsWrittenDoesNotMatter() {
+  void movingTheResourceInTheFileKeepsItsFailure() {
     ConnectedControllers one = one(GOOD);
     one.exits.put("start web on alice", OcfExitCode.GENERIC_ERROR);
     one.lead(ALICE);

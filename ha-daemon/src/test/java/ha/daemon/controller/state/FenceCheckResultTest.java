@@ -40,7 +40,7 @@ final class FenceCheckResultTest {
   }
 
   @Test
-  void whatIsNoProofIsLeftOut() {
+  void ignoresMalformedResults() {
     assertThat(
             FenceCheckResult.of(DEVICE, BOB, of("#fence-check/bob-bmc/bob", "ok yesterday fine")))
         .isEmpty();

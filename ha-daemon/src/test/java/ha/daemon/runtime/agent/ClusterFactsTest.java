@@ -197,7 +197,7 @@ final class ClusterFactsTest {
   }
 
   @Test
-  void whoLeftAndKeepsSomethingRunningIsNeitherOffNorLost() {
+  void nodeThatLeftWithRunningResourcesIsNeitherOffNorLost() {
     leader = Optional.of(ALICE);
     bob = Standing.LEFT;
     assertThat(view().facts().nodes()).containsEntry(BOB, Standing.LEFT);

@@ -17,7 +17,7 @@ final class FailureOutputTest {
   }
 
   @Test
-  void whatSucceededOrHasSaidItAllKeepsNothing() {
+  void dropsSuccessfulOrRedundantOutput() {
     assertThat(FailureOutput.of(AgentResult.OK, "all is well")).isEmpty();
     assertThat(FailureOutput.of(AgentResult.NOT_RUNNING, "not there")).isEmpty();
     assertThat(FailureOutput.of(AgentResult.failed("exit code 1: full"), "full\n")).isEmpty();

@@ -79,7 +79,7 @@ final class ReloadableParametersTest {
   }
 
   @Test
-  void whatTheAgentTakesOverIsReloaded() {
+  void reloadableParameterCausesAReload() {
     assertThat(planned("hosts: 10.0.0.253, multiplier: 10")).containsExactly("reload-agent");
   }
 

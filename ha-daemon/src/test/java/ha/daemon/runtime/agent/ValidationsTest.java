@@ -60,7 +60,7 @@ class ValidationsTest {
   }
 
   @Test
-  void whatIsNotOnThisNodeIsTold() {
+  void reportsMissingLocalPrerequisites() {
     assertThat(
             lacks(
                 need("fine", "dummy", Map.of()),

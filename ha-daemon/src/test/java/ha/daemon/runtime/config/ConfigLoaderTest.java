@@ -53,7 +53,7 @@ class ConfigLoaderTest {
   }
 
   @Test
-  void whatIsWrittenCounts() {
+  void configuredTimeoutTakesPrecedence() {
     assertThat(timeouts(", operations: {start: {timeout: 5min}}", "")).containsEntry("vm", "5min");
     assertThat(timeouts("", "operations: {timeout: 30s}")).containsEntry("unit", "30s");
   }

@@ -79,7 +79,7 @@ class FenceCheckRoundsTest {
   }
 
   @Test
-  void whyAFencingUnderWayFailsIsToldAtOnceAndOnce() {
+  void reportsAFailedFenceAttemptImmediatelyAndOnce() {
     NodeName bob = new NodeName("bob");
     rounds.attempted(bob, attempt(Cause.OFF_CONFIRMED));
     assertThat(told).isEmpty();
@@ -200,7 +200,7 @@ class FenceCheckRoundsTest {
   }
 
   @Test
-  void whatChangesDuringARoundIsLookedAtSoonAndNotInAnHour() {
+  void changeDuringARoundSchedulesAnEarlyRound() {
     rounds.use(ConfigLoader.recorded(YAML).orElseThrow());
     Duration soon = clock.delays().getFirst();
     meanwhile = rounds::soon;

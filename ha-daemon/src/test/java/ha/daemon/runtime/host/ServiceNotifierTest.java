@@ -44,7 +44,7 @@ final class ServiceNotifierTest {
   }
 
   @Test
-  void givesSignsOfLifeWhereTheyAreWanted() throws Throwable {
+  void sendsWatchdogKeepalivesIfRequested() throws Throwable {
     Path path = directory.resolve("notify");
     String self = Long.toString(ProcessHandle.current().pid());
     try (DatagramSocket systemd = new DatagramSocket(path)) {

@@ -39,7 +39,7 @@ final class RecentLogTest {
   }
 
   @Test
-  void whatIsKeptIsBounded() throws Exception {
+  void logSizeIsBounded() throws Exception {
     Path file = directory.resolve("recent-log");
     Files.writeString(file, "a line of long ago\n".repeat(40_000));
 

@@ -14,7 +14,7 @@ class WorkThreadTest {
 
   /** Otherwise, a lost agent request would stay in flight forever. */
   @Test
-  void whatMustNotHappenIsToldAndNotLost() {
+  void reportsAnUnexpectedException() {
     IllegalStateException bug = new IllegalStateException("a bug");
     thread.execute(() -> {
       throw bug;

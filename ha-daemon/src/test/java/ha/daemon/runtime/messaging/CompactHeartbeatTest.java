@@ -88,7 +88,7 @@ class CompactHeartbeatTest {
   }
 
   @Test
-  void whatALaterVersionAppendsIsOverlooked() {
+  void ignoresBytesAppendedByALaterVersion() {
     byte[] bytes = CompactHeartbeat.write(INCARNATION, FULL);
     assertThat(CompactHeartbeat.read(Arrays.copyOf(bytes, bytes.length + 9)).message())
         .isEqualTo(FULL);

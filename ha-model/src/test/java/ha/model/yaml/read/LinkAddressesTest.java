@@ -36,7 +36,7 @@ class LinkAddressesTest {
         "1:2:3",
         "-bob"
       })
-  void whatOnlyLooksLikeOneIsNot(String text) {
+  void rejectsMalformedAddresses(String text) {
     assertThat(LinkAddresses.good(text)).isFalse();
     assertThat(LinkAddresses.read(text)).isEmpty();
   }
