@@ -123,7 +123,7 @@ record Site(
     return directory(node).resolve("key");
   }
 
-  /** Node-local file of the daemon that lives in the directory {@code where}. */
+  /** Node-local file of the daemon that uses the directory {@code where}. */
   void writeConfig(String where, String name, String key, String clusterFile) throws IOException {
     Files.createDirectories(directory(where));
     Files.writeString(

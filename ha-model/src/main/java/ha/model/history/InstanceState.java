@@ -11,7 +11,7 @@ import java.util.Optional;
  * The state of an instance on a node, derived from its operations, oldest first.
  *
  * <pre>
- *                  as expected              failed                    under way
+ *                  as expected              failed                    pending
  * start            started                  runs                      runs
  * stop             stopped                  runs (promoted: 8, 9)
  * promote          promoted                 promoted                  promoted

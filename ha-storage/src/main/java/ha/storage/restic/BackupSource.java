@@ -26,7 +26,7 @@ public record BackupSource(String name, Optional<Integer> disk, Path path, long 
         : FileChannel.open(path, StandardOpenOption.READ, direct());
   }
 
-  /** An LVM snapshot that has overflowed fails all reads, but not those that were under way. */
+  /** An LVM snapshot that has overflowed fails all reads, but not those already in progress. */
   void requireReadable() throws IOException {
     try (FileChannel channel = open()) {
       channel.read(ByteBuffer.allocateDirect(2 * BLOCK).alignedSlice(BLOCK).limit(BLOCK));
