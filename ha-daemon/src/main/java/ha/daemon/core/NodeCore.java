@@ -52,7 +52,7 @@ import java.util.function.Function;
  */
 public final class NodeCore {
   private final NodeName self;
-  private Incarnation life;
+  private Incarnation incarnation;
   private final Decider decider;
   private final Agreement agreement;
   private final Controller controller;
@@ -101,7 +101,7 @@ public final class NodeCore {
       MonoTime now,
       Instant wall) {
     this.self = config.self();
-    this.life = incarnation;
+    this.incarnation = incarnation;
     this.notifier = new ClusterStateNotifier(self);
     this.linkOutages = new LinkOutageRecorder(self);
     this.handover = new FenceHandover(self);
@@ -134,12 +134,12 @@ public final class NodeCore {
 
   /** The reason, if the cluster has decided to fence this node's current incarnation. */
   public Optional<String> fenceOrdered() {
-    return notifier.fenceOrdered(life);
+    return notifier.fenceOrdered(incarnation);
   }
 
   /** The current incarnation. */
   public Incarnation incarnation() {
-    return life;
+    return incarnation;
   }
 
   /** Whether any resource may be active on this node. */
@@ -182,7 +182,7 @@ public final class NodeCore {
     fences.keepOff(controller.record(), confirmations, out);
     fences.changed().ifPresent(this::agreement);
     maintainLedger();
-    notifier.update(controller.record(), life, out);
+    notifier.update(controller.record(), incarnation, out);
     handler.feed().settled(controller.isSettled());
     if (handler.isAwaited()) {
       handler(handler.afterStep(now));
@@ -285,7 +285,7 @@ public final class NodeCore {
                 + e.incarnation()
                 + ": "
                 + e.reason());
-        life = e.incarnation();
+        incarnation = e.incarnation();
         fences.wasExcluded();
       }
       case AgreementEffect.Evicted e -> out.add(new CoreEffect.StopAllAndExit(e.reason()));

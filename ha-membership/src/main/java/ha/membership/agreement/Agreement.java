@@ -192,9 +192,9 @@ public final class Agreement {
    * on an idle node, and in a large cluster that sends hundreds of heartbeats.
    */
   private boolean isRoutine(AgreementEvent event) {
-    return event instanceof AgreementEvent.PeerSaid(var from, var life, PeerMessage.Beat _)
+    return event instanceof AgreementEvent.PeerSaid(var from, var incarnation, PeerMessage.Beat _)
         && (!announcer.isAnnounced() || mayAct(state.now))
-        && (calm || (!state.hubs.areAll() && !state.role.ledBy(from, life)));
+        && (calm || (!state.hubs.areAll() && !state.role.ledBy(from, incarnation)));
   }
 
   private void notePause(MonoTime now) {
@@ -275,96 +275,96 @@ public final class Agreement {
 
   private void received(AgreementEvent.PeerSaid said) {
     NodeName from = said.from();
-    Incarnation life = said.incarnation();
+    Incarnation incarnation = said.incarnation();
     Peer peer = state.detector.of(from);
     if (state.awaitingFence.isSilent()
         || from.equals(state.self)
-        || state.grace.excludes(from, life)) {
+        || state.grace.excludes(from, incarnation)) {
       return;
     }
     Incarnation newest = state.latestIncarnation(from);
-    if (newest.newerThan(life)) {
+    if (newest.newerThan(incarnation)) {
       // The message is delayed, or the sender lost its incarnation number when its disk was
       // replaced.
-      state.send(from, new Outcast(life, Standing.LOST, newest));
+      state.send(from, new Outcast(incarnation, Standing.LOST, newest));
       return;
     }
-    if (hasEnded(from, life)) {
-      state.gaps.heardTooLate(from, life);
+    if (hasEnded(from, incarnation)) {
+      state.gaps.heardTooLate(from, incarnation);
       return;
     }
-    if (life.newerThan(peer.incarnation)) {
-      state.detector.began(peer, life);
+    if (incarnation.newerThan(peer.incarnation)) {
+      state.detector.began(peer, incarnation);
     }
-    message(from, life, peer, said.message());
+    message(from, incarnation, peer, said.message());
   }
 
   /** Rejects an incarnation that has ended according to the log or a local fence result. */
-  private boolean hasEnded(NodeName from, Incarnation life) {
-    if (state.twoNodes.confirmedOff(from, life) && !state.unsafe(Unsafe.WELCOME_THE_DEAD)) {
-      state.send(from, new Outcast(life, Standing.FENCED, state.latestIncarnation(from)));
+  private boolean hasEnded(NodeName from, Incarnation incarnation) {
+    if (state.twoNodes.confirmedOff(from, incarnation) && !state.unsafe(Unsafe.WELCOME_THE_DEAD)) {
+      state.send(from, new Outcast(incarnation, Standing.FENCED, state.latestIncarnation(from)));
       return true;
     }
-    return hasEnded(from, life, state.log.committedMembership());
+    return hasEnded(from, incarnation, state.log.committedMembership());
   }
 
   /** If the incarnation is recorded as lost or fenced, notifies the sender and returns true. */
-  private boolean hasEnded(NodeName from, Incarnation life, MembershipRecord membership) {
+  private boolean hasEnded(NodeName from, Incarnation incarnation, MembershipRecord membership) {
     MembershipRecord.MemberStatus known = membership.lives().get(from);
     if (known == null
-        || !membership.isOneOf(from, life, Standing.LOST, Standing.FENCED)
+        || !membership.isOneOf(from, incarnation, Standing.LOST, Standing.FENCED)
         || state.unsafe(Unsafe.WELCOME_THE_DEAD)) {
       return false;
     }
-    state.send(from, new Outcast(life, known.standing(), state.latestIncarnation(from)));
+    state.send(from, new Outcast(incarnation, known.standing(), state.latestIncarnation(from)));
     return true;
   }
 
-  private void message(NodeName from, Incarnation life, Peer peer, PeerMessage message) {
+  private void message(NodeName from, Incarnation incarnation, Peer peer, PeerMessage message) {
     switch (message) {
-      case PeerMessage.Beat beat -> beat(from, life, peer, beat);
-      case PeerMessage.Propose propose -> state.role.proposed(from, life, propose);
-      case PeerMessage.Append append -> state.role.append(from, life, append);
-      case PeerMessage.Install install -> state.role.install(from, life, install);
-      case PeerMessage.Fetch fetch -> CatchUp.answer(state, from, life, fetch);
+      case PeerMessage.Beat beat -> beat(from, incarnation, peer, beat);
+      case PeerMessage.Propose propose -> state.role.proposed(from, incarnation, propose);
+      case PeerMessage.Append append -> state.role.append(from, incarnation, append);
+      case PeerMessage.Install install -> state.role.install(from, incarnation, install);
+      case PeerMessage.Fetch fetch -> CatchUp.answer(state, from, incarnation, fetch);
       case Outcast outcast -> outcast(from, outcast);
       case PeerMessage.Farewell farewell -> state.shutdown.farewell(farewell);
       case PeerMessage.Noticed noticed -> state.gaps.reported(noticed);
       case PeerMessage.TakeOver takeOver -> state.election.nominated(takeOver);
       case PeerMessage.Refuse refuse -> {
         state.noteTerm(refuse.promised());
-        answered(from, life, refuse);
+        answered(from, incarnation, refuse);
       }
       case PeerMessage.Promise _,
           PeerMessage.Fetched _,
           PeerMessage.Appended _,
           PeerMessage.Mismatch _ ->
-          answered(from, life, message);
+          answered(from, incarnation, message);
     }
   }
 
   /** Passes a reply to both the pending invitation and the term that this node leads. */
-  private void answered(NodeName from, Incarnation life, PeerMessage answer) {
-    state.election.answered(from, life, answer);
+  private void answered(NodeName from, Incarnation incarnation, PeerMessage answer) {
+    state.election.answered(from, incarnation, answer);
     if (state.leaderTerm != null) {
-      state.leaderTerm.answered(from, life, answer);
+      state.leaderTerm.answered(from, incarnation, answer);
     }
   }
 
-  private void beat(NodeName from, Incarnation life, Peer peer, PeerMessage.Beat beat) {
+  private void beat(NodeName from, Incarnation incarnation, Peer peer, PeerMessage.Beat beat) {
     if (!state.detector.heard(peer, beat)) {
       return;
     }
     state.gaps.heard(peer, beat);
     state.noteTerm(beat.term());
-    state.twoNodes.beat(from, life, beat);
-    notifyIfEnded(from, life, beat);
+    state.twoNodes.beat(from, incarnation, beat);
+    notifyIfEnded(from, incarnation, beat);
     stepDownFor(from, beat);
-    if (state.role.ledBy(from, life) && beat.term().equals(state.role.term())) {
+    if (state.role.ledBy(from, incarnation) && beat.term().equals(state.role.term())) {
       state.role.committed(beat.commit());
     }
     if (beat.leaving()) {
-      state.shutdown.acknowledge(from, life);
+      state.shutdown.acknowledge(from, incarnation);
     }
   }
 
@@ -373,9 +373,9 @@ public final class Agreement {
    * an incarnation is never invited, and the remaining nodes may not know whether the entry was
    * committed. If neither node has a leader, both would otherwise wait forever.
    */
-  private void notifyIfEnded(NodeName from, Incarnation life, PeerMessage.Beat beat) {
+  private void notifyIfEnded(NodeName from, Incarnation incarnation, PeerMessage.Beat beat) {
     if (state.role.isFree() && beat.leader().isEmpty()) {
-      hasEnded(from, life, state.log.tailMembership());
+      hasEnded(from, incarnation, state.log.tailMembership());
     }
   }
 
@@ -444,12 +444,12 @@ public final class Agreement {
   }
 
   private void noteLost() {
-    for (var life : state.log.tailMembership().lives().entrySet()) {
-      NodeName node = life.getKey();
+    for (var entry : state.log.tailMembership().lives().entrySet()) {
+      NodeName node = entry.getKey();
       Peer peer = state.detector.of(node);
       boolean member =
-          life.getValue().standing() == Standing.MEMBER
-              && life.getValue().incarnation().equals(peer.incarnation);
+          entry.getValue().standing() == Standing.MEMBER
+              && entry.getValue().incarnation().equals(peer.incarnation);
       if (member && !node.equals(state.self) && !peer.saidLost && state.detector.lost(node)) {
         peer.saidLost = true;
         String how = state.detector.lossReason(node);

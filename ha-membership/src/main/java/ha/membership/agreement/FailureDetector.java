@@ -85,8 +85,8 @@ final class FailureDetector {
       this.name = name;
     }
 
-    private void begin(Incarnation life) {
-      incarnation = life;
+    private void begin(Incarnation next) {
+      incarnation = next;
       beat = null;
       heardAt = null;
       readAt = null;

@@ -49,7 +49,7 @@ final class HeartbeatGaps {
   private MonoTime wokeAt;
 
   private static final class Partner {
-    final Incarnation life;
+    final Incarnation incarnation;
     final Deque<MonoTime> losses = new ArrayDeque<>();
 
     /** The send time of the latest heartbeat that the partner acknowledged. */
@@ -58,8 +58,8 @@ final class HeartbeatGaps {
     MonoTime heardAt;
     long count = Long.MAX_VALUE;
 
-    Partner(Incarnation life, MonoTime now) {
-      this.life = life;
+    Partner(Incarnation incarnation, MonoTime now) {
+      this.incarnation = incarnation;
       this.anchor = now;
       this.heardAt = now;
     }
@@ -89,7 +89,7 @@ final class HeartbeatGaps {
   /** Updates the measurements for a received heartbeat. */
   void heard(FailureDetector.Peer peer, PeerMessage.Beat beat) {
     Partner partner = partners.get(peer.name);
-    if (partner == null || !partner.life.equals(peer.incarnation)) {
+    if (partner == null || !partner.incarnation.equals(peer.incarnation)) {
       return;
     }
     // A loss needs both a skipped number and a time gap: late or extra heartbeats cause only one.
@@ -134,7 +134,7 @@ final class HeartbeatGaps {
   void heardTooLate(NodeName node, Incarnation incarnation) {
     Partner partner = givenUp.containsKey(node) ? givenUp.remove(node) : partners.remove(node);
     if (partner != null
-        && partner.life.equals(incarnation)
+        && partner.incarnation.equals(incarnation)
         && state.hasElapsed(partner.heardAt, state.settings.detection().dividedBy(2))) {
       ended(node, partner, Silence.Kind.LOST);
     }
@@ -205,7 +205,7 @@ final class HeartbeatGaps {
       givenUp.remove(node);
       if (!node.equals(state.self) && (state.role.leads() || node.equals(leader))) {
         Partner known = former.get(node);
-        boolean same = known != null && known.life.equals(member.getValue());
+        boolean same = known != null && known.incarnation.equals(member.getValue());
         partners.put(node, same ? known : new Partner(member.getValue(), state.now));
       }
     }

@@ -74,8 +74,8 @@ public sealed interface PeerMessage {
       return role == Role.LEADING && !authority.isNegative();
     }
 
-    boolean namesAsLeader(NodeName node, Incarnation life) {
-      return leader.equals(Optional.of(node)) && leaderIncarnation.equals(life);
+    boolean namesAsLeader(NodeName node, Incarnation incarnation) {
+      return leader.equals(Optional.of(node)) && leaderIncarnation.equals(incarnation);
     }
   }
 

@@ -94,8 +94,8 @@ public final class LocalNode {
   }
 
   /** Whether this is the node's current incarnation. */
-  public boolean isCurrent(@Nullable Incarnation life) {
-    return incarnation.equals(life);
+  public boolean isCurrent(@Nullable Incarnation other) {
+    return incarnation.equals(other);
   }
 
   /** Enters a new term and cancels the queued commands of earlier terms. */
@@ -326,8 +326,8 @@ public final class LocalNode {
    * Handles a committed attribute of this node. Ignores values for earlier incarnations, which are
    * replayed at startup.
    */
-  public void recorded(Incarnation life, String attribute, Optional<String> value) {
-    if (life.equals(incarnation)) {
+  public void recorded(Incarnation origin, String attribute, Optional<String> value) {
+    if (origin.equals(incarnation)) {
       attributes.recorded(attribute, value);
     }
   }
