@@ -27,7 +27,8 @@ final class PowerOffLimit {
   /**
    * Why the incarnation may not be powered off now; empty if it may.
    *
-   * @param firstLevel true for the first level of a pass; later levels follow a failure without a pause
+   * @param firstLevel true for the first level of a pass; later levels follow a failure without a
+   *     pause
    */
   Optional<String> objection(Incarnation incarnation, boolean firstLevel, MonoTime now) {
     Duration window = settings.window();
@@ -40,8 +41,8 @@ final class PowerOffLimit {
               + next(spent.getFirst().plus(window), now));
     }
     return unconfirmed
-        .filter(
-            last -> firstLevel && last.life.equals(incarnation) && now.before(last.at.plus(pause(last))))
+        .filter(last ->
+            firstLevel && last.life.equals(incarnation) && now.before(last.at.plus(pause(last))))
         .map(last -> last.result + next(last.at.plus(pause(last)), now));
   }
 

@@ -84,7 +84,8 @@ public final class JoinListener implements AutoCloseable {
   /**
    * Like {@link #open(List, int, Duration)}, but with a custom timeout for presenting the secret.
    */
-  static JoinListener open(List<InetAddress> addresses, int port, Duration lifetime, Duration timeout)
+  static JoinListener open(
+      List<InetAddress> addresses, int port, Duration lifetime, Duration timeout)
       throws IOException {
     ServerCertificate certificate = ServerCertificate.create("hactl init", Duration.ofDays(2));
     SSLSocketFactory tls = certificate.context().getSocketFactory();

@@ -27,7 +27,9 @@ final class DrbdParameters {
   }
 
   static Duration connectTimeout(AgentCall call) {
-    return call.parameter(CONNECT_TIMEOUT).flatMap(Durations::readAny).orElse(DEFAULT_CONNECT_TIMEOUT);
+    return call.parameter(CONNECT_TIMEOUT)
+        .flatMap(Durations::readAny)
+        .orElse(DEFAULT_CONNECT_TIMEOUT);
   }
 
   static Optional<String> problem(AgentCall call) {

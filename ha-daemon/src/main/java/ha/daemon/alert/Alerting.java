@@ -201,7 +201,8 @@ public final class Alerting {
     ProblemWatch.Changes changes =
         sender
             .watch()
-            .changes(sender.definition(), view, store.shared().of(name).open(), () -> id(incarnation));
+            .changes(
+                sender.definition(), view, store.shared().of(name).open(), () -> id(incarnation));
     if (sends) {
       changes
           .adopted()
@@ -289,7 +290,8 @@ public final class Alerting {
     if (chosen.isEmpty() && name.isPresent()) {
       return unknown(name.get());
     }
-    AlertMessage message = words().test(id(incarnation + " tests"), context.wall().instant(), author);
+    AlertMessage message =
+        words().test(id(incarnation + " tests"), context.wall().instant(), author);
     List<Callable<Boolean>> tests = new ArrayList<>();
     chosen.values().forEach(sender -> tests.add(() -> sender.test(message)));
     try (ExecutorService threads = Executors.newThreadPerTaskExecutor(context.threads())) {

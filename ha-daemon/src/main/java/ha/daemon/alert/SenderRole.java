@@ -33,7 +33,8 @@ final class SenderRole {
       led = view.now();
       return view.leads();
     }
-    return view.first() || !view.now().before(heard.max(led).plus(KEEPALIVE_INTERVAL.multipliedBy(3)));
+    return view.first()
+        || !view.now().before(heard.max(led).plus(KEEPALIVE_INTERVAL.multipliedBy(3)));
   }
 
   synchronized boolean sends(AlertView view) {

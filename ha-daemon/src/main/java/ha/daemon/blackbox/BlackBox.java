@@ -91,7 +91,11 @@ public final class BlackBox implements Recorder, AutoCloseable {
    * closeTimeout}.
    */
   public static BlackBox open(
-      Path directory, Incarnation incarnation, InstantSource wall, String boot, Duration closeTimeout)
+      Path directory,
+      Incarnation incarnation,
+      InstantSource wall,
+      String boot,
+      Duration closeTimeout)
       throws IOException {
     SlotFile file = SlotFile.open(directory.resolve("black-box"));
     return new BlackBox(file, boot, file.read(), incarnation, wall, closeTimeout);

@@ -56,7 +56,9 @@ final class CompletedFences {
   /** The progress so far if this request repeats a confirmed fence; otherwise empty. */
   List<FenceProgress> repeat(CoreEffect.Fence e) {
     Completed fence = newest.get(e.node());
-    if (fence == null || e.mode() != FenceMode.REBOOT || !e.incarnation().equals(fence.incarnation)) {
+    if (fence == null
+        || e.mode() != FenceMode.REBOOT
+        || !e.incarnation().equals(fence.incarnation)) {
       return List.of();
     }
     fence.repeatedAs = Optional.of(e.request());

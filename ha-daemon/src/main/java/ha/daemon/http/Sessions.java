@@ -107,7 +107,8 @@ final class Sessions {
     Optional<Granted> session =
         Optional.ofNullable(links.remove(hash(token)))
             .filter(this::isGood)
-            .map(link -> grant(sessions, link.user(), link.root(), link.tokenId(), SESSION_LIFETIME));
+            .map(link ->
+                grant(sessions, link.user(), link.root(), link.tokenId(), SESSION_LIFETIME));
     session.ifPresent(_ -> keep());
     return session;
   }

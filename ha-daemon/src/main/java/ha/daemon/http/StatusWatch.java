@@ -69,9 +69,7 @@ final class StatusWatch {
           status.ifPresent(this::found);
           long pause =
               Math.clamp(
-                  REST * (System.nanoTime() - began),
-                  MIN_PAUSE.toNanos(),
-                  LONGEST_PAUSE.toNanos());
+                  REST * (System.nanoTime() - began), MIN_PAUSE.toNanos(), LONGEST_PAUSE.toNanos());
           var _ = thread.schedule(this::awaitProgress, pause, TimeUnit.NANOSECONDS);
         });
   }

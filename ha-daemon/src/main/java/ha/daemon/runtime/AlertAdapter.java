@@ -141,7 +141,8 @@ final class AlertAdapter implements AutoCloseable {
         look(here, view);
         Thread.sleep(MIN_CHECK_INTERVAL);
         var _ =
-            news.tryAcquire(BETWEEN_LOOKS.minus(MIN_CHECK_INTERVAL).toMillis(), TimeUnit.MILLISECONDS);
+            news.tryAcquire(
+                BETWEEN_LOOKS.minus(MIN_CHECK_INTERVAL).toMillis(), TimeUnit.MILLISECONDS);
       }
       look(here, Optional.empty());
       for (long end = System.nanoTime() + LAST_WORDS.toNanos();

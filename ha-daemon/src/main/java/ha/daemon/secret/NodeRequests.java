@@ -62,9 +62,7 @@ record NodeRequests(Function<ApiCall, CompletableFuture<ApiReply>> api, String a
         ApiReply.failed(
             Kind.TIMED_OUT, RequestError.DAEMON_TIMEOUT, "no answer", Fix.hactl("status"));
     ApiReply reply =
-        api.apply(call)
-            .completeOnTimeout(silent, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-            .join();
+        api.apply(call).completeOnTimeout(silent, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
     if (reply.succeeded()) {
       return reply;
     }

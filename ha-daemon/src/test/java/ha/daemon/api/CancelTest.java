@@ -121,7 +121,9 @@ class CancelTest extends HandlerScene {
     submit(new Order.FenceOrder(BOB, FenceMode.REBOOT, "test"));
     plan =
         Scheduler.decide(
-            activeConfig.orElseThrow(), leading().planInputs(activeConfig.orElseThrow()).snapshot(), AT);
+            activeConfig.orElseThrow(),
+            leading().planInputs(activeConfig.orElseThrow()).snapshot(),
+            AT);
 
     assertRefused();
   }

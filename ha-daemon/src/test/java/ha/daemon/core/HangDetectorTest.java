@@ -39,19 +39,23 @@ final class HangDetectorTest {
   }
 
   private List<Silence> after(String lost, String off, Note.Kind lastNote) {
-    return after(new LedgerEntry.NodeLost(now(), BOB, INCARNATION, lost), off, Optional.empty(), lastNote);
+    return after(
+        new LedgerEntry.NodeLost(now(), BOB, INCARNATION, lost), off, Optional.empty(), lastNote);
   }
 
   private List<Silence> after(
       LedgerEntry lost, String off, Optional<Boolean> poweredOff, Note.Kind lastNote) {
     add(lost);
     add(new LedgerEntry.FenceOrdered(now(), BOB, INCARNATION, "it has to be"));
-    add(new LedgerEntry.FenceConfirmed(now(), BOB, INCARNATION, "bob-bmc", "cluster", off, poweredOff));
+    add(
+        new LedgerEntry.FenceConfirmed(
+            now(), BOB, INCARNATION, "bob-bmc", "cluster", off, poweredOff));
     List<Note> notes =
         List.of(
             new Note(1, now(), INCARNATION, "", Note.Kind.MEMBER, ""),
             new Note(2, now(), INCARNATION, "", lastNote, ""));
-    Optional<String> box = Optional.of(new FormerEnd(INCARNATION, now(), false, now(), notes).write());
+    Optional<String> box =
+        Optional.of(new FormerEnd(INCARNATION, now(), false, now(), notes).write());
     add(new LedgerEntry.AttributeChanged(now(), BOB, FormerEnd.ATTRIBUTE, box, "cluster"));
     return hangs.newHangs(record, Duration.ofSeconds(1));
   }

@@ -87,7 +87,8 @@ final class PowerControlTest {
     Bus bus = cluster(ALICE, BOB);
     order(bus, new Order.FenceOrder(BOB, mode, "a test"));
     bus.silent.add(BOB);
-    report(bus, new FenceProgress.OffConfirmed("pdu", "off", INCARNATION, mode == FenceMode.REBOOT));
+    report(
+        bus, new FenceProgress.OffConfirmed("pdu", "off", INCARNATION, mode == FenceMode.REBOOT));
     assertThat(bus.fenced)
         .filteredOn(fence -> fence.node().equals(BOB))
         .extracting(CoreEffect.Fence::mode)
@@ -305,7 +306,8 @@ final class PowerControlTest {
   void aRestartedDaemonDoesNotPowerOnANodeThatAnAdministratorHasConfirmedOff() {
     ClusterRecord record =
         ClusterRecord.EMPTY.apply(
-            Position.START, new LedgerEntry.FenceConfirmed(NOW, BOB, INCARNATION, "", "root@alice", "x"));
+            Position.START,
+            new LedgerEntry.FenceConfirmed(NOW, BOB, INCARNATION, "", "root@alice", "x"));
     List<CoreEffect> out = new ArrayList<>();
     var restore = new AgreementEffect.RestorePeer(BOB, INCARNATION, List.of());
     assertThat(

@@ -165,7 +165,10 @@ class DeviceIdentityTest {
     PrivateFiles.replace(root.resolve("password"), "secret");
     commit(
         new LedgerEntry.TermBegan(
-            Instant.EPOCH, Term.NONE, ALICE, new TreeMap<>(Map.of(ALICE, INCARNATION, BOB, INCARNATION))));
+            Instant.EPOCH,
+            Term.NONE,
+            ALICE,
+            new TreeMap<>(Map.of(ALICE, INCARNATION, BOB, INCARNATION))));
   }
 
   @AfterEach
@@ -472,7 +475,9 @@ class DeviceIdentityTest {
     member.untilShared(BOB, evidence -> evidence.has(Kind.STOPPED_SENDER));
 
     String how = "alice " + ClusterRecord.FenceFact.OFF_BEFORE;
-    commit(new LedgerEntry.FenceConfirmed(Instant.EPOCH, ALICE, INCARNATION, "alice-bmc", "cluster", how));
+    commit(
+        new LedgerEntry.FenceConfirmed(
+            Instant.EPOCH, ALICE, INCARNATION, "alice-bmc", "cluster", how));
 
     member.untilShared(BOB, evidence -> evidence.fault().isEmpty());
     assertConfirmed(member.fence(BOB));

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 
 final class WatchdogDeviceTest {
   private static final Target INCARNATION = new Target(new NodeName("bob"), new Incarnation(7));
-  private static final Target NEXT_INCARNATION = new Target(new NodeName("bob"), new Incarnation(8));
+  private static final Target NEXT_INCARNATION =
+      new Target(new NodeName("bob"), new Incarnation(8));
   private static final Duration COUNTDOWN = Duration.ofMillis(300);
 
   private final FenceDevice device =

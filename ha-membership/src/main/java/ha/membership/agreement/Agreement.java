@@ -240,9 +240,9 @@ public final class Agreement {
         state.power.restored(restored);
         state.takeover.powerRestored(restored);
       }
-      case AgreementEvent.FencesInProgress under -> {
-        state.detector.fenced(under.nodes());
-        state.power.underWay(under.nodes());
+      case AgreementEvent.FencesInProgress fences -> {
+        state.detector.fenced(fences.nodes());
+        state.power.inProgress(fences.nodes());
       }
       case AgreementEvent.ClaimChanged changed -> state.fencingPriority = changed.claim();
       case AgreementEvent.SettingsChanged e -> state.detectionChange.apply(e.settings());

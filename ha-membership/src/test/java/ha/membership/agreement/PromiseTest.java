@@ -150,7 +150,8 @@ final class PromiseTest {
     TreeMap<NodeName, Incarnation> members = new TreeMap<>(Map.of(BOB, newer, CAROL, INCARNATION));
     LedgerEntry began = new LedgerEntry.TermBegan(World.EPOCH, new Term(2), BOB, members);
     List<LogEntry> entries = List.of(new LogEntry(1, new Term(2), began));
-    carol = agreement(new PersistentState(Meta.fresh(INCARNATION), LedgerSnapshot.EMPTY, entries, 0));
+    carol =
+        agreement(new PersistentState(Meta.fresh(INCARNATION), LedgerSnapshot.EMPTY, entries, 0));
     step(new AgreementEvent.PeerSaid(BOB, INCARNATION, new PeerMessage.Farewell(INCARNATION)));
 
     assertThat(sent(BOB, PeerMessage.Outcast.class))
@@ -170,20 +171,24 @@ final class PromiseTest {
   /** The lease time that a restarted carol reports when alice proposes a term without bob. */
   private Duration waitForBob(LedgerEntry... uncommitted) {
     Term term = new Term(2);
-    TreeMap<NodeName, Incarnation> members = new TreeMap<>(Map.of(ALICE, INCARNATION, BOB, INCARNATION));
+    TreeMap<NodeName, Incarnation> members =
+        new TreeMap<>(Map.of(ALICE, INCARNATION, BOB, INCARNATION));
     List<LogEntry> entries = new ArrayList<>();
     entries.add(new LogEntry(1, term, new LedgerEntry.TermBegan(World.EPOCH, term, BOB, members)));
     for (LedgerEntry entry : uncommitted) {
       entries.add(new LogEntry(entries.size() + 1, term, entry));
     }
-    carol = agreement(new PersistentState(Meta.fresh(INCARNATION), LedgerSnapshot.EMPTY, entries, 0));
+    carol =
+        agreement(new PersistentState(Meta.fresh(INCARNATION), LedgerSnapshot.EMPTY, entries, 0));
     effects.clear();
     millis = 0;
     hear(ALICE);
     members = new TreeMap<>(Map.of(ALICE, INCARNATION, CAROL, INCARNATION));
     step(
         new AgreementEvent.PeerSaid(
-            ALICE, INCARNATION, new PeerMessage.Propose(new Term(4), members, 5, false, Position.START)));
+            ALICE,
+            INCARNATION,
+            new PeerMessage.Propose(new Term(4), members, 5, false, Position.START)));
     step(new AgreementEvent.Persisted(write().ticket()));
     return sent(ALICE, PeerMessage.Promise.class).getFirst().leases();
   }
@@ -278,7 +283,9 @@ final class PromiseTest {
   @Test
   void messageOfAnOlderIncarnationIsDropped() {
     hear();
-    step(new AgreementEvent.PeerSaid(ALICE, new Incarnation(7), new PeerMessage.Farewell(INCARNATION)));
+    step(
+        new AgreementEvent.PeerSaid(
+            ALICE, new Incarnation(7), new PeerMessage.Farewell(INCARNATION)));
     propose(ALICE, 4);
     assertThat(effects.stream().filter(AgreementEffect.Persist.class::isInstance)).isEmpty();
   }
@@ -290,7 +297,8 @@ final class PromiseTest {
     for (int i = 1; i <= 3; i++) {
       entries.add(new LogEntry(i, new Term(2), World.note("entry " + i)));
     }
-    carol = agreement(new PersistentState(Meta.fresh(INCARNATION), LedgerSnapshot.EMPTY, entries, 1));
+    carol =
+        agreement(new PersistentState(Meta.fresh(INCARNATION), LedgerSnapshot.EMPTY, entries, 1));
     hear();
     propose(ALICE, 4);
     step(new AgreementEvent.Persisted(write().ticket()));

@@ -40,7 +40,8 @@ public final class StaysOff {
    * Records {@code fence now --off} for this incarnation. The override alone would not do: it
    * expires, and a request for a reboot can replace it.
    */
-  public static LedgerEntry requested(Instant at, NodeName node, Incarnation incarnation, String author) {
+  public static LedgerEntry requested(
+      Instant at, NodeName node, Incarnation incarnation, String author) {
     return new LedgerEntry.AttributeChanged(
         at, node, ATTRIBUTE, Optional.of(incarnation.toString()), author);
   }

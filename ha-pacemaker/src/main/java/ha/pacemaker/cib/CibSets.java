@@ -25,7 +25,8 @@ record CibSets(CibReferences references, CibRules rules, UnaryOperator<String> a
 
   /** Limits a value to 2³¹ − 1, as Pacemaker does. */
   static String counted(String amount) {
-    return Long.toString(Math.clamp(OptionValues.amount(amount), -MAX_UTILIZATION, MAX_UTILIZATION));
+    return Long.toString(
+        Math.clamp(OptionValues.amount(amount), -MAX_UTILIZATION, MAX_UTILIZATION));
   }
 
   /** The utilization sets of an element. */

@@ -202,7 +202,10 @@ public final class HistoryReader {
     Resource r = instances.named(node, id, operations.getFirst());
     facts.histories.add(
         new DecisionFacts.History(
-            r, node, operations.getLast().agent(), RecurringOperations.sinceLastActivation(operations)));
+            r,
+            node,
+            operations.getLast().agent(),
+            RecurringOperations.sinceLastActivation(operations)));
     Role saved = r.role;
     OperationResults reader = new OperationResults(facts, r, node, operations);
     reader.readAll();

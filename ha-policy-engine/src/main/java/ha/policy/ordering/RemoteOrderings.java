@@ -172,10 +172,14 @@ public final class RemoteOrderings {
     return host.unclean || !host.online || moving ? ConnectionState.RESTING : ConnectionState.ALIVE;
   }
 
-  /** Makes the action depend on the start. If {@code repeatOnStart}, each start repeats the action. */
+  /**
+   * Makes the action depend on the start. If {@code repeatOnStart}, each start repeats the action.
+   */
   private void afterStart(Resource connection, Action action, boolean repeatOnStart) {
     Flag[] flags =
-        repeatOnStart ? new Flag[] {Flag.NEEDS_FIRST, Flag.THEN_TOO} : new Flag[] {Flag.NEEDS_FIRST};
+        repeatOnStart
+            ? new Flag[] {Flag.NEEDS_FIRST, Flag.THEN_TOO}
+            : new Flag[] {Flag.NEEDS_FIRST};
     graph.order(
         StartActions.of(graph, connection),
         action,

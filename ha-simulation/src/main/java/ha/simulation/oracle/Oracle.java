@@ -200,7 +200,9 @@ public final class Oracle implements WorldObserver {
     }
     all.forEach((node, incarnation) -> {
       boolean looksAt = !world.blueprint().definitions().witnesses().contains(node);
-      if (looksAt && !known.contains(knowledge(node, incarnation, base)) && !isInProgress(node, base)) {
+      if (looksAt
+          && !known.contains(knowledge(node, incarnation, base))
+          && !isInProgress(node, base)) {
         report(
             "S3",
             "start of "

@@ -187,7 +187,8 @@ public record Verdict(boolean ok, String text, List<StatusProblem> causes) {
     return status -> {
       boolean over =
           status.node(node).stream()
-              .anyMatch(n -> n.standing() == Standing.FENCED || n.incarnation().newerThan(incarnation));
+              .anyMatch(
+                  n -> n.standing() == Standing.FENCED || n.incarnation().newerThan(incarnation));
       String why = status.maintenance() ? ": the cluster is in maintenance mode" : "";
       return over
           ? new Verdict(true, node + " was fenced")

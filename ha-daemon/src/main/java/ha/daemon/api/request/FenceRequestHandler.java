@@ -78,7 +78,8 @@ record FenceRequestHandler(ApiView situation, Definitions definitions, String au
                 && !situation.record().isFenceOrdered(node, incarnation)
             ? List.of()
             : StaysOff.entries(
-                new LedgerEntry.FenceConfirmed(situation.at(), node, incarnation, "", author, reason)),
+                new LedgerEntry.FenceConfirmed(
+                    situation.at(), node, incarnation, "", author, reason)),
         node
             + " is already fenced; the cluster will not power it on, but the node may already be"
             + " booting");

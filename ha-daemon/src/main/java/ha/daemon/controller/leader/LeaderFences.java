@@ -126,7 +126,10 @@ public final class LeaderFences {
   }
 
   private static boolean isHandsOff(String order, ControllerView view, Now now) {
-    return view.record().override(order).filter(o -> o.override().isActiveAt(now.wall())).isPresent()
+    return view.record()
+            .override(order)
+            .filter(o -> o.override().isActiveAt(now.wall()))
+            .isPresent()
         || view.definitions()
             .clusterOption(OptionNames.Cluster.MAINTENANCE)
             .equals(Optional.of("true"));

@@ -106,7 +106,8 @@ final class ResourceChangesTest extends HandlerScene {
 
     apply("site: {group: {web: {agent: dummy}}}");
 
-    assertThat(leading().planInputs(activeConfig.orElseThrow()).decide(Scheduler::decide).decisions())
+    assertThat(
+            leading().planInputs(activeConfig.orElseThrow()).decide(Scheduler::decide).decisions())
         .extracting(Decision::kind)
         .containsOnly(Decision.Kind.REMAIN_STOPPED);
   }

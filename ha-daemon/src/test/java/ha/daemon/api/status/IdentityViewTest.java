@@ -76,7 +76,8 @@ final class IdentityViewTest extends HandlerScene {
   void theProofEndsWithAnotherAddressButNotWithAnotherNameOrAccount() {
     share(LevelEvidence.NEW.tested());
 
-    activeConfig = read(TWO.replace("bob-bmc", "ilo").replace("user: ha", "user: root, timeout: 9s"));
+    activeConfig =
+        read(TWO.replace("bob-bmc", "ilo").replace("user: ha", "user: root, timeout: 9s"));
     assertThat(proof()).isEqualTo(Proof.REAL_FENCE);
     activeConfig = read(TWO.replace("127.0.0.12", "127.0.0.13"));
     assertThat(proof()).isEqualTo(Proof.UNPROVEN);
@@ -172,7 +173,9 @@ final class IdentityViewTest extends HandlerScene {
     commit(new LedgerEntry.FenceConfirmed(AT, ALICE, INCARNATION, "", "root@bob", "I looked"));
     assertThat(isExplained(true)).isFalse();
 
-    commit(new LedgerEntry.FenceConfirmed(AT, ALICE, INCARNATION, "alice-bmc", "", FenceFact.SWITCHED));
+    commit(
+        new LedgerEntry.FenceConfirmed(
+            AT, ALICE, INCARNATION, "alice-bmc", "", FenceFact.SWITCHED));
     assertThat(isExplained(true)).isTrue();
     assertThat(isExplained(false)).isFalse();
   }
@@ -188,6 +191,9 @@ final class IdentityViewTest extends HandlerScene {
 
   private void bobEnded(Instant at) {
     Note alone = new Note(1, AT, INCARNATION, "", Note.Kind.ALONE, "");
-    set(BOB, FormerEnd.ATTRIBUTE, new FormerEnd(INCARNATION, at, false, at, List.of(alone)).write());
+    set(
+        BOB,
+        FormerEnd.ATTRIBUTE,
+        new FormerEnd(INCARNATION, at, false, at, List.of(alone)).write());
   }
 }

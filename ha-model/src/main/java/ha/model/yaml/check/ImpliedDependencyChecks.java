@@ -45,7 +45,9 @@ final class ImpliedDependencyChecks {
     foundations.stream()
         .filter(dependency -> dependency.providers().size() > 1)
         .forEach(dependency -> tied(dependency).ifPresent(taken::add));
-    foundations.stream().takeWhile(dependency -> told.size() < Findings.MAX_SHOWN).forEach(this::check);
+    foundations.stream()
+        .takeWhile(dependency -> told.size() < Findings.MAX_SHOWN)
+        .forEach(this::check);
   }
 
   private void check(ImpliedDependency dependency) {
