@@ -60,7 +60,7 @@ class DeviceIdentityTest {
   private static final NodeName ALICE = new NodeName("alice");
   private static final NodeName BOB = new NodeName("bob");
   private static final NodeName CAROL = new NodeName("carol");
-  private static final Incarnation INCARNATION = new Incarnation(7);
+  private static final Incarnation LIFE = new Incarnation(7);
   private static final Duration AMPLE = Duration.ofMinutes(1);
 
   private final ServerWithBmc alice = new ServerWithBmc("a1");
@@ -87,9 +87,9 @@ class DeviceIdentityTest {
         throws IOException {
       Path state = Files.createDirectories(root.resolve(name.value()));
       definitions = first;
-      box = BlackBox.open(state, INCARNATION, InstantSource.system(), boot, AMPLE);
-      box.beat(INCARNATION);
-      edge = new FenceAdapter(root, name, INCARNATION, uuid, this::post);
+      box = BlackBox.open(state, LIFE, InstantSource.system(), boot, AMPLE);
+      box.beat(LIFE);
+      edge = new FenceAdapter(root, name, LIFE, uuid, this::post);
       edge.persistIn(state, box);
       edge.hearBy(DeviceIdentityTest.this::isOnline);
       edge.use(first);
@@ -142,7 +142,7 @@ class DeviceIdentityTest {
     void beginFence(NodeName node) {
       tick();
       progress.clear();
-      edge.fence(CoreEffect.Fence.now(++request, node, INCARNATION, FenceMode.OFF, "test"));
+      edge.fence(CoreEffect.Fence.now(++request, node, LIFE, FenceMode.OFF, "test"));
     }
 
     FenceProgress fence(NodeName node) {
@@ -165,10 +165,7 @@ class DeviceIdentityTest {
     PrivateFiles.replace(root.resolve("password"), "secret");
     commit(
         new LedgerEntry.TermBegan(
-            Instant.EPOCH,
-            Term.NONE,
-            ALICE,
-            new TreeMap<>(Map.of(ALICE, INCARNATION, BOB, INCARNATION))));
+            Instant.EPOCH, Term.NONE, ALICE, new TreeMap<>(Map.of(ALICE, LIFE, BOB, LIFE))));
   }
 
   @AfterEach
@@ -413,7 +410,7 @@ class DeviceIdentityTest {
   private void requestFenceOfBob() {
     OperatorOverride wanted =
         new OperatorOverride.FenceWanted(
-            BOB, Optional.of(INCARNATION), FenceMode.REBOOT, Optional.empty());
+            BOB, Optional.of(LIFE), FenceMode.REBOOT, Optional.empty());
     commit(new LedgerEntry.OverrideSet(Instant.EPOCH, wanted, "root@alice", "test"));
   }
 
@@ -475,9 +472,7 @@ class DeviceIdentityTest {
     member.untilShared(BOB, evidence -> evidence.has(Kind.STOPPED_SENDER));
 
     String how = "alice " + ClusterRecord.FenceFact.OFF_BEFORE;
-    commit(
-        new LedgerEntry.FenceConfirmed(
-            Instant.EPOCH, ALICE, INCARNATION, "alice-bmc", "cluster", how));
+    commit(new LedgerEntry.FenceConfirmed(Instant.EPOCH, ALICE, LIFE, "alice-bmc", "cluster", how));
 
     member.untilShared(BOB, evidence -> evidence.fault().isEmpty());
     assertConfirmed(member.fence(BOB));
