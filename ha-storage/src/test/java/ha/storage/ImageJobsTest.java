@@ -178,6 +178,29 @@ final class ImageJobsTest {
   }
 
   @Test
+  void aFailedJobKeepsAnOriginalThatIsInTheLibraryDirectory() throws Exception {
+    Path original = files(ALICE).file(NAME);
+    Files.createDirectories(files(ALICE).directory());
+    Files.move(source(), original);
+    VolumeRequest add =
+        new VolumeRequest.AddImage(
+            NAME,
+            ALICE,
+            Optional.of(original.toString()),
+            Optional.empty(),
+            Optional.empty(),
+            false);
+    writesFail = true;
+
+    assertThat(run(add).state()).isEqualTo(JobState.ROLLED_BACK);
+    assertThat(stored()).containsExactly("alice/" + NAME);
+
+    writesFail = false;
+    assertThat(run(add).state()).isEqualTo(JobState.DONE);
+    assertThat(original).hasBinaryContent(content);
+  }
+
+  @Test
   void anUploadIsCheckedInPlace() throws Exception {
     assertRolledBack(run(upload(new byte[content.length])), "not an ISO 9660 or UDF image");
     assertThat(run(upload(content)).state()).isEqualTo(JobState.DONE);

@@ -172,12 +172,17 @@ public final class ImageStepRunner {
     return HexFormat.of().formatHex(digest.digest());
   }
 
-  /** A file that the node had before the job is kept. */
+  /** Keeps an older copy, and an original that the user has put into the library's directory. */
   private void discard() throws IOException {
     files.discard(image.fileId());
-    if (image.adds()) {
+    if (image.adds() && !isOriginal(files.file(image.name()))) {
       files.delete(image.name());
     }
+  }
+
+  private boolean isOriginal(Path file) throws IOException {
+    Optional<Path> original = image.path().map(Path::of).filter(Files::exists);
+    return original.isPresent() && Files.exists(file) && Files.isSameFile(original.get(), file);
   }
 
   private void report(int from, int to, long bytes) {
