@@ -1,10 +1,15 @@
 package ha.setup.preflight;
 
+import ha.agents.guest.ConfiguredVm;
 import ha.agents.libvirt.NativeTransport;
+import ha.agents.vm.VmParameters;
 import ha.model.NodeName;
+import ha.model.definition.AttributeSet;
 import ha.model.definition.Definitions;
 import ha.model.definition.MigrationSettings;
 import ha.model.definition.NodeDefinition;
+import ha.model.definition.OptionNames;
+import ha.model.definition.ResourceDefinition.Primitive;
 import ha.model.vm.PrivateNetwork;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -12,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Checks that this host can use {@code private-migration-network}.
@@ -44,8 +50,7 @@ record MigrationNetworkCheck(
     }
     // In parallel, so that several blocked nodes do not use up the time of the checkup.
     List<CompletableFuture<Optional<PreflightIssue>>> probes =
-        definitions.nodes().values().stream()
-            .filter(node -> !node.name().equals(self) && node.kind() != NodeDefinition.Kind.WITNESS)
+        peers()
             .flatMap(node ->
                 node.links().stream()
                     .flatMap(link ->
@@ -54,7 +59,41 @@ record MigrationNetworkCheck(
                         CompletableFuture.supplyAsync(
                             () -> blocked(node.name(), address), Thread::startVirtualThread)))
             .toList();
-    return probes.stream().flatMap(result -> result.join().stream()).toList();
+    PrivateNetwork network = new PrivateNetwork(settings.privateNetwork());
+    return Stream.concat(
+            probes.stream().flatMap(result -> result.join().stream()),
+            peers().flatMap(node -> firstTunneled(node.name(), network).stream()))
+        .toList();
+  }
+
+  private Stream<NodeDefinition> peers() {
+    return definitions.nodes().values().stream()
+        .filter(node -> !node.name().equals(self) && node.kind() != NodeDefinition.Kind.WITNESS);
+  }
+
+  /** Skips a node for which a VM has no address, because the VM may never run there. */
+  private Optional<PreflightIssue> firstTunneled(NodeName node, PrivateNetwork network) {
+    return ConfiguredVm.all(definitions).stream()
+        .filter(vm -> !vm.isXen())
+        .map(ConfiguredVm::resource)
+        .filter(vm -> AttributeSet.says(vm.options(), OptionNames.Resource.LIVE_MIGRATION, "true"))
+        .flatMap(vm ->
+            VmParameters.host(AttributeSet.withoutRule(vm.parameters(), VmParameters.HOSTS), node)
+                .filter(
+                    host -> !host.equals(node.value()) && network.privateAddress(host).isEmpty())
+                .map(host -> tunneled(vm, node, host, network))
+                .stream())
+        .findFirst();
+  }
+
+  private static PreflightIssue tunneled(
+      Primitive vm, NodeName node, String host, PrivateNetwork network) {
+    return PreflightIssue.warns(
+        SetupCode.MIGRATION_NETWORK_UNUSABLE,
+        "%s would migrate to %s through SSH, because %s is not an IP address in 'private-migration-network' (%s)"
+            .formatted(vm.id(), node, host, network.range().orElseThrow()),
+        "set the option to the network of the replication link, or correct the VM's"
+            + " 'migration-hosts'");
   }
 
   private Optional<PreflightIssue> blocked(NodeName node, InetAddress address) {

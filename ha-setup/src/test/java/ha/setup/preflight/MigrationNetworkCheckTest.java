@@ -13,14 +13,24 @@ class MigrationNetworkCheckTest {
   private final List<String> probed = new CopyOnWriteArrayList<>();
 
   private List<PreflightIssue> check(String network, Optional<String> problem) {
+    return check(network, problem, "alice=192.168.9.1 bob=192.168.9.2");
+  }
+
+  private List<PreflightIssue> check(String network, Optional<String> problem, String hosts) {
     String yaml =
         """
         cluster: {name: test, fencing: false, private-migration-network: %s}
         nodes:
           alice: {links: [10.0.0.1, 192.168.9.1]}
           bob: {links: [10.0.0.2, 192.168.9.2]}
+        resources:
+          web:
+            agent: libvirt
+            with: {config: /etc/web.xml, migration-hosts: "%s"}
+            live-migration: true
+          cold: {agent: libvirt, with: {config: /etc/cold.xml}}
         """
-            .formatted(network);
+            .formatted(network, hosts);
     return new MigrationNetworkCheck(
             YamlReader.definitionsIn("file", yaml).orElseThrow(),
             new NodeName("alice"),
@@ -42,6 +52,22 @@ class MigrationNetworkCheckTest {
     PreflightIssue issue = check("192.168.9.0/24", Optional.of("blocked")).getFirst();
     assertThat(issue.cause()).isEqualTo("VMs cannot migrate to bob at 192.168.9.2: blocked");
     assertThat(issue.remedy()).contains("had-migration", "49152 to 49215");
+  }
+
+  @Test
+  void reportsAVmThatMigratesOverAnotherNetwork() {
+    assertThat(check("10.0.0.0/24", Optional.empty()))
+        .extracting(PreflightIssue::cause)
+        .containsExactly(
+            "web would migrate to bob through SSH, because 192.168.9.2 is not an IP address in"
+                + " 'private-migration-network' (10.0.0.0/24)");
+  }
+
+  @Test
+  void reportsAVmThatMigratesToAHostName() {
+    assertThat(check("192.168.9.0/24", Optional.empty(), "bob=bob-direct"))
+        .singleElement()
+        .satisfies(issue -> assertThat(issue.remedy()).contains("'migration-hosts'"));
   }
 
   @Test

@@ -5,6 +5,7 @@ import ha.api.DoctorFinding;
 import ha.api.Endpoints;
 import ha.api.NodeCheckup;
 import ha.api.RequestError;
+import ha.api.job.JobMessages.ManagedVolumeList;
 import ha.daemon.api.status.NodeProblems.NotEnabledAtBoot;
 import ha.daemon.call.ApiCall;
 import ha.daemon.call.ApiReply;
@@ -19,6 +20,7 @@ import ha.model.yaml.NodeConfig;
 import ha.model.yaml.YamlReader;
 import ha.setup.doctor.DoctorCode;
 import ha.setup.preflight.LiveHost;
+import ha.vm.TypedVms;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -67,7 +69,18 @@ public record HostCheckup(NodeConfig config, Function<ApiCall, CompletableFuture
                   "correct the files that 'console-certificate' and 'console-key' name in"
                       + " had.yaml")));
     }
-    return LiveHost.here(config, definitions).check(findings, console);
+    return LiveHost.here(config, typedVms().resolve(definitions)).check(findings, console);
+  }
+
+  /** The migration addresses of these VMs are only in the cluster state. */
+  private TypedVms typedVms() {
+    ApiReply reply =
+        api.apply(ApiCall.to(Endpoints.MANAGED_VOLUMES, "", "had@" + config.node())).join();
+    if (!reply.succeeded()) {
+      return TypedVms.NONE;
+    }
+    ManagedVolumeList state = reply.read(ManagedVolumeList.class);
+    return new TypedVms(state.vms(), state.volumes());
   }
 
   static Optional<DoctorFinding> startAtBoot(BootCheck boot) {
