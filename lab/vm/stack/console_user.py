@@ -1,6 +1,7 @@
 """An administrator who uses the web console of the stock hosts in Chromium."""
 
 import re
+import time
 from pathlib import Path
 from typing import Any
 
@@ -73,6 +74,7 @@ class ConsoleUser:
             self.run.say(refusal)
             if not re.search("in time|still being read", refusal):
                 break
+            time.sleep(3)
         raise LabError(f"the preview was refused: {refusal}")
 
     def submit(self, action: str, screenshot: str = "", confirm: str = "") -> None:

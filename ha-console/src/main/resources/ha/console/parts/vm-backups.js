@@ -117,7 +117,8 @@ function RestoreForm({ backups, vm, onStarted }) {
   const servers = useServers().answer ?? [];
   const common = { backup: id, manifest: described.answer?.manifest };
   const waiting =
-    !described.answer && (described.refusal?.message ?? "the backup is still being read");
+    !described.answer &&
+    (described.refusal?.message ?? "the backup is still being read; retry in a moment");
   const mode =
     vm &&
     list("Restore as", "inPlace", [
