@@ -27,6 +27,7 @@ import ha.model.definition.MigrationSettings;
 import ha.model.definition.NodeDefinition;
 import ha.model.definition.RestartGraceSettings;
 import ha.model.definition.ResyncRates;
+import ha.model.definition.SourcePosition;
 import ha.model.definition.TakeoverWindow;
 import ha.model.definition.UplinkSettings;
 import ha.model.ledger.ClusterRecord;
@@ -82,6 +83,7 @@ public final class ApplyHandler {
       Definitions next = read.definitions().get();
       requireHarmless(s, next);
       s.definitions().ifPresent(now -> findings.addAll(LinkChanges.needingRestart(now, next)));
+      unencryptedMigration(s, next).ifPresent(findings::add);
     }
     VmEdits vms =
         read.definitions().isEmpty()
@@ -131,6 +133,26 @@ public final class ApplyHandler {
     entries.addAll(RemovedOverrides.lift(next, author, s));
     return new CallResult.ToCommit(
         entries, true, (cursor, record) -> recorded(answer, request.yaml(), cursor, record));
+  }
+
+  /** Only the user knows who can reach the network, so each new value gets this warning. */
+  private static Optional<Finding> unencryptedMigration(ApiView s, Definitions next) {
+    Optional<String> before =
+        s.definitions().flatMap(now -> MigrationSettings.of(now).privateNetwork());
+    return MigrationSettings.of(next)
+        .privateNetwork()
+        .filter(network -> !before.equals(Optional.of(network)))
+        .map(network ->
+            new Finding(
+                ApplyWarning.MIGRATION_UNENCRYPTED,
+                Finding.Severity.WARNING,
+                SourcePosition.NONE,
+                "live migrations will send the memory of VMs unencrypted through "
+                    + network
+                    + ", where anyone with access can read or change it",
+                "",
+                "set 'private-migration-network' only for a link that no guest and no other host"
+                    + " can reach"));
   }
 
   private static List<Finding> reverted(ApplyRequest request, ApiView s) {
