@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A live migration, run on the source.
@@ -26,6 +28,7 @@ import javax.xml.stream.XMLStreamException;
  * the target only after the source's QEMU has exited. Until then, resuming the source is safe.
  */
 final class LiveMigration {
+  private static final Logger LOG = LoggerFactory.getLogger(LiveMigration.class);
   private static final Duration POLL = Duration.ofMillis(200);
 
   /** The limit for a command while the guest may be paused. */
@@ -172,6 +175,13 @@ final class LiveMigration {
                 "migrate", "--live", "--p2p", "--suspend", "--auto-converge", "--abort-on-error"));
     words.addAll(nativeTransport.map(NativeTransport::options).orElse(List.of("--tunnelled")));
     words.addAll(List.of(uuid, target.uri()));
+    LOG.info(
+        "migrating {} to {}, transport: {}",
+        call.resource(),
+        host,
+        nativeTransport.isPresent()
+            ? "unencrypted TCP in the private network"
+            : "tunnel through the libvirt connection");
     AgentResult result = source.runUntil(deadline, words.toArray(String[]::new)).result("virsh");
     // A firewall that rejects connections passes the port test.
     return nativeTransport.isPresent() && result instanceof AgentResult.Failed
