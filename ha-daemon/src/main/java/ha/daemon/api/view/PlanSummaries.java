@@ -9,6 +9,7 @@ import ha.daemon.controller.state.LeaderView;
 import ha.model.Durations;
 import ha.model.ResourceId;
 import ha.model.definition.Definitions;
+import ha.model.definition.MigrationVolumes;
 import ha.model.key.Spelling;
 import ha.model.ledger.ClusterRecord;
 import ha.model.ledger.LedgerEntry;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -62,6 +64,7 @@ public final class PlanSummaries {
                 "fence", f.node().value(), Optional.empty(), Optional.empty(), f.reason().text()));
       }
     }
+    Set<ResourceId> handedOver = volumesOfMigratingVms(plan, situation);
     for (Decision d : plan.decisions()) {
       if (d.kind() == Decision.Kind.STAY || d.kind() == Decision.Kind.REMAIN_STOPPED) {
         continue;
@@ -69,7 +72,10 @@ public final class PlanSummaries {
       String reason = d.reasons().isEmpty() ? "" : d.reasons().getFirst().text();
       String verb = Spelling.of(d.kind());
       steps.add(new Step(verb, d.resource().value(), d.from(), d.to(), reason));
-      if (interrupts(d.kind())) {
+      boolean unused =
+          d.kind() == Decision.Kind.DEMOTE
+              && handedOver.contains(new ResourceId(d.resource().base()));
+      if (interrupts(d.kind()) && !unused) {
         downtime.add(new Downtime(d.resource(), asLastTime(d, situation)));
       }
     }
@@ -79,6 +85,20 @@ public final class PlanSummaries {
     List<String> failures = failures(plan);
     failures.removeAll(new TreeSet<>(failures(situation.plan())));
     return new PlanSummary(steps, downtime, risks, failures);
+  }
+
+  /** The source's replica of such a volume is demoted only after its only user has left. */
+  private static Set<ResourceId> volumesOfMigratingVms(Plan plan, ApiView situation) {
+    Set<ResourceId> migrating =
+        plan.decisions().stream()
+            .filter(d -> d.kind() == Decision.Kind.MIGRATE)
+            .map(Decision::resource)
+            .collect(Collectors.toSet());
+    return situation.definitions().stream()
+        .flatMap(definitions -> MigrationVolumes.of(definitions).entrySet().stream())
+        .filter(vmOfVolume -> migrating.contains(vmOfVolume.getValue()))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
   }
 
   /** Problems that keep a resource from running. Waiting for another resource is not one. */
