@@ -7,6 +7,7 @@ import ha.cli.text.Line;
 import ha.cli.text.Page;
 import ha.cli.text.Style;
 import ha.cli.text.Tone;
+import ha.model.Phrases;
 import ha.model.json.Json;
 import ha.model.message.Fix;
 import ha.setup.SetupFailure;
@@ -33,7 +34,7 @@ record Failures(Context context) {
     CommandLine command = failure.getCommandLine();
     String expected = "";
     if (failure instanceof UnmatchedArgumentException unmatched) {
-      expected = String.join(", ", suggestions(unmatched));
+      expected = expected(unmatched);
       Optional<ApiError> tooMany = tooMany(unmatched.getUnmatched(), command.getCommandSpec());
       if (expected.isEmpty() && tooMany.isPresent()) {
         show(tooMany.get());
@@ -47,7 +48,7 @@ record Failures(Context context) {
                 String.valueOf(failure.getMessage()),
                 Fix.run((Object[]) command.getCommandSpec().qualifiedName().split(" ", -1))
                     .with("--help"))
-            .at("", expected.isEmpty() ? "" : "perhaps " + expected));
+            .at("", expected));
     return ExitCode.USAGE;
   }
 
@@ -89,9 +90,9 @@ record Failures(Context context) {
     return asNode + "run the command separately for each argument: " + name + " " + second;
   }
 
-  private static List<String> suggestions(UnmatchedArgumentException unmatched) {
+  private static String expected(UnmatchedArgumentException unmatched) {
     if (unmatched.getUnmatched().isEmpty()) {
-      return List.of();
+      return "";
     }
     String word = unmatched.getUnmatched().getFirst();
     return switch (unmatched.getCommandLine().getCommandSpec().qualifiedName() + " " + word) {
@@ -100,11 +101,35 @@ record Failures(Context context) {
           "hactl vm restart",
           "hactl vm move",
           "hactl vm migrate" ->
-          List.of("hactl " + word);
-      case "hactl snapshot", "hactl vm backup restore" -> List.of("hactl vm " + word);
-      case "hactl vm backup create" -> List.of("hactl vm backup run");
-      default -> List.copyOf(unmatched.getSuggestions());
+          "perhaps hactl " + word;
+      case "hactl snapshot", "hactl vm backup restore" -> "perhaps hactl vm " + word;
+      case "hactl vm backup create" -> "perhaps hactl vm backup run";
+      default -> similar(word, unmatched);
     };
+  }
+
+  /**
+   * A group lists its subcommands unless the word is a typo, because picocli also suggests
+   * unrelated names, such as "create" for "delete". The top level has too many commands for a list.
+   */
+  private static String similar(String word, UnmatchedArgumentException unmatched) {
+    CommandSpec command = unmatched.getCommandLine().getCommandSpec();
+    List<String> subcommands =
+        command.subcommands().values().stream()
+            .map(CommandLine::getCommandSpec)
+            .filter(subcommand -> !subcommand.usageMessage().hidden())
+            .map(CommandSpec::name)
+            .distinct()
+            .toList();
+    boolean isGroup =
+        command.parent() != null
+            && !subcommands.isEmpty()
+            && command.positionalParameters().isEmpty();
+    if (isGroup && !word.startsWith("-")) {
+      return Phrases.perhaps(word, subcommands);
+    }
+    List<String> guesses = unmatched.getSuggestions();
+    return guesses.isEmpty() ? "" : "perhaps " + String.join(", ", guesses);
   }
 
   int execution(Exception failure, CommandLine command, ParseResult parsed) {

@@ -95,6 +95,15 @@ class CommandLineTest {
   }
 
   @Test
+  void anUnknownSubcommandListsTheValidOnesUnlessItIsATypo() {
+    assertThat(run().hactl("token", "delete", "anna").err())
+        .contains("one of", "revoke")
+        .doesNotContain("perhaps");
+    assertThat(run().hactl("vm", "backup", "web").err()).contains("one of setup, run");
+    assertThat(run().hactl("token", "revok", "anna").err()).contains("perhaps revoke");
+  }
+
+  @Test
   void nothingAtAllIsAUsageError() {
     assertThat(run().hactl().code()).isEqualTo(ExitCode.USAGE);
     assertThat(run().hactl("fence").code()).isEqualTo(ExitCode.USAGE);
