@@ -57,6 +57,14 @@ class ImageCommandsTest extends CommandTest {
   }
 
   @Test
+  void removalStatesItsConsequenceBeforeItAsks() {
+    Run run = hactl("image remove debian.iso");
+
+    assertThat(run.out()).contains("This deletes debian.iso on all servers.");
+    assertThat(run.err()).contains("--yes");
+  }
+
+  @Test
   void aNameOfTheLibraryIsNotAPath() {
     for (String iso : List.of("debian.iso", "./debian.iso", "other.iso")) {
       hactl("vm create web --disk 1G --iso " + iso);

@@ -152,7 +152,12 @@ public record ImageCommands(Context context) {
     @Override
     public Integer call() {
       return new JobStarter(context, options)
-          .runConfirmed(new VolumeRequest.RemoveImage(name), "Delete the image " + name + "?");
+          .runConfirmed(
+              new VolumeRequest.RemoveImage(name),
+              "Delete the image " + name + "?",
+              "This deletes "
+                  + name
+                  + " on all servers. Disks that were created from it do not need it.");
     }
   }
 }

@@ -138,7 +138,8 @@ record SnapshotCommands(Context context) {
       return new JobStarter(context, options)
           .runConfirmed(
               new RemoveSnapshot(vm, snapshot),
-              "Delete the snapshot '" + snapshot + "' of " + vm + "?");
+              "Delete the snapshot '" + snapshot + "' of " + vm + "?",
+              "You can no longer roll " + vm + " back to '" + snapshot + "' after this.");
     }
   }
 }

@@ -21,6 +21,7 @@ import ha.model.ResourceId;
 import ha.model.job.Job;
 import ha.model.message.Fix;
 import ha.model.volume.ManagedVolume;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -80,10 +81,16 @@ public record JobStarter(Context context, JobOptions options) {
         + ".";
   }
 
-  /** Asks only after a dry run has shown that the job would be accepted. */
-  public int runConfirmed(VolumeRequest request, String question) {
+  /**
+   * Asks only after a dry run has shown that the job would be accepted.
+   *
+   * @param consequences shown before the warnings of the dry run
+   */
+  public int runConfirmed(VolumeRequest request, String question, String... consequences) {
     if (!options.dryRun && !options.yes) {
-      new Consent(context, false).ask(send(request, true).warnings(), question);
+      List<String> all = new ArrayList<>(List.of(consequences));
+      all.addAll(send(request, true).warnings());
+      new Consent(context, false).ask(all, question);
     }
     return run(request);
   }
