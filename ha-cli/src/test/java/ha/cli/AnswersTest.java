@@ -148,7 +148,7 @@ class AnswersTest extends CommandTest {
     assertThat(daemon().received(Queries.OfHistory.class))
         .singleElement()
         .returns(Optional.of(Instant.parse("2026-03-03T22:00:30Z")), Queries.OfHistory::since);
-    assertThat(run().hactl("history", "--until", "now").err()).contains("such as 2h, 14:00");
+    assertThat(run().hactl("history", "--until", "now").err()).contains("such as 2h, 30d, 14:00");
   }
 
   private static HistoryEvent event(int minutes, String text, String author) {

@@ -50,7 +50,7 @@ public record BackupManifest(
     }
     steps.add(
         switch (subject.kind()) {
-          case VM -> "Each file is a raw disk image. The field 'vm' has the settings of the VM.";
+          case VM -> "Each file is a raw disk image.";
           case VOLUME -> "The file is an image of the file system. Mount it with: mount -o loop";
           case CLUSTER -> "The file is a ZIP archive for 'hactl restore'. It contains secrets.";
         });

@@ -29,7 +29,7 @@ public record RestoreTestDetail(
     if (job.plan().steps().stream().noneMatch(step -> step.action() == JobAction.BOOT_BACKUP)) {
       return Optional.of(
           subject.kind() == BackupSubject.SubjectKind.VM
-              ? "the boot was turned off"
+              ? "--no-boot or the setting 'test-skip-boot' disabled the boot"
               : "it is not a VM");
     }
     return job.result().findings(BootSkipped.class).stream().findFirst().map(BootSkipped::reason);

@@ -69,7 +69,7 @@ public final class TimeArguments {
                   RequestError.INVALID_TIME,
                   "'" + text + "' is not a valid time",
                   Fix.advice("correct the time"))
-              .at("", "a duration or a time, such as 2h, 14:00 or 2026-01-31T14:00"));
+              .at("", "a duration or a time, such as 2h, 30d, 14:00 or 2026-01-31T14:00"));
     }
   }
 }

@@ -36,6 +36,8 @@ import ha.model.yaml.YamlReader;
 import ha.model.yaml.syntax.Finding;
 import ha.model.yaml.syntax.YamlEdit;
 import ha.policy.options.QuartzCron;
+import java.time.Duration;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -288,7 +290,11 @@ final class SetUpBackupCommand implements Callable<Integer> {
                 .schedule()
                 .flatMap(cron -> new QuartzCron().next(cron, backup.zone(), context.now()))
                 .map(at ->
-                    "The next backups start " + Times.ahead(at, context.now(), context.zone()))
+                    "The next backups start in %s (%s %s)"
+                        .formatted(
+                            Times.rough(Duration.between(context.now(), at)),
+                            Times.minute(at, ZoneId.of(backup.zone())),
+                            backup.zone()))
                 .orElse("No backups are scheduled; --schedule changes that")
             + ". To back up now, run: hactl vm backup run");
     for (NodeName node : ready.offline()) {
