@@ -46,7 +46,7 @@ HAD = Manager(
     _had_is_idle,
     {
         "failure detected": r"had: .* is lost",
-        "power-off confirmed": r"OFF_CONFIRMED",
+        "power-off confirmed": r"(?:OFF_CONFIRMED|ALREADY_OFF)",
         "notified": r"had: notify of ",
         "promoted": r"had: promote of ",
         "started": r"had: start of ",
@@ -87,7 +87,8 @@ def logged(node: StockMachine, pattern: str, since: float) -> list[float]:
 
 
 def running_vms(node: StockMachine) -> int:
-    return int(node.run("echo /run/libvirt/qemu/*.pid")[1].replace("*.pid", "").count(".pid"))
+    files = node.run("cd /run/libvirt/qemu && echo *.pid")[1].split()
+    return sum(f"{vm}.pid" in files for vm in VMS)
 
 
 class Comparison:

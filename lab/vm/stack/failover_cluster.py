@@ -94,6 +94,7 @@ def _setup_script(vms: Sequence[str], default_timeouts: bool) -> str:
     files = {
         "/etc/had/cluster.yaml": _configuration(vms, default_timeouts),
         "/etc/default/libvirtd": "LIBVIRTD_ARGS=\n",  # An idle libvirtd would exit.
+        "/etc/libvirt/qemu.conf": 'security_driver = "none"\n',  # A stock host needs 10 s to compile a VM's profile.
     }
     for number, vm in enumerate(vms, 1):
         files[pacemaker.domain_file(vm)] = DOMAIN.format(vm=vm, uuid=uuid.uuid4(), firmware=FIRMWARE, number=number)
