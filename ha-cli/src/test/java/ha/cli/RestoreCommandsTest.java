@@ -101,6 +101,12 @@ class RestoreCommandsTest extends CommandTest {
   }
 
   @Test
+  void aRestoreToNewDisksNamesItsBackup() {
+    assertThat(vm("restore files --backup aaaaaaaa --as old").out())
+        .contains("files was restored from the backup aaaaaaaa");
+  }
+
+  @Test
   void passesTheOptionsForNewDisks() {
     vm("restore files --backup aaaaaaaa --as old --mount /srv/old --disk /dev/sdb");
     RestoreAsNew request = (RestoreAsNew) started().getFirst();
@@ -178,7 +184,11 @@ class RestoreCommandsTest extends CommandTest {
   private static Job done(RestoreRequest request) {
     JobPlan plan =
         new JobPlan(
-                request instanceof TestRestore ? JobKind.TEST_RESTORE : JobKind.RESTORE,
+                switch (request) {
+                  case TestRestore _ -> JobKind.TEST_RESTORE;
+                  case RestoreAsNew _ -> JobKind.CREATE;
+                  default -> JobKind.RESTORE;
+                },
                 request instanceof TestRestore ? List.of() : List.of(VOLUME),
                 List.of(new JobStep(JobAction.WAIT_FOR_REPOSITORY, FILES, List.of())),
                 List.of(),

@@ -215,7 +215,7 @@ final class JobView {
             .orElse("");
     long different = job.result().differentBytes().orElse(0L);
     return switch (job.plan().kind()) {
-      case CREATE -> ready(volumes.getFirst());
+      case CREATE -> RestoreView.origin(name, job.plan()) + ready(volumes.getFirst());
       case CREATE_SNAPSHOT, ROLL_BACK_SNAPSHOT, REMOVE_SNAPSHOT -> SnapshotView.done(job);
       case BACK_UP, PRUNE_BACKUPS -> BackupView.done(job);
       case ADD_IMAGE, SYNC_IMAGE, REMOVE_IMAGE -> imageDone(job);
@@ -230,7 +230,8 @@ final class JobView {
       case CONVERT_VM -> name + " is now in the section 'vms' of the configuration";
       case ADOPT_VM -> name + " is now managed by the cluster";
       case REMOVE_VM -> name + " was removed";
-      case CREATE_VM -> created(job.plan().vm().orElseThrow());
+      case CREATE_VM ->
+          RestoreView.origin(name, job.plan()) + created(job.plan().vm().orElseThrow());
       case SETUP_SSH ->
           "root can log in between "
               + Phrases.all(volumes.getFirst().nodes())

@@ -15,6 +15,13 @@ final class RestoreView {
     return name + " was restored from the backup " + StoredBackup.shorten(detail.backup());
   }
 
+  /** A sentence for a new VM or volume that came from a backup; otherwise empty. */
+  static String origin(String name, JobPlan plan) {
+    return plan.detail().filter(RestoreDetail.class::isInstance).isPresent()
+        ? restored(name, plan) + ". "
+        : "";
+  }
+
   static String tested(Job job) {
     RestoreTestDetail test = RestoreTestDetail.of(job).orElseThrow();
     return "the backup %s of %s has the right checksums, %s"
