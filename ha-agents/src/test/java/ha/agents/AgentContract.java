@@ -58,14 +58,14 @@ public abstract class AgentContract {
 
   /** Previews of the cluster's actions rely on this forecast. */
   @Test
-  void saysBeforehandWhichAttributesAStartLeaves() throws InterruptedException {
+  void aStartSetsTheForecastAttributes() throws InterruptedException {
     agent.forecast(calls.of(Operation.START));
-    Set<String> said = Set.copyOf(calls.attributes.keySet());
+    Set<String> forecast = Set.copyOf(calls.attributes.keySet());
     calls.attributes.clear();
 
     assertThat(perform(Operation.START)).isInstanceOf(AgentResult.Ok.class);
 
-    assertThat(calls.attributes.keySet()).containsAll(said);
+    assertThat(calls.attributes.keySet()).containsAll(forecast);
   }
 
   @TestFactory

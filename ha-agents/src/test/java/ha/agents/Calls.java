@@ -76,7 +76,10 @@ public final class Calls implements AttributeSink {
     return this;
   }
 
-  /** The same agent and resource, for the contract's checks. */
+  /**
+   * The same agent and resource, for the contract's checks. The timeout is generous, because a real
+   * guest needs more than 30 s to start on a busy machine. The checks of timeouts set their own.
+   */
   public TestBench bench(ResourceAgent tested, Map<String, String> bare) {
     return new TestBench(
         tested,
@@ -87,7 +90,7 @@ public final class Calls implements AttributeSink {
         new TreeMap<>(bare),
         this,
         commands,
-        Duration.ofSeconds(30));
+        Duration.ofMinutes(2));
   }
 
   public AgentCall of(Operation operation) {
