@@ -1,0 +1,179 @@
+"""Upgrades the packages of two stock hosts under a running VM, as docs/guides/operations/upgrade.md describes."""
+
+import shutil
+import subprocess
+import time
+from itertools import pairwise
+from pathlib import Path
+
+from stack import layout, records, stock, stock_faults, vm_faults, volume_faults
+from stack.lab import EMULATION, Lab
+from stack.machine import LabError, Machine
+from stack.scenarios import STOCK, scenario, writes
+from stack.vm_tutorial import init_and_join, set_timing
+from stack.volume_faults import PATIENCE, await_health
+from stack.xen_tutorial import VM, Run
+
+SETUP, UPGRADE = SCENARIOS = "before-upgrade", "package-upgrade"
+NEW_PACKAGES = stock.SHARE / "upgrade"
+TIMEOUT = 1800  # seconds for one command
+
+
+def old_version() -> str:
+    return str((stock.INSTALLED / "ha/lib/version").read_text().strip())
+
+
+def share_packages(build: Path) -> None:
+    """Copies the new packages to /mnt/upgrade of both hosts."""
+    packages = [stock.find_package(build, name) for name in ("ha", "ha-runtime")]
+    version = subprocess.check_output(["dpkg-deb", "--field", packages[0], "Version"], text=True).strip()
+    if subprocess.run(["dpkg", "--compare-versions", version, "gt", old_version()]).returncode != 0:
+        raise LabError(f"--upgrade-to has version {version}, which is not newer than {old_version()}; check --build")
+    NEW_PACKAGES.mkdir(parents=True, exist_ok=True)
+    for file in NEW_PACKAGES.glob("*.deb"):
+        file.unlink()
+    for file in packages:
+        shutil.copyfile(file, NEW_PACKAGES / file.name)
+
+
+def runs_version(lab: Lab, version: str) -> bool:
+    """True if each daemon reports that both nodes are members and run this version."""
+    views = [lab.status(node).get("nodes", []) for node in lab.each()]
+    return all([(one["standing"], one.get("version")) for one in view] == [("MEMBER", version)] * 2 for view in views)
+
+
+def cluster_format(lab: Lab) -> int:
+    """Returns 0 if the daemon does not answer."""
+    events = (lab.api(lab.alice, "/v1/history") or {}).get("events", [])
+    return max((int(event["fields"]["format"]) for event in events if event.get("code") == "format-raised"), default=0)
+
+
+def execute(run: Run, node: Machine, command: str) -> None:
+    """Runs the command on the host, because the hactl outside the hosts stays at the old version."""
+    run.say(f"{node.name}# {command}")
+    output = node.must(f"export HACTL_ANSWER=90s DEBIAN_FRONTEND=noninteractive; {command}", TIMEOUT)
+    for line in output.strip().splitlines():
+        run.say(f"{node.name}| {line}")
+
+
+def await_startup_caches(lab: Lab) -> None:
+    """A new version creates its caches in the background, which takes minutes of a host's only CPU."""
+    lab.together(lambda node: node.must("while pgrep -f '[A]OTCacheOutput' >/dev/null; do sleep 5; done", TIMEOUT))
+
+
+def create_cluster(run: Run) -> None:
+    lab = run.lab
+    try:
+        init_and_join(lab)
+    except LabError as error:
+        # After a late heartbeat, the last check of an older "hactl init" fails although the cluster exists.
+        run.say(f"the setup has failed; continuing if the cluster forms: {error}")
+        lab.wait("both nodes are members", lambda: runs_version(lab, old_version()), 240, pause=3)
+        set_timing(lab, ", ".join(EMULATION))
+
+
+def create_vm(lab: Lab) -> None:
+    """Uses only commands of format 5, whose default start timeout is too short for these hosts."""
+    image = f"--image /mnt/{lab.guest}.qcow2 --ssh-key {layout.NODE_KEY}.pub"
+    hardware = f"{stock.GUESTS[lab.guest]} --disk /dev/{stock.DISKS[0]} --hypervisor qemu"
+    lab.hactl(lab.alice, f"vm create {VM} {image} {hardware} --no-start", TIMEOUT)
+    file = layout.RUN / "cluster.yaml"
+    current = lab.hactl(lab.alice, "config show")
+    file.write_text(current.replace("operations: {migrate_to:", "operations: {start: {timeout: 5min}, migrate_to:"))
+    lab.hactl(lab.alice, f"apply {file} --yes --timeout 10min", TIMEOUT)
+    lab.hactl(lab.alice, f"start {VM} --yes --timeout 10min", TIMEOUT)
+
+
+def before_upgrade(run: Run) -> None:
+    """Creates a cluster and a VM with the older packages of --build. Use it with --keep."""
+    lab = run.lab
+    lab.boot_fresh_hosts()
+    run.say(f"both hosts are up, with version {old_version()}")
+    create_cluster(run)
+    run.say("the cluster is up")
+    create_vm(lab)
+    lab.wait(f"{VM} writes", lambda: writes(VM), lab.guest_boot_timeout)
+    stock_faults.recover(run)
+
+
+def identities(lab: Lab) -> dict[str, object]:
+    """The values that a fence, a reboot, a migration or a restart of the VM would change."""
+    record = records.latest(VM)
+    fences = lab.api(lab.alice, "/v1/fence-history")
+    if fences is None:
+        raise LabError("the daemon on alice does not answer")
+    return {
+        "fences": len(fences["fencings"]),
+        "host boots": [node.must("cat /proc/sys/kernel/random/boot_id").strip() for node in lab.each()],
+        "guest boot": (record.node, record.boot),
+        "QEMU process": lab.nodes[record.node].must("pgrep ^qemu-system").split(),
+    }
+
+
+def install_packages(run: Run) -> str:
+    """Returns the installed version."""
+    lab = run.lab
+
+    def daemons() -> list[str]:
+        return [node.must("systemctl show --property MainPID had") for node in lab.each()]
+
+    before = daemons()
+    lab.together(lambda node: execute(run, node, "apt-get -qy -o Dpkg::Use-Pty=0 install /mnt/upgrade/*.deb"))
+    if daemons() != before:
+        raise LabError("a daemon was restarted during the installation")
+    version = str(lab.alice.must("cat /usr/share/ha/lib/version").strip())
+    if version == old_version():
+        raise LabError(f"the installed version is still {version}")
+    return version
+
+
+def upgrade(run: Run) -> None:
+    lab = run.lab
+    before, old_format = identities(lab), cluster_format(lab)
+    if not old_format:
+        raise LabError("the history on alice does not show the cluster's format")
+    first_record = len(records.told(VM)) - 1
+    run.act(f"the upgrade from {old_version()} starts: {before}")
+    version = install_packages(run)
+    execute(run, lab.alice, "hactl config show >now.yaml && hactl check now.yaml")
+    await_startup_caches(lab)
+    execute(run, lab.alice, "hactl upgrade --yes --timeout 10min")
+    lab.wait(f"both daemons run {version}", lambda: runs_version(lab, version), PATIENCE, pause=3)
+    lab.wait(f"the format is above {old_format}", lambda: cluster_format(lab) > old_format, PATIENCE, pause=3)
+    run.say(f"both daemons run {version}, and the format was raised from {old_format} to {cluster_format(lab)}")
+    await_startup_caches(lab)
+    stock_faults.recover(run)
+    if (after := identities(lab)) != before:
+        raise LabError(f"the upgrade has disturbed a host or the VM: {before} before, {after} afterward")
+    pause = max(later.at - earlier.at for earlier, later in pairwise(records.told(VM)[first_record:]))
+    run.say(f"no fence, no reboot, the same QEMU process and guest boot; the longest write pause was {pause:.1f} s")
+
+
+def migrate_and_fail_over(run: Run) -> None:
+    lab = run.lab
+    source = await_health(run)
+    target, boot = layout.other(source), records.latest(VM).boot
+    execute(run, lab.alice, f"hactl migrate {VM} --to {target} --yes --timeout 10min")
+    migrated = time.monotonic()
+    lab.wait(f"{VM} writes on {target}", lambda: writes(VM, target, migrated), PATIENCE)
+    await_startup_caches(lab)
+    vm_faults.finish(run, boot, restarted=False)
+    run.act(f"{target} loses its power")
+    lab.nodes[target].lose_power()
+    volume_faults.recover(run, target)
+    vm_faults.finish(run, boot, restarted=True)
+    stock_faults.recover(run)
+
+
+def package_upgrade(run: Run) -> None:
+    """The packages of --upgrade-to replace those of --build under a running VM, which then migrates and fails over."""
+    if runs_version(run.lab, old_version()) and records.latest(VM):
+        await_health(run)
+    else:
+        before_upgrade(run)
+    upgrade(run)
+    migrate_and_fail_over(run)
+
+
+scenario(SETUP, hosts=STOCK)(before_upgrade)
+scenario(UPGRADE, hosts=STOCK)(package_upgrade)
