@@ -41,8 +41,8 @@ def says(run, state):
 
 def asked_first(node, victim):
     """The lock manager went on because the cluster had said so, and the cluster had read that the host is off."""
-    log = node.must("journalctl -o cat --no-pager | grep -E 'is off, read back by|^locks: '", timeout=120).splitlines()
-    off = next((i for i, line in enumerate(log) if "is off, read back by" in line), None)
+    log = node.must("journalctl -o cat --no-pager | grep -E ' OFF: (ALREADY_OFF|OFF_CONFIRMED)|^locks: '", timeout=120).splitlines()
+    off = next((i for i, line in enumerate(log) if " OFF: " in line), None)
     free = next((i for i, line in enumerate(log) if line.startswith(f"locks: {victim} no longer holds any locks")), None)
     if off is None or free is None or free < off:
         raise LabError(f"the locks of {victim} were not held until it was off: {log}")

@@ -9,7 +9,7 @@ from stack import layout
 # In the order in which they happen; of each the first after the loss counts.
 STEPS = (
     (r"had: .* is lost: (.*)", "lost: {0}"),
-    (r"is off, read back by (\S+)", "off, read back by {0}"),
+    (r"Fencer: \S+ (\S+) OFF: (?:ALREADY_OFF|OFF_CONFIRMED)", "off, read back by {0}"),
     (r"had: Term (\d+) is open", "leads term {0}"),
     (r"had: plan: (.{0,60})", "plan: {0}..."),
     (r"had-fence-peer(?:\[\d+\])?: (?!locks)(.*)", "DRBD: {0}"),

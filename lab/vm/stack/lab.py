@@ -43,6 +43,9 @@ cpuid = "host,rdtscp=0"
 DETECTION = int(os.environ.get("LAB_DETECTION", "8s").removesuffix("s"))
 EMULATION = f"detection: {DETECTION}s", "heartbeat: 1s", f"lease: {DETECTION * 5 // 6}s"
 
+# Multiplies the time limits of the core scenarios on a slow machine.
+SLOWDOWN = int(os.environ.get("LAB_SLOWDOWN", "1"))
+
 # Which of config-examples runs on which file system.
 MISSION = "two-node-xen"
 VARIANTS = {MISSION: "ocfs2", "xen-single-primary": "ext4", "xen-ocf": "ext4", "xen-gfs2": "gfs2"}
@@ -149,7 +152,7 @@ class Lab:
 
     def settle(self, node, since="all"):
         """Waits for a node that has been switched on, and writes down what it logs."""
-        self.wait(f"{node.name} answers", node.answers, 300)
+        self.wait(f"{node.name} answers", node.answers, 300 * SLOWDOWN)
 
         def follow():
             try:
@@ -163,7 +166,7 @@ class Lab:
         """Waits until a node that was switched on again takes part by itself."""
         node = self.nodes[name]
         self.settle(node)
-        self.wait(f"had runs on {name}", lambda: node.run("systemctl is-active had", timeout=20)[0] == 0, 180, pause=2)
+        self.wait(f"had runs on {name}", lambda: node.run("systemctl is-active had", timeout=20)[0] == 0, 180 * SLOWDOWN, pause=2)
 
     def begin(self, variant=MISSION):
         """All is as after the installation: prepared disks, machines switched on, no daemon yet."""
@@ -279,13 +282,19 @@ class Lab:
 
     # --- the cluster ------------------------------------------------------------------------------------------
 
+    def replace_hotplug_scripts(self):
+        """Xen's own scripts start so many processes that an emulated CPU can exceed libxl's timeout."""
+        files = sorted((layout.HERE / "xen-scripts").iterdir())
+        script = "".join(f"cat >/etc/xen/scripts/{file.name} <<'END'\n{file.read_text()}END\n" for file in files)
+        self.together(lambda node: node.must(f"set -e\n{script}sync"))
+
     def configure(self):
         """Writes the definitions on both, as README's step 4, and what else the file system needs."""
         settings = SETTINGS.get(VARIANTS[self.variant], "")
         self.together(lambda node: node.must(f"cat >/etc/had/cluster.yaml <<'END'\n{definitions(self.variant)}END\n{settings}"))
 
     def start_daemons(self):
-        self.together(lambda node: node.must("systemctl enable --now had", timeout=180))
+        self.together(lambda node: node.must("systemctl enable --now had", timeout=180 * SLOWDOWN))
 
     def api(self, node, path):
         """An answer of the daemon on a node, None if there is none. Without a JVM, unlike hactl."""

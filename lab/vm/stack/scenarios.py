@@ -4,7 +4,7 @@ import time
 
 from stack import layout, moment, records
 from stack.recordings import record, words
-from stack.lab import DOMAIN, DOMAINS, MISSION
+from stack.lab import DOMAIN, DOMAINS, MISSION, SLOWDOWN
 from stack.machine import LabError
 
 HOME = {"mail": "alice", "web": "bob"}  # what the definitions prefer; build may be on either
@@ -51,7 +51,7 @@ def whole(run, seconds, homes=HOME):
     for machine in DOMAINS:
         run.lab.wait(
             f"{machine} writes on {homes.get(machine, 'some node')}",
-            lambda: writes(machine, homes.get(machine)), seconds,
+            lambda: writes(machine, homes.get(machine)), seconds * SLOWDOWN,
         )
         run.say(f"{machine} writes on {records.latest(machine).node}")
 
@@ -73,6 +73,7 @@ def begin(run, variant=MISSION, homes=HOME):
     lab.begin(variant)
     run.say("both hosts are up")
     since = {node.name: node.pid() for node in lab.each()}
+    lab.replace_hotplug_scripts()
     lab.configure()
     run.began = time.monotonic()
     lab.start_daemons()
@@ -86,7 +87,7 @@ def begin(run, variant=MISSION, homes=HOME):
 def takes_over(run, survivor, machines):
     """Waits until machines write on the host that is left, later than what was done; then says where the time went."""
     for machine in machines:
-        run.lab.wait(f"{machine} writes on {survivor}", lambda: writes(machine, survivor, run.began), 420)
+        run.lab.wait(f"{machine} writes on {survivor}", lambda: writes(machine, survivor, run.began), 420 * SLOWDOWN)
         run.say(f"{machine} writes on {survivor}")
     run.shares(survivor)
 
@@ -130,7 +131,7 @@ def in_step(run, survivor, victim):
         whole_volume = "UpToDate/UpToDate" in run.lab.nodes[survivor].run("cat /proc/drbd", timeout=20)[1]
         return whole_volume and run.lab.nodes[victim].run("mountpoint -q /srv/xen", timeout=20)[0] == 0
 
-    run.lab.wait(f"{victim} is in step again", so, 420, pause=2)
+    run.lab.wait(f"{victim} is in step again", so, 420 * SLOWDOWN, pause=2)
     run.say(f"{victim} is in step again, and has the file system")
 
 
@@ -159,7 +160,7 @@ def standby(run):
     lab = run.lab
     boots = {m: records.latest(m).boot for m in DOMAINS}
     run.act("hactl standby bob")
-    lab.hactl(lab.alice, "standby bob --yes --timeout 12min --reason lab", timeout=800)
+    lab.hactl(lab.alice, f"standby bob --yes --timeout {12 * SLOWDOWN}min --reason lab", timeout=800 * SLOWDOWN)
     run.say("bob is empty, says hactl")
     whole(run, 60, {m: "alice" for m in DOMAINS})
     if lab.domains() != {"alice": sorted(DOMAINS), "bob": []}:
@@ -167,11 +168,11 @@ def standby(run):
     lab.bob.must("! grep -q ' /srv/xen ' /proc/mounts")
     record(run, "bob on standby")
     run.act("hactl unstandby bob")
-    lab.hactl(lab.alice, "unstandby bob --yes --timeout 10min --reason lab", timeout=700)
-    lab.wait("bob has the file system again", lambda: lab.bob.run("mountpoint -q /srv/xen")[0] == 0, 240)
+    lab.hactl(lab.alice, f"unstandby bob --yes --timeout {10 * SLOWDOWN}min --reason lab", timeout=700 * SLOWDOWN)
+    lab.wait("bob has the file system again", lambda: lab.bob.run("mountpoint -q /srv/xen")[0] == 0, 240 * SLOWDOWN)
     run.say("bob has the file system again")
     run.act("hactl migrate web --to bob")
-    run.say(lab.hactl(lab.alice, "migrate web --to bob --yes --timeout 10min --reason lab", timeout=700).splitlines()[-1])
+    run.say(lab.hactl(lab.alice, f"migrate web --to bob --yes --timeout {10 * SLOWDOWN}min --reason lab", timeout=700 * SLOWDOWN).splitlines()[-1])
     whole(run, 60, {"web": "bob", "mail": "alice"})
     begun = [m for m in DOMAINS if records.latest(m).boot != boots[m]]
     if begun:

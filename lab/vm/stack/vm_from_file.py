@@ -12,10 +12,6 @@ from stack.vm_tutorial import RECORDS_OFFSET, XEN_RAW, create_cluster
 from stack.volume_faults import PATIENCE, VOLUME, await_health
 from stack.xen_tutorial import TIMEOUT, VM, Run, boot_fresh_hosts
 
-# libxl allows 40 s for the disk scripts of a domain. On an emulated CPU, four disks need longer unless the script
-# skips its logging and its search for other domains that use the disk.
-FASTER_DISK_SCRIPT = """sed -i '/^t=/i log() { :; }; check_device_sharing() { :; }' /etc/xen/scripts/block; sync"""
-
 
 def prepare(run: Run, xen: bool) -> dict[str, Any]:
     """Creates a cluster with empty volume groups, and returns the VM's settings."""
@@ -26,7 +22,7 @@ def prepare(run: Run, xen: bool) -> dict[str, Any]:
         platform = {"hypervisor": "qemu"}
     else:
         boot_fresh_hosts(lab, xen)
-        lab.together(lambda node: node.must(FASTER_DISK_SCRIPT))
+        lab.replace_hotplug_scripts()
         device, bridge, disk = "vdc", "xenbr0", {"size": "32M", "image": "/var/tmp/debian.qcow2"}
         platform = {"hypervisor": "xen", "raw": XEN_RAW} if xen else {}
     for each in lab.each():

@@ -42,6 +42,8 @@ def xen_snapshot(run: Run) -> None:
 
     run.act("the VM is rolled back")
     hactl(run, node, ROLLBACK)
+    # The host's monitors can leave the guest too little CPU time to boot. The command fails on the other host.
+    lab.together(lambda each: each.run(f"xl sched-credit -d {VM} -w 16000"))
     two_disks.await_writes(run)
     lab.together(lambda each: two_disks.require_restored(each, saved))
     run.say(f"both replicas have returned to record {max(saved[0])}")
