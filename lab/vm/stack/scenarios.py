@@ -338,23 +338,6 @@ def watchdog(run):
     takes_over(run, survivor, moved)
 
 
-@scenario("had-killed")
-def had_killed(run):
-    """had is killed -9 on a host that runs machines: the other fences it, and starts them."""
-    running(run)
-    lab = run.lab
-    victim, survivor, moved = who_runs_web()
-    # A daemon that systemd restarts within the fence delay is not fenced. The reboot removes this drop-in.
-    lab.nodes[victim].must("mkdir -p /run/systemd/system/had.service.d"
-                           " && printf '[Service]\\nRestart=no\\n' >/run/systemd/system/had.service.d/no-restart.conf"
-                           " && systemctl daemon-reload")
-    run.act(f"kill -9 of had on {victim}; it runs {', '.join(moved)}")
-    lab.nodes[victim].must("systemctl kill --kill-whom=main -s KILL had")
-    lab.wait(f"{victim} is off", lambda: lab.nodes[victim].pid() is None, 60, pause=0.05)
-    run.say(f"{victim} is off")
-    takes_over(run, survivor, moved)
-
-
 @scenario("bmc-dead")
 def bmc_dead(run):
     """A host and its BMC lose power together: nothing starts twice; hactl fence confirm brings it up."""

@@ -6,8 +6,7 @@ from typing import Any
 
 from stack import layout, records
 from stack.machine import LabError, Machine
-from stack.scenarios import ANY_HOSTS, is_up_again, scenario, writes
-from stack.stock import StockLab
+from stack.scenarios import STOCK, is_up_again, scenario, writes
 from stack.vm_tutorial import RECORDS_OFFSET, XEN_RAW, create_cluster
 from stack.volume_faults import PATIENCE, VOLUME, await_health
 from stack.xen_tutorial import TIMEOUT, VM, Run, boot_fresh_hosts
@@ -16,18 +15,18 @@ from stack.xen_tutorial import TIMEOUT, VM, Run, boot_fresh_hosts
 def prepare(run: Run, xen: bool) -> dict[str, Any]:
     """Creates a cluster with empty volume groups, and returns the VM's settings."""
     lab = run.lab
-    if isinstance(lab, StockLab):
+    if not xen:
         lab.boot_fresh_hosts()
         device, bridge, disk = "vda", "br0", {"size": "128M", "image": "/mnt/tiny.qcow2"}
         platform = {"hypervisor": "qemu"}
     else:
-        boot_fresh_hosts(lab, xen)
+        boot_fresh_hosts(lab)
         lab.replace_hotplug_scripts()
         device, bridge, disk = "vdc", "xenbr0", {"size": "32M", "image": "/var/tmp/debian.qcow2"}
-        platform = {"hypervisor": "xen", "raw": XEN_RAW} if xen else {}
+        platform = {"hypervisor": "xen", "raw": XEN_RAW}
     for each in lab.each():
         each.xen = xen
-    create_cluster(lab, xen, prepared=xen)
+    create_cluster(lab, xen)
     lab.together(lambda node: node.must(f"vgcreate vg0 /dev/{device}", TIMEOUT))
     networks = {"lan": {"bridge": bridge}, "dmz": {"bridge": bridge}}
     guest = {"memory": "192M", "cpus": 1, "disks": {"root": disk, "data": disk}, "networks": networks}
@@ -103,5 +102,5 @@ def on_xen(run: Run) -> None:
     life_cycle(run, xen=True)
 
 
-scenario("vm-file-kvm", hosts=ANY_HOSTS)(on_kvm)
+scenario("vm-file-kvm", hosts=STOCK)(on_kvm)
 scenario("vm-file-xen")(on_xen)

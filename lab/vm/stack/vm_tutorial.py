@@ -45,13 +45,13 @@ def stock_substitutions(guest: str) -> dict[str, str]:
     }
 
 
-def create_cluster(lab: Lab, xen: bool, prepared: bool) -> None:
+def create_cluster(lab: Lab, xen: bool) -> None:
     if isinstance(lab, StockLab):
         init_and_join(lab)
         return
     libvirt = "" if xen else "systemctl enable --now virtlogd.socket libvirtd; virsh domcapabilities >/dev/null"
     lab.together(lambda node: node.must(f"rm -r ~root/.ssh /etc/ssh/ssh_known_hosts\n{libvirt}", TIMEOUT))
-    if prepared:
+    if xen:
         lab.together(lambda node: node.must(f"cat >/etc/had/cluster.yaml <<'END'\n{CLUSTER}END"))
         lab.start_daemons()
     else:
@@ -118,7 +118,7 @@ def follow_page(run: Run, xen: bool) -> None:
             else:
                 execute(run.lab, step, PAGE)
         elif step.words == ["create-cluster"]:
-            create_cluster(run.lab, xen, prepared=xen)
+            create_cluster(run.lab, xen)
         else:
             perform(run, step)
     boots = {record.boot for record in records.told(VM)}
