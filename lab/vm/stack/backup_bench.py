@@ -24,6 +24,7 @@ SIZES = (SMALL_MIB, 10 * SMALL_MIB)
 RESTIC = f"restic --repo /mnt/nas/plain --password-file {PASSWORD_FILE} --quiet"
 DAEMON = "/proc/$(systemctl show --property MainPID --value had)"
 CHUNK = 64 << 10
+# A finished job does not report the duration of its steps, so the lab finds them in the daemon's log.
 COPY_STEPS = {"STORE_DISK": "store ", "FILL_FROM_BACKUP": "copy the backup"}
 
 Figures = dict[str, float]

@@ -106,7 +106,7 @@ def identities(lab: Lab) -> dict[str, object]:
         "fences": len(fences["fencings"]),
         "host boots": [node.must("cat /proc/sys/kernel/random/boot_id").strip() for node in lab.each()],
         "guest boot": (record.node, record.boot),
-        "QEMU process": lab.nodes[record.node].must("pgrep ^qemu-system").split(),
+        "QEMU process": lab.nodes[record.node].must(f"cat /run/libvirt/qemu/{VM}.pid").strip(),
     }
 
 
