@@ -73,7 +73,8 @@ def begin(run, variant=MISSION, homes=HOME):
     lab.begin(variant)
     run.say("both hosts are up")
     since = {node.name: node.pid() for node in lab.each()}
-    lab.replace_hotplug_scripts()
+    if SLOWDOWN > 1:
+        lab.replace_hotplug_scripts()
     lab.configure()
     run.began = time.monotonic()
     lab.start_daemons()
