@@ -286,7 +286,7 @@
                 <exclude>**/LinkProbeNetworkTest.java</exclude>
                 <!-- Long random runs, load, and comparisons with Pacemaker. -->
                 <exclude>**/ChaosTest.java</exclude>
-                <exclude>**/CrowdTest.java</exclude>
+                <exclude>**/ManyResourcesTest.java</exclude>
                 <exclude>**/FuzzTest.java</exclude>
                 <exclude>**/ConformanceTest.java</exclude>
                 <exclude>**/ImportCorpusTest.java</exclude>

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OcfCodesTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 190, 191})
-  void codesOfTheStandardGoThereAndBack(int code) {
+  void standardExitCodesSurviveARoundTrip(int code) {
     assertThat(OcfCodes.exitCode(OcfCodes.result(code, ""))).isEqualTo(code);
   }
 
@@ -28,7 +28,7 @@ class OcfCodesTest {
 
   /** A start without the peer is a success. Otherwise, the volume would be recovered forever. */
   @Test
-  void degradedIsAnAnswerOfMonitorsOnly() {
+  void onlyMonitorsReturnTheDegradedExitCode() {
     var degraded = new AgentResult.Ok(true, "not connected to peer");
     assertThat(OcfCodes.exitCode("start", degraded)).isEqualTo(OcfExitCode.OK);
     assertThat(OcfCodes.exitCode("promote", degraded)).isEqualTo(OcfExitCode.OK);

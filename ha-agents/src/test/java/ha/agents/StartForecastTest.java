@@ -36,12 +36,12 @@ class StartForecastTest {
           ocf:heartbeat:Dummy    |                                            |
           dummy                  |                                            |
           """)
-  void hostsAnswerAndInterfacesAreUp(String agent, String parameters, String said) {
+  void predictsReachableHostsAndWorkingInterfaces(String agent, String parameters, String said) {
     assertThat(after(agent, values(parameters), Map.of())).isEqualTo(values(said));
   }
 
   @Test
-  void nodesAreHealthy() {
+  void predictsGreenHealthAttributes() {
     assertThat(after("health", values(null), Map.of()).values()).hasSize(3).containsOnly("green");
   }
 
@@ -53,7 +53,7 @@ class StartForecastTest {
     "ocf:heartbeat:pgsql, 1",
     "ours-alone, 1"
   })
-  void copiesCanBePromotedWhateverTheirAgentIs(String agent, String score) {
+  void predictsAPromotionScoreForAnyPromotableAgent(String agent, String score) {
     assertThat(after(agent, values("resource=r0"), PROMOTABLE))
         .isEqualTo(Map.of("promotion-disk", score));
   }

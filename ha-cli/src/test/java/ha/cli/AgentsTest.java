@@ -149,7 +149,7 @@ class AgentsTest extends CommandTest {
   }
 
   @Test
-  void checkKnowsWhatAgentsTake() throws IOException {
+  void checkValidatesAgentParameters() throws IOException {
     Path file = definitions();
     assertThat(check(file).code()).as(check(file).out()).isEqualTo(ExitCode.OK);
     Files.writeString(file, Files.readString(file).replace("monitor:", "montior:"));

@@ -103,7 +103,7 @@ class CheckTest {
   }
 
   @Test
-  void cycleIsWarnedOf() throws IOException {
+  void fenceMethodCycleCausesAWarning() throws IOException {
     assertThat(checkWith("{agent: fence_nowhere, method: cycle}").out())
         .contains("warning: 'method: cycle' is ignored");
   }
@@ -140,7 +140,7 @@ class CheckTest {
   }
 
   @Test
-  void aMisspeltKeyMakesDefinitionsNoFileOfANode() throws IOException {
+  void misspelledNodesKeyIsNotMistakenForANodeFile() throws IOException {
     Path file = directory.resolve("ha.yaml");
     Files.writeString(file, "cluster: {name: x}\nnode: {alice: {links: [10.0.0.1]}}\n");
 

@@ -148,7 +148,7 @@ class DrbdTest extends CommandTest {
   }
 
   @Test
-  void statusNamesASplitBrainAndTheWayOut() throws Exception {
+  void statusReportsASplitBrainAndItsFix() throws Exception {
     split();
     clusterIs(with(Standing.MEMBER, behind()));
     Run run = run().hactl("drbd", "status");
@@ -175,7 +175,7 @@ class DrbdTest extends CommandTest {
   }
 
   @Test
-  void peerIsDeclaredOnceAndThenAskedAbout() {
+  void fencePeerMarksThePeerOnceAndThenPollsWithTheEpoch() {
     daemon()
         .on(
             Endpoints.FENCE_PEER,
@@ -205,7 +205,7 @@ class DrbdTest extends CommandTest {
         "[ \"$*\" = 'cstate r0' ] && echo Connected",
         "[ \"$*\" = 'cstate r0:bob' ] && echo Connected || printf 'Connected\\nConnecting\\n'"
       })
-  void peerThatIsConnectedAgainIsNotAskedAbout(String script) throws Exception {
+  void fencePeerStopsPollingWhenThePeerHasReconnected(String script) throws Exception {
     daemon()
         .fail(
             Endpoints.FENCE_PEER,
@@ -265,14 +265,14 @@ class DrbdTest extends CommandTest {
   }
 
   @Test
-  void peerThatIsOffIsOff() {
+  void fencePeerPrintsOffForAFencedPeer() {
     daemon().on(Endpoints.FENCE_PEER, r -> new FencePeerAnswer(Word.OFF, 7, "bob is off"));
 
     assertThat(run().hactl("drbd", "fence-peer", "r0", "--peer", "bob").out()).isEqualTo("off\n");
   }
 
   @Test
-  void lockManagerNamesNoDevice() {
+  void fencePeerForALockManagerSendsNoDevice() {
     daemon().on(Endpoints.FENCE_PEER, r -> new FencePeerAnswer(Word.UNLOCKED, 0, "none there"));
 
     assertThat(run().hactl("drbd", "fence-peer", "--peer", "bob").out()).isEqualTo("unlocked\n");
@@ -282,7 +282,7 @@ class DrbdTest extends CommandTest {
   }
 
   @Test
-  void asLongAsThePeerMayWriteItIsAFailureThatSaysWhy() {
+  void fencePeerFailsWithTheReasonWhileThePeerMayWrite() {
     daemon().on(Endpoints.FENCE_PEER, r -> new FencePeerAnswer(Word.WAIT, 7, "bob may write"));
     Run run = run().hactl("drbd", "fence-peer", "r0", "--peer", "bob", "--timeout", "1s");
 
@@ -292,7 +292,7 @@ class DrbdTest extends CommandTest {
   }
 
   @Test
-  void refusedByTheClusterIsAFailureThatSaysWhy() {
+  void fencePeerFailsWithTheReasonIfTheClusterRefuses() {
     daemon()
         .fail(
             Endpoints.FENCE_PEER,
@@ -313,7 +313,7 @@ class DrbdTest extends CommandTest {
 
   /** The leader answers the requests, but only the local data is discarded. */
   @Test
-  void dataIsGivenUpOnThisMachineWhoeverLeads() throws Exception {
+  void resolveDiscardsNothingOnTheKeptNodeEvenIfItIsNotTheLeader() throws Exception {
     split();
     daemon().on(Endpoints.HERE, all -> new Here(BOB));
     Run ours =
@@ -340,7 +340,7 @@ class DrbdTest extends CommandTest {
   }
 
   @Test
-  void promotedDataIsNotGivenUp() {
+  void resolveRefusesToDiscardAPromotedReplica() {
     split();
     Run run = run().hactl("drbd", "resolve", "disk", "--keep", "bob", "--yes", "--reason", "older");
 
@@ -350,7 +350,7 @@ class DrbdTest extends CommandTest {
   }
 
   @Test
-  void resolveKnowsWhatThereIs() {
+  void resolveRejectsAResourceWithoutReplicas() {
     inSync();
 
     assertThat(run().hactl("drbd", "resolve", "web", "--keep", "bob").err())
@@ -370,7 +370,7 @@ class DrbdTest extends CommandTest {
 
   /** This replica stopped first, and the one with the newer data is permanently lost. */
   @Test
-  void outdatedDataCountsOnAPersonsWord() throws Exception {
+  void resolveAcceptsOutdatedDataOnlyAfterConfirmation() throws Exception {
     Path asked = directory().resolve("asked");
 
     assertThat(resolveOutdated(asked).code()).isEqualTo(ExitCode.REFUSED);

@@ -41,7 +41,7 @@ class RequestCommandsTest extends CommandTest {
           List.of("the last copy of disk that is up to date is on alice"));
 
   @Test
-  void migrateOrdersFollowsAndLooks() {
+  void migrateSendsTheRequestAndShowsProgressAndResult() {
     Run run = run().terminal().hactl("migrate", "web", "--to", "alice", "--reason", "quiet");
 
     assertThat(run.out())
@@ -61,7 +61,7 @@ class RequestCommandsTest extends CommandTest {
   }
 
   @Test
-  void moveIsMigrate() {
+  void moveIsAnAliasOfMigrate() {
     assertThat(run().hactl("move", "web", "--to", "alice").code()).isEqualTo(ExitCode.OK);
     assertThat(orders()).last().isInstanceOf(Order.MigrateOrder.class);
   }
@@ -75,12 +75,12 @@ class RequestCommandsTest extends CommandTest {
   }
 
   @Test
-  void withoutATargetItMustHaveLeft() {
+  void migrateWithoutATargetFailsIfTheResourceStays() {
     assertThat(run().hactl("migrate", "vm1").code()).isEqualTo(ExitCode.FAILED);
   }
 
   @Test
-  void aSlowClusterIsGivenUpAtTheDeadline() {
+  void commandStopsWaitingAtItsTimeout() {
     daemon().on(Endpoints.PROGRESS, query -> new ProgressPage("7.41", false, false, List.of()));
 
     Run run = run().hactl("start", "web", "--timeout", "50ms");
@@ -211,7 +211,7 @@ class RequestCommandsTest extends CommandTest {
   }
 
   @Test
-  void noMeansNo() {
+  void declinedConfirmationChangesNothing() {
     Run run = run().terminal().typing("\n").hactl("restart", "web");
 
     assertThat(run.code()).isEqualTo(ExitCode.REFUSED);
@@ -241,7 +241,7 @@ class RequestCommandsTest extends CommandTest {
   }
 
   @Test
-  void standbyThatLeavesSomethingIsAFailure() {
+  void standbyFailsIfResourcesRemainOnTheNode() {
     Run run = run().hactl("standby", "alice", "--yes");
 
     assertThat(run.out()).contains("✖ still running on alice: disk, ping, web");
@@ -302,7 +302,7 @@ class RequestCommandsTest extends CommandTest {
   }
 
   @Test
-  void cleanupSaysWhatIsLeft() {
+  void cleanupReportsRemainingFailures() {
     clusterIs(Samples.blocked());
 
     Run run = run().hactl("cleanup", "web-server", "--node", "bob");
@@ -348,7 +348,7 @@ class RequestCommandsTest extends CommandTest {
   }
 
   @Test
-  void fenceConfirmTellsWhatDependsOnIt() {
+  void fenceConfirmWarnsOfDataLoss() {
     Run run = run().terminal().typing("plug pulled\nyes\n").hactl("fence", "confirm", "alice");
 
     assertThat(run.out())
@@ -358,7 +358,7 @@ class RequestCommandsTest extends CommandTest {
   }
 
   @Test
-  void leadAloneWantsTheNodesNamed() {
+  void leadAloneRequiresTheNamesOfThePoweredOffNodes() {
     clusterIs(Samples.waitingForPeer());
 
     Run run = run().hactl("quorum", "lead-alone", "--yes", "--reason", "bob burnt down");
@@ -411,7 +411,7 @@ class RequestCommandsTest extends CommandTest {
   }
 
   @Test
-  void jsonOfAnOrder() {
+  void requestResultIsAvailableAsJson() {
     Run run = run().hactl("start", "web", "-o", "json");
 
     assertThat(run.out())
@@ -430,7 +430,7 @@ class RequestCommandsTest extends CommandTest {
   }
 
   @Test
-  void anOrderDoesNotEndBeforeItBegins() {
+  void endTimeInThePastIsAUsageError() {
     for (String past : List.of("2026-03-04T11:59", "2026-03-04T13:00+02:00", "0s")) {
       Run run = run().hactl("maintenance", "on", "bob", "--until", past);
 

@@ -77,7 +77,7 @@ class UpgradeTest extends CommandTest {
   }
 
   @Test
-  void leaderComesLastAndWhoHasNothingNewIsLeftAlone() {
+  void upgradesTheLeaderLastAndSkipsCurrentNodes() {
     Run run = run().hactl("upgrade", "--dry-run");
 
     assertThat(run.out())
@@ -88,7 +88,7 @@ class UpgradeTest extends CommandTest {
   }
 
   @Test
-  void daemonThatCannotRestartItselfLeavesNoMaintenance() {
+  void maintenanceEndsIfTheDaemonCannotRestartItself() {
     String why = "bob cannot restart its daemon: this daemon does not run as systemd's had.service";
     daemon()
         .fail(
@@ -106,7 +106,7 @@ class UpgradeTest extends CommandTest {
 
   /** If the maintenance ended, the other nodes would take over from the absent daemon. */
   @Test
-  void daemonThatDoesNotComeBackStaysInItsMaintenance() {
+  void maintenanceContinuesIfTheDaemonDoesNotReturn() {
     daemon()
         .on(
             Endpoints.RESTART_DAEMON,
@@ -132,7 +132,7 @@ class UpgradeTest extends CommandTest {
   }
 
   @Test
-  void nobodyIsRestartedWhileAVoteIsMissing() {
+  void upgradeIsRefusedWhileAVoterIsOffline() {
     clusterIs(withCarol(Standing.FENCED, new Incarnation(19), 2));
     assertThat(run().hactl("upgrade", "--yes").err()).contains("carol is offline");
 

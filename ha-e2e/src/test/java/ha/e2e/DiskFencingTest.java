@@ -27,7 +27,7 @@ class DiskFencingTest {
 
   /** Without a network, the nodes share only the disk. One of them must continue unharmed. */
   @Test
-  void ofTwoThatAreCutOffOneReadsItsMessageAndTheOtherGoesOn(TestCluster cluster) {
+  void inAPartitionOneNodeIsFencedThroughTheDisk(TestCluster cluster) {
     String before = cluster.webNode();
     long boots = cluster.resets();
     try (Cuts cuts = Cuts.none(cluster.site())) {

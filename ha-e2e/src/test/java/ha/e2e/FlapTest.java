@@ -40,7 +40,7 @@ class FlapTest {
   }
 
   @Test
-  void nobodyIsSwitchedOffWhoHasComeBack(TestCluster cluster) {
+  void nodeThatHasReturnedIsNotPoweredOff(TestCluster cluster) {
     List<Flap> flaps = new ArrayList<>();
     try (Cuts cuts = Cuts.none(cluster.site())) {
       for (int i = 0; i < FLAPS; i++) {

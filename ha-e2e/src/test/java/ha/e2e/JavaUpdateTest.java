@@ -17,7 +17,7 @@ class JavaUpdateTest {
 
   /** The spawn helper of another Java version rejects the call and exits with 1. */
   @Test
-  void programsAreStartedAllTheSame() throws IOException, InterruptedException {
+  void programsStillStartAfterAJavaUpdate() throws IOException, InterruptedException {
     Path helper = Files.createDirectory(directory.resolve("lib")).resolve("jspawnhelper");
     Path java = Path.of(System.getProperty("java.home"));
     Path modules = helper.resolveSibling("modules");

@@ -35,7 +35,7 @@ class SecretChangesTest {
   }
 
   @Test
-  void nobodyIsLostAndNothingIsBegunAnew(TestCluster cluster) throws IOException {
+  void keyRenewalLosesNoNodeAndRestartsNothing(TestCluster cluster) throws IOException {
     String home = cluster.webNode();
     long starts = cluster.starts();
     ClusterStatus before = cluster.awaitWhole();
@@ -79,7 +79,7 @@ class SecretChangesTest {
   }
 
   @Test
-  void whoIsAwayIsNamedAndGetsTheKeyLater(TestCluster cluster) throws IOException {
+  void offlineNodeIsReportedAndGetsTheKeyLater(TestCluster cluster) throws IOException {
     TestNode witness = cluster.nodes().getLast();
     String asked = cluster.nodes().getFirst().name();
     String member = cluster.nodes().get(1).name();

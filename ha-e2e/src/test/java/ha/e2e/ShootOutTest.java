@@ -39,7 +39,7 @@ class ShootOutTest {
   }
 
   @Test
-  void oneSurvivesEachCut(TestCluster cluster) {
+  void exactlyOneNodeSurvivesEachPartition(TestCluster cluster) {
     String one = cluster.nodes().getFirst().name();
     String two = cluster.nodes().getLast().name();
     TreeMap<String, Integer> survivors = new TreeMap<>();

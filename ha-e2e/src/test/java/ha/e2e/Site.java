@@ -278,7 +278,7 @@ record Site(
   }
 
   String logs() {
-    return Stream.concat(nodes.stream(), Stream.of(Stranger.WHERE))
+    return Stream.concat(nodes.stream(), Stream.of(UnauthorizedDaemon.WHERE))
         .map(n -> "---- " + n + "\n" + text(n))
         .collect(Collectors.joining());
   }

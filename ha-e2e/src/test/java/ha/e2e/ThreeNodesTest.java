@@ -126,7 +126,7 @@ class ThreeNodesTest {
   }
 
   @Test
-  void definitionsSurviveThatAllAreStopped(TestCluster cluster) {
+  void theConfigurationSurvivesAStopOfAllNodes(TestCluster cluster) {
     String follower = cluster.other(cluster.leader()).name();
     long revision = cluster.applyWith(follower, "kept");
     cluster.awaitAny("the new resource runs", s -> runs(s, "kept"));
@@ -144,7 +144,7 @@ class ThreeNodesTest {
   }
 
   @Test
-  void definitionsAndServiceSurviveThatAllDaemonsAreKilled(TestCluster cluster) {
+  void configurationAndServiceSurviveKillingAllDaemons(TestCluster cluster) {
     long revision = cluster.applyWith(cluster.leader(), "survivor");
     long starts = cluster.starts();
     String holder = cluster.webNode();
@@ -174,7 +174,7 @@ class ThreeNodesTest {
   }
 
   @Test
-  void nothingIsTakenOverUntilAPersonSaysThatTheNodeIsOff(TestCluster cluster) {
+  void failoverWaitsForManualConfirmation(TestCluster cluster) {
     String victim = cluster.webNode();
     TestNode node = cluster.node(victim);
     long starts = cluster.starts();
@@ -203,7 +203,7 @@ class ThreeNodesTest {
   }
 
   @Test
-  void ordersToAFollowerReachTheLeader(TestCluster cluster) {
+  void operatorRequestsToAFollowerAreForwardedToTheLeader(TestCluster cluster) {
     String leader = cluster.leader();
     String follower = cluster.other(leader).name();
     NodeName emptied = new NodeName(cluster.webNode());

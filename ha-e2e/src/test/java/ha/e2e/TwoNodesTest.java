@@ -82,7 +82,7 @@ class TwoNodesTest {
   }
 
   @Test
-  void fencingIsTriedOutWithoutSwitchingAnything(TestCluster cluster) {
+  void dryFenceTestPowersNothingOff(TestCluster cluster) {
     cluster.awaitWhole();
     String asked = cluster.leader();
     String target = cluster.other(asked).name();
@@ -119,7 +119,7 @@ class TwoNodesTest {
   }
 
   @Test
-  void fencingIsTriedOutForGood(TestCluster cluster) {
+  void realFenceTestRebootsTheTarget(TestCluster cluster) {
     cluster.awaitWhole();
     String target = cluster.webNode();
     String asked = cluster.other(target).name();
@@ -153,7 +153,7 @@ class TwoNodesTest {
 
   /** A fence agent that writes to a file simulates a fabric fencing device. */
   @Test
-  void nodesLetThemselvesInBeforeAnythingStarts(TestCluster cluster) throws IOException {
+  void nodesUnfenceThemselvesBeforeAnyResourceStarts(TestCluster cluster) throws IOException {
     Needs.program(Path.of("/usr/sbin/fence_dummy"), "fence-agents");
     String leader = cluster.leader();
     Path fabric = cluster.site().root().resolve("fabric");
@@ -278,7 +278,7 @@ class TwoNodesTest {
 
   /** One monitor timeout is not a failure, and one failed stop does not cause a fence. */
   @Test
-  void whatGoesWrongOnceCostsNobodyAnything(TestCluster cluster) throws IOException {
+  void oneMonitorTimeoutOrStopFailureCausesNoFence(TestCluster cluster) throws IOException {
     long fencings = cluster.nodes().stream().mapToLong(n -> cluster.fencings(n.name())).sum();
     Path tough = cluster.site().root().resolve("tough");
     Files.writeString(

@@ -35,7 +35,7 @@ class WitnessTest {
   }
 
   @Test
-  void onTheWitnessOneMayOnlyLook(TestCluster cluster) {
+  void witnessRefusesChanges(TestCluster cluster) {
     Tool.Result order = cluster.hactl(witness(cluster), "standby", cluster.webNode(), "--yes");
     assertThat(order.said()).contains(witness(cluster) + " is a witness");
     assertThat(cluster.status(witness(cluster)).orElseThrow().nodes()).noneMatch(n -> n.standby());
@@ -43,7 +43,8 @@ class WitnessTest {
 
   /** An impostor looks like a reinstalled node: same cluster key and name, but a new node key. */
   @Test
-  void aNodeWithAnotherKeyIsNotHeardUntilAPersonAcceptsIt(TestCluster cluster) throws IOException {
+  void changedNodeKeyIsRejectedUntilAnAdministratorAcceptsIt(TestCluster cluster)
+      throws IOException {
     String stays = cluster.webNode();
     TestNode node = cluster.other(stays, witness(cluster));
     Path state = cluster.site().directory(node.name()).resolve("state");
@@ -81,7 +82,7 @@ class WitnessTest {
   }
 
   @Test
-  void ofTwoThatLoseEachOtherOneGoesOnWithTheWitness(TestCluster cluster) {
+  void oneContinuesWithTheWitnessAfterAPartition(TestCluster cluster) {
     String witness = witness(cluster);
     String one = cluster.nodes().getFirst().name();
     String two = cluster.other(one, witness).name();
@@ -102,7 +103,7 @@ class WitnessTest {
   }
 
   @Test
-  void withLinkAndWitnessLostNobodyActsAndNobodyIsFenced(TestCluster cluster) {
+  void losingLinkAndWitnessLosesQuorumWithoutFencing(TestCluster cluster) {
     String witness = witness(cluster);
     String one = cluster.nodes().getFirst().name();
     String two = cluster.other(one, witness).name();

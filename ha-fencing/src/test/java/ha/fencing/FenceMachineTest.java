@@ -17,7 +17,7 @@ class FenceMachineTest {
   private final VirtualFencer fencer = new VirtualFencer();
 
   @Test
-  void theNodeIsSwitchedOnAfterOffWasReadBack() {
+  void nodeIsPoweredOnAfterThePowerOffIsConfirmed() {
     fencer.request(1, 7, FenceMode.REBOOT, "one");
     fencer.pass(LONG);
     assertThat(fencer.news())
@@ -56,7 +56,7 @@ class FenceMachineTest {
 
   /** A node that rejoined earlier would lose power as a member. */
   @Test
-  void nothingEndsWhileADeviceMayStillDoWhatItWasTold() {
+  void fenceDoesNotEndWhileAPowerOffMayStillTakeEffect() {
     fencer.mood("one", Mood.LATE);
     fencer.request(1, 7, FenceMode.OFF, "one");
     fencer.pass(Duration.ofSeconds(1));
@@ -131,7 +131,7 @@ class FenceMachineTest {
   }
 
   @Test
-  void mergedRequestsAgreeOnTheShorterDelayAndOnOff() {
+  void mergedRequestsUseTheShorterDelayAndStayOff() {
     fencer.request(1, 7, FenceMode.REBOOT, Duration.ofSeconds(10), Turns.ANY_TIME, "one");
     fencer.request(2, 7, FenceMode.OFF, "one");
     fencer.request(3, 7, FenceMode.OFF, "one");
@@ -163,7 +163,7 @@ class FenceMachineTest {
   }
 
   @Test
-  void aDeviceThatDoesNothingIsToldLessAndLessOftenAndTenTimesAnHour() {
+  void ineffectivePowerOffsBackOffAndAreLimitedToTenPerHour() {
     fencer.mood("one", Mood.LYING);
     askEachMinute(1, 60);
     assertThat(fencer.news())
@@ -212,7 +212,7 @@ class FenceMachineTest {
 
   /** The turn in between belongs to the other node. */
   @Test
-  void anOrderThatHadToPauseWaitsForItsTurn() {
+  void retryAfterABackoffWaitsForItsTurn() {
     fencer.mood("one", Mood.FAILING);
     fencer.request(1, 7, FenceMode.OFF, NONE, Turns.of(0, Duration.ofSeconds(2), NONE), "one");
     fencer.pass(Duration.ofSeconds(7));

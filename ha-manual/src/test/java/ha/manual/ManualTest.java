@@ -44,7 +44,7 @@ class ManualTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"groff -man -ww -Tutf8 -z", "mandoc -Tlint -Wstyle"})
-  void readersHaveNothingToSay(String reader) throws Exception {
+  void formattersReportNoWarnings(String reader) throws Exception {
     List<String> command = List.of(reader.split(" "));
     boolean installed = Files.isExecutable(Path.of("/usr/bin", command.getFirst()));
     assumeTrue(installed || "true".equals(System.getenv("CI")), command.getFirst() + " is missing");
@@ -63,7 +63,7 @@ class ManualTest {
 
   @ParameterizedTest
   @MethodSource("pages")
-  void examplesCanBeTyped(Map.Entry<String, Roff> page) {
+  void exampleCommandsCanBeParsed(Map.Entry<String, Roff> page) {
     List<String> examples =
         EXAMPLE.matcher(page.getValue().toString()).results().map(ManualTest::typed).toList();
 
@@ -85,7 +85,7 @@ class ManualTest {
   }
 
   @Test
-  void exampleOfDefinitionsIsSound() throws IOException {
+  void exampleConfigurationIsValid() throws IOException {
     String yaml =
         page("cluster.yaml.5")
             .lines()
@@ -99,7 +99,7 @@ class ManualTest {
   }
 
   @Test
-  void pagesSayWhatIsDeclared() throws IOException {
+  void pagesListTheDeclaredOptionsAndKeys() throws IOException {
     assertThat(page("hactl-migrate.8")).contains("\\fB\\-\\-to\\fR NODE", "Also called");
     assertThat(page("hactl-config.8")).contains("hactl config rollback");
     assertThat(page("hactl.8")).contains("refused for safety", "hactl\\-demo");
@@ -109,7 +109,7 @@ class ManualTest {
   }
 
   @Test
-  void sameBytesTwice() throws IOException {
+  void outputIsReproducible() throws IOException {
     for (String name : List.of("first", "second")) {
       Manual.main(new String[] {directory.resolve(name).toString(), DATE + "T00:00:00Z"});
     }

@@ -16,7 +16,7 @@ final class TurnsTest {
   /** Regardless of the request times, the gap between turns covers the BMC's latency. */
   @ParameterizedTest(name = "fence-delay {0} ms")
   @ValueSource(longs = {400, 1000, 2500, 20_000})
-  void twoRanksNeverMeet(long fenceDelayMillis) {
+  void turnsOfDifferentRanksNeverOverlap(long fenceDelayMillis) {
     Duration fenceDelay = Duration.ofMillis(fenceDelayMillis);
     Turns lower = Turns.of(0, fenceDelay, Duration.ofSeconds(7));
     Turns higher = Turns.of(2, fenceDelay, Duration.ofSeconds(11));
@@ -45,7 +45,7 @@ final class TurnsTest {
   }
 
   @Test
-  void aTurnComesAgainAndIsOverAtHalfTime() {
+  void turnRecursAndLastsHalfTheFenceDelay() {
     Turns turns = Turns.of(1, Duration.ofSeconds(1), Duration.ZERO);
     assertThat(turns.until(Duration.ZERO)).isEqualTo(Duration.ofSeconds(1));
     assertThat(turns.until(Duration.ofMillis(1400))).isZero();

@@ -35,7 +35,7 @@ class JoinListenerTest {
   }
 
   @Test
-  void theSecretIsNotToldToAnotherCertificate() throws Exception {
+  void secretIsNotSentToAServerWithAnotherCertificate() throws Exception {
     try (JoinListener door = open(Duration.ofMinutes(5))) {
       String forged = with(door.code(), "00".repeat(16), "");
       assertThatThrownBy(() -> JoinClient.knock(forged, BOB))
@@ -45,7 +45,7 @@ class JoinListenerTest {
   }
 
   @Test
-  void aFewWrongSecretsCloseTheDoor() throws Exception {
+  void fiveWrongSecretsCloseTheListener() throws Exception {
     try (JoinListener door = open(Duration.ofMinutes(5))) {
       String guess = with(door.code(), "", "11".repeat(16));
       for (int i = 0; i < 5; i++) {
@@ -59,7 +59,7 @@ class JoinListenerTest {
   }
 
   @Test
-  void oneIsLetInAtATime() throws Exception {
+  void onlyOneServerJoinsAtATime() throws Exception {
     try (JoinListener door = open(Duration.ofMinutes(5))) {
       CompletableFuture<JoinClient> first = CompletableFuture.supplyAsync(() -> knock(door.code()));
       JoinRequest guest = door.next().orElseThrow();
@@ -155,7 +155,7 @@ class JoinListenerTest {
   }
 
   @Test
-  void aCodeWithAMistakeIsToldAsThat() throws Exception {
+  void mistypedCodeIsReported() throws Exception {
     try (JoinListener door = open(Duration.ofMinutes(5))) {
       String code = door.code();
       assertThat(code).matches("[0-9a-z]+");

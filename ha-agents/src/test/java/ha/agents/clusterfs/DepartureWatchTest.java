@@ -129,7 +129,7 @@ class DepartureWatchTest {
   }
 
   @Test
-  void aNodeThatIsOffHasLeft() throws Exception {
+  void poweredOffNodeIsMarkedAsDeparted() throws Exception {
     byte[] before = Files.readAllBytes(disk());
     off();
     assertThat(onDisk().hasLeft()).isTrue();
@@ -140,7 +140,7 @@ class DepartureWatchTest {
 
   /** The daemon restarted while OCFS2 kept running, and bob was off before the watch started. */
   @Test
-  void aNodeThatWasOffBeforeHasLeftToo() throws Exception {
+  void nodeThatWasOffBeforeTheWatchIsMarkedAsDeparted() throws Exception {
     offBefore = true;
     silent.set(2);
     off();
@@ -148,7 +148,7 @@ class DepartureWatchTest {
   }
 
   @Test
-  void aNodeThatStillBeatsIsLeftAlone() throws Exception {
+  void nodeThatStillWritesHeartbeatsIsNotMarked() throws Exception {
     afterFirstRead =
         () -> {
           try {
@@ -162,14 +162,14 @@ class DepartureWatchTest {
   }
 
   @Test
-  void aNodeThatCameBackMeanwhileIsLeftAlone() throws Exception {
+  void nodeThatHasRejoinedIsNotMarked() throws Exception {
     bob = Standing.MEMBER;
     off();
     assertThat(onDisk().hasLeft()).isFalse();
   }
 
   @Test
-  void aDiskThatDoesNotAnswerIsAskedAgain() throws Exception {
+  void failedDiskReadIsRetried() throws Exception {
     unreadable = 2;
     off();
     assertThat(onDisk().hasLeft()).isTrue();
@@ -177,14 +177,14 @@ class DepartureWatchTest {
 
   /** By then, the node may have returned and mounted the file system. */
   @Test
-  void onAWordThatHasGrownOldNothingIsWritten() throws Exception {
+  void expiredPowerOffConfirmationCausesNoWrite() throws Exception {
     fresh = Duration.ZERO;
     off();
     assertThat(onDisk().hasLeft()).isFalse();
   }
 
   @Test
-  void theWriterIsKilledBeforeTheWordGrowsOld() throws Exception {
+  void writeDeadlinePrecedesTheExpiryOfTheConfirmation() throws Exception {
     fresh = Duration.ofSeconds(15);
     off();
     assertThat(onDisk().hasLeft()).isTrue();
@@ -192,14 +192,14 @@ class DepartureWatchTest {
   }
 
   @Test
-  void aClusterThatDoesNotAnswerIsAskedAgain() throws Exception {
+  void unansweredClusterQueryIsRetried() throws Exception {
     silent.set(2);
     off();
     assertThat(onDisk().hasLeft()).isTrue();
   }
 
   @Test
-  void aBlockThatIsNotUnderstoodStays() throws Exception {
+  void unrecognizedHeartbeatBlockIsNotOverwritten() throws Exception {
     byte[] strange = HeartbeatBlockTest.ofNode2();
     strange[100] = 7;
     put(strange);

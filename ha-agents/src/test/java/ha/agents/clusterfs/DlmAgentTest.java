@@ -113,7 +113,7 @@ class DlmAgentTest extends AgentContract {
   }
 
   @Test
-  void withoutCorosyncItSaysSo() throws Exception {
+  void startFailsWithAHintIfCorosyncIsNotRunning() throws Exception {
     corosync = false;
     assertThat(perform(Operation.START))
         .isInstanceOfSatisfying(
@@ -130,7 +130,7 @@ class DlmAgentTest extends AgentContract {
   }
 
   @Test
-  void itIsNotStartedToGuessWhoIsOff() throws Exception {
+  void startIsRefusedWithoutAFencingConfiguration() throws Exception {
     for (String text : List.of("", "# fence_all x\n", "enable_fencing=0\nfence_all x\n")) {
       configuration(text);
       assertThat(perform(Operation.START))
@@ -145,7 +145,7 @@ class DlmAgentTest extends AgentContract {
 
   /** If started during a split, it would assume that the other, writing node holds no locks. */
   @Test
-  void itAsksWhenItStartsToo() throws Exception {
+  void startIsRefusedIfStartupFencingIsDisabled() throws Exception {
     configuration("fence_all x\nenable_startup_fencing=0\n");
     assertThat(perform(Operation.START)).isInstanceOf(Failed.class);
     configuration("fence_all x\n# enable_startup_fencing=0\n");
@@ -171,7 +171,7 @@ class DlmAgentTest extends AgentContract {
   }
 
   @Test
-  void lockspacesKeepItRunning() throws Exception {
+  void stopFailsWhileLockspacesExist() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     Path space = Files.createDirectories(system().resolve("sys/kernel/dlm/images"));
     assertThat(perform(Operation.STOP))
@@ -200,7 +200,7 @@ class DlmAgentTest extends AgentContract {
   }
 
   @Test
-  void daemonThatCannotBeAskedIsUnknown() throws Exception {
+  void stateIsUnknownIfTheDaemonCannotBeQueried() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     calls.running((command, deadline) -> said(0, "cannot connect to dlm_controld\n"));
     assertThat(perform(Operation.MONITOR)).isInstanceOf(Unknown.class);

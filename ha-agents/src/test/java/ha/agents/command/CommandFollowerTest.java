@@ -36,7 +36,7 @@ class CommandFollowerTest {
   }
 
   @Test
-  void linesComeAtOnceAndTheProgramEndsWithTheInterest() throws Exception {
+  void linesArriveImmediatelyAndClosingKillsTheProgram() throws Exception {
     Following following = follow("echo $$; sleep 3600 & wait");
     await().until(() -> lines.size() == 1);
     long pid = Long.parseLong(lines.getFirst());

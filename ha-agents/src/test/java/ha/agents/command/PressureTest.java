@@ -30,7 +30,7 @@ class PressureTest {
   }
 
   @Test
-  void sharesAreOfTheTimeThatIsAskedFor() throws IOException {
+  void pressureIsAPercentageOfTheGivenInterval() throws IOException {
     Pressure before = at(22_122_810_602L, 5, 7);
     Pressure after = at(22_122_810_602L + 1_500_000, 2_000_005, 7);
     assertThat(after.shares(before, Duration.ofSeconds(2)))
@@ -38,7 +38,7 @@ class PressureTest {
   }
 
   @Test
-  void kernelThatDoesNotTellIsNotQuoted() {
+  void reportsNothingIfTheKernelHasNoPressureData() {
     Pressure none = Pressure.in(directory.resolve("none"));
     assertThat(none.shares(none, Duration.ofSeconds(1))).isEmpty();
   }

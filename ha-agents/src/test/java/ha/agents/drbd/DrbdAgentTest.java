@@ -94,7 +94,7 @@ class DrbdAgentTest extends AgentContract {
   }
 
   @Test
-  void stopsWhatIsPromoted() throws Exception {
+  void stopsAPromotedReplica() throws Exception {
     perform(Operation.START);
     perform(Operation.PROMOTE);
     assertThat(perform(Operation.STOP)).isEqualTo(AgentResult.OK);
@@ -102,7 +102,7 @@ class DrbdAgentTest extends AgentContract {
   }
 
   @Test
-  void bothPromotedWhereDrbdAllowsIt() throws Exception {
+  void dualPrimaryWorksOnlyIfDrbdAllowsIt() throws Exception {
     perform(Operation.START);
     drbd.connected("Primary", "UpToDate");
     assertThat(perform(Operation.PROMOTE))
@@ -115,7 +115,7 @@ class DrbdAgentTest extends AgentContract {
 
   /** The handler timed out before bob was confirmed off, and DRBD does not call it again. */
   @Test
-  void writesThatAreHeldBackGoOnOnceTheOtherIsKnownToBeBehind() throws Exception {
+  void suspendedIoResumesOnceThePeerIsMarkedOutdated() throws Exception {
     perform(Operation.START);
     perform(Operation.PROMOTE);
     drbd.cut("Connecting");
@@ -164,7 +164,7 @@ class DrbdAgentTest extends AgentContract {
 
   /** Otherwise, old data could be promoted after the node with the latest data is lost. */
   @Test
-  void withoutAHandlerItIsNotedAllTheSameWhoIsBehind() throws Exception {
+  void peerIsMarkedOutdatedEvenWithoutAFencePeerHandler() throws Exception {
     drbd.asksCluster = false;
     perform(Operation.START);
     perform(Operation.PROMOTE);
@@ -177,7 +177,7 @@ class DrbdAgentTest extends AgentContract {
   }
 
   @Test
-  void syncTargetIsNotPromotedBeforeItsEnd() throws Exception {
+  void syncTargetIsNotPromotedUntilTheResyncFinishes() throws Exception {
     drbd.diskWhenUp = "Inconsistent";
     assertThat(perform(Operation.START)).satisfies(r -> assertDegraded(r, false));
     assertThat(score()).isEqualTo("none");
@@ -213,7 +213,7 @@ class DrbdAgentTest extends AgentContract {
 
   /** Reproduces the state after {@code hactl standby} of the Primary's node. */
   @Test
-  void promotedWithoutAMemberThatHasStoppedItsReplicaOnceThatIsOnRecordAsBehind() throws Exception {
+  void promotionFirstMarksAStoppedPeerReplicaAsOutdated() throws Exception {
     perform(Operation.START);
     drbd.cut("Connecting");
     perform(Operation.MONITOR);
@@ -238,7 +238,7 @@ class DrbdAgentTest extends AgentContract {
 
   /** In these cases no replica is marked as outdated, so the peer may have the newer data. */
   @Test
-  void notPromotedWithoutAMemberWhereTheClusterIsNotAskedOrAfterASplitBrain() throws Exception {
+  void stoppedPeerBlocksPromotionWithoutAHandlerOrAfterASplitBrain() throws Exception {
     perform(Operation.START);
     present.remove(BOB);
     drbd.asksCluster = false;
@@ -270,7 +270,7 @@ class DrbdAgentTest extends AgentContract {
   }
 
   @Test
-  void notPromotedWhenNothingIsKnownOfTheOthers() throws Exception {
+  void notPromotedWhileThePeerStateIsUnknown() throws Exception {
     drbd.connectsWhenUp = false;
     perform(Operation.START);
     nodes.clear();
@@ -356,7 +356,7 @@ class DrbdAgentTest extends AgentContract {
   }
 
   @Test
-  void caughtUpIsSaidWithTheEpochOfWhatWasDeclared() throws Exception {
+  void completedResyncIsReportedWithTheEpochOfTheOutdatedMark() throws Exception {
     perform(Operation.START);
     assertThat(calls.attributes).doesNotContainKey("replica-disk");
     cluster.marks.put(ALICE, 42L);
@@ -373,7 +373,7 @@ class DrbdAgentTest extends AgentContract {
   }
 
   @Test
-  void startReconnectsWhatWasGivenUp() throws Exception {
+  void startReconnectsAStandAloneReplica() throws Exception {
     perform(Operation.START);
     drbd.cut("StandAlone");
     drbd.connectsWhenUp = true;
@@ -382,7 +382,7 @@ class DrbdAgentTest extends AgentContract {
   }
 
   @Test
-  void inUseIsSaidWhereItCannotBeDemoted() throws Exception {
+  void blockedDemotionReportsWhereTheDeviceIsMounted() throws Exception {
     perform(Operation.START);
     perform(Operation.PROMOTE);
     drbd.heldOpen = true;
@@ -416,7 +416,7 @@ class DrbdAgentTest extends AgentContract {
   }
 
   @Test
-  void frozenInputAndOutputIsDegraded() throws Exception {
+  void suspendedIoIsDegraded() throws Exception {
     perform(Operation.START);
     perform(Operation.PROMOTE);
     drbd.suspended = "fencing";
@@ -426,7 +426,7 @@ class DrbdAgentTest extends AgentContract {
   }
 
   @Test
-  void withoutTheModuleNothingRunsAndNothingIsLoaded() throws Exception {
+  void monitorReportsNotRunningWithoutLoadingTheKernelModule() throws Exception {
     drbd.loaded = false;
     drbd.showModule();
     assertThat(perform(Operation.MONITOR)).isInstanceOf(NotRunning.class);
@@ -451,7 +451,7 @@ class DrbdAgentTest extends AgentContract {
   }
 
   @Test
-  void halfAnAnswerIsUnknown() throws Exception {
+  void truncatedStatusOutputIsUnknown() throws Exception {
     assertThat(Events2.read("r0", "exists resource name:r0 role:Primary\n"))
         .isInstanceOf(Drbd.Found.Unclear.class);
     assertThat(Events2.read("r0", "exists device name:r0 volume:0 minor:x disk:UpToDate\nexists -"))
@@ -466,7 +466,7 @@ class DrbdAgentTest extends AgentContract {
   }
 
   @Test
-  void demotesWhatItsConfigurationHasForgotten() throws Exception {
+  void demotesAResourceThatIsMissingFromTheDrbdConfiguration() throws Exception {
     perform(Operation.START);
     perform(Operation.PROMOTE);
     drbd.inConfiguration = false;

@@ -125,7 +125,7 @@ class DrbdChangesTest {
   }
 
   @Test
-  void onlyWhatDecidesSomethingIsWorthALook() {
+  void onlyRelevantEventsTriggerAMonitor() {
     EventFilter changes = new EventFilter("r0");
     assertThat(changes.worthALook("exists resource name:r0 role:Secondary suspended:no")).isFalse();
     assertThat(changes.worthALook("exists device name:r0 volume:0 minor:0 disk:UpToDate"))

@@ -52,14 +52,14 @@ class FencePeerScriptTest {
   }
 
   @Test
-  void outdatedAndOffAreWhatDrbdMayGoOnWith() throws Exception {
+  void outdatedPeerExitsWith4AndFencedPeerWith7() throws Exception {
     assertThat(handler("outdated", 0)).isEqualTo(4);
     assertThat(asked()).isEqualTo("drbd fence-peer r0 --peer bob --timeout 5min");
     assertThat(handler("off", 0)).isEqualTo(7);
   }
 
   @Test
-  void everythingElseKeepsTheWritesWaiting() throws Exception {
+  void anyOtherResultKeepsIoSuspended() throws Exception {
     assertThat(handler("the peer might still be able to write", 5)).isEqualTo(1);
     assertThat(handler("off", 5)).isEqualTo(1);
     assertThat(handler("", 0)).isEqualTo(1);
@@ -67,7 +67,7 @@ class FencePeerScriptTest {
   }
 
   @Test
-  void lockManagerAsksForANodeAndWants0() throws Exception {
+  void lockManagerPassesANodeAndGetsExitCode0() throws Exception {
     environment.clear();
     assertThat(handler("unlocked", 0, "bob")).isZero();
     assertThat(asked()).isEqualTo("drbd fence-peer --peer bob --timeout 5min");
@@ -77,7 +77,7 @@ class FencePeerScriptTest {
   }
 
   @Test
-  void version9TellsThePeerByItsNumber() throws Exception {
+  void drbd9IdentifiesThePeerByItsNodeId() throws Exception {
     environment.remove("DRBD_PEERS");
     environment.put("DRBD_PEER_NODE_ID", "1");
     environment.put("DRBD_NODE_ID_0", "alice");
@@ -87,7 +87,7 @@ class FencePeerScriptTest {
   }
 
   @Test
-  void strangeNamesAreRefusedBeforeAnybodyIsAsked() throws Exception {
+  void invalidNamesAreRejectedBeforeTheClusterIsQueried() throws Exception {
     environment.put("DRBD_PEER_NODE_ID", "1};touch x;{");
     environment.put("DRBD_PEERS", "--help");
     assertThat(handler("off", 0)).isEqualTo(1);

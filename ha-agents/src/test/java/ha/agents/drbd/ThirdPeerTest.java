@@ -68,7 +68,7 @@ class ThirdPeerTest {
   }
 
   @Test
-  void tieBreakerLacksNothing() {
+  void disklessTiebreakerDoesNotDegradeTheVolume() {
     DrbdState all = state(peer(1, "bob", true, false), peer(2, "carol", true, true));
     assertThat(all.isInSync()).isTrue();
     assertThat(new MarkingRule(all, peers(DrbdConf.UNKNOWN), Set.of()).current())
@@ -78,7 +78,7 @@ class ThirdPeerTest {
   }
 
   @Test
-  void withoutTheTieBreakerItIsPromotedAsBefore() throws Exception {
+  void disconnectedTiebreakerDoesNotBlockPromotion() throws Exception {
     DrbdState state = state(peer(1, "bob", true, false), peer(2, "carol", false, false));
     for (Standing carol : Standing.values()) {
       DrbdPeers peers = peers(DrbdConf.read(dump()));
@@ -89,7 +89,7 @@ class ThirdPeerTest {
   }
 
   @Test
-  void copyOutsideOfTheClusterIsNobodysConcern() {
+  void peerOutsideTheClusterDoesNotBlockPromotion() {
     DrbdConf configuration = new DrbdConf(Set.of("alice", "bob", "carol"), true);
     DrbdState state = state(peer(1, "bob", true, false), peer(2, "carol", false, false));
     assertThat(PromotionRule.refusal(state, peers(configuration))).isEmpty();
@@ -103,7 +103,7 @@ class ThirdPeerTest {
 
   /** A peer with an unknown name may be any node, unless all other nodes are peers by name. */
   @Test
-  void nodeUnderAStrangeNameIsNoStranger() {
+  void peerWithAnUnknownNameMayBeAClusterNode() {
     DrbdConf other = new DrbdConf(Set.of("alice", "bob.example"), true);
     DrbdState state = state(peer(1, "bob.example", false, false));
     nodes.put(BOB, Standing.LOST);

@@ -17,7 +17,7 @@ class ExecutorMachineTest {
   private final VirtualExecutor executor = new VirtualExecutor();
 
   @Test
-  void oneResourceInTurnOthersAtOnce() {
+  void operationsAreSerialPerResourceAndParallelAcrossResources() {
     executor.order("start a");
     executor.order("stop a");
     executor.order("start b");
@@ -55,7 +55,7 @@ class ExecutorMachineTest {
 
   /** One of the four slots is reserved for operations that change a resource. */
   @Test
-  void looksNeverTakeAllPlaces() {
+  void monitorsNeverOccupyAllSlots() {
     for (String resource : "abcd".split("")) {
       executor.order("monitor " + resource);
     }
@@ -81,7 +81,7 @@ class ExecutorMachineTest {
 
   /** The leader must not conclude that the start never ran, and start the resource elsewhere. */
   @Test
-  void aStartThatCannotBeToldAndMayNotBeTriedAgainEndsAsWhatItIs() {
+  void startIsNotRetriedInANewTermButReportsItsResult() {
     executor.order("start a");
     executor.pass(Duration.ofMillis(500));
     assertThat(executor.asksAgain("start a")).isTrue();
@@ -103,7 +103,7 @@ class ExecutorMachineTest {
   }
 
   @Test
-  void aMonitorTellsItsFirstResultAndEachChangeUntilTheStop() {
+  void monitorReportsItsFirstResultAndEachChangeUntilTheStop() {
     executor.order("monitor a", TEN, 0);
     executor.pass(Duration.ofSeconds(30));
     assertThat(executor.news()).contains("0.0 monitor a", "1.0 monitor a: Ok").hasSize(4);
@@ -128,7 +128,7 @@ class ExecutorMachineTest {
 
   /** The allowed timeout is retried immediately. The second one is reported. */
   @Test
-  void aTimeoutInARowIsExcusedOnlySoOften() {
+  void consecutiveTimeoutsAreToleratedOnlyUpToTheLimit() {
     executor.order("monitor a", TEN, 1);
     executor.pass(Duration.ofSeconds(5));
     executor.news();
@@ -140,7 +140,7 @@ class ExecutorMachineTest {
   }
 
   @Test
-  void nothingRunsBesideAnAgentThatHangsNorWaitsForItForEver() {
+  void operationBehindAHungAgentTimesOutWithoutRunning() {
     executor.answer("start a", new TimedOut("hangs"));
     executor.order("start a");
     executor.order("stop a");

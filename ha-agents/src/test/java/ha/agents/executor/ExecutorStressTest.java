@@ -57,7 +57,7 @@ class ExecutorStressTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void resourcesAreSerialPlacesAreBoundedAndEveryOrderIsAnswered(long seed) {
+  void keepsTheConcurrencyLimitsAndAnswersEveryRequest(long seed) {
     for (String operation : List.of("start", "stop", "monitor", "promote", "demote")) {
       agent.on(operation, this::perform);
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 final class ExecutorTest extends ExecutorFixture {
   /** The file may exist on another node, so the error applies only to this node. */
   @Test
-  void withoutItsSecretNothingIsStartedHere() {
+  void missingSecretFileFailsTheStartButNotTheStop() {
     parameters.put("password-file", "missing");
     Executor executor = executor(4);
     executor.run(request("start", "a"));
@@ -79,7 +79,7 @@ final class ExecutorTest extends ExecutorFixture {
   }
 
   @Test
-  void oneResourceInTurnOthersAtOnce() {
+  void operationsAreSerialPerResourceAndParallelAcrossResources() {
     CountDownLatch gate = new CountDownLatch(1);
     agent.on("start a", until(gate));
     Executor executor = executor(4);
@@ -94,7 +94,7 @@ final class ExecutorTest extends ExecutorFixture {
   }
 
   @Test
-  void changesGoBeforeLooksAndLooksNeverTakeAllPlaces() {
+  void stopOvertakesMonitorsAndMonitorsNeverOccupyAllSlots() {
     CountDownLatch gate = new CountDownLatch(1);
     agent.on("monitor", until(gate));
     Executor executor = executor(4);
@@ -110,7 +110,7 @@ final class ExecutorTest extends ExecutorFixture {
   }
 
   @Test
-  void olderTermIsRefusedAtTheLastMoment() {
+  void queuedOperationOfAnOlderTermIsRefused() {
     CountDownLatch gate = new CountDownLatch(1);
     agent.on("start a", until(gate));
     Executor executor = executor(4);
@@ -126,7 +126,7 @@ final class ExecutorTest extends ExecutorFixture {
   }
 
   @Test
-  void leaveIsAskedForWhenTheTurnHasCome() {
+  void leaseIsCheckedWhenAnOperationIsDequeued() {
     CountDownLatch gate = new CountDownLatch(1);
     AtomicBoolean lease = new AtomicBoolean(true);
     permitted = order -> lease.get();
@@ -149,7 +149,7 @@ final class ExecutorTest extends ExecutorFixture {
   }
 
   @Test
-  void queuedOrdersCanBeDropped() {
+  void queuedOperationsCanBeCanceled() {
     CountDownLatch gate = new CountDownLatch(1);
     agent.on("start a", until(gate));
     Executor executor = executor(4);
@@ -167,7 +167,7 @@ final class ExecutorTest extends ExecutorFixture {
   }
 
   @Test
-  void deadlineCountsFromTheBeginAndInterrupts() {
+  void timeoutStartsWithTheOperationAndInterruptsIt() {
     CountDownLatch never = new CountDownLatch(1);
     agent.on("start a", until(never));
     Executor executor = executor(4);
@@ -184,7 +184,7 @@ final class ExecutorTest extends ExecutorFixture {
   }
 
   @Test
-  void nothingRunsBesideAnAgentThatHangs() {
+  void noOperationRunsOnAResourceWhoseAgentHangs() {
     CountDownLatch gate = new CountDownLatch(1);
     agent.on(
         "start a",
@@ -238,7 +238,7 @@ final class ExecutorTest extends ExecutorFixture {
   }
 
   @Test
-  void timeoutOfAMonitorIsNoFailureIfTheNextAnswers() {
+  void singleMonitorTimeoutIsToleratedIfTheNextMonitorSucceeds() {
     timeoutsAllowed = 1;
     AtomicInteger runs = new AtomicInteger();
     agent.on(
@@ -251,7 +251,7 @@ final class ExecutorTest extends ExecutorFixture {
   }
 
   @Test
-  void asManyTimeoutsInARowAsAreNotAllowedAreAFailure() {
+  void consecutiveTimeoutsAboveTheLimitAreAFailure() {
     timeoutsAllowed = 1;
     AtomicInteger runs = new AtomicInteger();
     agent.on(
@@ -276,7 +276,7 @@ final class ExecutorTest extends ExecutorFixture {
   }
 
   @Test
-  void monitorsAreHeldBackByOrdersAndEndedByStop() {
+  void monitorPausesDuringOtherOperationsAndEndsWithTheStop() {
     CountDownLatch gate = new CountDownLatch(1);
     agent.on("demote a", until(gate));
     Executor executor = executor(4);
@@ -299,7 +299,7 @@ final class ExecutorTest extends ExecutorFixture {
    * started manually.
    */
   @Test
-  void monitorOfWhatIsStoppedEndsWithItsStart() {
+  void startCancelsTheMonitorOfTheStoppedRole() {
     agent.on("monitor a", call -> AgentResult.NOT_RUNNING);
     Executor executor = executor(4);
     executor.run(request("monitor", "a", TICK, LONG, 1));
@@ -330,7 +330,7 @@ final class ExecutorTest extends ExecutorFixture {
   }
 
   @Test
-  void monitorOrderedBehindStopOutlivesIt() {
+  void monitorQueuedAfterAStopKeepsRunning() {
     CountDownLatch gate = new CountDownLatch(1);
     agent.on("stop a", until(gate));
     agent.on("monitor a", call -> AgentResult.NOT_RUNNING);
@@ -343,7 +343,7 @@ final class ExecutorTest extends ExecutorFixture {
   }
 
   @Test
-  void bugsAndMissingAgentsAreResults() {
+  void agentExceptionAndUnknownOperationAreReportedAsResults() {
     agent.on(
         "start",
         call -> {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** A stop that fails is tried once more, by force. */
 final class ForcedStopTest extends ExecutorFixture {
   @Test
-  void stopThatFailedIsTriedByForce() {
+  void failedStopIsFollowedByAForcedStop() {
     force = true;
     AtomicInteger stops = new AtomicInteger();
     agent.on(
@@ -34,7 +34,7 @@ final class ForcedStopTest extends ExecutorFixture {
   }
 
   @Test
-  void stopByForceThatFailsTooIsAFailureWithBothReasons() {
+  void failedForcedStopReportsBothReasons() {
     force = true;
     AtomicInteger stops = new AtomicInteger();
     agent.on("stop disk", call -> AgentResult.failed("reason " + stops.incrementAndGet()));
@@ -59,7 +59,7 @@ final class ForcedStopTest extends ExecutorFixture {
 
   /** Without the forced stop, a mere change of the leader would get the node fenced. */
   @Test
-  void stopIsTriedByForceWhoeverLeadsByNow() {
+  void forcedStopRunsEvenAfterALeaderChange() {
     force = true;
     AtomicBoolean may = new AtomicBoolean(true);
     permitted = order -> order.term().number() == 2 || may.get();

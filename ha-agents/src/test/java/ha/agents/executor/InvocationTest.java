@@ -34,7 +34,7 @@ final class InvocationTest {
    * virtual threads. For 76 s, no agent ran and no BMC response was processed.
    */
   @Test
-  void agentsThatTheKernelHoldsHoldUpNobodyElse() throws Exception {
+  void agentsBlockedInTheKernelDoNotBlockOtherAgents() throws Exception {
     Path held = directory.resolve("held");
     assertThat(new ProcessBuilder("mkfifo", held.toString()).start().waitFor()).isZero();
     ScriptedAgent agent = new ScriptedAgent();
@@ -65,7 +65,7 @@ final class InvocationTest {
 
   /** The next job may run on the same thread. */
   @Test
-  void anInterruptionEndsWithTheCall() {
+  void interruptFlagIsClearedAfterTheCall() {
     ScriptedAgent agent = new ScriptedAgent();
     agent.on(
         "monitor",
@@ -106,7 +106,7 @@ final class InvocationTest {
 
   /** The permission to start applied only at the time of the check. */
   @Test
-  void startIsNotRepeatedWithoutLeave() throws Exception {
+  void startIsNotRetriedWithoutPermission() throws Exception {
     ScriptedAgent agent = new ScriptedAgent();
     agent.on("start", call -> BUSY);
     AgentCall start = new Calls("scripted", "a").of(Operation.START, LONG);

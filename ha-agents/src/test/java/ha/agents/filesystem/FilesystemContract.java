@@ -122,7 +122,7 @@ abstract class FilesystemContract extends AgentContract {
   }
 
   @Test
-  void usersAreEndedAndOthersLeftAlone() throws Exception {
+  void stopTerminatesOnlyProcessesThatUseTheFileSystem() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     Process inside = program(Map.of(), "sleep", "3600");
     Process stubborn =
@@ -169,7 +169,7 @@ abstract class FilesystemContract extends AgentContract {
 
   /** Such as the logger of a web server that an OCF script of another resource has started. */
   @Test
-  void byForceAlsoLeftoversOfOtherResourcesAreEnded() throws Exception {
+  void aForcedStopKillsTheLeftoverProcessesOfOtherResources() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     Process other = program(Map.of("OCF_RESOURCE_INSTANCE", "web"), "sleep", "3600");
     assertThat(agent.perform(calls.of(Operation.STOP, Duration.ofSeconds(1))))
@@ -180,7 +180,7 @@ abstract class FilesystemContract extends AgentContract {
   }
 
   @Test
-  void byForceWhatIsMountedBelowIsUnmounted() throws Exception {
+  void aForcedStopRemovesSubmounts() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     Path below = Files.createDirectories(point().resolve("by hand"));
     LoopDevice.run("mount", "-t", "tmpfs", "first", below.toString());
@@ -196,7 +196,7 @@ abstract class FilesystemContract extends AgentContract {
 
   /** For example, a mounted CD image, which no process has open. */
   @Test
-  void byForceWhatIsMountedOfItsFilesIsUnmounted() throws Exception {
+  void aForcedStopRemovesLoopMountsOfItsFiles() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     Path image = point().resolve("image");
     LoopDevice.run("truncate", "--size=8M", image.toString());
@@ -211,7 +211,7 @@ abstract class FilesystemContract extends AgentContract {
 
   /** After umount --lazy, the mount is not listed but can still be written to. */
   @Test
-  void whatIsOutOfSightIsNotStopped() throws Exception {
+  void lazilyUnmountedFileSystemIsStillActive() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     Process writer =
         program(Map.of("HA_RESOURCE", "db"), "sh", "-c", "exec 5>>log; cd /; exec sleep 3600");
@@ -251,7 +251,7 @@ abstract class FilesystemContract extends AgentContract {
   }
 
   @Test
-  void somethingElseInItsPlaceIsNeitherStoppedNorActive() throws Exception {
+  void aDifferentFileSystemAtTheDirectoryIsReportedAsAFailure() throws Exception {
     Files.createDirectories(point());
     LoopDevice.run("mount", "-t", "tmpfs", "tmpfs", point().toString());
     assertThat(perform(Operation.MONITOR).reason()).contains("something else").contains("tmpfs");
@@ -259,7 +259,7 @@ abstract class FilesystemContract extends AgentContract {
   }
 
   @Test
-  void whatTheKernelMadeReadOnlyIsAFailure() throws Exception {
+  void anUnexpectedReadOnlyRemountFailsTheMonitor() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     LoopDevice.run("mount", "-o", "remount,ro", point().toString());
     assertThat(perform(Operation.MONITOR).reason()).contains("is read-only");
@@ -309,7 +309,7 @@ abstract class FilesystemContract extends AgentContract {
   }
 
   @Test
-  void whatCannotBeSeenIsUnknown() throws Exception {
+  void resultIsUnknownWhenTheMountTableCannotBeRead() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     FilesystemAgent blind = new FilesystemAgent(agents().settings(), directory.resolve("nowhere"));
     assertThat(blind.monitor(calls.of(Operation.MONITOR))).isInstanceOf(Unknown.class);

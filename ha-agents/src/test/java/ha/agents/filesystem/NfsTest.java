@@ -130,7 +130,7 @@ class NfsTest extends MountContract {
   }
 
   @Test
-  void deadServersMountIsTakenAwayByForce() throws Exception {
+  void mountOfADeadServerIsUnmountedByForce() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     machine.silent = true;
     machine.forceHelps = true;
@@ -141,7 +141,7 @@ class NfsTest extends MountContract {
   }
 
   @Test
-  void detachedIsStoppedOnlyWhenTheKernelHasLetGo() throws Exception {
+  void detachedMountIsStoppedOnlyAfterTheKernelReleasesIt() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     machine.silent = true;
     assertThat(within(Operation.STOP, SHORT))

@@ -44,7 +44,7 @@ class Ocfs2Test extends MountContract {
   }
 
   @Test
-  void anotherClusterThanTheDisksIsNamed() throws Exception {
+  void clusterMismatchWithTheDiskIsReported() throws Exception {
     calls.with(parameters("ocfs2-pcmk.txt", OF_4096));
     assertFailed(Operation.START, "stack 'pcmk'", "uses 'o2cb'");
     machine.write("sys/fs/ocfs2/cluster_stack", "pcmk\n");
@@ -101,7 +101,7 @@ class Ocfs2Test extends MountContract {
   }
 
   @Test
-  void silenceIsNoFailureWhileALostNodeMayBeRecovered() throws Exception {
+  void unresponsiveMountIsOnlyDegradedDuringTheRecoveryTime() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     machine.silent = true;
     assertThat(perform(Operation.MONITOR))
@@ -120,7 +120,7 @@ class Ocfs2Test extends MountContract {
   }
 
   @Test
-  void heartbeatThatStaysIsEndedBeforeItCountsAsStopped() throws Exception {
+  void stopEndsALeftoverDiskHeartbeat() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     machine.heartbeatEnds = false;
     assertThat(perform(Operation.STOP)).isEqualTo(AgentResult.OK);
@@ -128,7 +128,7 @@ class Ocfs2Test extends MountContract {
   }
 
   @Test
-  void anotherMountOfItStaysAndKeepsItsHeartbeat() throws Exception {
+  void stopKeepsTheDiskHeartbeatOfAnotherMount() throws Exception {
     machine.others = "60 21 147:0 / /elsewhere rw - ocfs2 /dev/drbd0 rw\n";
     machine.heartbeatEnds = false;
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
@@ -137,7 +137,7 @@ class Ocfs2Test extends MountContract {
   }
 
   @Test
-  void besideAProbeThatCannotBeKilledThereIsNoOther() throws Exception {
+  void noSecondProbeStartsWhileTheFirstIsUnkillable() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     machine.stuck = true;
     assertThat(perform(Operation.MONITOR).reason()).contains("did not respond");
@@ -150,7 +150,7 @@ class Ocfs2Test extends MountContract {
   }
 
   @Test
-  void neverByForce() throws Exception {
+  void unmountIsNeverForcedOrLazy() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     machine.silent = true;
     assertThat(within(Operation.STOP, Duration.ofSeconds(3))).isEqualTo(AgentResult.OK);

@@ -33,8 +33,8 @@ class HealthAgentTest extends AgentContract {
 
   @ParameterizedTest
   @CsvSource({"0.5, 0.00, green, green", "900, 25.50, red, yellow", "0, 60.00, green, red"})
-  void figuresBecomeShades(String load, String stalled, String ofLoad, String ofMemory)
-      throws Exception {
+  void loadAndMemoryPressureMapToHealthColors(
+      String load, String stalled, String ofLoad, String ofMemory) throws Exception {
     HealthAgent health = of(load, stalled);
     assertThat(health.start(calls.of(Operation.START))).isEqualTo(AgentResult.OK);
     assertThat(calls.attributes)

@@ -59,7 +59,7 @@ class PingAgentTest extends AgentContract {
   }
 
   @Test
-  void countsThoseThatAnswer() throws Exception {
+  void attributeCountsRespondingHosts() throws Exception {
     given("hosts", "127.0.0.1, ::1 10.98.7.6", "multiplier", "100");
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     assertThat(calls.attributes).containsEntry("connectivity", "200");
@@ -71,7 +71,7 @@ class PingAgentTest extends AgentContract {
   }
 
   @Test
-  void failsWhereThatIsWantedAndNamesTheSilent() throws Exception {
+  void failsBelowTheThresholdAndNamesTheUnreachableHosts() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     given("hosts", "127.0.0.1 10.98.7.6", "fail-below", "2");
     assertThat(perform(Operation.MONITOR))
@@ -88,7 +88,7 @@ class PingAgentTest extends AgentContract {
   }
 
   @Test
-  void optionsAreNoHosts() throws Exception {
+  void aHostThatLooksLikeAnOptionIsRejected() throws Exception {
     given("hosts", "-f 127.0.0.1");
     assertThat(perform(Operation.VALIDATE).reason()).contains("'-f'");
   }

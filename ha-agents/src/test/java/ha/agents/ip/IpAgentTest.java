@@ -166,7 +166,7 @@ class IpAgentTest extends AgentContract {
   }
 
   @Test
-  void neighbourHearsOfItAndCorrectsWhatItKnew() throws Exception {
+  void theGratuitousArpCorrectsTheNeighborCache() throws Exception {
     there().ip("neigh", "replace", ADDRESS, "lladdr", STALE, "dev", "far9", "nud", "stale");
     try (PacketSocket ears = listening(PacketSocket.ARP)) {
       assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
@@ -184,7 +184,7 @@ class IpAgentTest extends AgentContract {
   }
 
   @Test
-  void anAddressOfTheHostIsTakenBackFromAnotherMachine() throws Exception {
+  void announcingAHostAddressCorrectsAStaleArpEntry() throws Exception {
     there().ip("neigh", "replace", "10.99.0.1", "lladdr", STALE, "dev", "far9", "nud", "reachable");
 
     here()
@@ -200,7 +200,7 @@ class IpAgentTest extends AgentContract {
   }
 
   @Test
-  void newTermIsReasonToTellAgain() throws Exception {
+  void aNewTermResendsTheArpAnnouncement() throws Exception {
     given("announcements", "1");
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     String ours = here().hardware("eth9").replace(":", "");
@@ -236,7 +236,7 @@ class IpAgentTest extends AgentContract {
   }
 
   @Test
-  void sixIsTakenAndAnnouncedToo() throws Exception {
+  void ipv6AddressIsAssignedAndAnnouncedToo() throws Exception {
     there().ip("-6", "neigh", "replace", ADDRESS6, "lladdr", STALE, "dev", "far9", "nud", "stale");
     given("address", ADDRESS6);
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
@@ -254,7 +254,7 @@ class IpAgentTest extends AgentContract {
   }
 
   @Test
-  void sixOfAnotherMachineIsFoundByTheKernel() throws Exception {
+  void duplicateIpv6AddressIsNoticedByTheKernel() throws Exception {
     there().ip("-6", "address", "add", ADDRESS6 + "/64", "dev", "far9", "nodad");
     try {
       given("address", ADDRESS6);
@@ -266,7 +266,7 @@ class IpAgentTest extends AgentContract {
   }
 
   @Test
-  void addressElsewhereOnThisMachineIsNeitherStoppedNorRight() throws Exception {
+  void addressOnTheWrongInterfaceIsAFailure() throws Exception {
     here().ip("address", "add", ADDRESS + "/32", "dev", "eth8");
     given("interface", "eth9");
     assertThat(perform(Operation.MONITOR).reason()).contains("eth8, not on eth9");
@@ -290,7 +290,7 @@ class IpAgentTest extends AgentContract {
   }
 
   @Test
-  void othersOfTheSameNetworkStayWhenTheFirstGoes() throws Exception {
+  void removingTheFirstAddressKeepsTheSecondaries() throws Exception {
     given("address", "10.96.0.1", "prefix", "24", "interface", "eth8");
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     here().ip("address", "add", "10.96.0.2/24", "dev", "eth8");
@@ -314,7 +314,7 @@ class IpAgentTest extends AgentContract {
   }
 
   @Test
-  void isGivenBackWhateverIsWrongWithTheRest() throws Exception {
+  void stopRemovesTheAddressDespiteOtherInvalidParameters() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     given("routes", "10.0.0.0/8 through the wall");
     assertThat(perform(Operation.STOP)).isEqualTo(AgentResult.OK);

@@ -49,7 +49,7 @@ class ClusterProgramsTest {
   }
 
   @Test
-  void otherNodesAreAskedFor() throws Exception {
+  void readsAttributesOfOtherNodes() throws Exception {
     cluster.attributes.put(
         BOB, new TreeMap<>(Map.of("x", "a b $(c)", "xy", "2", "promotion-db", "5")));
     assertThat(run("crm_attribute -N bob -n x -G -q; attrd_updater -p -N bob -n xy -Q"))
@@ -63,7 +63,7 @@ class ClusterProgramsTest {
   }
 
   @Test
-  void otherNodesAreChangedAndTheScriptWaitsForIt() throws Exception {
+  void changesAttributesOfOtherNodesSynchronously() throws Exception {
     assertThat(
             run(
                 "crm_attribute -l forever -N bob -n data-status -v 'STREAMING|SYNC';"
@@ -83,7 +83,7 @@ class ClusterProgramsTest {
   }
 
   @Test
-  void lastingOnesOfThisNodeAreOrderedToo() throws Exception {
+  void permanentLocalAttributeIsSetThroughTheCluster() throws Exception {
     assertThat(run("crm_attribute -l forever -N alice -n data-status -v LATEST; echo $?"))
         .isEqualTo("0\n");
     assertThat(cluster.orders).containsExactly("alice data-status LATEST lasting");
@@ -99,7 +99,7 @@ class ClusterProgramsTest {
   }
 
   @Test
-  void withoutALeaderNothingIsClaimed() throws Exception {
+  void clusterCallsFailWithoutALeaderOrACommit() throws Exception {
     cluster.led = false;
     assertThat(
             run(
@@ -116,7 +116,7 @@ class ClusterProgramsTest {
   }
 
   @Test
-  void nodesAndQuorumAreTold() throws Exception {
+  void reportsNodesAndQuorum() throws Exception {
     assertThat(run("crm_node -n; crm_node -l; crm_node -p; crm_node -q; crm_node -i"))
         .isEqualTo("alice\n1 alice member\n2 bob member\n3 carol lost\nalice bob \n1\n1\n");
   }
@@ -137,7 +137,7 @@ class ClusterProgramsTest {
 
   /** galera uses these before it bootstraps a database, and pgsql to get its node name. */
   @Test
-  void functionsThatScriptsShareFindThePrograms() throws Exception {
+  void ocfShellFunctionsFindTheHelperPrograms() throws Exception {
     String functions = "/usr/lib/ocf/lib/heartbeat/ocf-shellfuncs";
     Needs.file(functions, "resource-agents");
     assertThat(
@@ -150,7 +150,7 @@ class ClusterProgramsTest {
   }
 
   @Test
-  void capacitiesAndBansOfScriptsAreTaken() throws Exception {
+  void scriptsCanSetUtilizationAndBans() throws Exception {
     assertThat(
             run(
                 "crm_resource -Q -r db:0 -z -g cpu; echo $?; crm_resource -r db:0 -z -p cpu -v 4;"
@@ -162,7 +162,7 @@ class ClusterProgramsTest {
   }
 
   @Test
-  void attributesOfAllNodesComeAsElements() throws Exception {
+  void cibadminReturnsNodeAttributesAsXml() throws Exception {
     cluster.attributes.put(BOB, new TreeMap<>(Map.of("cookie", "rabbit@bob")));
     assertThat(run("cibadmin -Q --xpath \"//node_state[@crmd='online']//nvpair[@name='cookie']\""))
         .isEqualTo("<nvpair id=\"status-2-cookie\" name=\"cookie\" value=\"rabbit@bob\"/>\n");
@@ -187,7 +187,7 @@ class ClusterProgramsTest {
   }
 
   @Test
-  void optionsOfTheClusterAreItsDefinitions() throws Exception {
+  void scriptsCannotChangeClusterOptions() throws Exception {
     assertThat(
             run(
                 "crm_attribute --type crm_config --name stonith-enabled --query --quiet"

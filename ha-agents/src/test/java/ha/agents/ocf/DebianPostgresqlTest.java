@@ -65,7 +65,7 @@ class DebianPostgresqlTest {
   }
 
   @Test
-  void theOtherOneIsFitToTakeOverAtOnceAndHasEverything() throws Exception {
+  void standbyTakesOverImmediatelyWithAllData() throws Exception {
     assertThat(alice.perform(Operation.START, "")).isEqualTo(AgentResult.OK);
     cluster.runs("db", ALICE, false);
     assertThat(bob.perform(Operation.START, "alice")).isEqualTo(AgentResult.OK);

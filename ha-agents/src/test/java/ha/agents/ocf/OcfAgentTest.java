@@ -59,7 +59,7 @@ class OcfAgentTest {
 
   @ParameterizedTest
   @MethodSource("values")
-  void parametersArriveAsTheyAre(String value) throws Exception {
+  void parametersArePassedUnchanged(String value) throws Exception {
     Path out = directory.resolve("out");
     tree.write("It", "printf '%s' \"$OCF_RESKEY_value\" > \"$OCF_RESKEY_out\"");
     calls.with(Map.of("value", value, "out", out.toString()));
@@ -68,7 +68,7 @@ class OcfAgentTest {
   }
 
   @Test
-  void environmentIsThatOfTheStandardAndNoMore() throws Exception {
+  void environmentHasOnlyTheOcfVariables() throws Exception {
     Path out = directory.resolve("out");
     tree.write("It", "env > " + out + "; echo \"$0 $# $1\" >> " + out);
     calls
@@ -129,7 +129,7 @@ class OcfAgentTest {
 
   /** The last line becomes the reason, and that goes into the history (safety rule S12). */
   @Test
-  void secretsThatAScriptRepeatsAreNotInItsReason() throws Exception {
+  void secretsAreMaskedInTheFailureReason() throws Exception {
     tree.write("It", "echo \"login with $OCF_RESKEY_password refused\"; exit 1");
     calls.with(Map.of("password", "hunter2"));
     assertThat(perform(Operation.START).reason()).isEqualTo("login with <masked> refused");
@@ -159,7 +159,7 @@ class OcfAgentTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ocf:test:../test/It", "ocf:..:It", "ocf:test:.hidden", "ocf:te/st:It"})
-  void namesThatLeadElsewhereAreRefused(String name) throws Exception {
+  void agentNameWithAPathTraversalIsRefused(String name) throws Exception {
     tree.write("It", "exit 0");
     ResourceAgent agent = tree.agents().find(AgentRef.parse(name)).orElseThrow();
     assertThat(agent.perform(calls.of(Operation.START)))
@@ -168,7 +168,7 @@ class OcfAgentTest {
   }
 
   @Test
-  void linksAndFilesThatAnybodyMayChangeAreRefused() throws Exception {
+  void symbolicLinksAndWorldWritableScriptsAreRefused() throws Exception {
     Path real = tree.write("Real", "exit 0");
     Path link = real.resolveSibling("It");
     Files.createSymbolicLink(link, real);
@@ -254,7 +254,7 @@ class OcfAgentTest {
   }
 
   @Test
-  void manyWhoAskAtOnceRunTheScriptOnce() throws Exception {
+  void concurrentMetadataRequestsRunTheScriptOnce() throws Exception {
     Path count = directory.resolve("count");
     tree.write("It", "echo x >> " + count + "; sleep 0.3\n" + description(""));
     ResourceAgent agent = agent();
@@ -292,7 +292,7 @@ class OcfAgentTest {
   }
 
   @Test
-  void reloadUsesTheWordThatTheScriptKnows() throws Exception {
+  void reloadUsesTheActionThatTheScriptAdvertises() throws Exception {
     Path out = directory.resolve("out");
     String body = "[ $1 = meta-data ] || { echo $1 >> " + out + "; exit 0; }\n";
     tree.write("It", body + description(""));

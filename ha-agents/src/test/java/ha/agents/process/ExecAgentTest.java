@@ -53,14 +53,14 @@ class ExecAgentTest extends AgentContract {
   }
 
   @Test
-  void startWaitsUntilMonitorSeesIt() throws Exception {
+  void startWaitsUntilTheMonitorSucceeds() throws Exception {
     given("start", "sh -c '(sleep 0.5; touch \"$1\") >/dev/null 2>&1 &' sh " + state());
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     assertThat(state()).exists();
   }
 
   @Test
-  void stopThatBringsNothingAboutTimesOut() throws Exception {
+  void stopTimesOutIfTheResourceKeepsRunning() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     given("stop", "true");
     assertThat(agent.perform(calls.of(Operation.STOP, Duration.ofMillis(300))))
@@ -69,7 +69,7 @@ class ExecAgentTest extends AgentContract {
   }
 
   @Test
-  void exitCodesOfMonitorAreToldApart() throws Exception {
+  void monitorExitCodesDistinguishStoppedFromFailed() throws Exception {
     given("monitor", "sh -c 'exit 3'");
     assertThat(perform(Operation.MONITOR)).isInstanceOf(NotRunning.class);
     given("monitor", "sh -c 'echo disk on fire; exit 1'");
@@ -83,7 +83,7 @@ class ExecAgentTest extends AgentContract {
   }
 
   @Test
-  void valuesArriveAsTheyAre() throws Exception {
+  void argumentsArePassedUnchanged() throws Exception {
     Path out = directory.resolve("out");
     for (String value : HostileValues.values(directory.resolve("canary"))) {
       given(
@@ -141,7 +141,7 @@ class ExecAgentTest extends AgentContract {
 
   /** Not every job has a reload command, and a failed reload would ban the job from its node. */
   @Test
-  void noChangeIsLeftToAReload() {
+  void noParameterIsReloadable() {
     assertThat(agent.describe())
         .isInstanceOfSatisfying(
             AgentMetadata.class,
@@ -185,7 +185,7 @@ class ExecAgentTest extends AgentContract {
   }
 
   @Test
-  void wrongParametersWithWhichNothingWasBegunDoNotKeepItFromStopping() throws Exception {
+  void invalidParametersFailTheStopOnlyOfAStartedResource() throws Exception {
     given("stopped-exit", "seven");
     assertThat(perform(Operation.START)).isInstanceOf(Failed.class);
     assertThat(perform(Operation.STOP)).isEqualTo(AgentResult.OK);

@@ -51,7 +51,7 @@ class ProcessAgentTest extends AgentContract {
   }
 
   @Test
-  void isAdoptedByRestartedDaemonAndItsEndNoticed() throws Exception {
+  void restartedDaemonAdoptsTheProcessAndNoticesItsExit() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     ProcessAgent next = afterRestart();
     assertThat(next.monitor(calls.of(Operation.MONITOR))).isEqualTo(AgentResult.OK);
@@ -65,7 +65,7 @@ class ProcessAgentTest extends AgentContract {
   }
 
   @Test
-  void endOfOwnChildIsNoticedWithItsExitCode() throws Exception {
+  void childExitIsReportedWithItsExitCode() throws Exception {
     calls.with(Map.of("command", "sh -c 'echo bye; sleep 1; exit 3'"));
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     CompletableFuture<AgentResult> ended = new CompletableFuture<>();
@@ -80,7 +80,7 @@ class ProcessAgentTest extends AgentContract {
   }
 
   @Test
-  void daemonKilledBetweenIntentionAndNoteFindsTheProcessByItsMark() throws Exception {
+  void processIsFoundByItsMarkerIfItsPidWasNotRecorded() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     RunRecord full = RunRecord.parse(Files.readString(record()));
     Files.writeString(
@@ -90,7 +90,7 @@ class ProcessAgentTest extends AgentContract {
   }
 
   @Test
-  void reusedProcessNumberIsNotTakenForIt() throws Exception {
+  void reusedPidIsNotMistakenForTheProcess() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     RunRecord full = RunRecord.parse(Files.readString(record()));
     assertThat(perform(Operation.STOP)).isEqualTo(AgentResult.OK);
@@ -113,7 +113,7 @@ class ProcessAgentTest extends AgentContract {
   }
 
   @Test
-  void stopEndsGrandchildrenAndWhatIgnoresTheRequest() throws Exception {
+  void stopKillsGrandchildrenAndProcessesThatIgnoreSigterm() throws Exception {
     calls.with(
         Map.of(
             "command",
@@ -129,7 +129,7 @@ class ProcessAgentTest extends AgentContract {
   }
 
   @Test
-  void remainsOfDeadProgramAreNeitherStoppedNorRunning() throws Exception {
+  void leftoverChildrenOfADeadProcessAreAFailure() throws Exception {
     calls.with(Map.of("command", "sh -c 'sleep 3600 & wait'"));
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     Signals.toProcess(pid(), Signals.KILL);
@@ -140,7 +140,7 @@ class ProcessAgentTest extends AgentContract {
   }
 
   @Test
-  void startWaitsForReadinessAndMonitorAsksForIt() throws Exception {
+  void startAndMonitorCheckReadiness() throws Exception {
     Path ready = directory.resolve("ready");
     calls.with(
         Map.of(
@@ -152,7 +152,7 @@ class ProcessAgentTest extends AgentContract {
   }
 
   @Test
-  void notReadyInTimeIsKilled() throws Exception {
+  void processThatIsNotReadyInTimeIsKilled() throws Exception {
     calls.with(Map.of("command", SLEEP, "ready", "tcp:127.0.0.1:1"));
     assertThat(agent.start(calls.of(Operation.START, Duration.ofMillis(400))))
         .isInstanceOf(TimedOut.class);
@@ -183,7 +183,7 @@ class ProcessAgentTest extends AgentContract {
   }
 
   @Test
-  void argumentsAndVariablesArriveAsTheyAre() throws Exception {
+  void argumentsAndVariablesArePassedUnchanged() throws Exception {
     Path out = directory.resolve("out");
     calls.with(
         Map.of(

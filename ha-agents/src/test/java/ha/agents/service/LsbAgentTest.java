@@ -61,7 +61,7 @@ class LsbAgentTest extends AgentContract {
   }
 
   @Test
-  void saysThatItsScriptIsStartedAtBootToo() throws Exception {
+  void validationWarnsIfTheScriptIsEnabledAtBoot() throws Exception {
     Files.createDirectories(directory.resolve("rc3.d"));
     Files.createFile(directory.resolve("rc3.d/K01legacy"));
     Files.createFile(directory.resolve("rc3.d/S02legacy-other"));
@@ -71,7 +71,7 @@ class LsbAgentTest extends AgentContract {
   }
 
   @Test
-  void isListedAndDescribedByItsOwnWords() {
+  void scriptIsListedWithItsOwnDescription() {
     assertThat(agents().names()).hasToString("[lsb:legacy]");
     assertThat(agent.describe())
         .isInstanceOfSatisfying(
@@ -80,7 +80,7 @@ class LsbAgentTest extends AgentContract {
 
   @ParameterizedTest
   @CsvSource({"1, false", "2, false", "3, false", "4, true"})
-  void statusIsReadByTheStandard(int code, boolean unknown) throws Exception {
+  void statusExitCodesFollowTheLsbStandard(int code, boolean unknown) throws Exception {
     Scripts.shell(scripts().resolve("legacy"), "exit " + code);
     assertThat(perform(Operation.MONITOR)).isInstanceOf(unknown ? Unknown.class : NotRunning.class);
   }
@@ -94,7 +94,7 @@ class LsbAgentTest extends AgentContract {
     "1, GENERIC",
     "200, GENERIC"
   })
-  void failureOfStartKeepsItsKindAndWords(int code, Kind kind) throws Exception {
+  void failedStartReportsItsKindAndOutput(int code, Kind kind) throws Exception {
     write("echo no luck; exit " + code);
     assertThat(perform(Operation.START))
         .isInstanceOfSatisfying(
@@ -106,7 +106,7 @@ class LsbAgentTest extends AgentContract {
   }
 
   @Test
-  void startThatClaimsTooMuchTimesOut() throws Exception {
+  void startTimesOutIfTheServiceNeverRuns() throws Exception {
     write(":");
     assertThat(agent.perform(calls.of(Operation.START, Duration.ofMillis(300))))
         .isInstanceOf(TimedOut.class);

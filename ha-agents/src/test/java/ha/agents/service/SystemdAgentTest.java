@@ -53,7 +53,7 @@ class SystemdAgentTest extends AgentContract {
   }
 
   @Test
-  void whileTheClusterRunsItSystemdLeavesItAlone() throws Exception {
+  void dropInDisablesSystemdRestartsWhileTheUnitIsManaged() throws Exception {
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     assertThat(dropIn()).content().contains("Restart=no").contains("Before=had.service");
     assertThat(systemd().calls()).contains("daemon-reload");
@@ -95,7 +95,8 @@ class SystemdAgentTest extends AgentContract {
     "enabled-runtime, multi-user.target, ''",
     "static, other.service, ''"
   })
-  void saysWhatElseStartsTheUnit(String enabled, String wanted, String remedy) throws Exception {
+  void validationReportsWhatElseStartsTheUnit(String enabled, String wanted, String remedy)
+      throws Exception {
     systemd().say("enabled", enabled);
     systemd().say("wanted", wanted);
     AgentResult result = perform(Operation.VALIDATE);
@@ -140,7 +141,7 @@ class SystemdAgentTest extends AgentContract {
   }
 
   @Test
-  void failureIsToldWithItsResult() throws Exception {
+  void failureIncludesTheResultOfTheUnit() throws Exception {
     systemd().say("fails", "yes");
     assertThat(perform(Operation.START)).isInstanceOf(Failed.class);
     assertThat(perform(Operation.MONITOR))

@@ -128,7 +128,7 @@ class XenAgentTest extends AgentContract {
   }
 
   @Test
-  void crashedIsFailedAndStartsAfresh() throws Exception {
+  void crashedDomainFailsAndCanBeStartedAgain() throws Exception {
     Guest guest = started();
     guest.marks = "---sc-";
     guest.reason = "3";
@@ -138,7 +138,7 @@ class XenAgentTest extends AgentContract {
   }
 
   @Test
-  void shutDownButKeptIsFailed() throws Exception {
+  void domainThatRemainsAfterItsShutdownIsAFailure() throws Exception {
     Guest guest = started();
     guest.marks = "---s--";
     guest.reason = "0";
@@ -148,7 +148,7 @@ class XenAgentTest extends AgentContract {
   }
 
   @Test
-  void stopAsksFirstAndDestroysInTime() throws Exception {
+  void stopTriesAShutdownAndDestroysTheDomainBeforeTheTimeout() throws Exception {
     started();
     assertThat(perform(Operation.STOP)).isEqualTo(AgentResult.OK);
     assertThat(xen.asked).contains("xl shutdown -F 1").doesNotContain("xl destroy 1");
@@ -203,7 +203,7 @@ class XenAgentTest extends AgentContract {
   }
 
   @Test
-  void ourUuidUnderAnotherNameIsOurs() throws Exception {
+  void renamedDomainIsRecognizedByItsUuid() throws Exception {
     Guest renamed = xen.add(xen.here, "web-old", XenDouble.UUID);
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
     assertThat(perform(Operation.STOP)).isEqualTo(AgentResult.OK);
@@ -229,7 +229,7 @@ class XenAgentTest extends AgentContract {
   }
 
   @Test
-  void memoryIsToldToTheCluster() throws Exception {
+  void memoryIsReportedAsUtilization() throws Exception {
     String attribute = "utilization-memory-web";
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.NOT_RUNNING);
     assertThat(calls.attributes).as("by a probe").containsEntry(attribute, mebibytes(512));
@@ -249,7 +249,7 @@ class XenAgentTest extends AgentContract {
   }
 
   @Test
-  void migratesAndIsThere() throws Exception {
+  void domainRunsOnTheTargetAfterAMigration() throws Exception {
     started();
     assertThat(perform(Operation.MIGRATE_TO)).isEqualTo(AgentResult.OK);
     assertThat(xen.asked)
@@ -262,7 +262,7 @@ class XenAgentTest extends AgentContract {
   }
 
   @Test
-  void connectingMayTakeATenthOfTheTime() throws Exception {
+  void sshConnectTimeoutScalesWithTheMigrationTimeout() throws Exception {
     xen.reachable = false;
     started();
     AgentResult refused = within(Operation.MIGRATE_TO, Duration.ofMinutes(10));
@@ -278,7 +278,7 @@ class XenAgentTest extends AgentContract {
   }
 
   @Test
-  void migrationGoesWhereTheParametersSay() throws Exception {
+  void migrationUsesTheConfiguredHosts() throws Exception {
     calls.with(
         Map.of("config", config("").toString(), "migration-hosts", "alice=10.9.0.1 bob=10.9.0.2"));
     started();
@@ -319,7 +319,7 @@ class XenAgentTest extends AgentContract {
   }
 
   @Test
-  void failedMigrationGoesOnHereAndSaysSo() throws Exception {
+  void failedMigrationReportsThatTheDomainStaysOnTheSource() throws Exception {
     started();
     xen.fate = Fate.TARGET_FAILS;
     assertFailed(
@@ -328,7 +328,7 @@ class XenAgentTest extends AgentContract {
   }
 
   @Test
-  void brokenHandshakeResumesHereOnlyWithNothingThere() throws Exception {
+  void brokenHandshakeResumesTheSourceIfTheTargetHasNoCopy() throws Exception {
     Guest guest = started();
     xen.fate = Fate.HANDSHAKE_BREAKS;
     assertFailed(perform(Operation.MIGRATE_TO), "resumed on this node");
@@ -337,7 +337,7 @@ class XenAgentTest extends AgentContract {
   }
 
   @Test
-  void brokenHandshakeWithTheCopyRunningThereIsAnArrival() throws Exception {
+  void brokenHandshakeIsASuccessIfTheTargetRunsTheDomain() throws Exception {
     started();
     xen.fate = Fate.HANDSHAKE_BREAKS_AFTER_START;
     assertThat(perform(Operation.MIGRATE_TO)).isEqualTo(AgentResult.OK);
@@ -347,7 +347,7 @@ class XenAgentTest extends AgentContract {
 
   /** Not a plain failure: with on-fail: stay, the VM would then keep running on both nodes. */
   @Test
-  void runningOnBothSidesIsPausedHereAndOfUnknownOutcome() throws Exception {
+  void domainRunningOnBothNodesIsPausedOnTheSourceAndUnknown() throws Exception {
     Guest guest = started();
     xen.fate = Fate.RUNS_TWICE;
     assertThat(perform(Operation.MIGRATE_TO))
@@ -357,7 +357,7 @@ class XenAgentTest extends AgentContract {
   }
 
   @Test
-  void nothingIsResumedWhileTheTargetCannotBeAsked() throws Exception {
+  void sourceIsNotResumedWhileTheTargetIsUnreachable() throws Exception {
     Guest guest = started();
     xen.fate = Fate.HANDSHAKE_BREAKS;
     xen.reachableAfterMigration = false;
@@ -372,7 +372,7 @@ class XenAgentTest extends AgentContract {
   }
 
   @Test
-  void suspendedHalfwayIsResumedOnceTheHalfThereIsCleared() throws Exception {
+  void suspendedSourceIsResumedAfterThePartialCopyIsDestroyed() throws Exception {
     started();
     xen.fate = Fate.HANGS_SUSPENDED;
     assertFailed(perform(Operation.MIGRATE_TO), "resumed on this node");
@@ -382,7 +382,7 @@ class XenAgentTest extends AgentContract {
 
   /** The target's copy may have written to the disk before it is destroyed. */
   @Test
-  void nothingIsResumedWhereTheHalfThereMayRunAtAnyMoment() throws Exception {
+  void sourceIsNotResumedIfTheTargetsCopyMayStart() throws Exception {
     Guest guest = started();
     xen.fate = Fate.HANGS_WITH_LEAVE_TO_RUN;
     assertThat(perform(Operation.MIGRATE_TO))
@@ -394,7 +394,7 @@ class XenAgentTest extends AgentContract {
   }
 
   @Test
-  void withoutAWayToResumeItIsStartedAfresh() throws Exception {
+  void domainThatCannotBeResumedMustBeRestarted() throws Exception {
     started();
     xen.fate = Fate.HANGS_SUSPENDED;
     xen.knowsResume = false;
@@ -421,7 +421,7 @@ class XenAgentTest extends AgentContract {
   }
 
   @Test
-  void definitionMayBeKeptInTheDefinitions() throws Exception {
+  void acceptsAnInlineDomainDefinition() throws Exception {
     calls.with(Map.of("definition", "name=\"web\"\nmemory=256\n"));
     assertThat(perform(Operation.START)).isEqualTo(AgentResult.OK);
     assertThat(perform(Operation.MONITOR)).isEqualTo(AgentResult.OK);
@@ -439,7 +439,7 @@ class XenAgentTest extends AgentContract {
   }
 
   @Test
-  void nameOfTheConfigurationMustBeOurs() throws Exception {
+  void domainNameMustMatchTheResource() throws Exception {
     calls.with(Map.of("definition", "name='mail'"));
     assertFailed(perform(Operation.START), "'mail'", "expects 'web'", "'name'");
     calls.with(Map.of("definition", "name='mail'", "name", "mail"));
@@ -447,13 +447,13 @@ class XenAgentTest extends AgentContract {
   }
 
   @Test
-  void memoryIsSaidWhereItLacks() throws Exception {
+  void startReportsInsufficientMemory() throws Exception {
     calls.with(Map.of("definition", "name='web'\nmemory=9000"));
     assertFailed(perform(Operation.START), "4096 MiB of memory are free, it needs 9000 MiB");
   }
 
   @Test
-  void withoutXenNothingRuns() throws Exception {
+  void hostWithoutXenReportsNotRunning() throws Exception {
     Files.delete(directory.resolve("system/dev/xen/privcmd"));
     assertThat(perform(Operation.MONITOR)).isInstanceOf(NotRunning.class);
     assertThat(xen.asked).isEmpty();
@@ -464,7 +464,7 @@ class XenAgentTest extends AgentContract {
   }
 
   @Test
-  void cutListIsNoList() {
+  void truncatedDomainListIsRejected() {
     String noisy =
         """
         libxl: error: libxl_utils.c:85:libxl_domid_to_name: no name

@@ -71,7 +71,7 @@ class MetricsTest {
   }
 
   @Test
-  void areThoseOfTheCluster() throws Exception {
+  void matchesTheGoldenFile() throws Exception {
     Path golden = ANSWERS.resolve("metrics.txt");
     if (Boolean.getBoolean("rewrite")) {
       Files.writeString(golden, text());
@@ -81,12 +81,12 @@ class MetricsTest {
   }
 
   @Test
-  void areWhatPrometheusWants() throws Exception {
+  void promtoolReportsOnlyInheritedFindings() throws Exception {
     assertThat(promtool(text(), "check", "metrics")).isEqualTo(INHERITED);
   }
 
   @Test
-  void withoutStatusTheRestIsTold() throws Exception {
+  void otherMetricsAreExportedWithoutAStatus() throws Exception {
     MetricFacts facts = read("facts.json", MetricFacts.class);
 
     assertThat(Metrics.text(Optional.empty(), facts, Duration.ZERO))
@@ -116,13 +116,13 @@ class MetricsTest {
         "corosync_ring_errors 2",
         "sbd_devices{device=\"/dev/disk/by-id/shared\",status=\"healthy\"} 1"
       })
-  void areFoundByDashboardsOfOthers(String sample) throws Exception {
+  void exportsTheMetricsOfTheHaClusterExporterDashboards(String sample) throws Exception {
     assertThat(text()).contains("\nha_cluster_" + sample);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"alerts.yml", "alerts-test.yml", "grafana.json"})
-  void areAllThatTheExamplesAskFor(String file) throws Exception {
+  void exportsEveryMetricThatTheExamplesUse(String file) throws Exception {
     Set<String> asked = names(Files.readString(EXAMPLES.resolve(file)));
 
     assertThat(asked).isNotEmpty();
@@ -134,7 +134,7 @@ class MetricsTest {
   }
 
   @Test
-  void alertsComeWhenTheyShould() throws Exception {
+  void exampleAlertRulesPassTheirTests() throws Exception {
     assertThat(promtool("", "check", "rules", "alerts.yml")).contains("SUCCESS");
     assertThat(promtool("", "test", "rules", "alerts-test.yml")).endsWith("SUCCESS");
   }

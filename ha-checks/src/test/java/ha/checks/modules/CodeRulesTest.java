@@ -28,19 +28,19 @@ class CodeRulesTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("methodsOfImpure")
-  void outsideWorldIsFound(String method) {
+  void impureCallsAreFound(String method) {
     String details = findings(CodeRules.pure(SAMPLES + ".impure.."), "impure");
 
     assertThat(details.contains("Impure." + method + "(")).isEqualTo(!method.startsWith("allowed"));
   }
 
   @Test
-  void impureCodeElsewhereIsNotMeant() {
+  void impureCodeOutsideThePurePackagesIsIgnored() {
     assertThat(findings(CodeRules.pure("ha.policy.."), "impure")).isEmpty();
   }
 
   @Test
-  void orderlessCopiesAreFound() {
+  void unorderedCollectionCopiesAreFound() {
     assertThat(findings(CodeRules.ordered(SAMPLES + ".."), "shuffled"))
         .contains("java.util.Set.copyOf", "java.util.Map.copyOf", "toUnmodifiableSet");
   }
@@ -51,7 +51,7 @@ class CodeRulesTest {
   }
 
   @Test
-  void sleepIsFoundOutsideEdges() {
+  void sleepIsFoundOutsideTheAllowedPackages() {
     assertThat(findings(CodeRules.noSleep(), "sleeping")).contains("Sleeping.sleep(");
     assertThat(findings(CodeRules.noSleep(SAMPLES + ".sleeping.."), "sleeping")).isEmpty();
   }
@@ -63,7 +63,7 @@ class CodeRulesTest {
   }
 
   @Test
-  void writingIntoAFormerStageIsFound() {
+  void writeToAnEarlierStageIsFound() {
     String stage = SAMPLES + ".finished";
 
     assertThat(findings(CodeRules.finishedBy(stage, stage), "finished", "later"))
@@ -89,7 +89,7 @@ class CodeRulesTest {
   }
 
   @Test
-  void markdownIsUnderstood() {
+  void parsesTheModuleTable() {
     List<String> lines =
         List.of(
             "| module | is | may import |",

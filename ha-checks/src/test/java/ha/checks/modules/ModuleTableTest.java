@@ -37,12 +37,12 @@ class ModuleTableTest {
   }
 
   @Test
-  void typeHasItsNameAlone() {
+  void typeNamesAreUnique() {
     assertThat(MODULES.sharedNames()).isEmpty();
   }
 
   @Test
-  void somethingIsLookedAt() {
+  void productClassesAreLoaded() {
     assertThat(MODULES.all().map(c -> c.getName())).contains("ha.model.NodeName");
   }
 
@@ -67,7 +67,7 @@ class ModuleTableTest {
   }
 
   @Test
-  void decisionsAreOrdered() {
+  void decisionCodeUsesOnlyOrderedCollections() {
     CodeRules.ordered(CodeRules.PURE).check(MAIN);
   }
 
@@ -86,7 +86,7 @@ class ModuleTableTest {
   }
 
   @Test
-  void stagesOfTheEngineWriteIntoNoneBeforeThem() {
+  void engineStagesDoNotModifyEarlierStages() {
     CodeRules.finishedBy("ha.policy.facts", "ha.policy.facts").check(MAIN);
     CodeRules.finishedBy("ha.policy.placement", "ha.policy.placement").check(MAIN);
     CodeRules.finishedBy("ha.policy.actions", "ha.policy.actions", "ha.policy.ordering")

@@ -19,7 +19,7 @@ class TidyTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("rules")
-  void holds(String name) {
+  void projectFollowsTheRule(String name) {
     List<Finding> found = Rules.named(name).check(PROJECT).toList();
 
     assertThat(found)

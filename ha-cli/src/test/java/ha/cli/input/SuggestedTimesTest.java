@@ -70,7 +70,7 @@ class SuggestedTimesTest {
   }
 
   @Test
-  void scriptsAreAskedWhereTheFileSaysNothing() {
+  void showsAgentSuggestionsForUnsetTimeouts() {
     assertThat(shown(DEFINITIONS).lines().map(line -> line.strip().replaceAll(" {2,}", "  ")))
         .containsExactly(
             "Timeouts suggested by the agents (not set in the file)",
@@ -81,7 +81,7 @@ class SuggestedTimesTest {
   }
 
   @Test
-  void aDefaultOfTheFileLeavesNothingOpen() {
+  void showsNothingIfTheFileSetsADefaultTimeout() {
     assertThat(shown(DEFINITIONS + "defaults: {operations: {timeout: 1min}}\n")).isEmpty();
   }
 }

@@ -13,14 +13,14 @@ class RunningClusterTest {
   }
 
   @Test
-  void aNodeThatIsAwayMayBeReplaced() {
+  void offersToReplaceAnOfflineNode() {
     NodeName bob = new NodeName("bob");
     assertThat(RunningCluster.letsIn(List.of(new NodeName("alice"), bob), List.of(bob)))
         .endsWith("a third server, or a replacement for bob");
   }
 
   @Test
-  void itIsSaidWhomACodeIsFor() {
+  void describesWhichServerTheJoinCodeAdds() {
     assertThat(letsIn("alice", "bob"))
         .isEqualTo("alice and bob already form a cluster; this command adds a third server");
     assertThat(letsIn("alice", "bob", "carol", "dave"))

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the graphs of plans, including plans with cycles. */
 class PlanGraphTest {
   @Test
-  void waitsThatFollowFromOthersAreLeftOut() {
+  void transitiveOrderingsAreOmitted() {
     PlanGraph graph = graph(new Ordering(0, 1), new Ordering(1, 2), new Ordering(0, 2));
 
     assertThat(graph.circles()).isEmpty();
@@ -25,7 +25,7 @@ class PlanGraphTest {
   }
 
   @Test
-  void aCircleIsToldOfAndTheRestIsShown() {
+  void cycleIsReportedAndAllActionsAreShown() {
     PlanGraph graph = graph(new Ordering(0, 1), new Ordering(1, 2), new Ordering(2, 1));
 
     assertThat(graph.actions()).containsExactly(fence("n0"), fence("n1"), fence("n2"));

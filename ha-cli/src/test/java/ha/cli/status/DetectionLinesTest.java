@@ -31,7 +31,7 @@ final class DetectionLinesTest {
   }
 
   @Test
-  void oneThatWasChosenSaysWhichSilenceWhereAndWhen() {
+  void adaptiveTimeoutNamesTheHeartbeatGapThatRaisedIt() {
     assertThat(lines(LONGER, Optional.of(PAUSE), Optional.empty()))
         .containsExactly(
             "failure detection timeout 3500ms (1s to 3500ms): bob was paused and sent no heartbeat"
@@ -39,7 +39,7 @@ final class DetectionLinesTest {
   }
 
   @Test
-  void oneThatIsFixedIsSpokenOfOnlyWithAProposal() {
+  void fixedTimeoutIsShownOnlyWithASuggestion() {
     assertThat(lines(SECOND, Optional.empty(), Optional.empty())).isEmpty();
     Proposal proposal = new Proposal(LONGER, "detection: 3500ms", PAUSE);
     assertThat(lines(SECOND, Optional.empty(), Optional.of(proposal)))

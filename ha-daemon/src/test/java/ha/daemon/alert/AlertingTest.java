@@ -111,7 +111,7 @@ class AlertingTest {
   }
 
   @Test
-  void aProblemIsToldWhenItLastsGetsWorseAndIsOver() throws InterruptedException {
+  void problemIsReportedWhenItPersistsEscalatesAndIsResolved() throws InterruptedException {
     try (AlertScene scene = mail()) {
       scene.problems = problem(Problem.Severity.ERROR, "db is blocked");
       scene.pass(5);
@@ -169,7 +169,7 @@ class AlertingTest {
   }
 
   @Test
-  void withoutALeaderOneOfThoseWhoAreLeftSpeaksAndCallsNothingOver() throws InterruptedException {
+  void withoutALeaderOneNodeSendsAlertsButResolvesNone() throws InterruptedException {
     try (AlertScene scene = mail()) {
       scene.problems = problem(Problem.Severity.WARNING, "a link is down");
       scene.pass(20);
@@ -188,7 +188,7 @@ class AlertingTest {
   }
 
   @Test
-  void aWitnessSpeaksAloneAndIsBelievedOnlyInWhatItFoundItself() throws InterruptedException {
+  void witnessSendsAlertsAloneButIsTrustedOnlyForItsOwn() throws InterruptedException {
     try (AlertScene scene = new AlertScene(directory, "{mail: root}", "witness")) {
       scene.takes = (from, _) -> from.equals(CAROL);
       scene.fails("web");
@@ -211,7 +211,7 @@ class AlertingTest {
   }
 
   @Test
-  void aWitnessThatLiesSilencesNobodyAndSetsNoVariables() throws InterruptedException {
+  void dishonestWitnessCannotSuppressAlertsOrSetVariables() throws InterruptedException {
     try (AlertScene scene = new AlertScene(directory, "{mail: root}", "witness")) {
       scene.lies.put(CAROL, new ApiReply(200, "{}"));
       scene.fails("web");
@@ -259,7 +259,7 @@ class AlertingTest {
   }
 
   @Test
-  void aBugInADeliveryIsAFailureLikeAnother() throws InterruptedException {
+  void exceptionDuringDeliveryCountsAsAFailedDelivery() throws InterruptedException {
     try (AlertScene scene = mail()) {
       scene.takes =
           (_, _) -> {
@@ -327,7 +327,7 @@ class AlertingTest {
   }
 
   @Test
-  void aStormIsAMessageAMinuteAndLosesNothing() throws InterruptedException {
+  void alertStormIsBatchedWithoutLoss() throws InterruptedException {
     try (AlertScene scene = mail()) {
       for (int i = 0; i < 100; i++) {
         scene.fails("web");

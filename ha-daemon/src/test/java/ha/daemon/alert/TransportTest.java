@@ -69,7 +69,7 @@ class TransportTest {
   }
 
   @Test
-  void anAgentIsToldAsPacemakerTellsIt() throws Exception {
+  void alertAgentGetsPacemakersVariables() throws Exception {
     agent("(env; crm_attribute --query -n cluster-name -q) > $CRM_alert_recipient")
         .deliver(plain(), LONG);
 
@@ -147,7 +147,7 @@ class TransportTest {
   }
 
   @Test
-  void aWebhookIsPostedJsonAndItsSecretsAreNeverTold() throws Exception {
+  void webhookPostsJsonAndErrorsOmitItsSecrets() throws Exception {
     List<String> seen = new CopyOnWriteArrayList<>();
     AtomicInteger status = new AtomicInteger(204);
     HttpServer server =

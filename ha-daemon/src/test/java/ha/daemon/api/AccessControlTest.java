@@ -75,7 +75,7 @@ final class AccessControlTest {
   }
 
   @Test
-  void questionsTakeARole() {
+  void eachEndpointRequiresItsRole() {
     assertThat(refused("carl", "staff"))
         .isEqualTo(
             "situation node-facts node-checkup node-lacks restart-daemon node-secrets key/renew"
@@ -96,7 +96,7 @@ final class AccessControlTest {
   }
 
   @Test
-  void ordersThatRestOnAPersonsWordTakeMore() {
+  void unverifiableRequestsRequireTheAdminRole() {
     assertThat(ORDERS.stream().map(Object::getClass))
         .as("every order")
         .containsExactlyInAnyOrder(Order.class.getPermittedSubclasses());
@@ -113,7 +113,7 @@ final class AccessControlTest {
   }
 
   @Test
-  void rootNeedsNoDefinitions() {
+  void rootHasAccessWithoutAConfiguration() {
     ApiCall root = new ApiCall("POST", "/v1/orders", "", "", "root@alice");
     assertThat(AccessControl.refusal(root, Optional.empty())).isEmpty();
     assertThat(AccessControl.refusal(call(Endpoints.STATUS, "anna"), Optional.empty())).isPresent();

@@ -50,7 +50,7 @@ final class ApiHandlerTest extends HandlerScene {
         "[1]",
         "{"
       })
-  void brokenOrderIsTheCallersMistake(String body) {
+  void malformedRequestIsAUsageError(String body) {
     assertThat(error(call(Endpoints.ORDER, "", body, leading())).kind()).isEqualTo(Kind.USAGE);
     assertThat(error(call(Endpoints.PREVIEW, "", body, leading())).kind()).isEqualTo(Kind.USAGE);
     assertThat(error(call(Endpoints.APPLY, "", body, leading())).kind()).isEqualTo(Kind.USAGE);
@@ -72,7 +72,7 @@ final class ApiHandlerTest extends HandlerScene {
   }
 
   @Test
-  void bugInTheEngineIsAnAnswerAndNoMore() {
+  void schedulerExceptionIsAnInternalErrorAndCommitsNothing() {
     ApiHandler broken =
         new ApiHandler(
             (definitions, snapshot, at) -> {
@@ -93,7 +93,7 @@ final class ApiHandlerTest extends HandlerScene {
   // ---- operator requests ---------------------------------------------------------------------
 
   @Test
-  void ordersBecomeEntries() {
+  void requestsBecomeLogEntries() {
     assertThat(entries(new Order.StandbyOrder(BOB, true, Optional.empty(), "x")))
         .singleElement()
         .isEqualTo(
@@ -126,7 +126,7 @@ final class ApiHandlerTest extends HandlerScene {
   }
 
   @Test
-  void targetRoleIsKeptOnlyWhereTheDefinitionsSayOtherwise() {
+  void targetRoleOverrideIsKeptOnlyIfItDiffersFromTheConfiguration() {
     assertThat(targetRole(Role.STOPPED)).hasSize(1);
     assertThat(targetRole(Role.UNPROMOTED)).hasSize(1);
     assertThat(targetRole(Role.STARTED)).isEmpty();
@@ -139,7 +139,7 @@ final class ApiHandlerTest extends HandlerScene {
   }
 
   @Test
-  void anOrderAboutACloneIsLiftedUnderTheNameOfItsCopiesToo() {
+  void cloneOverrideIsAlsoLiftedUnderTheNameOfItsPrimitive() {
     activeConfig = read(YAML.replace("{agent: dummy}", "{agent: dummy, clone: {}}"));
     var stopped = new OperatorOverride.TargetRole(WEB, Role.STOPPED, Optional.empty());
     commit(new LedgerEntry.OverrideSet(AT, stopped, "root@alice", "of an older version"));
@@ -200,7 +200,7 @@ final class ApiHandlerTest extends HandlerScene {
   }
 
   @Test
-  void unfitNodeIsNoAimOfAMigration() {
+  void migrationToAnOfflineOrStandbyNodeIsRefused() {
     var toCarol = new Order.MigrateOrder(WEB, Optional.of(CAROL), Optional.empty(), "");
     assertThat(error(order(toCarol, leading())).kind()).isEqualTo(Kind.REFUSED);
 
@@ -224,7 +224,7 @@ final class ApiHandlerTest extends HandlerScene {
   }
 
   @Test
-  void orderIsAnsweredOnceWhenItIsRecorded() {
+  void requestIsAnsweredOnceAfterItsCommit() {
     List<ApiEffect> taken = order(new Order.RestartOrder(WEB, ""), leading());
     ApiEffect.Commit commit = (ApiEffect.Commit) taken.getFirst();
     assertThat(taken).hasSize(1);
@@ -237,7 +237,7 @@ final class ApiHandlerTest extends HandlerScene {
   }
 
   @Test
-  void orderThatIsNotRecordedSaysSo() {
+  void uncommittedRequestFailsWithNoQuorum() {
     ApiEffect.Commit commit =
         (ApiEffect.Commit) order(new Order.RestartOrder(WEB, ""), leading()).getFirst();
 
@@ -246,7 +246,7 @@ final class ApiHandlerTest extends HandlerScene {
   }
 
   @Test
-  void endOfAMaintenanceSaysWhoseDaemonIsStillAway() {
+  void endOfMaintenanceReportsADaemonThatIsStillStopped() {
     Order on =
         new Order.MaintenanceOrder(
             Optional.of(BOB), Optional.empty(), true, Optional.of(AT.plusSeconds(900)), "");
@@ -264,7 +264,7 @@ final class ApiHandlerTest extends HandlerScene {
   }
 
   @Test
-  void endOfTheLeadershipAnswersWhoeverWaits() {
+  void lossOfLeadershipAnswersAllPendingCalls() {
     order(new Order.RestartOrder(WEB, ""), leading());
     call(Endpoints.PROGRESS, "patience=PT20S", "", leading());
 
@@ -287,7 +287,7 @@ final class ApiHandlerTest extends HandlerScene {
   // ---- without a leader ----------------------------------------------------------------------
 
   @Test
-  void withoutALeaderOrdersAreRefusedWithTheWayOut() {
+  void requestsWithoutALeaderAreRefusedWithARemedy() {
     ApiError error = error(order(new Order.RestartOrder(WEB, ""), alone()));
 
     assertThat(error.kind()).isEqualTo(Kind.NO_QUORUM);
@@ -310,7 +310,7 @@ final class ApiHandlerTest extends HandlerScene {
 
   /** A client that follows the progress of a confirmation does not get earlier events. */
   @Test
-  void newsOfAWordBeginWithIt() {
+  void progressOfAFenceConfirmationOmitsEarlierEvents() {
     activeConfig = read(YAML.replace("127.0.0.3]", "127.0.0.3], votes: 0"));
     handler
         .feed()
@@ -347,7 +347,7 @@ final class ApiHandlerTest extends HandlerScene {
   }
 
   @Test
-  void applyCommitsAndTellsTheRevision() {
+  void applyCommitsAndReturnsTheRevision() {
     String yaml = YAML.replace("agent: dummy}", "agent: dummy, stickiness: 5}");
     List<ApiEffect> taken = apply(yaml, false, Optional.of(1L));
     ApiEffect.Commit commit = (ApiEffect.Commit) taken.getFirst();
@@ -373,7 +373,7 @@ final class ApiHandlerTest extends HandlerScene {
   }
 
   @Test
-  void boundsOfTheDetectionWaitUntilAllDaemonsKnowThem() {
+  void detectionLimitsAreRefusedUntilAllDaemonsAreUpgraded() {
     String yaml = YAML.replaceFirst("name: test", "name: test, detection-most: 5s");
     String body = Json.text(new ApplyRequest("new.yaml", yaml, false, Optional.empty(), ""));
 
@@ -419,7 +419,7 @@ final class ApiHandlerTest extends HandlerScene {
   }
 
   @Test
-  void somebodyElsesChangeIsAConflict() {
+  void applyBasedOnAnotherRevisionIsAConflict() {
     assertThat(error(apply(YAML, false, Optional.of(7L))).kind()).isEqualTo(Kind.CONFLICT);
   }
 
@@ -436,7 +436,7 @@ final class ApiHandlerTest extends HandlerScene {
 
   /** A removed node could not be fenced, so the cluster would wait for its resources forever. */
   @Test
-  void nodeThatIsNotKnownToBeOffStaysInTheDefinitions() {
+  void nodeCannotBeRemovedUntilItIsConfirmedOff() {
     assertThat(error(apply(without("bob"), false, Optional.empty())))
         .satisfies(error -> {
           assertThat(error.kind()).isEqualTo(Kind.REFUSED);
@@ -462,7 +462,7 @@ final class ApiHandlerTest extends HandlerScene {
 
   /** Stopping all daemons would otherwise stop all resources. */
   @Test
-  void newLinksNameTheWayToRestartWithHandsOff() {
+  void changedLinksSuggestARestartInMaintenanceMode() {
     String moved = YAML.replace("127.0.0.2", "127.0.0.9");
 
     assertThat(answer(apply(moved, true, Optional.empty()), ApplyAnswer.class).findings())

@@ -69,7 +69,7 @@ final class RequestDispatcherTest extends HandlerScene {
   }
 
   @Test
-  void aNameThatIsNotDefinedIsToldFromOneOfWhichNothingIsDecided() {
+  void explainDistinguishesAnUnknownNameFromAnUnplannedResource() {
     ApiError unknown = error(call(Endpoints.EXPLAIN, "resource=wbe", "", leading()));
     assertThat(unknown.kind()).isEqualTo(Kind.NOT_FOUND);
     assertThat(unknown.message()).isEqualTo("there is no resource or node 'wbe'");
@@ -79,7 +79,7 @@ final class RequestDispatcherTest extends HandlerScene {
   }
 
   @Test
-  void aRollbackIsNotWarnedOfWhatItIsFor() {
+  void rollbackDoesNotWarnAboutRevertedRevisions() {
     commit(new LedgerEntry.DefinitionsApplied(AT, YAML + "  db: {agent: dummy}\n", "anna@bob", ""));
     assertThat(dryRunOfTheFirstAs("stale.yaml")).contains("reverts revision");
     assertThat(dryRunOfTheFirstAs("revision 1")).doesNotContain("reverts revision");
@@ -92,7 +92,7 @@ final class RequestDispatcherTest extends HandlerScene {
   }
 
   @Test
-  void explanationNamesOrdersAndWhatHappenedLately() {
+  void explanationListsOverridesAndRecentEvents() {
     commit(
         new LedgerEntry.OverrideSet(
             AT, new OperatorOverride.Standby(BOB, Optional.empty()), "root@alice", "disk"));
@@ -133,7 +133,7 @@ final class RequestDispatcherTest extends HandlerScene {
   }
 
   @Test
-  void anOrderIsUndoneUnderTheNameThatItHas() {
+  void explanationSuggestsUndoingAnOverrideUnderItsOwnName() {
     activeConfig =
         read(
             YAML
@@ -181,7 +181,7 @@ final class RequestDispatcherTest extends HandlerScene {
   }
 
   @Test
-  void aFencingIsToldOnce() {
+  void explanationMentionsAFenceOnlyOnce() {
     for (String how : List.of("is off, read back by pdu", "was off already, read by pdu")) {
       commit(
           new LedgerEntry.FenceConfirmed(
@@ -210,7 +210,7 @@ final class RequestDispatcherTest extends HandlerScene {
   }
 
   @Test
-  void situationHoldsWhatDecisionsAreMadeFrom() {
+  void situationContainsTheSchedulerInputs() {
     commit(
         new LedgerEntry.OverrideSet(
             AT, new OperatorOverride.Standby(BOB, Optional.empty()), "root@alice", "disk"));
@@ -303,7 +303,7 @@ final class RequestDispatcherTest extends HandlerScene {
   }
 
   @Test
-  void deviceThatWouldNotFenceIsAskedAgainSoon() {
+  void failedFenceCheckIsRepeatedAfterAMinute() {
     FenceCheckResult bad =
         new FenceCheckResult(ALICE, new DeviceId("pdu"), BOB, false, AT, "no answer");
     commit(
@@ -343,7 +343,7 @@ final class RequestDispatcherTest extends HandlerScene {
   }
 
   @Test
-  void statusTellsWhoIsThere() {
+  void statusListsNodesAndResourceLocations() {
     ClusterStatus status = status(leading());
 
     assertThat(status.cluster()).isEqualTo("test");
@@ -355,7 +355,7 @@ final class RequestDispatcherTest extends HandlerScene {
   }
 
   @Test
-  void resourcesAreShownInWhatHoldsThem() {
+  void statusNestsResourcesInTheirGroupsAndClones() {
     activeConfig =
         read(
             YAML.replace("{agent: dummy}", "{agent: dummy, promotable: true}")
@@ -378,7 +378,7 @@ final class RequestDispatcherTest extends HandlerScene {
   }
 
   @Test
-  void memberThatTheLeaderMissesIsLostAndItsFencingPending() {
+  void missingMemberIsShownAsLostWithAPendingFence() {
     members = Set.of(ALICE);
     commit(new LedgerEntry.FenceOrdered(AT, BOB, new Incarnation(1), "lost"));
     commit(new LedgerEntry.FenceFailed(AT, BOB, new Incarnation(1), "pdu", "no answer"));
@@ -403,7 +403,7 @@ final class RequestDispatcherTest extends HandlerScene {
   }
 
   @Test
-  void nodeThatIsNotHeardIsNoMemberWhereNobodyLeads() {
+  void unreachableNodeIsShownAsLostWithoutALeader() {
     ClusterStatus status = status(alone());
 
     assertThat(status.nodes().get(1).standing()).isEqualTo(Standing.LOST);
@@ -449,7 +449,7 @@ final class RequestDispatcherTest extends HandlerScene {
   }
 
   @Test
-  void whoeverWaitsForNewsIsAnsweredOnceWhenTheyCome() {
+  void progressPollIsAnsweredOnceWhenAnEventArrives() {
     handler.feed().termBegan(new Term(1));
     assertThat(call(Endpoints.PROGRESS, "patience=PT20S", "", leading())).isEmpty();
     assertThat(handler.afterStep(NOW)).isEmpty();
@@ -470,7 +470,7 @@ final class RequestDispatcherTest extends HandlerScene {
   }
 
   @Test
-  void cursorsTellGapsOtherTermsAndWhatWasSettled() {
+  void cursorDetectsGapsNewTermsAndSettling() {
     ProgressFeed feed = handler.feed();
     feed.termBegan(new Term(1));
     String start = feed.cursor();

@@ -47,7 +47,7 @@ final class BlackBoxTest {
   }
 
   @Test
-  void tellsOfTheDaemonBefore() throws IOException {
+  void reportsHowThePreviousDaemonEnded() throws IOException {
     Instant last = wall.plusSeconds(60);
     try (BlackBox box = open("boot-1")) {
       box.beat(INCARNATION);
@@ -134,7 +134,7 @@ final class BlackBoxTest {
   }
 
   @Test
-  void manyBeatsPushNoLineOut() throws IOException {
+  void heartbeatsDoNotOverwriteNotes() throws IOException {
     try (BlackBox box = open("boot-1")) {
       box.beat(INCARNATION);
       box.note(Note.Kind.FENCE_ORDERED, "stop of web failed");
@@ -166,7 +166,7 @@ final class BlackBoxTest {
   }
 
   @Test
-  void tornSectorsCostTheirLinesOnly() throws IOException {
+  void tornSectorLosesOnlyItsOwnLine() throws IOException {
     try (BlackBox box = open("boot-1")) {
       box.beat(INCARNATION);
       box.note(Note.Kind.ALONE, "first");

@@ -130,7 +130,7 @@ final class FencingTest {
   }
 
   @Test
-  void pausesForAMinuteAtMost() {
+  void retryDelayIsAtMostOneMinute() {
     Fence fence = fenced();
     for (int attempt = 0; attempt < 12; attempt++) {
       progress(fence, FAILED);
@@ -139,7 +139,7 @@ final class FencingTest {
   }
 
   @Test
-  void startsWhatWaitedOnceConfirmed() {
+  void waitingResourcesStartOnceTheFenceIsConfirmed() {
     Fence fence = fenced();
     alice.plan = Samples.plan(Samples.operation(WEB, "start", ALICE));
 
@@ -155,7 +155,7 @@ final class FencingTest {
 
   /** With many nodes, each commit takes as long as the fence itself. */
   @Test
-  void takingOverDoesNotWaitUntilItIsRecordedThatTheNodeIsOnAgain() {
+  void failoverDoesNotWaitForTheCommitOfThePowerOn() {
     Fence fence = fenced();
     alice.plan = Samples.plan(Samples.operation(WEB, "start", ALICE));
     alice.commits = false;
@@ -242,7 +242,7 @@ final class FencingTest {
 
   /** A technician may be working inside the server. */
   @Test
-  void inMaintenanceNobodyIsSwitchedOn() {
+  void nodeInMaintenanceIsNotPoweredOn() {
     progress(fenced(), OFF);
     alice.plan = Plan.EMPTY;
     OperatorOverride handsOff = new OperatorOverride.NodeMaintenance(BOB, Optional.empty());
@@ -256,7 +256,7 @@ final class FencingTest {
 
   /** Actions that wait for a fence run only in a plan made after the node is recorded as off. */
   @Test
-  void thePlanThatOrderedAFenceNeverBeginsWhatWaitsForIt() {
+  void actionsThatWaitForAFenceRunOnlyInALaterPlan() {
     Fence fence = fenced();
 
     alice.commits = false;
@@ -317,7 +317,7 @@ final class FencingTest {
   }
 
   @Test
-  void aLeaderThatIsToBeFencedLeavesThatToTheOthersAfterItsOwnFencings() {
+  void leaderFinishesItsFencesBeforeItAsksToBeFenced() {
     alice.plan =
         Samples.plan(
             new PlannedAction.Fence(CAROL, FenceMode.REBOOT, Reason.of("lost", "carol is lost")),
@@ -340,7 +340,7 @@ final class FencingTest {
   }
 
   @Test
-  void ignoresTheWordOnAnOlderRequest() {
+  void ignoresTheResultOfAnOlderRequest() {
     Fence first = fenced();
     progress(first, FAILED);
     Fence second = Stage.of(Fence.class, alice.pass(Duration.ofSeconds(60))).getFirst();
@@ -351,7 +351,7 @@ final class FencingTest {
   }
 
   @Test
-  void ignoresTheWordOnTheFencingOfAnEndedTerm() {
+  void ignoresTheFenceResultOfAnEarlierTerm() {
     Fence old = fenced();
     alice.lead(ALICE);
 
@@ -359,7 +359,7 @@ final class FencingTest {
   }
 
   @Test
-  void aPersonsWordBreaksOffWhatTheDevicesAreTrying() {
+  void manualConfirmationAbortsTheRunningFence() {
     Fence fence = fenced();
     alice.plan = Plan.EMPTY;
 
@@ -378,7 +378,7 @@ final class FencingTest {
   }
 
   @Test
-  void aPersonsWordEndsTheRetries() {
+  void manualConfirmationEndsTheRetries() {
     Fence fence = fenced();
     progress(fence, FAILED);
     alice.plan = Plan.EMPTY;

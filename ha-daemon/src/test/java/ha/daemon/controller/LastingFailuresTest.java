@@ -71,7 +71,7 @@ final class LastingFailuresTest {
   }
 
   @Test
-  void aFailureRightAfterTheStartLastsWhateverTheClocksSay() {
+  void failureRightAfterTheStartPersistsDespiteClockSkew() {
     done("start");
     ended("monitor", INTERVAL, OcfExitCode.NOT_RUNNING);
     assertThat(lasting(history)).as("the history tells it itself").isEmpty();
@@ -82,7 +82,7 @@ final class LastingFailuresTest {
   }
 
   @Test
-  void aStartSinceThenHasMadeUpForIt() {
+  void laterSuccessfulStartClearsTheFailure() {
     done("start");
     ended("monitor", INTERVAL, OcfExitCode.NOT_RUNNING);
     done("stop");

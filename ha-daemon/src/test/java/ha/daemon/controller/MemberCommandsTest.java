@@ -214,7 +214,7 @@ final class MemberCommandsTest {
   }
 
   @Test
-  void nothingIsOrderedWithoutALease() {
+  void noCommandIsSentWithoutALease() {
     alice.mayAct = false;
     alice.plan = Samples.plan(START_ON_BOB);
 
@@ -226,7 +226,7 @@ final class MemberCommandsTest {
   }
 
   @Test
-  void nothingIsDecidedWhileEntriesAreOnTheirWay() {
+  void noPlanIsComputedWhileEntriesAreUncommitted() {
     RunOperation order = ordered();
     alice.commits = false;
 
@@ -242,7 +242,7 @@ final class MemberCommandsTest {
   }
 
   @Test
-  void leaderRunsItsOwnOrdersWithoutSendingThem() {
+  void leaderRunsItsOwnCommandsWithoutSendingThem() {
     alice.plan = Samples.plan(START_ON_ALICE);
 
     List<ControllerEffect> effects = alice.lead(ALICE, BOB);
@@ -254,7 +254,7 @@ final class MemberCommandsTest {
   }
 
   @Test
-  void startIsHeldBackWhileTheSameMayRunElsewhere() {
+  void startWaitsWhileTheResourceMayRunElsewhere() {
     alice.plan = Samples.chain(START_ON_BOB, Samples.operation(WEB, "monitor", BOB));
     RunOperation start = Stage.orders(alice.lead(ALICE, BOB)).getFirst();
     alice.hear(BOB, report(1, Optional.of(start.commandId()), OcfExitCode.OK));
@@ -276,7 +276,7 @@ final class MemberCommandsTest {
   }
 
   @Test
-  void orderToForgetIsRepeatedAndNotOvertaken() {
+  void forgetCommandIsResentAndNotOvertaken() {
     alice.plan =
         Samples.chain(
             new PlannedAction.ForgetHistory(WEB, BOB, Reason.of("cleanup", "asked for")),
@@ -293,7 +293,7 @@ final class MemberCommandsTest {
   }
 
   @Test
-  void migrationBeginsWhenItsTargetHasForgottenWhatItKnew() {
+  void migrationStartsAfterTheTargetAcceptsTheAnnouncement() {
     PlannedAction.Operation sending = Samples.migration(WEB, ALICE, BOB);
     alice.plan = Samples.plan(sending);
 
@@ -317,7 +317,7 @@ final class MemberCommandsTest {
   }
 
   @Test
-  void memberForgetsAndRemembersThatAMigrationMayCome() {
+  void migrationAnnouncementClearsTheHistoryAndIsRecorded() {
     alice.follow(BOB);
     alice.hear(BOB, new RunOperation(alice.term(), "1.1", START_ON_ALICE));
     alice.step(
@@ -350,7 +350,7 @@ final class MemberCommandsTest {
   }
 
   @Test
-  void forgottenResourceIsHeldUntilItIsProbed() {
+  void forgottenResourceMayBeActiveUntilItIsProbed() {
     alice.follow(BOB);
     alice.step(
         new CoreEvent.OperationEnded(
@@ -367,7 +367,7 @@ final class MemberCommandsTest {
   }
 
   @Test
-  void cancelledArrivalIsHeldUntilItIsProbed() {
+  void resourceOfACanceledMigrationMayBeActiveUntilItIsProbed() {
     alice.follow(BOB);
     IncomingMigration arrival =
         new IncomingMigration(WEB, BOB, new Incarnation(1), Optional.empty());

@@ -44,7 +44,7 @@ final class MessageSizeTest {
   }
 
   @Test
-  void leaderThatGetsOnIsNotToldAgain() {
+  void reportIsNotResentWhileTheLeaderMakesProgress() {
     alice.follow(BOB);
     IntStream.range(1, 100).forEach(this::changes);
 
@@ -55,7 +55,7 @@ final class MessageSizeTest {
   }
 
   @Test
-  void aPlanIsToldByItsFirstTwentyThings() {
+  void longListIsTruncatedAfterTwentyItems() {
     List<String> names = IntStream.range(0, 1000).mapToObj(i -> "d" + i).toList();
     assertThat(ResultText.few(names, ", ")).endsWith("d18, d19 and 980 more");
     assertThat(ResultText.few(List.of("d0", "d1"), ", ")).isEqualTo("d0, d1");

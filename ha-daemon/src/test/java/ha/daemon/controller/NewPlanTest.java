@@ -68,7 +68,7 @@ final class NewPlanTest {
    * older format cannot withdraw a command, so they resend it.
    */
   @Test
-  void doesNotOvertakeWhatWasOrderedBefore() {
+  void newCommandDoesNotOvertakeAnEarlierOne() {
     alice.withdraws = false;
     RunOperation start = leads(START);
 
@@ -84,7 +84,7 @@ final class NewPlanTest {
 
   /** Regression: a resent stop arrived during a maintenance that had started in the meantime. */
   @Test
-  void takesBackWhatItDoesNotWantAndNobodyAccepted() {
+  void withdrawsAnObsoleteCommandThatWasNotAccepted() {
     RunOperation start = leads(START);
 
     next(Plan.EMPTY);
@@ -103,7 +103,7 @@ final class NewPlanTest {
   }
 
   @Test
-  void leavesAloneWhatHasArrivedOrIsWantedStill() {
+  void keepsACommandThatIsAcceptedOrStillPlanned() {
     RunOperation start = leads(START);
     next(Samples.plan(START));
     accepted(start);
@@ -114,7 +114,7 @@ final class NewPlanTest {
 
   /** The next operation must follow the withdrawn one, which may have started. */
   @Test
-  void waitsForTheEndOfWhatItTookBack() {
+  void nextCommandWaitsUntilTheWithdrawalIsAccepted() {
     RunOperation start = leads(START);
 
     assertThat(next(Samples.plan(STOP))).isEmpty();
@@ -151,7 +151,7 @@ final class NewPlanTest {
   }
 
   @Test
-  void isNotAskedForAfterATransitionThatWentAsPlanned() {
+  void doesNotReplanAfterASuccessfulTransition() {
     RunOperation order = leads(START);
     alice.plan = Samples.plan(STOP);
 

@@ -25,7 +25,7 @@ final class WithdrawnCommandsTest {
 
   /** This applies regardless of the order of the two messages, and of duplicates. */
   @Test
-  void isNotBegunWhenItArrivesLater() {
+  void withdrawnCommandThatArrivesLateDoesNotRun() {
     alice.follow(BOB);
     RunOperation order = new RunOperation(alice.term(), "1.1", START);
     Withdraw withdrawal = new Withdraw(alice.term(), "1.2", order);
@@ -49,7 +49,7 @@ final class WithdrawnCommandsTest {
   }
 
   @Test
-  void goesOnIfItHasArrivedBeforeItIsTakenBack() {
+  void commandThatArrivedBeforeItsWithdrawalKeepsRunning() {
     alice.follow(BOB);
     RunOperation order = new RunOperation(alice.term(), "1.1", START);
     alice.hear(BOB, order);

@@ -61,7 +61,7 @@ final class HangDetectorTest {
   }
 
   @Test
-  void silentWithPowerAndNoticedNothing() {
+  void poweredNodeThatStoppedWithoutNoticingIsAHang() {
     assertThat(after(SILENT, SWITCHED, Note.Kind.MEMBER)).map(Silence::node).containsExactly(BOB);
     assertThat(hangs.newHangs(record, Duration.ofSeconds(1))).as("once").isEmpty();
   }
@@ -75,23 +75,23 @@ final class HangDetectorTest {
   }
 
   @Test
-  void notOneThatWasCutOff() {
+  void partitionedNodeIsNotAHang() {
     assertThat(after(SILENT, SWITCHED, Note.Kind.ALONE)).isEmpty();
   }
 
   @Test
-  void notOneThatLostItsPower() {
+  void powerLossIsNotAHang() {
     assertThat(after(SILENT, "was off already, read by bob-bmc", Note.Kind.MEMBER)).isEmpty();
   }
 
   @Test
-  void notOneWhoseDaemonDied() {
+  void daemonCrashIsNotAHang() {
     String gone = "its daemon is gone, as its machine told alice";
     assertThat(after(gone, SWITCHED, Note.Kind.MEMBER)).isEmpty();
   }
 
   @Test
-  void notOneThatFellSilentBecauseItWasFenced() {
+  void heartbeatLossCausedByAFenceIsNotAHang() {
     add(new LedgerEntry.FenceOrdered(now(), BOB, INCARNATION, "a stop failed"));
     assertThat(after(SILENT, SWITCHED, Note.Kind.MEMBER)).isEmpty();
   }

@@ -38,7 +38,7 @@ class LedgerMaintenanceTest {
   }
 
   @Test
-  void longDefinitionsDoNotGatherUntilThereAreManyEntries() {
+  void largeConfigurationsTriggerAnEarlyCompaction() {
     List<Boolean> compacted =
         IntStream.range(0, 6).mapToObj(_ -> isCompactedAfter(400_000)).toList();
     assertThat(compacted).containsExactly(false, false, true, false, false, true);
@@ -64,7 +64,7 @@ class LedgerMaintenanceTest {
   }
 
   @Test
-  void shortOnesWait() {
+  void smallConfigurationsDoNotTriggerACompaction() {
     assertThat(IntStream.range(0, 100).filter(_ -> isCompactedAfter(1_000))).isEmpty();
   }
 }

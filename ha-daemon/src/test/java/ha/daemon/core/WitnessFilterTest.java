@@ -72,7 +72,7 @@ final class WitnessFilterTest {
   }
 
   @Test
-  void itsOperatorMayLookAndIsToldWhereToCommand() {
+  void witnessAnswersQueriesAndRefusesChanges() {
     assertThat(asked(CAROL, Endpoints.STATUS, "").status()).isEqualTo(200);
     assertThat(asked(CAROL, Endpoints.CONFIG, "").body()).contains("kind: witness");
     for (Endpoint<?, ?> order :
@@ -84,7 +84,7 @@ final class WitnessFilterTest {
   }
 
   @Test
-  void nothingThatItPassesOnIsTakenBeyondAViewersRightOrInAnothersName() {
+  void witnessForwardsOnlyViewerCallsOfItsOwnUsers() {
     for (Endpoint<?, ?> endpoint : Endpoints.ALL) {
       if (endpoint.role() != AccessRole.VIEWER) {
         assertThat(passedOn(endpoint, "root@carol")).contains("carol is a witness");
@@ -106,7 +106,7 @@ final class WitnessFilterTest {
   }
 
   @Test
-  void itDoesNotAnswerInTheLeadersPlace() {
+  void witnessCannotAnswerForTheLeader() {
     bus.silent.add(ALICE);
     long call = bus.call(BOB, Endpoints.STATUS, "", "");
     bus.step(BOB, new CoreEvent.CallAnswered(CAROL, call, new ApiReply(200, "{}")));
@@ -116,7 +116,7 @@ final class WitnessFilterTest {
   }
 
   @Test
-  void itsTermIsNotPromised() {
+  void termProposedByTheWitnessIsRejected() {
     bus.silent.add(ALICE);
     bus.pass(Duration.ofMillis(900));
     Term far = new Term(1000);
@@ -137,7 +137,7 @@ final class WitnessFilterTest {
   }
 
   @Test
-  void itReportsNothingThatAPlanIsMadeFrom() {
+  void attributeReportsOfTheWitnessAreIgnored() {
     List<Change> changes =
         List.of(
             new Change.AttributeOrdered(1, BOB, "score", Optional.of("1")),
@@ -187,7 +187,7 @@ final class WitnessFilterTest {
   }
 
   @Test
-  void itKeepsTheLeadersSnapshotsAndMakesNone() {
+  void witnessStoresTheLeadersSnapshotsAndCreatesNone() {
     Optional<Voucher> word = Optional.of(new Voucher(ALICE, new TreeMap<>()));
     bus.edge =
         message ->

@@ -149,7 +149,7 @@ final class ApiServerTest {
   }
 
   @Test
-  void takesTheSocketOfADaemonThatIsGone() throws Exception {
+  void replacesAStaleSocketFile() throws Exception {
     Files.createFile(directory.resolve("api.sock"));
     try (ApiServer server = serve(ApiServerTest::answering)) {
       assertThat(server).isNotNull();
@@ -169,7 +169,7 @@ final class ApiServerTest {
   }
 
   @Test
-  void unknownPathIsTheLoopsToRefuse() throws Exception {
+  void unknownPathIsNotFound() throws Exception {
     try (ApiServer server = serve(ApiServerTest::answering)) {
       assertThat(server).isNotNull();
       var unknown =
@@ -187,7 +187,7 @@ final class ApiServerTest {
   }
 
   @Test
-  void loopThatNeverAnswersIsGivenUp() throws Exception {
+  void unansweredCallTimesOutAndIsCanceled() throws Exception {
     CompletableFuture<ApiReply> never = new CompletableFuture<>();
     try (ApiServer server = serve(call -> never)) {
       assertThat(server).isNotNull();
@@ -198,7 +198,7 @@ final class ApiServerTest {
   }
 
   @Test
-  void bugInTheLoopIsNoSilence() throws Exception {
+  void exceptionInTheLoopIsAnInternalError() throws Exception {
     try (ApiServer server =
         serve(call -> CompletableFuture.failedFuture(new IllegalStateException("bug")))) {
       assertThat(server).isNotNull();
@@ -208,7 +208,7 @@ final class ApiServerTest {
 
   /** DRBD's fence-peer handler uses this socket, and must not wait behind other clients. */
   @Test
-  void whoeverWaitsForNewsKeepsNobodyElseWaiting() throws Exception {
+  void longPollsDoNotBlockOtherClients() throws Exception {
     CompletableFuture<ApiReply> news = new CompletableFuture<>();
     try (ApiServer server =
             ApiServer.start(

@@ -77,7 +77,7 @@ final class AuditTest {
   }
 
   @Test
-  void saysWhoFromWhereAsWhatAndWhyAlsoAfterARestart() throws IOException {
+  void recordsUserAddressRoleAndReasonAcrossARestart() throws IOException {
     call(ANNA, Endpoints.ORDER, standby("new\nmemory"), DONE);
     Instant at = entries().getFirst().at();
     close();
@@ -103,7 +103,7 @@ final class AuditTest {
   }
 
   @Test
-  void questionsStandThereOnlyIfRefused() {
+  void queriesAreRecordedOnlyIfRefused() {
     call(ANNA, Endpoints.STATUS, new Queries.All(), DONE);
     call(ANNA, Endpoints.PREVIEW, standby(""), DONE);
     call(ANNA, Endpoints.CONFIG, new Queries.All(), DENIED);
@@ -131,7 +131,7 @@ final class AuditTest {
   }
 
   @Test
-  void orderWithoutAnAnswerMayHaveBeenDone() {
+  void unansweredRequestIsRecordedAsPossiblyExecuted() {
     CompletableFuture<ApiReply> never = new CompletableFuture<>();
     ApiCall call = ANNA.call("POST", Endpoints.ORDER.path(), "", Json.text(standby("")));
 
@@ -164,7 +164,7 @@ final class AuditTest {
   }
 
   @Test
-  void floodIsCountedAndHidesNobodyElse() {
+  void floodIsSummarizedWithoutHidingOtherUsers() {
     HttpCaller eve = new HttpCaller("eve@alice", Optional.of(List.of()), Optional.empty());
     for (int i = 0; i < 500; i++) {
       call(eve, Endpoints.ORDER, standby("x".repeat(1000)), DENIED);
@@ -178,7 +178,7 @@ final class AuditTest {
   }
 
   @Test
-  void fullFileMakesRoom() throws IOException {
+  void fullFileDropsOldEntries() throws IOException {
     call(ANNA, Endpoints.ORDER, standby(""), DONE);
     AuditEntry entry = entries().getFirst();
     AuditFile small = new AuditFile(directory.resolve("small"), 2L * Json.bytes(entry).length);

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 final class WebConsoleTest extends ConsoleScene {
   @Test
-  void linkIsGoodOnce() {
+  void loginLinkWorksOnlyOnce() {
     Browser browser = browser();
     assertThat(browser.status("/v1/session")).isEqualTo(401);
     assertThat(browser.status("/v1/status")).isEqualTo(401);
@@ -66,7 +66,7 @@ final class WebConsoleTest extends ConsoleScene {
   }
 
   @Test
-  void linksAndSessionsEnd() {
+  void loginLinksAndSessionsExpire() {
     Browser late = browser();
     Browser inTime = loggedIn();
 
@@ -81,7 +81,7 @@ final class WebConsoleTest extends ConsoleScene {
   }
 
   @Test
-  void foreignPagesGetNothingDone() {
+  void crossOriginRequestsAreRefused() {
     Browser browser = loggedIn();
 
     assertThat(browser.send(browser.bare("/v1/status")).statusCode()).isEqualTo(403);
@@ -91,7 +91,7 @@ final class WebConsoleTest extends ConsoleScene {
   }
 
   @Test
-  void everyCallIsHeldAgainstTheRoleOfThatMoment() {
+  void everyCallIsCheckedAgainstTheCurrentRole() {
     Browser browser = loggedIn();
     for (String role : List.of("admin", "", "viewer", "operator")) {
       definitions = definitions(role);
@@ -108,7 +108,7 @@ final class WebConsoleTest extends ConsoleScene {
   }
 
   @Test
-  void longRequestArrivesWholeUnlessAViewerMaySendIt() {
+  void largeBodyIsAcceptedExceptOnViewerEndpoints() {
     String body = "x".repeat(1 << 20);
     Browser browser = loggedIn();
     assertThat(browser.send("POST", "/v1/what-if", body).body()).contains("longer than 16384");
@@ -121,7 +121,7 @@ final class WebConsoleTest extends ConsoleScene {
   }
 
   @Test
-  void pagesComeWithTheirGuardsAndNothingElseComes() {
+  void pagesHaveSecurityHeadersAndOtherFilesAreNotServed() {
     Browser browser = browser();
     HttpResponse<String> page = browser.send(browser.bare("/"));
 
@@ -161,7 +161,7 @@ final class WebConsoleTest extends ConsoleScene {
   }
 
   @Test
-  void nodeMayHaveNone() {
+  void consoleCanBeDisabledOnANode() {
     console.close();
     console = console(NodeConfig.Opening.NEVER, Optional.empty());
 
@@ -203,7 +203,7 @@ final class WebConsoleTest extends ConsoleScene {
   }
 
   @Test
-  void streamsShareEachChangeAndBeatBetween() {
+  void eventStreamsGetEachChangeAndKeepalives() {
     Browser browser = loggedIn();
     Iterator<String> one = browser.events();
     Iterator<String> two = browser.events();
@@ -243,7 +243,7 @@ final class WebConsoleTest extends ConsoleScene {
   }
 
   @Test
-  void readerThatTakesNothingIsDropped() {
+  void stalledStreamReaderIsDropped() {
     CompletableFuture<Void> ended = new CompletableFuture<>();
     AtomicInteger writes = new AtomicInteger();
     HttpFields.Mutable headers = HttpFields.build();

@@ -90,14 +90,14 @@ class IdleLoopTest {
   }
 
   @Test
-  void aBeatThatDoesNotWakeItIsAnsweredAllTheSame() {
+  void heartbeatThatDoesNotWakeTheLoopIsStillEchoed() {
     hears();
 
     await().atMost(TIMEOUT).until(() -> beats.getLast().echoes().containsKey(OTHER));
   }
 
   @Test
-  void beatsThatCameDuringItsPauseDoNotHideThat() {
+  void pauseIsDetectedDespiteQueuedHeartbeats() {
     said.clear();
     synchronized (this) {
       for (int i = 0; i < 30; i++) {

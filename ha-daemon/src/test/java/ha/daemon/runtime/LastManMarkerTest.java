@@ -27,7 +27,7 @@ final class LastManMarkerTest {
   }
 
   @Test
-  void aRecordThatWasClearedAndThenRestoredIsNot() {
+  void clearedAndRestoredRecordIsNotCurrent() {
     LastManMarker marker = new LastManMarker(run, Optional.empty());
     marker.update(RECORD);
     marker.update(Optional.empty());

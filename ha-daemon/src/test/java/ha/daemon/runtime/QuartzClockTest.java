@@ -21,7 +21,7 @@ class QuartzClockTest {
   }
 
   @Test
-  void runsWhatIsPastAtOnceAndOfWhatWaitsTheNewest() throws Exception {
+  void overdueTaskRunsImmediatelyAndANewTaskReplacesAPendingOne() throws Exception {
     try (QuartzClock clock = new QuartzClock("test")) {
       clock.set(Instant.EPOCH, () -> rung.add("past"));
       assertThat(rung.poll(30, TimeUnit.SECONDS)).isEqualTo("past");

@@ -8,12 +8,12 @@ import org.junit.jupiter.api.Test;
 /** The warm-up runs a complete life cycle. */
 class WarmUpTest {
   @Test
-  void twoNodesFormWorkAndOneTakesOver() {
+  void warmUpRunsToCompletion() {
     assertThat(WarmUp.run(Duration.ofMinutes(5))).isEqualTo(WarmUp.End.WHOLE);
   }
 
   @Test
-  void slowProcessorBreaksItOff() {
+  void warmUpIsAbortedAtItsTimeLimit() {
     assertThat(WarmUp.run(Duration.ZERO)).isEqualTo(WarmUp.End.OUT_OF_TIME);
   }
 }

@@ -159,7 +159,7 @@ class KeyChangeTest {
   }
 
   @Test
-  void allNodesHaveAnotherKeyAndNoOther() {
+  void allNodesEndWithOnlyTheNewKey() {
     KeyRenewed renewed = done(renew(BOB));
     assertThat(renewed.nodes()).isEqualTo(ALL);
     assertThat(renewed.key()).isNotEqualTo(old);
@@ -167,7 +167,7 @@ class KeyChangeTest {
   }
 
   @Test
-  void aWitnessIsShutOutWhileItVotes() {
+  void skippedWitnessKeepsOnlyTheOldKey() {
     wires.witnesses = List.of(CAROL);
     wires.afterwards = () -> {};
     KeyRenewed renewed = done(renew(BOB, CAROL));
@@ -177,7 +177,7 @@ class KeyChangeTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void brokenOffAnywhereItGoesOnAndIsFinishedFromAnyNode(boolean onlyAnswerLost) throws Exception {
+  void interruptedRotationCanBeFinishedFromAnyNode(boolean onlyAnswerLost) throws Exception {
     for (int step = 0; step < STEPS; step++) {
       for (NodeName again : ALL) {
         begin();
@@ -235,7 +235,7 @@ class KeyChangeTest {
   }
 
   @Test
-  void aKeyFileChangedByHandIsNotTakenForTheClusters() throws Exception {
+  void manuallyChangedKeyFileBlocksTheRotation() throws Exception {
     wires.afterwards = () -> {};
     Files.delete(key(BOB));
     KeyFile.create(key(BOB));
@@ -245,7 +245,7 @@ class KeyChangeTest {
   }
 
   @Test
-  void nothingThatIsSaidHoldsTheKey() throws Exception {
+  void noRequestOrResponseContainsThePlainKey() throws Exception {
     List<String> said = new ArrayList<>();
     SecretCalls calls =
         alice(call -> {

@@ -61,7 +61,7 @@ class KnownKeysTest {
   }
 
   @Test
-  void keysBindOnlyFromTheirFormatOnAndThenForGood() throws Exception {
+  void keysArePinnedPermanentlyOnceTheFormatSupportsThem() throws Exception {
     NodeKeys early = begin(BOB, atBob);
     early.format(Build.NODE_KEYS - 1);
     early.look();
@@ -75,7 +75,7 @@ class KnownKeysTest {
   }
 
   @Test
-  void anotherKeyIsAcceptedOnlyOfOneThatIsAway() throws Exception {
+  void newKeyIsAcceptedOnlyForAnOfflineNode() throws Exception {
     NodeKeys bob = bob();
     KeyAcceptance wanted = new KeyAcceptance(ALICE, FRESH.text());
     assertThatThrownBy(() -> bob.accept(wanted, "root@bob"))
@@ -144,7 +144,7 @@ class KnownKeysTest {
   }
 
   @Test
-  void entriesOfTheWitnessCountAsALeaderGaveThem() throws Exception {
+  void entriesFromTheWitnessNeedALeadersAuthentication() throws Exception {
     List<LogEntry> kept = given(ALICE, entry(5, "one"), entry(6, "two"));
     assertThat(doubted(kept)).isEmpty();
     assertThat(doubted(given(BOB, entry(5, "own")))).isEmpty();
@@ -157,7 +157,7 @@ class KnownKeysTest {
   }
 
   @Test
-  void theWordOfALeaderCountsAfterItWasReplaced() throws Exception {
+  void authenticationStaysValidAfterTheLeadersKeyIsReplaced() throws Exception {
     List<LogEntry> kept = given(ALICE, entry(5, "one"));
     NodeKeys bob = bob();
     atBob.there.remove(ALICE);
@@ -166,7 +166,7 @@ class KnownKeysTest {
   }
 
   @Test
-  void soDoesASnapshot() throws Exception {
+  void modifiedSnapshotFromTheWitnessIsRejected() throws Exception {
     LedgerSnapshot made = new LedgerSnapshot(BEFORE, MembershipRecord.EMPTY, "{}");
     LedgerSnapshot kept =
         given(ALICE, new PeerMessage.Install(TERM, made, false), PeerMessage.Install.class)

@@ -162,7 +162,7 @@ class PasswordChangeTest {
   }
 
   @Test
-  void withoutQuorumThisNodeAloneTakesWhatTheDeviceHas() {
+  void withoutQuorumOnlyThisNodeStoresTheNewPassword() {
     wires.quorum = false;
     user.change(NEXT.getBytes(StandardCharsets.UTF_8));
 
@@ -177,7 +177,7 @@ class PasswordChangeTest {
   }
 
   @Test
-  void withoutQuorumTheDeviceKeepsItsPasswordAndAWrongOneIsNotTaken() throws IOException {
+  void withoutQuorumADeviceChangeAndAWrongPasswordAreRefused() throws IOException {
     wires.quorum = false;
 
     assertThat(change(NEXT, true).body()).contains("would lock the other nodes out");
@@ -186,7 +186,7 @@ class PasswordChangeTest {
   }
 
   @Test
-  void aWitnessGetsNone() {
+  void witnessDoesNotReceiveThePassword() {
     wires.witnesses = List.of(Wires.CAROL);
     done(change("for-nodes-only", true));
     assertThat(root.resolve("bob/bmc")).hasContent("for-nodes-only");
@@ -195,7 +195,7 @@ class PasswordChangeTest {
   }
 
   @Test
-  void allNodesTakeWhatTheDeviceHas() throws IOException {
+  void allNodesStoreAPasswordThatTheDeviceAccepts() throws IOException {
     user.change(NEXT.getBytes(StandardCharsets.UTF_8));
     assertThat(done(change(NEXT, false)).nodes()).hasSize(3).allMatch(OnNode::works);
     allHaveOnly(NEXT);
@@ -211,13 +211,13 @@ class PasswordChangeTest {
   }
 
   @Test
-  void theDeviceIsToldToo() throws IOException {
+  void changesThePasswordOnTheDeviceAndAllNodes() throws IOException {
     assertThat(done(change(NEXT, true)).nodes()).hasSize(3).allMatch(OnNode::works);
     allHaveOnly(NEXT);
   }
 
   @Test
-  void aPasswordThatNoFileCanHoldIsRefused() throws IOException {
+  void invalidPasswordIsRefused() throws IOException {
     assertThat(change("ends with a space ", true).body()).contains("trailing white space");
     assertThat(change("two\nlines", true).body()).contains("a single line");
     allHaveOnly(FORMER);
@@ -226,7 +226,7 @@ class PasswordChangeTest {
   }
 
   @Test
-  void aFileForSeveralDevicesIsNotChangedAtOneOfThem() throws IOException {
+  void changeOnOneDeviceIsRefusedIfItsPasswordFileIsShared() throws IOException {
     definitions = definitions("bob-bmc", "bob-pdu");
     assertThat(change(NEXT, true).body()).contains("share one password file");
     allHaveOnly(FORMER);
@@ -234,7 +234,8 @@ class PasswordChangeTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void brokenOffAnywhereNodesGetInAndYetAnotherCanBeGiven(boolean onlyAnswerLost) throws Exception {
+  void interruptedChangeKeepsTheLoginWorkingAndCanBeRepeated(boolean onlyAnswerLost)
+      throws Exception {
     for (int step = 0; step < STEPS; step++) {
       begin();
       wires.breakAfter(step, onlyAnswerLost);

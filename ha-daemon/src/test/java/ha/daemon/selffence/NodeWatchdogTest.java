@@ -91,7 +91,7 @@ final class NodeWatchdogTest {
   }
 
   @Test
-  void isFedWhileTheNodeMayActAndEndsWhenItLeaves() throws Exception {
+  void isFedWithALeaseOrWithoutResourcesAndDisarmedOnACleanExit() throws Exception {
     NodeWatchdog watchdog = first();
     expect(".");
     watchdog.tick(at(1), facts(true, NodeActivity.SOMETHING));
@@ -127,7 +127,7 @@ final class NodeWatchdogTest {
   }
 
   @Test
-  void goesOnWhenTheDaemonEndsWithoutTheOthersKnowing() throws Exception {
+  void staysArmedIfTheDaemonExitsWithoutLeavingTheCluster() throws Exception {
     NodeWatchdog watchdog = first();
     watchdog.tick(at(1), facts(true, NodeActivity.SOMETHING));
     watchdog.leave(false);
@@ -135,7 +135,7 @@ final class NodeWatchdogTest {
   }
 
   @Test
-  void isFedAsLongAsTheLoopRunsWhereNobodyCountsOnIt() throws Exception {
+  void isAlwaysFedIfFencingDoesNotRelyOnIt() throws Exception {
     NodeWatchdog watchdog = first();
     watchdog.relyOn(WatchdogPromise.NOTHING);
     assertThat(watchdog.resetWithin()).isEmpty();
@@ -146,7 +146,7 @@ final class NodeWatchdogTest {
 
   /** A new daemon must not feed its dead predecessor's watchdog before it has rejoined. */
   @Test
-  void nextDaemonOfTheSameBootTouchesNothingBeforeItMayAct() throws Exception {
+  void restartedDaemonDoesNotFeedBeforeItHasALease() throws Exception {
     first();
     expect(".");
     NodeWatchdog next = open();

@@ -18,14 +18,14 @@ final class WatchdogFactsTest {
   }
 
   @Test
-  void authorityIsAllThatCountsWhereNoDiskCanTell() {
+  void onlyTheLeaseDecidesWithoutAFenceDisk() {
     assertThat(resetReason(WatchdogPromise.AUTHORITY, true, false)).isEmpty();
     assertThat(resetReason(WatchdogPromise.AUTHORITY, false, true)).isPresent();
     assertThat(resetReason(WatchdogPromise.NOTHING, false, false)).isEmpty();
   }
 
   @Test
-  void aDiskThatIsLostIsDeadlyOnlyWithoutAuthority() {
+  void lostFenceDiskCausesAResetOnlyWithoutALease() {
     assertThat(resetReason(WatchdogPromise.DISK, false, true)).isEmpty();
     assertThat(resetReason(WatchdogPromise.DISK, true, false)).isEmpty();
     assertThat(resetReason(WatchdogPromise.DISK, false, false).orElseThrow())
@@ -34,7 +34,7 @@ final class WatchdogFactsTest {
   }
 
   @Test
-  void aMessageIsObeyedInAnyCase() {
+  void fenceMessageOnTheDiskAlwaysCausesAReset() {
     WatchdogFacts told =
         new WatchdogFacts(
             true, NodeActivity.NOTHING, true, Optional.empty(), Optional.of("bob wrote so"));
@@ -45,7 +45,7 @@ final class WatchdogFactsTest {
 
   /** The other nodes also wait for the watchdog of a member, for example after a failed stop. */
   @Test
-  void aMemberThatIsToBeFencedIsResetThoughItMayAct() {
+  void memberThatMustBeFencedIsResetDespiteItsLease() {
     WatchdogFacts ordered =
         new WatchdogFacts(
             true,

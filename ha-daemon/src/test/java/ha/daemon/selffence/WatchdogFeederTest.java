@@ -26,18 +26,18 @@ final class WatchdogFeederTest {
   }
 
   @Test
-  void nodeThatMayActIsFedWhateverItHolds() {
+  void feedsWithALeaseRegardlessOfActiveResources() {
     assertThat(feed(1000, true, true).feed()).isTrue();
     assertThat(feed(2000, true, false).feed()).isTrue();
   }
 
   @Test
-  void nodeThatHoldsNothingIsFedWithoutAuthority() {
+  void feedsWithoutALeaseIfNoResourceIsActive() {
     assertThat(feed(60_000, false, false).feed()).isTrue();
   }
 
   @Test
-  void nodeThatMayNotActAndHoldsSomethingStarvesAndIsWarnedOnTheWay() {
+  void stopsFeedingAndWarnsWithActiveResourcesButNoLease() {
     feed(1000, true, true);
     List<Long> warned = new ArrayList<>();
     for (long t = 1100; t <= 12_000; t += 100) {
@@ -50,7 +50,7 @@ final class WatchdogFeederTest {
   }
 
   @Test
-  void lettingGoInTimeIsEnough() {
+  void feedingResumesIfTheResourcesStopInTime() {
     feed(1000, true, true);
     assertThat(feed(5000, false, true).sentence().orElse("")).contains("in 6 s");
 

@@ -53,7 +53,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void startBeforeTheStopEnded() {
+  void startBeforeTheStopEndedIsAViolation() {
     assertThat(judged(MOVED.replace("80 start_begin", "65 start_begin")))
         .singleElement()
         .asString()
@@ -61,7 +61,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void startBeforeTheNodeWasOff() {
+  void startBeforeTheNodeWasOffIsAViolation() {
     assertThat(judged(TAKEN_OVER.replace("80 start_begin", "65 start_begin")))
         .singleElement()
         .asString()
@@ -69,7 +69,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void startOfWhatNobodyEnded() {
+  void startWhileAnotherInstanceNeverStoppedIsAViolation() {
     assertThat(judged(TAKEN_OVER.replace("70 off_end a", "70 note a")))
         .singleElement()
         .asString()
@@ -82,24 +82,24 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void secondStartOnTheSameNode() {
+  void secondStartOnTheSameNodeIsAViolation() {
     assertThat(judged(TAKEN_OVER.replace("80 start_begin b", "55 start_begin a"))).isNotEmpty();
   }
 
   @Test
-  void diskFoundInUse() {
+  void diskFoundInUseIsAViolation() {
     assertThat(judged(MOVED.replace("90 start_end", "90 doubled")))
         .containsExactly("S1: web on b (process 200) found its disk in use: -");
   }
 
   @Test
-  void processThatActsAfterItsNodeWasOff() {
+  void activityAfterAPowerOffIsAViolation() {
     assertThat(judged(TAKEN_OVER + "95 stop_begin a web 100 -\n"))
         .containsExactly("S2: web on a (process 100) acts though it was switched off before");
   }
 
   @Test
-  void startOfANodeInDoubt() {
+  void startOnANodeWithoutALeaseIsAViolation() {
     assertThat(judged(MOVED.replace("20 agreed", "35 agreed")))
         .singleElement()
         .asString()
@@ -107,7 +107,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void doubtThatCameBack() {
+  void startAfterTheLeaseWasLostAgainIsAViolation() {
     assertThat(judged(MOVED.replace("30 launched", "25 doubt a - 0 frozen\n30 launched")))
         .singleElement()
         .asString()
@@ -115,7 +115,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void doubtOfAnotherNodeDoesNotMatter() {
+  void lostLeaseOfAnotherNodeIsNoViolation() {
     assertThat(judged(MOVED.replace("10 doubt a", "10 doubt c"))).isEmpty();
   }
 
@@ -127,7 +127,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void linesSurviveTheFile(@TempDir Path directory) {
+  void eventsSurviveARoundTripThroughTheFile(@TempDir Path directory) {
     History history = new History(directory.resolve("history"));
     Happening late = new Happening(7, Kind.STOP_END, "a", "web", 100, "of its own will");
     Happening early = Happening.of(3, Kind.OFF_BEGIN, "a", "");
@@ -139,7 +139,7 @@ class HistoryCheckerTest {
   }
 
   @Test
-  void halfALineIsLeftOut() {
+  void truncatedLineIsIgnored() {
     assertThat(Happening.parse("12 stop_end a")).isEqualTo(Optional.empty());
   }
 

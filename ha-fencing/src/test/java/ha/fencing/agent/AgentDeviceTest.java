@@ -195,7 +195,7 @@ class AgentDeviceTest {
   }
 
   @Test
-  void agentWithoutStatusSwitchesOnlyWhatIsStillToBeOff() throws IOException {
+  void agentWithoutStatusSendsNoPowerOffAfterACancellation() throws IOException {
     FenceDevice device =
         scripted(
             METADATA.replace("<action name=\"status\"/>", ""),
@@ -208,7 +208,7 @@ class AgentDeviceTest {
 
   /** Otherwise, a network outage of a few minutes would exhaust the node's power-off limit. */
   @Test
-  void agentThatReachesNothingHasSwitchedNothing() throws IOException {
+  void unreachableDeviceDoesNotCountAsAPowerOff() throws IOException {
     FenceDevice device = scripted("echo 'Unable to connect/login' >&2; exit 1\n", Map.of());
     FenceResult result = device.off(Rig.TARGET, seconds(3));
     assertThat(result.cause()).isEqualTo(Cause.UNREACHABLE);
@@ -284,7 +284,7 @@ class AgentDeviceTest {
 
   /** Pacemaker does the same, and most devices identify nodes by name. */
   @Test
-  void plugIsTheNodesNameWhereNothingElseIsSaid() throws IOException {
+  void plugDefaultsToTheNodeName() throws IOException {
     String told = "echo \"$plug/$port/$nodename\" > $here/told; exit 2\n";
     assertThat(toldBy(scripted(told, Map.of()))).isEqualTo("bob//bob");
     assertThat(toldBy(scripted(told, Map.of("plug", "7")))).isEqualTo("7//bob");
@@ -300,7 +300,7 @@ class AgentDeviceTest {
   }
 
   @Test
-  void nodeThatADeviceDoesNotKnowIsNotOff() throws IOException {
+  void missingAsOffDoesNotConfirmAnUnknownNode() throws IOException {
     String knowing = METADATA.replace("power_wait", "missing_as_off");
     FenceDevice device =
         scripted(
@@ -326,7 +326,7 @@ class AgentDeviceTest {
     "fence_legacy, agent 'ipmi'",
     "fence_rcd_serial, hactl fence confirm"
   })
-  void agentsThatProveNothingAreRefusedWithAWayOut(String agent, String way) {
+  void agentsThatCannotProveAPowerOffAreRefusedWithAdvice(String agent, String way) {
     assertThat(problems(build(agent, Map.of("trust-agent", "yes"))).toString()).contains(way);
   }
 
@@ -349,7 +349,7 @@ class AgentDeviceTest {
 
   /** Otherwise, a node that was never unfenced reads as off, and a fenced one regains access. */
   @Test
-  void agentThatCutsNodesOffHasToLetThemInWhenTheyJoin() throws IOException {
+  void fabricAgentRequiresUnfencing() throws IOException {
     String cuts = METADATA.replace("automatic=\"0\"", "automatic=\"1\"");
     assertThat(scripted(cuts, "exit 0\n", Map.of("unfence", "true")).unfences()).isTrue();
     assertThat(problems(build("fence_test", Map.of())).toString()).contains("unfence: true");

@@ -66,7 +66,7 @@ final class FenceDiskTest {
   }
 
   @Test
-  void nodeThatReadsItsSlotObeysAndCountsAsOffAfterItsCountdownOnly() {
+  void nodeThatReadsTheMessageCountsAsOffOnlyAfterItsWatchdogTimeout() {
     try (DiskSlotPoller bob = bobWatches()) {
       assertThat(bob.readable()).isTrue();
       long began = System.nanoTime();
@@ -89,7 +89,7 @@ final class FenceDiskTest {
   }
 
   @Test
-  void nodeThatPromisedNothingCannotBeFenced() {
+  void nodeThatHasNotAnnouncedAWatchdogCannotBeFenced() {
     FenceResult result = device.off(TARGET, Deadline.after(LONG));
 
     assertThat(result.cause()).isEqualTo(Cause.BAD_CONFIGURATION);
@@ -97,7 +97,7 @@ final class FenceDiskTest {
   }
 
   @Test
-  void onlyIncarnationsOfTheDaemonThatPromisedCanBeFenced() {
+  void onlyIncarnationsOfThePollingDaemonCanBeFenced() {
     try (DiskSlotPoller bob = bobWatches()) {
       Target another = new Target(BOB, FORMER);
       assertThat(device.off(another, Deadline.after(LONG)).cause())
@@ -109,14 +109,14 @@ final class FenceDiskTest {
   }
 
   @Test
-  void orderlyEndTakesThePromiseBack() {
+  void nodeCannotBeFencedAfterACleanShutdown() {
     bobWatches().close();
 
     assertThat(device.monitor(TARGET, Deadline.after(LONG)).success()).isFalse();
   }
 
   @Test
-  void daemonThatDiedIsStillCountedOn() {
+  void nodeCanStillBeFencedAfterADaemonCrash() {
     bobWatches().abandon();
 
     assertThat(device.monitor(TARGET, Deadline.after(LONG)).success()).isTrue();
@@ -145,7 +145,7 @@ final class FenceDiskTest {
 
   /** A hung disk can resume after the timeout, when the node may have returned. */
   @Test
-  void messageForWhichNobodyWaitsIsNotWritten() {
+  void noMessageIsWrittenAfterTheDeadline() {
     try (DiskSlotPoller bob = bobWatches()) {
       assertThat(device.off(TARGET, Deadline.after(Duration.ZERO)).off()).isFalse();
 
@@ -167,7 +167,7 @@ final class FenceDiskTest {
   }
 
   @Test
-  void messageThatWasWrittenOverProvesNothing() throws IOException {
+  void overwrittenMessageConfirmsNoFence() throws IOException {
     try (DiskSlotPoller bob = bobWatches()) {
       assertThat(device.off(TARGET, Deadline.after(Duration.ofMillis(300))).off()).isFalse();
       try (FenceDisk disk = FenceDisk.open(path)) {
@@ -182,7 +182,7 @@ final class FenceDiskTest {
   }
 
   @Test
-  void diskThatIsGoneIsNoticed() throws IOException {
+  void damagedDiskIsDetected() throws IOException {
     try (DiskSlotPoller bob = bobWatches()) {
       try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
         channel.write(ByteBuffer.allocate(512), 3 * 4096 + 100);
@@ -197,7 +197,7 @@ final class FenceDiskTest {
 
   /** Bob has seen the message, and is reset whether or not anybody can read it again. */
   @Test
-  void diskThatIsGoneAfterTheMessageLeavesItWritten() throws IOException {
+  void diskLossAfterTheWriteReportsThatTheFenceMayHaveActed() throws IOException {
     try (DiskSlotPoller bob = bobWatches()) {
       Thread.startVirtualThread(() -> {
         await().until(() -> bob.resetMessage().isPresent());

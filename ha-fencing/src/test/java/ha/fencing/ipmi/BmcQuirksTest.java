@@ -42,7 +42,7 @@ class BmcQuirksTest {
 
   /** Otherwise, a temporarily busy BMC would exhaust the node's hourly power-off limit. */
   @Test
-  void stateThatCannotBeReadIsNoAttempt() {
+  void unreadablePowerStateDoesNotCountAsAPowerOff() {
     rig.faults(BmcFaults.answering(Reply.POWER_STATE, IpmiCodes.UNSPECIFIED));
     FenceResult result = rig.off();
     assertThat(result.cause()).isEqualTo(Cause.UNREACHABLE);
@@ -67,7 +67,7 @@ class BmcQuirksTest {
   }
 
   @Test
-  void stateThatCannotBeReadForAWhileEndsNoPowerUp() {
+  void powerOnSurvivesATemporarilyUnreadablePowerState() {
     rig.power.powerOff();
     rig.faults(BmcFaults.answering(Reply.POWER_STATE, IpmiCodes.UNSPECIFIED));
     Thread.ofVirtual().start(() -> wellAfter(Duration.ofMillis(700)));
@@ -76,7 +76,7 @@ class BmcQuirksTest {
 
   /** The next attempt would repeat the command, which restarts the countdown of some BMCs. */
   @Test
-  void stateThatCannotBeReadForAWhileEndsNoPowerDown() {
+  void powerOffSurvivesATemporarilyUnreadablePowerState() {
     rig.faults(BmcFaults.of(f -> f.powerDropDelay = Duration.ofSeconds(1)));
     Thread.ofVirtual()
         .start(() -> {
@@ -95,7 +95,7 @@ class BmcQuirksTest {
 
   /** The BMC shares the host's network port, whose link resets. */
   @Test
-  void bmcThatIsAwayAfterPowerOffIsWaitedFor() {
+  void waitsForABmcThatIsUnreachableAfterThePowerOff() {
     rig.faults(BmcFaults.of(f -> f.silentAfterOff = Duration.ofSeconds(3)));
     assertThat(rig.off().cause()).isEqualTo(Cause.OFF_CONFIRMED);
     assertThat(rig.power.offs()).isEqualTo(1);
@@ -103,7 +103,7 @@ class BmcQuirksTest {
 
   /** A power-on waits longer for a silent BMC than a power-off, which delays a takeover. */
   @Test
-  void bmcThatIsAwayIsWaitedForWithPowerUp() {
+  void powerOnWaitsForAnUnreachableBmc() {
     rig.power.powerOff();
     rig.faults(BmcFaults.deadOne());
     Thread.ofVirtual().start(() -> wellAfter(Duration.ofSeconds(3)));
@@ -153,7 +153,7 @@ class BmcQuirksTest {
 
   @ParameterizedTest
   @ValueSource(ints = {IpmiCodes.PRIVILEGE_NOT_AVAILABLE, IpmiCodes.PRIVILEGE_EXCEEDS_LIMIT})
-  void lowPrivilegeIsSaidHoweverTheBmcPutsIt(int code) {
+  void insufficientPrivilegeIsRecognizedByAnyOfItsCodes(int code) {
     rig.faults(BmcFaults.answering(Reply.PRIVILEGE_REFUSED, code));
     assertThat(rig.off().cause()).isEqualTo(Cause.PRIVILEGE);
   }

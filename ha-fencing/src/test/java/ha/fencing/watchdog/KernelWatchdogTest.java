@@ -93,7 +93,7 @@ class KernelWatchdogTest {
 
   /** hpwdt enables a pretimeout by default, which would raise an NMI one second after a feed. */
   @Test
-  void nothingHappensBeforeTheTimeIsOver() throws IOException {
+  void pretimeoutIsDisabled() throws IOException {
     Driver driver = new Driver("HPE iLO2+ HW Watchdog Timer", USUAL | PRETIMEOUT, 1, 9);
     KernelWatchdog countdown = driver.begin(false);
     assertThat(driver.timeout).isEqualTo(10);
@@ -104,7 +104,7 @@ class KernelWatchdogTest {
 
   /** Intel AMT only raises a management alert, but the other nodes would rely on a reset. */
   @Test
-  void watchdogThatOnlyRaisesAnAlarmIsRefusedAndEnded() {
+  void alarmOnlyWatchdogIsRefusedAndDisarmed() {
     Driver driver = new Driver("iamt_wdt", SET_TIMEOUT | KEEP_ALIVE_PING | ALARM_ONLY, 120, 0);
     assertThatThrownBy(() -> driver.begin(false))
         .isInstanceOf(IOException.class)
@@ -113,7 +113,7 @@ class KernelWatchdogTest {
   }
 
   @Test
-  void watchdogThatEndsWithAKilledDaemonIsRefusedUnlessTheKernelKeepsIt() throws IOException {
+  void watchdogWithoutMagicCloseRequiresNowayout() throws IOException {
     int options = SET_TIMEOUT | KEEP_ALIVE_PING;
     assertThatThrownBy(() -> new Driver("plain", options, 1, 0).begin(false))
         .hasMessageContaining("nowayout=1");
@@ -121,12 +121,12 @@ class KernelWatchdogTest {
   }
 
   @Test
-  void driverOfBmcsIsTakenThoughItSaysNothingOfWhatItCan() throws IOException {
+  void ipmiDriverIsAcceptedWithoutCapabilityFlags() throws IOException {
     assertThat(new Driver("IPMI", 0, 1, 0).begin(false).disarm()).isTrue();
   }
 
   @Test
-  void timeThatTheDriverDoesNotTakeIsTold() {
+  void unsupportedTimeoutIsReported() {
     assertThatThrownBy(() -> new Driver("slow", USUAL, 120, 0).begin(false))
         .hasMessageContaining("the timeout cannot be set to 10 s");
   }

@@ -48,22 +48,22 @@ final class BrokenVariantsTest {
     "FENCE_WHEN_FRESH, 0",
     "WELCOME_THE_DEAD, 0",
   })
-  void aRuleLeftOutIsNoticed(Unsafe rule, int first) {
+  void omittedSafetyRuleIsDetected(Unsafe rule, int first) {
     isNoticed(rule.name(), EnumSet.of(rule), world -> {}, first);
   }
 
   @Test
-  void aLedgerThatIsHiddenFromTheNextLeaderIsNoticed() {
+  void logHiddenFromTheNextLeaderIsDetected() {
     isNoticed("hidden ledgers", Set.of(), world -> world.hidesLedgers = true, 8);
   }
 
   @Test
-  void twoThatFenceEachOtherAtOnceAreNoticed() {
+  void simultaneousMutualFencingIsDetected() {
     isNoticed("no fence delay", Set.of(), world -> world.fencesAtOnce = true, 0);
   }
 
   @Test
-  void aFenceThatIsNotWaitedForIsNoticed() {
+  void takeoverWithoutAConfirmedFenceIsDetected() {
     isNoticed("fences unread", Set.of(), world -> world.fencesUnread = true, 0);
   }
 

@@ -40,7 +40,7 @@ final class ChaosTest {
   }
 
   @Test
-  void soManyThatOnlySomeAreHubs() {
+  void invariantsHoldWithSevenNodes() {
     for (int seed = FROM; seed < FROM + SEEDS / 25; seed++) {
       Chaos chaos = new Chaos(seed, Set.of(), false, "a", "b", "c", "d", "e", "f", "g");
       chaos.world.upgrading = seed % 3 == 0;
@@ -50,7 +50,7 @@ final class ChaosTest {
 
   /** Each daemon restarts with a newer version. */
   @Test
-  void daemonsAreReplacedInTheMidstOfIt() {
+  void invariantsHoldDuringARollingUpgrade() {
     int raised = 0;
     for (int seed = FROM; seed < FROM + SEEDS / 2; seed++) {
       Chaos chaos = new Chaos(seed, Set.of(), false);

@@ -48,7 +48,7 @@ final class DetectionChangeTest {
   }
 
   @Test
-  void itDoesNotActOnALeaseThatNobodyGave() {
+  void isolatedLeaderDoesNotUseTheLongerLease() {
     World world = cutWhenChangedTo(Duration.ofSeconds(5), "alice", "bob", "carol");
     assertThat(world.violations).isEmpty();
     assertThat(world.together(List.of(world.host("bob"), world.host("carol")))).isTrue();

@@ -74,7 +74,7 @@ final class FormatNegotiationTest {
 
   /** The peer is offline, and may return with its old version. */
   @Test
-  void aloneNothingIsRaised() {
+  void formatIsNotRaisedWhileThePeerIsOffline() {
     formed(Host.NEW, Host.OLD);
     leaves(bob);
     within(Duration.ofSeconds(5), () -> alice.mayAct() && alice.view().members().size() == 1);
@@ -138,7 +138,7 @@ final class FormatNegotiationTest {
 
   /** Older daemons stored and sent no format number. */
   @Test
-  void silenceIsTheFirstFormat() {
+  void missingFormatNumberMeansFormatZero() {
     Incarnation incarnation = new Incarnation(1);
     AgreementConfig config =
         AgreementConfig.of(

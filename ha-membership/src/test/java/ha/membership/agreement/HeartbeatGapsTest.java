@@ -43,25 +43,25 @@ final class HeartbeatGapsTest {
   }
 
   @Test
-  void nothingWhereAllIsQuiet() {
+  void steadyHeartbeatsReportNoGap() {
     world.run(Duration.ofSeconds(20));
     assertThat(told()).isEmpty();
   }
 
   @Test
-  void aShortCut() {
+  void shortPartitionIsReportedAsAGap() {
     isolate("carol", 500);
     assertTold("carol", Silence.Kind.UNHEARD, 500);
   }
 
   @Test
-  void aMemberThatWasGivenUp() {
+  void gapOfALostMemberIsReported() {
     isolate("carol", 3000);
     assertTold("carol", Silence.Kind.LOST, 3000);
   }
 
   @Test
-  void aLeaderThatWasGivenUp() {
+  void gapOfALostLeaderIsReported() {
     isolate("alice", 3000);
     assertTold("alice", Silence.Kind.LOST, 3000);
   }
@@ -75,7 +75,7 @@ final class HeartbeatGapsTest {
 
   /** A resuming node sees its peers return one by one, and reports an incomplete view meanwhile. */
   @Test
-  void aPauseBetweenLeaseAndDetectionCostsNobodyElseItsPlace() {
+  void pauseBetweenLeaseAndDetectionTimeoutLosesNoNode() {
     ClusterSettings patient = world.settings.with(Duration.ofSeconds(3), Duration.ofMillis(800));
     world.all().forEach(host -> host.event(new AgreementEvent.SettingsChanged(patient)));
     for (int round = 0; round < 8; round++) {
@@ -87,7 +87,7 @@ final class HeartbeatGapsTest {
   }
 
   @Test
-  void nothingOfANodeThatDied() {
+  void powerLossIsNotReportedAsAGap() {
     world.host("carol").powerOff();
     world.run(Duration.ofSeconds(3));
     world.host("carol").start();
@@ -95,7 +95,7 @@ final class HeartbeatGapsTest {
   }
 
   @Test
-  void lostBeats() {
+  void packetLossIsReported() {
     world.loss = 0.05;
     world.run(Duration.ofSeconds(20));
     assertThat(told()).anyMatch(one -> one.kind() == Silence.Kind.LOSSY);
@@ -103,7 +103,7 @@ final class HeartbeatGapsTest {
 
   /** Heartbeats for resting peers do not go to the leader, which must not count them as lost. */
   @Test
-  void amongManyLateBeatsAreNotTakenForLostOnes() {
+  void lateHeartbeatsInALargeClusterAreNotCountedAsLost() {
     World many = new World(5, Set.of(), "a", "b", "c", "d", "e", "f", "g");
     many.startAll();
     many.run(Duration.ofSeconds(2));

@@ -31,7 +31,7 @@ final class IdleNodeTest {
   }
 
   @Test
-  void itEndsBeforeASilentMemberIsLost() {
+  void idleModeEndsBeforeASilentMemberIsLost() {
     World world = formed(Map.of(), "alice bob carol");
     Host leader = world.leader().orElseThrow();
     assertThat(world.all()).allMatch(Host::isCalm);
@@ -50,7 +50,7 @@ final class IdleNodeTest {
 
   @ParameterizedTest
   @MethodSource("momentsOfTwoBeats")
-  void nobodyIsLostWhenSeldomBeatsMeetAShortDetection(int millis) {
+  void shorteningTheTimeoutDuringSlowHeartbeatsLosesNoNode(int millis) {
     World world = formed(Map.of("detection", "5s", "lease", "4s"), "a b c d e f g");
     Map<String, String> times = Map.of("detection", "600ms", "lease", "480ms");
     AgreementEvent shorter =
@@ -86,7 +86,7 @@ final class IdleNodeTest {
     "a b c d e f, 60s, 48s, 2",
     "a b c d e, 5s, 4s, 10"
   })
-  void manyNodesBeatAsSeldomAsTheLeaseAllows(
+  void largeClusterSendsHeartbeatsAsRarelyAsTheLeaseAllows(
       String nodes, String detection, String lease, int perSecond) {
     World world = formed(Map.of("detection", detection, "lease", lease), nodes);
     Host leader = world.leader().orElseThrow();

@@ -217,7 +217,7 @@ final class PromiseTest {
 
   /** Until then, the node must start no operation that its promise did not report. */
   @Test
-  void aNodeIsPledgedUntilWhomItPromisedIsLost() {
+  void promiseIsBindingUntilTheProposerIsLost() {
     hear();
     assertThat(carol.hasPromised()).isFalse();
     propose(ALICE, 4);
@@ -242,7 +242,7 @@ final class PromiseTest {
   }
 
   @Test
-  void oneTermIsPromisedToOneOnly() {
+  void termIsPromisedToOnlyOneCandidate() {
     hear();
     propose(ALICE, 4);
     step(new AgreementEvent.Persisted(write().ticket()));

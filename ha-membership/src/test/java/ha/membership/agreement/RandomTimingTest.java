@@ -38,7 +38,7 @@ final class RandomTimingTest {
   }
 
   @Test
-  void howLongTheLastManWaitedIsOnRecordUnlessItWasAMoment() {
+  void survivorRecordsALongWaitForFencing() {
     for (int seconds : new int[] {0, 12, 60}) {
       World two = new World(seconds, Set.of(), "alice", "bob");
       Host survivor = two.host("alice");
@@ -129,7 +129,7 @@ final class RandomTimingTest {
    * Regression: both nodes then had the same rank, and fenced each other at every split.
    */
   @Test
-  void theRanksDifferAlsoWhereATermOpensWhileTheyChangeHands() {
+  void fenceRanksStayDistinctIfTheyChangeWhileATermOpens() {
     for (int moment = 0; moment < 60; moment++) {
       World other = new World(moment, Set.of(), "alice", "bob");
       Host leader = other.host("alice");

@@ -66,7 +66,7 @@ class BadPathTest {
   }
 
   @Test
-  void longMessagesAndBeatsPassWhereOnlySmallPacketsDo() throws Exception {
+  void longMessagesAndHeartbeatsPassASmallMtu() throws Exception {
     links(2);
     toA.forEach(relay -> relay.passUpTo(1252));
     toB.getFirst().passUpTo(1252);
@@ -91,7 +91,7 @@ class BadPathTest {
 
   /** On a healthy link, the only receipts are the large ones, which are now dropped. */
   @Test
-  void longMessagesPassALinkThatNarrowsInService() throws Exception {
+  void longMessagesPassAfterTheMtuShrinks() throws Exception {
     links(1);
     try (TestNode a = open("a", "b", toB);
         TestNode b = open("b", "a", toA)) {
@@ -127,7 +127,7 @@ class BadPathTest {
   }
 
   @Test
-  void oneDirectionOfOneLinkIsToldOnBothSides() throws Exception {
+  void oneWayLinkIsReportedOnBothSides() throws Exception {
     links(2);
     try (TestNode a = open("a", "b", toB);
         TestNode b = open("b", "a", toA)) {
@@ -146,7 +146,7 @@ class BadPathTest {
   }
 
   @Test
-  void aPeerThatNeverHeardUsIsToldFromOneThatIsAway() throws Exception {
+  void oneWayPeerIsDistinguishedFromAnOfflinePeer() throws Exception {
     links(2);
     toB.forEach(relay -> relay.cut(true));
     try (TestNode a = open("a", "b", toB)) {

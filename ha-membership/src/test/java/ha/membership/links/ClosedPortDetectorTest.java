@@ -9,7 +9,7 @@ class ClosedPortDetectorTest {
   private final ClosedPortDetector detector = new ClosedPortDetector();
 
   @Test
-  void twoAnswersOver100MillisecondsMakeADeadProcess() {
+  void twoUnreachableErrors100MillisecondsApartMeanADeadProcess() {
     detector.unreachable(0);
     detector.unreachable(99 * MS);
     assertThat(detector.gone(99 * MS)).isFalse();
@@ -18,7 +18,7 @@ class ClosedPortDetectorTest {
   }
 
   @Test
-  void aBurstOfAnswersAndThenSilenceDoToo() {
+  void burstOfUnreachableErrorsAndThenSilenceMeansADeadProcess() {
     detector.unreachable(0);
     detector.unreachable(MS);
     detector.unreachable(2 * MS);
@@ -27,7 +27,7 @@ class ClosedPortDetectorTest {
   }
 
   @Test
-  void oneAnswerNeverDoes() {
+  void singleUnreachableErrorProvesNothing() {
     detector.unreachable(0);
     assertThat(detector.gone(10_000 * MS)).isFalse();
   }
@@ -41,7 +41,7 @@ class ClosedPortDetectorTest {
   }
 
   @Test
-  void asksThreeTimesAfterTheFirstAnswer() {
+  void probesThreeTimesAfterTheFirstUnreachableError() {
     assertThat(detector.untilProbe(0)).isEqualTo(Long.MAX_VALUE);
     detector.unreachable(0);
     int probes = 0;

@@ -42,7 +42,7 @@ class LinksSecurityTest {
   }
 
   @Test
-  void aWrongKeyIsToldOnBothSides() throws Exception {
+  void wrongKeyIsReportedOnBothSides() throws Exception {
     cluster(2);
     try (TestNode a = TestNode.open(config("test", "a", TestNode.keys(1))).beating();
         TestNode b = TestNode.open(config("test", "b", TestNode.keys(2))).beating()) {
@@ -58,7 +58,7 @@ class LinksSecurityTest {
   }
 
   @Test
-  void aWrongClusterIsToldOnBothSides() throws Exception {
+  void wrongClusterIsReportedOnBothSides() throws Exception {
     cluster(2);
     try (TestNode a = TestNode.open(config("one", "a", TestNode.keys(1))).beating();
         TestNode b = TestNode.open(config("two", "b", TestNode.keys(1))).beating()) {
@@ -87,7 +87,7 @@ class LinksSecurityTest {
   }
 
   @Test
-  void twoLivingPeersOfOneNameAreToldByAThird() throws Exception {
+  void thirdNodeReportsTwoPeersWithTheSameName() throws Exception {
     cluster(3);
     try (UdpRelay toBoth = new UdpRelay(at("b").getFirst(), at("c").getFirst())) {
       Map<String, List<InetSocketAddress>> seen = new TreeMap<>();

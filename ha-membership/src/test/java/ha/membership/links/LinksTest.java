@@ -46,7 +46,7 @@ class LinksTest {
   }
 
   @Test
-  void beatsAndMessagesArriveInOrder() throws Exception {
+  void heartbeatsArriveAndMessagesKeepTheirOrder() throws Exception {
     cluster(2, 2);
     try (TestNode a = start("a");
         TestNode b = start("b")) {
@@ -62,7 +62,7 @@ class LinksTest {
 
   /** The daemon's threads have the highest priority, so there must not be one per sender. */
   @Test
-  void oneOfTheCallersThreadsDeliversWhatAllSay() throws Exception {
+  void oneThreadDeliversTheMessagesOfAllPeers() throws Exception {
     cluster(3, 1);
     try (TestNode a = start("a");
         TestNode b = start("b");
@@ -99,7 +99,7 @@ class LinksTest {
   }
 
   @Test
-  void aNodeThatHasJustEndedDoesNotSpeakThoughItsLinkIsStillUp() throws Exception {
+  void stoppedNodeIsSilentWhileItsLinkStillCountsAsUp() throws Exception {
     cluster(2, 1);
     NodeName name = new NodeName("b");
     try (TestNode a = start("a")) {
@@ -208,7 +208,7 @@ class LinksTest {
   }
 
   @Test
-  void eightNodesAtOnce() throws Exception {
+  void eightNodesFormAFullMesh() throws Exception {
     cluster(8, 1);
     List<TestNode> all = nodes.keySet().stream().map(this::startUnchecked).toList();
     try {
@@ -358,7 +358,7 @@ class LinksTest {
   }
 
   @Test
-  void aPortInUseIsSaid() throws Exception {
+  void portInUseIsReported() throws Exception {
     cluster(2, 1);
     try (TestNode a = start("a")) {
       assertThatThrownBy(() -> start("a"))
@@ -371,7 +371,7 @@ class LinksTest {
 
   /** As with a configuration that was copied from another machine. */
   @Test
-  void theNodeWhoseAddressesThisMachineHasIsNamed() throws Exception {
+  void errorNamesTheNodeThatOwnsTheLocalAddresses() throws Exception {
     cluster(2, 1);
     nodes.put("a", List.of(new InetSocketAddress(InetAddress.ofLiteral("192.0.2.1"), 7805)));
 

@@ -27,7 +27,7 @@ class PacketFragmentsTest {
   }
 
   @Test
-  void piecesOfAnyNumberAndOrderMakeTheWhole() {
+  void fragmentsAreReassembledInAnyOrder() {
     for (int length : new int[] {1, 399, 400, 401, 5_000, 16_384}) {
       byte[] body = new byte[length];
       random.nextBytes(body);
@@ -45,7 +45,7 @@ class PacketFragmentsTest {
   }
 
   @Test
-  void piecesOfTwoLinksAreNotMixed() {
+  void fragmentsOfTwoLinksAreNotMixed() {
     byte[] body = new byte[1000];
     List<byte[]> one = cut(7, body, 300);
     List<byte[]> other = cut(7, body, 500);
@@ -57,7 +57,7 @@ class PacketFragmentsTest {
   }
 
   @Test
-  void nonsenseIsStood() {
+  void survivesCorruptFragments() {
     byte[] good = cut(7, new byte[1000], 300).getFirst();
     for (int i = 0; i < 100_000; i++) {
       byte[] bad = Arrays.copyOf(good, random.nextInt(good.length + 1));

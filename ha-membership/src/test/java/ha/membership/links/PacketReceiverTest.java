@@ -213,7 +213,7 @@ class PacketReceiverTest implements WireEvents {
   }
 
   @Test
-  void onlyTheProcessThatANoticeNamesIsRefused() {
+  void duplicateNoticeRefusesOnlyTheProcessThatItNames() {
     noticeOf(Salt.draw());
     assertThat(wire().receiver().duplicates.recent(now)).as("may be a replay").isEmpty();
 
@@ -247,7 +247,7 @@ class PacketReceiverTest implements WireEvents {
   }
 
   @Test
-  void aProvenSessionTakesNothingThatAnotherHasSealed() {
+  void provenSessionRejectsPacketsEncryptedWithAnotherSecret() {
     prove();
     take(sealed, session.seal(null, PacketFormat.BEAT, new byte[5], 0, 5, sealed));
     PairSecret ofWitness =
@@ -307,7 +307,7 @@ class PacketReceiverTest implements WireEvents {
   }
 
   @Test
-  void aNodeProvesNeitherAnothersNameNorAnothersAddress() {
+  void nodeCannotClaimTheNameOrAddressOfAnother() {
     Peer witness = Objects.requireNonNull(wire().peers().get(new NodeName("w")));
     OutgoingSession its = sessionOf("w");
     PeerIdentity own = PeerIdentity.draw(witness.name, peer.incarnation());
@@ -401,7 +401,7 @@ class PacketReceiverTest implements WireEvents {
   }
 
   @Test
-  void authenticNonsenseIsStood() {
+  void survivesAuthenticatedGarbage() {
     prove();
     Random random = new Random(43);
     byte[] hello =

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class ReplayWindowTest {
   @Test
-  void saysYesOnceToEachCounterAboveTheFloor() {
+  void acceptsEachCounterAboveTheFloorOnce() {
     ReplayWindow window = new ReplayWindow(100);
     assertThat(window.accept(100)).isFalse();
     assertThat(window.accept(5)).isFalse();
@@ -20,7 +20,7 @@ class ReplayWindowTest {
   }
 
   @Test
-  void forgetsNothingThatItMayBeAskedAgain() {
+  void matchesAReferenceSetForRandomCounters() {
     ReplayWindow window = new ReplayWindow(0);
     Set<Long> taken = new HashSet<>();
     Random random = new Random(3);
@@ -35,7 +35,7 @@ class ReplayWindowTest {
   }
 
   @Test
-  void standsTheEndsOfTheRange() {
+  void handlesExtremeCounterValues() {
     ReplayWindow window = new ReplayWindow(0);
     assertThat(window.accept(-1)).isFalse();
     assertThat(window.accept(Long.MIN_VALUE)).isFalse();

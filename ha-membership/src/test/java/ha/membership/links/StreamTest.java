@@ -72,7 +72,7 @@ class StreamTest {
   }
 
   @Test
-  void norDoesItKeepTheOthersWaiting() {
+  void urgentMessagesDoNotStarveOthers() {
     IntStream.range(0, 4).forEach(i -> outbox.offerBetween(new byte[1_000_000 + i], now));
     outbox.offer(new byte[7], now);
     carry();
@@ -137,7 +137,7 @@ class StreamTest {
   }
 
   @Test
-  void framesOfAnyContentAreStood() {
+  void survivesRandomFrames() {
     Random random = new Random(11);
     outbox.offer(new byte[100_000], now);
     byte[] valid = toInbox.getFirst();

@@ -63,7 +63,7 @@ final class DetectionTest {
   }
 
   @Test
-  void quietMachinesComeToTheLeastInTwoDays() {
+  void steadyHeartbeatsLowerTheTimeoutToTheMinimumInTwoDays() {
     assertThat(after(UNHEARD, "300ms")).isEqualTo("1s");
     assertThat(detection.experience().silences()).isEmpty();
     assertThat(quietDays(3)).containsExactly("700ms", "600ms", "600ms");
@@ -71,20 +71,20 @@ final class DetectionTest {
   }
 
   @Test
-  void timeInWhichNobodyWatchedProvesNothing() {
+  void unobservedTimeDoesNotLowerTheTimeout() {
     now = now.plus(Duration.ofDays(100));
     assertThat(after(List.of(), Duration.ofHours(23))).isEqualTo("1s");
   }
 
   @Test
-  void aShortSilenceStopsTheFall() {
+  void shortGapLimitsHowFarTheTimeoutFalls() {
     after(UNHEARD, "450ms");
     assertThat(quietDays(3)).containsOnly("800ms");
     assertThat(detection.reason()).isEqualTo("no heartbeat from bob for 450 ms");
   }
 
   @Test
-  void itRisesAtOnceStaysForWeeksAndFallsSlowly() {
+  void timeoutRisesImmediatelyStaysForWeeksAndFallsSlowly() {
     assertThat(after(LOST, "2200ms")).isEqualTo("3500ms");
     assertThat(quietDays(34)).containsOnly("3500ms");
     assertThat(quietDays(6))
@@ -100,7 +100,7 @@ final class DetectionTest {
   }
 
   @Test
-  void aShorterAndLaterOneHoldsWhenTheLongOneIsForgotten() {
+  void laterShorterGapAppliesAfterTheLongOneExpires() {
     after(PAUSED, "2200ms");
     quietDays(30);
     after(PAUSED, "1s");
@@ -108,7 +108,7 @@ final class DetectionTest {
   }
 
   @Test
-  void lostBeatsMakeItWaryForAnHour() {
+  void lostHeartbeatsRaiseTheTimeoutForAnHour() {
     assertThat(after(LOSSY, "200ms")).isEqualTo("3s");
     now = now.plus(Duration.ofMinutes(50));
     after(LOSSY, "200ms");
@@ -119,7 +119,7 @@ final class DetectionTest {
   }
 
   @Test
-  void oneHangSaysNothingHoweverOftenItIsTold() {
+  void singleHangIsIgnoredEvenIfReportedRepeatedly() {
     Silence first = silence(HUNG, "1s");
     assertThat(after(List.of(first), Duration.ZERO)).isEqualTo("1s");
     assertThat(after(List.of(first), Duration.ZERO)).isEqualTo("1s");
@@ -139,7 +139,7 @@ final class DetectionTest {
   }
 
   @Test
-  void anOutageIsNoSilence() {
+  void longOutageDoesNotCountAsAHeartbeatGap() {
     assertThat(after(LOST, "10min")).isEqualTo("1s");
     assertThat(detection.experience().silences()).isEmpty();
   }
@@ -156,7 +156,7 @@ final class DetectionTest {
   }
 
   @Test
-  void anotherBeginningIsTakenAtOnce() {
+  void newInitialTimeoutAppliesImmediately() {
     quietDays(3);
     define("detection: 4s, detection-least: 1s");
     assertThat(detection.inForce()).hasSeconds(4);
@@ -164,7 +164,7 @@ final class DetectionTest {
   }
 
   @Test
-  void theMemoryIsBoundedAndWhatIsKnownIsNotWrittenAgain() {
+  void gapHistoryIsBoundedAndIgnoresKnownGaps() {
     for (int millis = 1; millis < 60_000; millis += 7) {
       after(
           List.of(silence(UNHEARD, millis + "ms"), silence(PAUSED, millis + "ms")), Duration.ZERO);
@@ -176,7 +176,7 @@ final class DetectionTest {
   }
 
   @Test
-  void theLeaseFollowsButNeverOutgrowsAMarginThatIsWritten() {
+  void leaseFollowsTheTimeoutWithinTheConfiguredWatchdogMargin() {
     after(PAUSED, "2200ms");
     Optional<Experience> known = Optional.of(detection.experience());
     Definitions usual = definitions("fencing: false", "");

@@ -83,7 +83,7 @@ class ClusterRecordTest {
 
   /** A leader with forced quorum may not know that the new node has already joined the others. */
   @Test
-  void newcomersHoldNothingUntilSomebodyLeadsByAnOrder() {
+  void addedNodeCountsAsIdleUntilQuorumIsForced() {
     NodeName carol = new NodeName("carol");
     ClusterRecord added =
         then(

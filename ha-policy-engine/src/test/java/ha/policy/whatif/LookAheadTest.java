@@ -102,7 +102,7 @@ class LookAheadTest {
   }
 
   @Test
-  void aLostNodeIsStillToldOfWhereItsWorkBringsNews() {
+  void lookAheadKeepsTheFencingProblemOfALostNode() {
     Snapshot lost =
         WhatIf.apply(
                 DEFINITIONS,

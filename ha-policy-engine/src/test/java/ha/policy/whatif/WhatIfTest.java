@@ -64,7 +64,7 @@ class WhatIfTest {
   }
 
   @Test
-  void aFailedStartBarsFromTheNodeAsTheClusterCountsIt() {
+  void failedStartSetsTheFailCountToInfinity() {
     Snapshot failed =
         apply(new Injection.Result(new ResourceId("web"), "start", Optional.empty(), ALICE, 1))
             .snapshot();
@@ -75,7 +75,7 @@ class WhatIfTest {
   }
 
   @Test
-  void aFailureMovesWhatMayNotFail() {
+  void monitorFailureMovesAResourceThatToleratesNoFailure() {
     Snapshot running =
         apply(
                 new Injection.Ticket("site", Injection.Ticket.State.GRANTED),
@@ -107,7 +107,7 @@ class WhatIfTest {
   }
 
   @Test
-  void unknownNamesAreToldWithThoseThatThereAre() {
+  void unknownNamesAreReportedWithTheKnownOnes() {
     WhatIf.Outcome outcome =
         apply(
             new Injection.Standby(new NodeName("carol")),

@@ -66,14 +66,14 @@ class BmcProbeTest {
   }
 
   @Test
-  void rightOneIsNoConcern() {
+  void correctBmcCausesNoFindings() {
     try (SimulatedBmc bmc = bmc(true, Privilege.OPERATOR, BOB)) {
       assertThat(tried(bmc, bob)).isEmpty();
     }
   }
 
   @Test
-  void swappedOneIsToldWithItsOwner() {
+  void swappedBmcIsReportedWithItsOwner() {
     try (SimulatedBmc bmc = bmc(true, Privilege.OPERATOR, ALICE)) {
       assertThat(tried(bmc, bob))
           .singleElement()
@@ -85,7 +85,7 @@ class BmcProbeTest {
   }
 
   @Test
-  void swappedOneIsToldAlsoWhereEachHasItsOwnPassword() throws IOException {
+  void swappedBmcIsReportedEvenWithDifferentPasswords() throws IOException {
     write("of bob");
     try (SimulatedBmc bmc = bmc(true, Privilege.OPERATOR, ALICE)) {
       assertThat(tried(bmc, bob))
@@ -95,7 +95,7 @@ class BmcProbeTest {
   }
 
   @Test
-  void numberOfNobodyProvesNothing() {
+  void unknownUuidProvesNothing() {
     try (SimulatedBmc bmc = bmc(true, Privilege.OPERATOR, "11111111-2222-3333-4444-555555555555")) {
       assertUnproven(tried(bmc, bob));
       OwnBmc own = new OwnBmc(Optional.empty(), Optional.of(BOB.replace("-", "")));
@@ -128,7 +128,7 @@ class BmcProbeTest {
   }
 
   @Test
-  void powerThatIsOffIsAnotherMachines() {
+  void bmcThatReportsARunningServerOffIsReported() {
     try (SimulatedBmc bmc = bmc(false, Privilege.OPERATOR, BOB)) {
       assertThat(tried(bmc, bob))
           .singleElement()
@@ -147,7 +147,7 @@ class BmcProbeTest {
   }
 
   @Test
-  void wrongPasswordIsToldWithoutIt() throws IOException {
+  void wrongPasswordIsReportedButNotPrinted() throws IOException {
     write("guess");
     try (SimulatedBmc bmc = bmc(true, Privilege.OPERATOR, BOB)) {
       assertThat(tried(bmc, bob))

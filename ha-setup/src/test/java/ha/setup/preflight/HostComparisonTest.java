@@ -32,7 +32,7 @@ class HostComparisonTest {
   }
 
   @Test
-  void addressThatIsNotProposedHasItsPeerToo() {
+  void commonNetworksIncludeAddressesThatAreNotProposed() {
     OwnAddress second =
         new OwnAddress("eth0", "10.0.9.101", 24, 1500, false, Optional.of("shares eth0"));
     OwnAddress bobs =
@@ -48,7 +48,7 @@ class HostComparisonTest {
   }
 
   @Test
-  void otherMtuIsToldWithTheCommandForTheLongerOne() {
+  void mtuMismatchSuggestsLoweringTheLargerOne() {
     HostFacts bob =
         Machines.of(
             "bob",
@@ -61,14 +61,14 @@ class HostComparisonTest {
   }
 
   @Test
-  void strangersHaveNoNetwork() {
+  void missingCommonNetworkIsReported() {
     assertThat(HostComparison.compare(ALICE, Machines.of("bob")))
         .singleElement()
         .satisfies(c -> assertThat(c.cause()).contains("no network in common"));
   }
 
   @Test
-  void initOnBothIsToldWithTheWayBack() {
+  void serversInSeparateClustersAreReported() {
     HostFacts bob = Machines.of("bob", Machines.at("eth0", "10.0.0.2", 24, 1500));
 
     assertThat(
@@ -90,7 +90,7 @@ class HostComparisonTest {
   }
 
   @Test
-  void clocksMayDifferByWhatTheAnswerTook() {
+  void clockSkewCheckAllowsForTheRoundTripTime() {
     Instant asked = Instant.parse("2026-01-01T00:00:00Z");
 
     assertThat(HostComparison.clocks("bob", asked, asked.plusSeconds(4), asked.plusSeconds(5)))

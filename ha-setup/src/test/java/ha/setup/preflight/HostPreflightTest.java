@@ -84,7 +84,7 @@ class HostPreflightTest {
   }
 
   @Test
-  void cleanMachineIsNoConcern() {
+  void cleanHostCausesNoFindings() {
     assertThat(look().concerns()).isEmpty();
     assertThat(look().facts().name()).isEqualTo("alice");
   }
@@ -97,7 +97,7 @@ class HostPreflightTest {
   }
 
   @Test
-  void bridgeThatLeadsNowhereIsForGuests() throws IOException {
+  void bridgeWithoutAnUplinkIsNotProposedAsALink() throws IOException {
     Files.delete(machine.root().resolve("sys/class/net/xenbr0/lower_eth2"));
 
     assertThat(links()).containsExactly("10.0.0.1", "192.168.9.1");
@@ -106,14 +106,14 @@ class HostPreflightTest {
   }
 
   @Test
-  void addressThatTheClusterMovesIsNoLink() throws IOException {
+  void virtualIpIsNotProposedAsALink() throws IOException {
     machine.file("/etc/had/cluster.yaml", CLUSTER);
 
     assertThat(unfit("172.16.0.1")).hasValue("is a virtual IP of the cluster");
   }
 
   @Test
-  void virtualNetworksOfOneCableAreNoTwoNetworks() throws IOException {
+  void linksOnTheSamePhysicalPortAreReported() throws IOException {
     machine
         .link("/sys/class/net/eth0/lower_eno1", "../eno1")
         .link("/sys/class/net/eth1/lower_eno1", "../eno1")
@@ -125,7 +125,7 @@ class HostPreflightTest {
   }
 
   @Test
-  void lentAddressIsTold() throws IOException {
+  void dhcpAddressIsReported() throws IOException {
     String lent = resource("addresses.json").replace("\"label\":\"eth1\"", "\"dynamic\":true");
     machine.says("ip -json address show", lent);
 
@@ -136,7 +136,7 @@ class HostPreflightTest {
   }
 
   @Test
-  void watchdogThatSystemdFeedsIsTold() throws IOException {
+  void watchdogInUseBySystemdIsReported() throws IOException {
     machine.link("/proc/1/fd/40", "/dev/watchdog0");
 
     assertThat(look().facts().watchdogs())
@@ -147,7 +147,7 @@ class HostPreflightTest {
   }
 
   @Test
-  void softwareIsProposedInAWayThatLasts() throws IOException {
+  void softdogAdviceSurvivesAReboot() throws IOException {
     Files.delete(machine.root().resolve("sys/class/watchdog/watchdog0/identity"));
     Files.delete(machine.root().resolve("sys/class/watchdog/watchdog0/state"));
     Files.delete(machine.root().resolve("sys/class/watchdog/watchdog0"));
@@ -167,7 +167,7 @@ class HostPreflightTest {
   }
 
   @Test
-  void freeHardwareComesBeforeSoftware() throws IOException {
+  void hardwareWatchdogIsPreferredToSoftdog() throws IOException {
     machine
         .file("/sys/class/watchdog/watchdog0/identity", "Software Watchdog\n")
         .file("/sys/class/watchdog/watchdog1/identity", "iTCO_wdt\n");
@@ -191,7 +191,7 @@ class HostPreflightTest {
   }
 
   @Test
-  void keyAloneIsLeftBehind() throws IOException {
+  void leftoverKeyFileIsReported() throws IOException {
     machine.file("/etc/had/key", "x");
 
     assertThat(look().concerns())
@@ -200,7 +200,7 @@ class HostPreflightTest {
   }
 
   @Test
-  void nodeKnowsItsClusterAndKeepsItsLedgerAsItIs() throws IOException {
+  void readsTheExistingClusterWithoutChangingItsState() throws IOException {
     machine
         .file("/etc/had/had.yaml", "node: alice\n")
         .file("/etc/had/key", "x")
@@ -234,7 +234,7 @@ class HostPreflightTest {
   }
 
   @Test
-  void bmcWithoutItsDriverIsUnseen() throws IOException {
+  void bmcWithoutADriverIsReportedAsNotChecked() throws IOException {
     machine.file("/sys/firmware/dmi/entries/38-0/type", "38\n");
 
     assertThat(look().concerns())
@@ -243,7 +243,7 @@ class HostPreflightTest {
   }
 
   @Test
-  void bmcTellsTheAddressOfItsNetwork() {
+  void readsTheLanAddressOfTheBmc() {
     BmcDriver driver =
         (networkFunction, command, data) ->
             switch (command) {

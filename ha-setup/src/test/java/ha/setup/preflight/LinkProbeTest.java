@@ -35,7 +35,7 @@ class LinkProbeTest {
   }
 
   @Test
-  void goodLinksAreSoonKnown() throws IOException {
+  void healthyLinksFinishBeforeTheTimeLimit() throws IOException {
     long began = System.nanoTime();
 
     assertThat(tried(freePort(), LIMIT)).isEmpty();
@@ -44,7 +44,7 @@ class LinkProbeTest {
   }
 
   @Test
-  void portOfADaemonThatRunsCannotBeTried() throws IOException {
+  void portOfARunningDaemonIsReportedAsNotChecked() throws IOException {
     try (DatagramSocket daemon = new DatagramSocket(0, InetAddress.ofLiteral("127.0.7.2"))) {
       assertThat(tried(daemon.getLocalPort(), Duration.ofMillis(500)))
           .singleElement()
@@ -61,7 +61,7 @@ class LinkProbeTest {
   }
 
   @Test
-  void oneDirectionIsAFirewallWhereItEnds() {
+  void oneWayLinkSuggestsTheReceiversFirewall() {
     assertThat(LinkVerdict.of(heard("alice", 1428, true), heard("bob", 0, true)))
         .singleElement()
         .satisfies(c -> {
@@ -71,14 +71,14 @@ class LinkProbeTest {
   }
 
   @Test
-  void shortOnesAloneAreTheMtu() {
+  void lossOfOnlyLargePacketsSuggestsTheMtu() {
     assertThat(LinkVerdict.of(heard("alice", 328, true), heard("bob", 1428, true)))
         .singleElement()
         .satisfies(c -> assertThat(c.cause()).contains("to alice small packets").contains("MTU"));
   }
 
   @Test
-  void machinesThatDoNotSeeEachOtherHaveNoCable() {
+  void unreachableHostsSuggestCheckingTheCable() {
     assertThat(LinkVerdict.of(heard("alice", 0, false), heard("bob", 0, false)))
         .singleElement()
         .satisfies(c -> assertThat(c.remedy()).startsWith("check the cable"));

@@ -65,12 +65,12 @@ class OtherManagersTest {
   }
 
   @Test
-  void nobodyElseIsNoConcern() {
+  void hostWithoutOtherManagersCausesNoFindings() {
     assertThat(found(NO_RESOURCES)).isEmpty();
   }
 
   @Test
-  void pacemakerThatRunsIsRefusedAlsoWhereNoServiceIsGivenYet() {
+  void runningPacemakerIsRefusedEvenWithoutResources() {
     units(RUNNING, "");
 
     assertThat(found(NO_RESOURCES))
@@ -82,7 +82,7 @@ class OtherManagersTest {
   }
 
   @Test
-  void volumesThatTheClusterDoesNotManageStayAsTheyAre() {
+  void drbdServiceIsReportedOnlyIfEnabledAndTheClusterHasVolumes() {
     String drbd = Stream.generate(() -> ABSENT).limit(5).collect(Collectors.joining("\n"));
     String rest = Stream.generate(() -> ABSENT).limit(5).collect(Collectors.joining("\n"));
     machine.says("systemctl show", drbd + "\n" + SCRIPT + "\n" + rest);
@@ -127,7 +127,7 @@ class OtherManagersTest {
   }
 
   @Test
-  void withoutSystemdNothingIsPromised() {
+  void withoutSystemdTheResultIsNotChecked() {
     machine.programs().clear();
 
     assertThat(found(NO_RESOURCES))
@@ -136,7 +136,7 @@ class OtherManagersTest {
   }
 
   @Test
-  void machinesThatStartByThemselvesAreFoundWithTheirCommands() throws IOException {
+  void autostartVmsAreReportedWithTheirFixes() throws IOException {
     machine
         .says("drbdadm dump r0", "resource r0 {\n    options {\n        auto-promote no;\n    }\n}")
         .link("/etc/xen/auto/10-web", "/srv/xen/web.cfg")
@@ -150,7 +150,7 @@ class OtherManagersTest {
   }
 
   @Test
-  void guestsOfProxmoxAreTakenOutOfItsOwnHands() throws IOException {
+  void guestsManagedByProxmoxHaAreReported() throws IOException {
     machine.file(
         "/etc/pve/ha/resources.cfg", "vm: 501\n\tstate started\n\nct: 102\n\tstate stopped\n");
 
@@ -162,7 +162,7 @@ class OtherManagersTest {
   }
 
   @Test
-  void mountsOfFstabAndPromotionsAreTheClustersWork() throws IOException {
+  void fstabMountsAndBecomePrimaryOnAreReported() throws IOException {
     machine
         .file("/sys/module/drbd/version", "9.2.4\n")
         .says("drbdadm dump r0", "resource r0 {\n    startup {\n    become-primary-on both;\n}}")

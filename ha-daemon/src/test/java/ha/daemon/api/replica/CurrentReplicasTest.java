@@ -30,31 +30,31 @@ final class CurrentReplicasTest extends HandlerScene {
   }
 
   @Test
-  void oneThatFollowsIsCurrent() {
+  void connectedUpToDateReplicaIsCurrent() {
     assertThat(currentWith(BOB, FOLLOWS)).containsExactly(ALICE, BOB);
   }
 
   @Test
-  void oneThatCatchesUpIsNot() {
+  void resyncingReplicaIsNotCurrent() {
     assertThat(currentWith(BOB, FOLLOWS.replace("disk=UpToDate", "disk=Inconsistent")))
         .containsExactly(ALICE);
   }
 
   @Test
-  void oneThatIsCutOffIsNot() {
+  void disconnectedReplicaIsNotCurrent() {
     assertThat(currentWith(BOB, "role=Secondary disk=UpToDate peer=alice,Connecting,Unknown,"))
         .containsExactly(ALICE);
   }
 
   @Test
-  void oneThatIsOnRecordAsBehindIsNot() {
+  void replicaMarkedOutdatedIsNotCurrent() {
     commit(new LedgerEntry.OverrideSet(AT, new ReplicaBehind(WEB, BOB, 1), "cluster", ""));
 
     assertThat(currentWith(BOB, FOLLOWS)).containsExactly(ALICE);
   }
 
   @Test
-  void lastWordOfOneThatIsGoneDoesNotCount() {
+  void lastReportOfAnOfflineNodeIsIgnored() {
     assertThat(currentWith(CAROL, FOLLOWS)).containsExactly(ALICE);
   }
 }

@@ -84,7 +84,7 @@ final class LocksHandlerTest extends FencePeerScene {
   }
 
   @Test
-  void nodeThatLeftHoldsNoneUnlessItLeftThingsRunning() {
+  void departedNodeHoldsLocksOnlyIfItLeftResourcesRunning() {
     reports(ALICE, started("locks:0"));
     commit(new LedgerEntry.NodeLeft(AT, BOB, INCARNATION));
     assertThat(word(ALICE, BOB)).isEqualTo(Word.OFF);
@@ -161,7 +161,7 @@ final class LocksHandlerTest extends FencePeerScene {
   }
 
   @Test
-  void maintenanceIsHandsOff() {
+  void nodeInMaintenanceIsNotFenced() {
     reports(ALICE, started("locks:0"));
     reports(BOB, started("locks:1"));
     commit(
@@ -174,14 +174,14 @@ final class LocksHandlerTest extends FencePeerScene {
   }
 
   @Test
-  void moreThatRunsCountsMore() {
+  void nodeWithMoreRunningResourcesWins() {
     reports(ALICE, started("locks:0"));
     reports(BOB, started("locks:1"), started("web"));
     assertThat(fenced(BOB, ALICE)).isEqualTo("fence/alice");
   }
 
   @Test
-  void nodeWhoseLockManagerDiedDoesNotGoOn() {
+  void nodeWithAFailedLockManagerIsFenced() {
     reports(ALICE, started("locks:0"));
     reports(
         BOB,
@@ -192,7 +192,7 @@ final class LocksHandlerTest extends FencePeerScene {
   }
 
   @Test
-  void strangerIsRefused() {
+  void unknownPeerIsRefused() {
     assertThat(ask(ALICE, new NodeName("node2")))
         .isInstanceOfSatisfying(
             CallResult.Refused.class,

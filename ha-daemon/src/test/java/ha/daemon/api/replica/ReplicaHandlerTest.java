@@ -101,7 +101,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
   }
 
   @Test
-  void memberWhoseReplicaIsNotPromotedIsOutdatedOnceThatIsOnRecord() {
+  void unpromotedPeerIsOutdatedOnceTheMarkIsCommitted() {
     reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
     reports(BOB, done("disk:1", "start"));
 
@@ -177,7 +177,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
 
   /** Its daemon has restarted, and a replica that the previous one promoted is still in use. */
   @Test
-  void memberThatHasNotBeenLookedAtIsNotDeclaredBehind() {
+  void unprobedPeerIsNotMarkedOutdated() {
     reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
     TreeMap<NodeName, Incarnation> both = new TreeMap<>();
     both.put(ALICE, new Incarnation(1));
@@ -200,7 +200,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
   }
 
   @Test
-  void peerThatIsNotPromotedIsDeclaredBehind() {
+  void unpromotedPeerIsMarkedOutdated() {
     reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
     reports(BOB, done("disk:1", "start"));
 
@@ -208,7 +208,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
   }
 
   @Test
-  void lostPeerIsDeclaredBehindBeforeItIsOff() {
+  void lostPeerIsMarkedOutdatedBeforeItIsOff() {
     reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
 
     assertThat(set(ask(ALICE, BOB))).containsExactly(new ReplicaBehind(DISK, BOB, 1));
@@ -232,7 +232,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
 
   /** A briefly unplugged cable must not get a host with all its VMs fenced. */
   @Test
-  void twoPromotedThatMayBeConnectedAgainInAMomentAreLeftAlone() {
+  void disconnectedPrimariesGetTimeToReconnectBeforeAFence() {
     reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
     reports(BOB, done("disk:1", "start"), done("disk:1", "promote"));
     TreeMap<NodeName, Incarnation> both = new TreeMap<>();
@@ -249,7 +249,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
 
   /** For example, an administrator is working on the replication link. */
   @Test
-  void maintenanceIsHandsOff() {
+  void peerInMaintenanceIsNotFenced() {
     reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
     reports(BOB, done("disk:1", "start"), done("disk:1", "promote"));
     for (OperatorOverride order :
@@ -283,7 +283,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
   }
 
   @Test
-  void laterDeclarationsHaveGreaterEpochs() {
+  void laterMarksHaveGreaterEpochs() {
     reports(ALICE, done("disk:0", "start"));
     reports(BOB, done("disk:1", "start"));
     commit(ask(ALICE, BOB));
@@ -297,14 +297,14 @@ final class ReplicaHandlerTest extends FencePeerScene {
   }
 
   @Test
-  void peerIsAnotherNode() {
+  void ownOrUnknownNodeIsRefusedAsAPeer() {
     assertThat(refusal(ask(ALICE, ALICE))).contains("is not a peer of this node");
     assertThat(refusal(ask(ALICE, new NodeName("bobby")))).contains("is not a peer of this node");
   }
 
   /** The cluster promotes nothing on an outside peer, so its loss must not block writes. */
   @Test
-  void strangersHoldNothingBack() {
+  void peerOutsideTheClusterDoesNotBlockWrites() {
     reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
     reports(BOB, done("disk:1", "start"));
     NodeName far = new NodeName("far-away");
@@ -321,7 +321,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
 
   /** This applies even if the witness is online, because DRBD may be stopped there. */
   @Test
-  void witnessHoldsNothingBack() {
+  void witnessDoesNotBlockWrites() {
     NodeName carol = new NodeName("carol");
     String witness = "nodes:\n  carol: {links: [127.0.0.3], kind: witness}\n";
     FencePeerScene scene =
@@ -361,7 +361,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
 
   /** A cluster node may have another name in drbd.conf, and its replica may be promoted. */
   @Test
-  void nodeUnderAnotherNameIsNoStranger() {
+  void peerWithAnUnknownNameIsNotAssumedToBeOutsideTheCluster() {
     reports(ALICE, done("disk:0", "start"), done("disk:0", "promote"));
     reports(BOB, done("disk:1", "start"));
     connectedTo("second");
@@ -373,7 +373,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
 
   /** After a split brain, the discarded data must not be used while the link is still down. */
   @Test
-  void whenAPersonSaysWhoseDataCountsTheOtherReplicaIsBehind() {
+  void manualResolutionMarksTheOtherReplicaOutdated() {
     commit(new LedgerEntry.OverrideSet(AT, new ReplicaBehind(DISK, BOB, 1), "disk@alice", "cut"));
     says(ALICE, "role=Secondary disk=UpToDate peer=bob,StandAlone,Unknown,DUnknown");
     says(BOB, "role=Secondary disk=UpToDate peer=alice,StandAlone,Unknown,DUnknown");
@@ -393,7 +393,7 @@ final class ReplicaHandlerTest extends FencePeerScene {
   }
 
   @Test
-  void aReplicaThatIsBehindKeepsItsResourceFromBeingRenamed() throws Refusal {
+  void resourceWithAnOutdatedReplicaCannotBeRenamed() throws Refusal {
     commit(new LedgerEntry.OverrideSet(AT, new ReplicaBehind(DISK, BOB, 1), "disk@alice", "cut"));
     OutdatedReplicas notes = new OutdatedReplicas(situation(AT), definitions());
 

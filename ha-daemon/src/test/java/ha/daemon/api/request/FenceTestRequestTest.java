@@ -14,7 +14,7 @@ final class FenceTestRequestTest {
   private static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");
 
   @Test
-  void eachWishIsSeenOnce() {
+  void eachRequestIsReturnedOnce() {
     FenceTestRequest wishes = new FenceTestRequest();
     ClusterRecord record = ClusterRecord.EMPTY;
     assertThat(wishes.in(record)).isEmpty();

@@ -34,7 +34,7 @@ final class DependencyPairsTest extends HandlerScene {
   }
 
   @Test
-  void pairsSayRolesAndWishes() {
+  void pairsDescribeRolesAndOptionalConstraints() {
     assertThat(
             sentences(
                 """
@@ -59,13 +59,13 @@ final class DependencyPairsTest extends HandlerScene {
   }
 
   @Test
-  void tagIsItsMembers() {
+  void tagExpandsToItsMembers() {
     assertThat(sentences("- order: [c, both]\n"))
         .containsExactly("a starts after c starts", "b starts after c starts");
   }
 
   @Test
-  void setsAreTakenApart() {
+  void resourceSetsExpandToPairs() {
     assertThat(
             sentences(
                 """

@@ -95,7 +95,7 @@ final class LastEndHandlerTest extends HandlerScene {
   }
 
   @Test
-  void aPersonsWordThatItIsOffIsNoFence() {
+  void manualConfirmationIsNotReportedAsAFence() {
     bobIsConfirmedOff("", "the plug was out");
     members = Set.of(ALICE);
 
@@ -138,7 +138,7 @@ final class LastEndHandlerTest extends HandlerScene {
   }
 
   @Test
-  void nothingIsSaidToBeNothing() {
+  void causeIsUnknownWithoutEvidence() {
     LastEnd last = backWith(end(false));
 
     assertThat(last.cause()).isEqualTo(Cause.UNKNOWN);
@@ -150,7 +150,7 @@ final class LastEndHandlerTest extends HandlerScene {
   }
 
   @Test
-  void theWatchdogTellsWhyItWasNotFed() {
+  void watchdogResetIsReportedWithItsReason() {
     Note starved = note(2, Note.Kind.WATCHDOG_STARVED, "may not act and still holds web");
 
     assertThat(backWith(end(false, starved)).verdict())
@@ -161,7 +161,7 @@ final class LastEndHandlerTest extends HandlerScene {
   }
 
   @Test
-  void orderlyKilledAndBrokenAreToldApart() {
+  void distinguishesCleanShutdownKillAndCrash() {
     Note ended = note(1, Note.Kind.ENDED, "asked to leave");
 
     assertThat(backWith(end(true, ended)).verdict()).contains("the node was not rebooted");

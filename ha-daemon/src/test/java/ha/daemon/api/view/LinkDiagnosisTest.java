@@ -66,7 +66,7 @@ class LinkDiagnosisTest extends HandlerScene {
   }
 
   @Test
-  void whoseDatagramsArriveIsNotDeclaredOff() {
+  void nodeWhosePacketsArriveCannotBeConfirmedOff() {
     links.put(BOB, List.of(link(0, OneWay.ONLY_FROM_IT), link(1, OneWay.ONLY_FROM_IT)));
     links.put(CAROL, List.of(link(0, OneWay.ONLY_FROM_IT)));
     for (Order.FenceConfirmOrder order :
@@ -85,7 +85,7 @@ class LinkDiagnosisTest extends HandlerScene {
   }
 
   @Test
-  void aNodeThatIsOnIsNotCalledOff() {
+  void fencedNodeWhosePacketsArriveIsNotShownAsOff() {
     commit(
         new LedgerEntry.FenceConfirmed(AT, CAROL, new Incarnation(1), "pdu", "cluster", "fenced"));
     assertThat(problems(seen(leading())))
@@ -100,7 +100,7 @@ class LinkDiagnosisTest extends HandlerScene {
   }
 
   @Test
-  void aNodeThatIsHeardIsNotToBeSwitchedOn() {
+  void nodeWhosePacketsArriveGetsFirewallAdviceInsteadOfStartAdvice() {
     commit(
         new LedgerEntry.FenceConfirmed(AT, CAROL, new Incarnation(1), "pdu", "cluster", "fenced"));
     assertThat(whatHelpsCarol())
@@ -126,7 +126,7 @@ class LinkDiagnosisTest extends HandlerScene {
   }
 
   @Test
-  void theOtherSideNamesItsOwnPort() {
+  void blockedIncomingPacketsPointToTheLocalFirewall() {
     links.put(BOB, List.of(link(0, OneWay.ONLY_TO_IT)));
     assertThat(problems(seen(leading())))
         .anyMatch(p ->
@@ -147,7 +147,7 @@ class LinkDiagnosisTest extends HandlerScene {
   }
 
   @Test
-  void twoLinksInOppositeDirectionsAreAContact() {
+  void twoOppositeOneWayLinksKeepTheNodeReachable() {
     links.put(BOB, List.of(link(0, OneWay.ONLY_TO_IT), link(1, OneWay.ONLY_FROM_IT)));
     assertThat(new LinkDiagnosis(links).oneWay(BOB)).isEmpty();
     assertThat(new LinkDiagnosis(links).problems()).hasSize(2);
@@ -176,7 +176,7 @@ class LinkDiagnosisTest extends HandlerScene {
   }
 
   @Test
-  void aNarrowLinkIsNamedWithItsSize() {
+  void linkWithASmallMtuIsReportedWithItsSize() {
     links.put(
         BOB,
         List.of(

@@ -108,14 +108,14 @@ final class PreNotificationsTest {
   }
 
   @Test
-  void somethingElseIsTold() {
+  void changedNotificationIsSent() {
     begins();
     alice.plan = plan(notification("web stops later"));
     only(recomputesPlan(), "notify", DISK);
   }
 
   @Test
-  void beforeAnotherAttemptItIsToldAgain() {
+  void notificationIsRepeatedBeforeARetry() {
     List<ControllerEffect> begun = begins();
     OperationRequest step = only(ends(only(begun, "stop", WEB), OcfExitCode.OK), "stop", DISK);
     only(ends(step, OcfExitCode.GENERIC_ERROR), "notify", DISK);

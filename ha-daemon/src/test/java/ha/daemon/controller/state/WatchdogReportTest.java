@@ -31,7 +31,7 @@ final class WatchdogReportTest {
   }
 
   @Test
-  void isRecordedWhenTheMemberSaysSo() {
+  void reportIsRecordedAndCanBeWithdrawn() {
     alice.lead(ALICE, BOB);
     assertThat(recorded()).isEmpty();
 
@@ -51,7 +51,7 @@ final class WatchdogReportTest {
 
   /** The watchdog was disabled while there was no leader. */
   @Test
-  void isTakenBackWhenATermBeginsWithoutIt() {
+  void reportIsClearedWhenATermStartsWithoutIt() {
     alice.lead(ALICE, BOB);
     bobSays(1, Optional.of(WatchdogReport.write(COUNTDOWN)));
 

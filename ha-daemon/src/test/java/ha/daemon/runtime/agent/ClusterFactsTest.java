@@ -145,7 +145,7 @@ final class ClusterFactsTest {
   }
 
   @Test
-  void pictureHasNodesAttributesAndCopies() {
+  void viewHasNodesAttributesAndInstances() {
     ClusterPicture picture = view().picture().orElseThrow();
     assertThat(picture.nodes()).containsOnlyKeys(ALICE, BOB);
     assertThat(picture.quorate()).isTrue();
@@ -158,7 +158,7 @@ final class ClusterFactsTest {
   }
 
   @Test
-  void aCopyIsPresentUntilItIsBeingStopped() {
+  void instanceIsPresentUntilItIsBeingStopped() {
     assertThat(view().facts().present(new ResourceId("db:1")))
         .containsExactlyInAnyOrder(ALICE, BOB);
     changing = Optional.of("stop");
@@ -167,7 +167,7 @@ final class ClusterFactsTest {
 
   /** The replica on alice cannot be promoted, so no node needs to wait for it. */
   @Test
-  void aCopyOnRecordAsBehindIsNotPresentUnlessItIsPromoted() {
+  void outdatedReplicaIsNotPresentUnlessItIsPromoted() {
     orders = List.of(behind(ALICE), behind(BOB));
     Facts facts = view().facts();
     assertThat(facts.present(new ResourceId("db"))).containsExactly(BOB);
@@ -180,7 +180,7 @@ final class ClusterFactsTest {
   }
 
   @Test
-  void aReplicaIsBehindOnceTheClusterSaysSo() {
+  void outdatedMarkTakesEffectOnceTheClusterConfirmsIt() {
     ClusterFacts facts = view();
     Declaration first = facts.declareBehind("r0", BOB, Optional.empty(), Duration.ZERO);
     assertThat(first.inForce()).isFalse();
@@ -192,7 +192,7 @@ final class ClusterFactsTest {
 
   /** A witness runs no resources, so agents need not wait until it is off. */
   @Test
-  void aWitnessIsNoneOfTheAgentsNodes() {
+  void witnessIsHiddenFromAgents() {
     assertThat(view().facts().nodes()).containsOnlyKeys(ALICE, BOB);
   }
 

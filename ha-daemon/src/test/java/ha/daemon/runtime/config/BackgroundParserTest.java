@@ -60,7 +60,7 @@ final class BackgroundParserTest {
 
   /** Parsing must not delay the responses from that node either. */
   @Test
-  void definitionsHaveBeenReadWhenTheCoreHearsOfThemAndNothingOvertakesThem() {
+  void configurationIsParsedBeforeDeliveryAndKeepsItsOrder() {
     String yaml = definitions(2000);
     CoreEvent applied = applied(yaml);
     CoreEvent after = said(BOB, new PeerMessage.Appended(TERM, 1));
@@ -89,7 +89,7 @@ final class BackgroundParserTest {
   }
 
   @Test
-  void definitionsThatCannotBeReadHoldNobodyUpForEver() {
+  void invalidConfigurationIsStillDelivered() {
     try (BackgroundParser first = new BackgroundParser(heard::add)) {
       first.take(BOB, applied("no: [definitions"));
 

@@ -125,7 +125,7 @@ class PowerReadingsTest {
   }
 
   @Test
-  void aDeviceThatAnswersWithoutAPowerStateIsNotTakenForDead() {
+  void deviceWithoutAPowerStateCountsAsRefusingAndNotAsDead() {
     assertThat(readings.power(BOB, List.of(level))).isEqualTo(Power.ON);
     both(PowerState.UNKNOWN);
     assertThat(readings.power(BOB, List.of(level))).isEqualTo(Power.REFUSED);
@@ -158,14 +158,14 @@ class PowerReadingsTest {
   }
 
   @Test
-  void devicesAreNotAskedThatNeedMoreTimeThanIsLeft() {
+  void deviceIsNotQueriedIfTooLittleTimeRemains() {
     check();
     both(PowerState.OFF);
     assertThat(isOff(Duration.ofNanos(1))).isFalse();
   }
 
   @Test
-  void norThoseThatNeverReadTheNodeAsOn() {
+  void offReadingIsIgnoredIfTheDeviceNeverReportedOn() {
     both(PowerState.OFF);
     speaks = () -> false;
     assertThat(check()).containsOnly(Cause.ALREADY_OFF);
@@ -174,7 +174,7 @@ class PowerReadingsTest {
   }
 
   @Test
-  void devicesThatCallALivingNodeOffAreNotBelievedUntilTheySayOn() {
+  void deviceThatReportsARunningNodeOffIsDistrustedUntilItReportsOn() {
     check();
     both(PowerState.OFF);
     assertThat(check()).containsOnly(Cause.BAD_CONFIGURATION);
@@ -190,7 +190,7 @@ class PowerReadingsTest {
   }
 
   @Test
-  void aChangedLevelIsBelievedOnceAllItsSuppliesSayOn() {
+  void changedLevelIsTrustedOnceAllItsSuppliesReportOn() {
     both(PowerState.OFF);
     check();
     readings = readings.of(defined("fence_apc", "pdu-1"), Map.of());
@@ -205,19 +205,19 @@ class PowerReadingsTest {
   }
 
   @Test
-  void theDummyMaySayWhatItLikes() {
+  void fenceDummyMayReportARunningNodeOff() {
     readings = readings.of(defined("fence_dummy", "none"), Map.of());
     both(PowerState.OFF);
     assertThat(check()).containsOnly(Cause.ALREADY_OFF);
   }
 
   @Test
-  void aNodeThatIsSwitchedOnDuringTheCheckIsNoFaultOfItsDevices() {
+  void powerOnDuringTheCheckIsNotADeviceFault() {
     assertThat(checkWhileOffBecomes(PowerState.ON)).containsOnly(Cause.ON_CONFIRMED);
   }
 
   @Test
-  void aDoubtThatCannotBeClearedFailsTheCheck() {
+  void checkFailsIfASuspiciousOffReadingCannotBeVerified() {
     assertThat(checkWhileOffBecomes(PowerState.UNKNOWN)).containsOnly(Cause.BUSY);
     assertThat(isBelieved()).isTrue();
   }
@@ -233,7 +233,7 @@ class PowerReadingsTest {
   }
 
   @Test
-  void aNodeThatIsCutOffFromItsDisksMayWellLive() {
+  void fabricFenceDoesNotProveThatTheNodeIsOff() {
     readings = readings.of(defined("fence_scsi", "san, unfence: 'true'"), Map.of());
     right.unfences = true;
     check();

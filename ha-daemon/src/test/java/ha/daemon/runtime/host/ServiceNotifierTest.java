@@ -27,7 +27,7 @@ final class ServiceNotifierTest {
   }
 
   @Test
-  void saysReadyHowItIsAndThatItStops() throws Throwable {
+  void reportsReadinessStatusAndStopping() throws Throwable {
     Path path = directory.resolve("notify");
     try (DatagramSocket systemd = new DatagramSocket(path)) {
       ServiceNotifier notifier = notifier(Map.of("NOTIFY_SOCKET", path.toString()));
@@ -92,7 +92,7 @@ final class ServiceNotifierTest {
   }
 
   @Test
-  void givesNoSignsThatAreMeantForAnotherProcess() {
+  void sendsNoKeepalivesMeantForAnotherProcess() {
     Map<String, String> environment =
         Map.of("NOTIFY_SOCKET", "/nowhere", "WATCHDOG_USEC", "10000000", "WATCHDOG_PID", "1");
 
@@ -116,7 +116,7 @@ final class ServiceNotifierTest {
   }
 
   @Test
-  void saysWhenNobodyIsThere() {
+  void reportsAMissingNotifySocket() {
     Path path = directory.resolve("gone");
     ServiceNotifier notifier = notifier(Map.of("NOTIFY_SOCKET", path.toString()));
 

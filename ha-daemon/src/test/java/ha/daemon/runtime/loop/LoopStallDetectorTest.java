@@ -14,7 +14,7 @@ class LoopStallDetectorTest {
   private final LoopStallDetector stalls = new LoopStallDetector();
 
   @Test
-  void heartbeatThatIsMissedIsRemarkedWithTheLongestStep() {
+  void stallIsReportedWithTheLongestStep() {
     stalls.stepped(new CoreEvent.WokenUp(), 0, 1_900 * MILLI);
     stalls.stepped(new CoreEvent.Tick(), 0, 5 * MILLI);
 
@@ -25,12 +25,12 @@ class LoopStallDetectorTest {
   }
 
   @Test
-  void littleLateIsNotWorthAWord() {
+  void shortDelayIsNotReported() {
     assertThat(stalls.ticked(0, 900 * MILLI, TICK)).isEmpty();
   }
 
   @Test
-  void remarksAreRareAndTellTheWorst() {
+  void reportsAreRateLimitedAndShowTheLongestStall() {
     assertThat(stalls.ticked(0, 2_000 * MILLI, TICK)).isPresent();
     assertThat(stalls.ticked(0, 9_000 * MILLI, TICK)).isEmpty();
     assertThat(stalls.ticked(0, 3_000 * MILLI, TICK)).isEmpty();

@@ -69,7 +69,7 @@ class CompactHeartbeatTest {
           Optional.empty());
 
   @Test
-  void saysWhatItsJsonSays() {
+  void decodesToTheSameMessageAsJson() {
     for (PeerMessage.Beat beat : new PeerMessage.Beat[] {FULL, BARE}) {
       DaemonMessage said = new DaemonMessage.Peer(INCARNATION, beat);
       assertThat(MessageAdapter.read(CompactHeartbeat.write(INCARNATION, beat)))
@@ -79,7 +79,7 @@ class CompactHeartbeatTest {
   }
 
   @Test
-  void itsBytesStay() {
+  void encodingIsStable() {
     assertThat(HexFormat.of().formatHex(CompactHeartbeat.write(INCARNATION, FULL)))
         .isEqualTo(
             "0180d0eab6b733ac02070105616c69636509074c454144494e4706e807e707fbffffff"
@@ -95,7 +95,7 @@ class CompactHeartbeatTest {
   }
 
   @Test
-  void noPartOfItIsTakenForABeat() {
+  void truncatedHeartbeatIsRejected() {
     byte[] bytes = CompactHeartbeat.write(INCARNATION, FULL);
     for (int length = 1; length < bytes.length; length++) {
       byte[] part = Arrays.copyOf(bytes, length);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Tests how knowledge about keys spreads between the nodes. */
 class KeysAdapterTest {
   @Test
-  void newsReachesThirtyTwoInFiveStepsOfFiveMessages() {
+  void gossipReaches32NodesInFiveRoundsWithAFanoutOfFive() {
     TreeSet<NodeName> all =
         new TreeSet<>(IntStream.range(0, 32).mapToObj(i -> new NodeName("n" + i)).toList());
     Set<NodeName> knowing = new TreeSet<>(Set.of(new NodeName("n7")));

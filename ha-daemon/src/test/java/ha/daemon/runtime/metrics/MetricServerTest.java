@@ -112,7 +112,7 @@ final class MetricServerTest {
   }
 
   @Test
-  void tellsWhatIsKnownWhereNobodyLeads() throws Exception {
+  void servesLocalMetricsWithoutALeader() throws Exception {
     try (MetricServer server = serve(MetricServerTest::answer);
         HttpClient client = HttpClient.newHttpClient()) {
       assertThat(server).isNotNull();
@@ -132,7 +132,7 @@ final class MetricServerTest {
   }
 
   @Test
-  void manyAtOnceCostNoMoreThanOne() throws Exception {
+  void concurrentScrapesShareOneQuery() throws Exception {
     CompletableFuture<ApiReply> facts = new CompletableFuture<>();
     try (MetricServer server =
             serve(
@@ -153,7 +153,7 @@ final class MetricServerTest {
   }
 
   @Test
-  void whoeverSaysNothingHoldsNobodyUp() throws Exception {
+  void idleConnectionsDoNotBlockAScrape() throws Exception {
     List<Socket> silent = new ArrayList<>();
     try (MetricServer server = serve(MetricServerTest::answer);
         HttpClient client = HttpClient.newHttpClient()) {
@@ -189,7 +189,7 @@ final class MetricServerTest {
   }
 
   @Test
-  void saysSoWhereTheDaemonDoesNotAnswer() throws Exception {
+  void returns503IfTheDaemonDoesNotAnswer() throws Exception {
     try (MetricServer server = serve(call -> CompletableFuture.failedFuture(new IOException()));
         HttpClient client = HttpClient.newHttpClient()) {
       assertThat(server).isNotNull();

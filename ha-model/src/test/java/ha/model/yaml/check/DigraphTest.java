@@ -24,7 +24,7 @@ class DigraphTest {
   }
 
   @Test
-  void eachCycleIsToldOfOnceByTheEdgeThatClosesIt() {
+  void eachCycleIsReportedOnceAtItsClosingEdge() {
     assertThat(
             cycles(
                 List.of(
@@ -41,7 +41,7 @@ class DigraphTest {
   /** A search for each edge would take hours. */
   @Test
   @Timeout(100)
-  void longWaysWithoutAnEndTakeNoLongerThanTheirLength() {
+  void longAcyclicPathsTakeLinearTime() {
     List<Edge<Integer>> forward =
         IntStream.range(0, 100_000).mapToObj(i -> step(i, i + 1)).toList();
     List<Edge<Integer>> backward = new ArrayList<>(forward);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The remains of a domain without a configured UUID are active until they cannot write. */
-class XenRemainsTest {
+class XenLeftoversTest {
   private static final String OTHER = "59e1cf6c-6ab9-4879-90e7-adc8d1c63bf5";
 
   @TempDir Path directory;
@@ -106,7 +106,7 @@ class XenRemainsTest {
   }
 
   @Test
-  void anotherDomainOfOurNameKeepsItsHelpers() throws Exception {
+  void helpersOfAnotherDomainWithTheSameNameAreNotKilled() throws Exception {
     calls.with(Map.of("definition", "name='web'\nuuid='" + XenDouble.UUID + "'"));
     xen.add(xen.here, "web", OTHER);
     Process watcher = new ProcessBuilder("sleep", "60").start();

@@ -6,12 +6,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A daemon that dies and is back before its node's watchdog has counted down. */
-class DaemonBackInTimeTest {
+class QuickDaemonRestartTest {
   @RegisterExtension
   static final ClusterGuard GUARD = new ClusterGuard(3, Site.Fencing.PATIENT_WATCHDOG);
 
   @Test
-  void savesItsNodeAndWhatRunsThere(TestCluster cluster) {
+  void quickRestartAvoidsTheResetAndKeepsTheService(TestCluster cluster) {
     String victim = cluster.webNode();
     long starts = cluster.starts();
 

@@ -12,7 +12,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A change of the nodes that would lose quorum is refused. */
-final class NextQuorumTest extends HandlerScene {
+final class QuorumAfterNodeChangeTest extends HandlerScene {
   private static final String ALONE = "alice: {links: [127.0.0.1]}";
   private static final String BOTH = ALONE + ", bob: {links: [127.0.0.2]}";
   private static final String WITHOUT_VOTE = ", carol: {links: [127.0.0.3], votes: 0}";
@@ -55,7 +55,7 @@ final class NextQuorumTest extends HandlerScene {
   }
 
   @Test
-  void theLastManMayTakeTheOtherOutButNotPutAnotherInItsPlace() {
+  void survivorMayRemoveItsPeerButNotAddAVoter() {
     members = Set.of(ALICE);
 
     assertThat(lost(BOTH, BOTH.replace("bob: {", "bob: {preference: 2, "))).isEmpty();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  * The heartbeat thread must handle each event within one heartbeat, regardless of the size of the
  * configuration. Three nodes start thousands of resources.
  */
-final class CrowdTest {
+final class ManyResourcesTest {
   private static final List<NodeName> NODES =
       List.of(new NodeName("alice"), new NodeName("bob"), new NodeName("carol"));
 
@@ -48,7 +48,7 @@ final class CrowdTest {
   }
 
   @Test
-  void noEventTakesAsLongAsThereIsMuchDefined() {
+  void costOfAnEventDoesNotGrowWithTheConfiguration() {
     started(100); // Warm up.
     Meter thousand = started(1000);
     Meter fiveThousand = started(5000);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Missing prerequisites are reported before a change, and the user can continue anyway. */
-class AskedBeforeTest {
+class PrerequisiteWarningsTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(2);
 
   private static final int REFUSED = 5;
@@ -22,7 +22,7 @@ class AskedBeforeTest {
   }
 
   @Test
-  void byCheckApplyAndMigrate(TestCluster cluster) throws IOException {
+  void checkApplyAndMigrateReportAMissingProgram(TestCluster cluster) throws IOException {
     Path program = cluster.site().root().resolve("tool");
     String file =
         write(cluster, "  tool: {agent: process, with: {command: " + program + "}}\n").toString();

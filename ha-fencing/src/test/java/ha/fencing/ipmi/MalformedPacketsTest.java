@@ -28,12 +28,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Malformed and forged packets cause no exception, false result or missed deadline. */
-class HostileTest {
+class MalformedPacketsTest {
   private static final Duration LIMIT = Duration.ofSeconds(2);
 
   private final Path directory;
 
-  HostileTest(@TempDir Path directory) {
+  MalformedPacketsTest(@TempDir Path directory) {
     this.directory = directory;
   }
 
@@ -47,7 +47,7 @@ class HostileTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-  void mutatedAnswersNeverMakeAnOff(long seed) throws IOException {
+  void mutatedResponsesNeverConfirmAFalsePowerOff(long seed) throws IOException {
     Random random = new Random(seed);
     try (Rig rig = new Rig(directory);
         Relay relay = new Relay(rig.bmc.port(), answer -> List.of(mutated(answer, random)))) {
@@ -70,9 +70,9 @@ class HostileTest {
   }
 
   @Test
-  void unprotectedOffIsNotBelieved() throws IOException {
+  void unauthenticatedOffResponseIsIgnored() throws IOException {
     try (Rig rig = new Rig(directory);
-        Relay relay = new Relay(rig.bmc.port(), HostileTest::forgedOff)) {
+        Relay relay = new Relay(rig.bmc.port(), MalformedPacketsTest::forgedOff)) {
       rig.faults(BmcFaults.lyingOne());
       FenceResult result = offThrough(rig, relay);
       assertThat(result.cause()).isIn(Cause.STILL_ON, Cause.TIMEOUT);
@@ -98,7 +98,7 @@ class HostileTest {
   }
 
   @Test
-  void replayedAnswersAreNotBelieved() throws IOException {
+  void replayedResponsesAreIgnored() throws IOException {
     List<byte[]> seen = new ArrayList<>();
     try (Rig rig = new Rig(directory);
         Relay relay =
@@ -128,7 +128,7 @@ class HostileTest {
   }
 
   @Test
-  void sequenceNumbersCountOnce() {
+  void sequenceNumberIsAcceptedOnlyOnce() {
     SequenceWindow window = new SequenceWindow();
     assertThat(window.accept(0)).isFalse();
     assertThat(window.accept(1)).isTrue();

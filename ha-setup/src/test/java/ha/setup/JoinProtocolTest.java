@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two fake servers form a cluster over loopback, with scripted user input. */
-class ConversationTest {
+class JoinProtocolTest {
   private final FakeMachine alice = new FakeMachine("alice", 1);
   private final FakeMachine bob = new FakeMachine("bob", 2);
   private final FakePerson atAlice =
@@ -165,7 +165,7 @@ class ConversationTest {
   }
 
   @Test
-  void aReplacementIsCalledSoBeforeTheQuestionAndWhatIsNotTriedIsSaid() throws Exception {
+  void replacementAndUntestedLinksAreReported() throws Exception {
     prepare();
     bobJoins();
     assertThat(atAlice.heard).noneMatch(s -> s.contains("former") || s.contains("not tested"));
@@ -298,7 +298,7 @@ class ConversationTest {
   }
 
   @Test
-  void theServerThatMadeTheCodeIsToldSoBeforeAnyQuestion() throws Exception {
+  void joiningOnTheServerThatCreatedTheCodeIsRefusedBeforeAnyPrompt() throws Exception {
     prepare();
     atAlice.asked.clear();
     FakePerson mistaken = new FakePerson();
@@ -313,7 +313,7 @@ class ConversationTest {
   }
 
   @Test
-  void aMemberIsToldSoBeforeAnyQuestion() throws Exception {
+  void existingMemberIsRefusedBeforeAnyPrompt() throws Exception {
     prepare();
     against =
         List.of(
@@ -331,7 +331,7 @@ class ConversationTest {
   }
 
   @Test
-  void nothingCrossesBeforeSomebodySaysYes() throws Exception {
+  void declinedJoinTransfersNoFiles() throws Exception {
     atAlice.answers("to join?", "n");
     prepare();
     try (JoinListener door = door()) {

@@ -40,10 +40,10 @@ import org.slf4j.LoggerFactory;
  * environments of all processes, in the most verbose log, and in all string forms and results.
  */
 @Isolated("others use the same password, and write logs")
-class CanaryTest {
+class PasswordLeakTest {
   private final Path directory;
 
-  CanaryTest(@TempDir Path directory) {
+  PasswordLeakTest(@TempDir Path directory) {
     this.directory = directory;
   }
 
@@ -61,7 +61,7 @@ class CanaryTest {
   }
 
   @Test
-  void thePasswordIsSeenNowhere() throws Exception {
+  void passwordDoesNotLeakDuringFencing() throws Exception {
     Programs.need("fence_dummy", "fence-agents");
     Logger root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     Level level = root.getLevel();
@@ -124,7 +124,7 @@ class CanaryTest {
         processes
             .filter(p -> Character.isDigit(p.getFileName().toString().charAt(0)))
             .flatMap(p -> Stream.of(p.resolve("cmdline"), p.resolve("environ")))
-            .filter(CanaryTest::holdsThePassword)
+            .filter(PasswordLeakTest::holdsThePassword)
             .forEach(p -> seen.add(p.toString()));
       } catch (IOException e) {
         seen.add("cannot watch: " + e.getMessage());

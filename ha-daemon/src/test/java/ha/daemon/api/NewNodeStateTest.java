@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A node that is added to a running cluster has no resources. A former member may have some. */
-final class NewcomersTest extends HandlerScene {
+final class NewNodeStateTest extends HandlerScene {
   private static final String WITHOUT_CAROL = YAML.replaceAll("(?m)^ +carol: .*\n", "");
 
   @Test
@@ -21,7 +21,7 @@ final class NewcomersTest extends HandlerScene {
   }
 
   @Test
-  void formerMemberIsNoNewcomer() {
+  void formerMemberIsNotTreatedAsANewNode() {
     activeConfig = read(WITHOUT_CAROL);
     commit(new LedgerEntry.NodeLost(AT, CAROL, new Incarnation(1), "not heard any more"));
 
@@ -29,7 +29,7 @@ final class NewcomersTest extends HandlerScene {
   }
 
   @Test
-  void nobodyIsAddedByTheFirstDefinitionsNorByTheSameAgain() {
+  void initialOrUnchangedConfigurationAddsNoNode() {
     assertThat(NodeChanges.newcomers(leading(), definitions().orElseThrow())).isEmpty();
     activeConfig = Optional.empty();
     assertThat(NodeChanges.newcomers(leading(), definitions().orElseThrow())).isEmpty();

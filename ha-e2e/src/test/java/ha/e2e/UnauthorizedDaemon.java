@@ -5,14 +5,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
 /** A daemon that claims to be a node of the cluster and is not. */
-final class Stranger implements AutoCloseable {
+final class UnauthorizedDaemon implements AutoCloseable {
   /** Its directory. */
   static final String WHERE = "stranger";
 
   private final Site site;
   private final Process daemon;
 
-  private Stranger(Site site, Process daemon) {
+  private UnauthorizedDaemon(Site site, Process daemon) {
     this.site = site;
     this.daemon = daemon;
   }
@@ -22,12 +22,12 @@ final class Stranger implements AutoCloseable {
    *
    * @param key and {@code clusterFile} relative to the cluster's directory
    */
-  static Stranger start(Site site, String name, String key, String clusterFile) {
+  static UnauthorizedDaemon start(Site site, String name, String key, String clusterFile) {
     try {
       Site.delete(site.directory(WHERE));
       site.writeConfig(WHERE, name, "../" + key, "../" + clusterFile);
       Path log = site.log(WHERE);
-      return new Stranger(site, DaemonProgram.start(site.config(WHERE), log));
+      return new UnauthorizedDaemon(site, DaemonProgram.start(site.config(WHERE), log));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -41,7 +41,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Read-only commands. */
-class AnswersTest extends CommandTest {
+class ReadOnlyCommandsTest extends CommandTest {
   private static final ResourceId WEB = new ResourceId("web");
 
   @Test
@@ -53,7 +53,7 @@ class AnswersTest extends CommandTest {
   }
 
   @Test
-  void explainShowsWhatSpokeForAndAgainstEachNode() throws IOException {
+  void explainShowsTheReasonsForAndAgainstEachNode() throws IOException {
     daemon().on(Endpoints.EXPLAIN, query -> explanation());
 
     Run run = run().width(80).hactl("explain", "web", "--on", "bob");
@@ -97,7 +97,7 @@ class AnswersTest extends CommandTest {
   }
 
   @Test
-  void historyIsReadFromTheOldest() {
+  void historyListsTheOldestEventFirst() {
     daemon()
         .on(
             Endpoints.HISTORY,
@@ -127,7 +127,7 @@ class AnswersTest extends CommandTest {
   }
 
   @Test
-  void historyOfANightIsCutAtBothEnds() {
+  void historyIsLimitedBySinceAndUntil() {
     List<HistoryEvent> events =
         List.of(
             event(600, "monitor of web on bob failed", "cluster"),
@@ -223,7 +223,7 @@ class AnswersTest extends CommandTest {
   }
 
   @Test
-  void metricsAreToldAlsoWhereNobodyTellsTheStatus() {
+  void metricsArePrintedEvenWithoutAStatus() {
     MetricFacts facts =
         Json.read(
             "{'node': 'alice', 'at': '2026-03-04T12:00:00Z', 'cluster': 'test', 'fencing': true,"
@@ -343,7 +343,7 @@ class AnswersTest extends CommandTest {
   }
 
   @Test
-  void namesFromTheNetworkCannotDriveTheTerminal() {
+  void controlCharactersFromTheDaemonAreReplaced() {
     ClusterStatus healthy = Samples.healthy();
     clusterIs(
         Samples.cluster(

@@ -13,18 +13,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Daemons that must not join are rejected, and both sides report the reason. */
-class StrangersTest {
+class RejectedDaemonsTest {
   @RegisterExtension static final ClusterGuard GUARD = new ClusterGuard(3);
 
   private static final String ABSENT = "carol";
 
   @Test
-  void wrongKey(TestCluster cluster) throws IOException, LinksException {
+  void wrongKeyIsRejected(TestCluster cluster) throws IOException, LinksException {
     Site site = cluster.site();
     Files.deleteIfExists(site.root().resolve("wrong-key"));
     KeyFile.create(site.root().resolve("wrong-key"));
     String before = without(cluster);
-    try (Stranger stranger = Stranger.start(site, ABSENT, "wrong-key", "cluster.yaml")) {
+    try (UnauthorizedDaemon stranger =
+        UnauthorizedDaemon.start(site, ABSENT, "wrong-key", "cluster.yaml")) {
       String said = "are encrypted with a key that this node does not have";
       await("the stranger says so", () -> stranger.log().contains(said));
       await("the cluster says so", () -> site.text("alice").contains(said));
@@ -34,11 +35,12 @@ class StrangersTest {
   }
 
   @Test
-  void wrongClusterName(TestCluster cluster) throws IOException {
+  void aWrongClusterNameIsRejected(TestCluster cluster) throws IOException {
     Site site = cluster.site();
     Files.writeString(site.root().resolve("other.yaml"), site.definitions("other", ""));
     String before = without(cluster);
-    try (Stranger stranger = Stranger.start(site, ABSENT, "key", "other.yaml")) {
+    try (UnauthorizedDaemon stranger =
+        UnauthorizedDaemon.start(site, ABSENT, "key", "other.yaml")) {
       await(
           "the stranger says so",
           () ->
@@ -56,14 +58,15 @@ class StrangersTest {
   }
 
   @Test
-  void nameThatIsTakenGetsNowhereFromOtherAddresses(TestCluster cluster) throws IOException {
+  void duplicateNodeNameCannotJoinFromAnotherAddress(TestCluster cluster) throws IOException {
     Site site = cluster.site();
     long starts = cluster.starts();
     String whole = standings(cluster.awaitWhole());
     Files.writeString(
         site.root().resolve("double.yaml"),
         site.definitions("").replace("[127.77.1.2, 127.77.2.2]", "[127.77.1.9, 127.77.2.9]"));
-    try (Stranger stranger = Stranger.start(site, "bob", "key", "double.yaml")) {
+    try (UnauthorizedDaemon stranger =
+        UnauthorizedDaemon.start(site, "bob", "key", "double.yaml")) {
       await(
           "the newcomer is up, or was refused",
           () ->
@@ -78,10 +81,11 @@ class StrangersTest {
   }
 
   @Test
-  void addressThatIsTaken(TestCluster cluster) {
+  void daemonExitsIfItsAddressIsInUse(TestCluster cluster) {
     long starts = cluster.starts();
     String whole = standings(cluster.awaitWhole());
-    try (Stranger stranger = Stranger.start(cluster.site(), "bob", "key", "cluster.yaml")) {
+    try (UnauthorizedDaemon stranger =
+        UnauthorizedDaemon.start(cluster.site(), "bob", "key", "cluster.yaml")) {
       await("the newcomer ends", () -> !stranger.daemon().isAlive());
       assertThat(stranger.daemon().exitValue()).as(stranger.log()).isNotZero();
       assertThat(stranger.log()).contains("127.77.1.2");

@@ -11,7 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
 /** A change that an agent notices triggers a monitor immediately. */
-final class ChangeTest extends ExecutorFixture {
+final class ChangeTriggeredMonitorTest extends ExecutorFixture {
   private Executor watched() {
     Executor executor = executor(4);
     executor.run(request("start", "a"));
@@ -21,7 +21,7 @@ final class ChangeTest extends ExecutorFixture {
   }
 
   @Test
-  void changesAreLookedAtSoonAndOnce() {
+  void burstOfChangesTriggersOneMonitor() {
     Executor executor = watched();
     agent.on("monitor", c -> AgentResult.failed("changed"));
     for (int i = 0; i < 50; i++) {

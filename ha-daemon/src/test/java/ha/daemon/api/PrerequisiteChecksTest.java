@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the prerequisite checks on the nodes before a change. */
-class NodeLacksTest extends HandlerScene {
+class PrerequisiteChecksTest extends HandlerScene {
   private static final String SITE =
       YAML
           + """
@@ -79,7 +79,7 @@ class NodeLacksTest extends HandlerScene {
 
   /** Carol is not a member. Bob may run neither the group nor resources colocated with it. */
   @Test
-  void membersAreAskedForWhatMayRunThere() {
+  void membersCheckOnlyResourcesThatMayRunOnThem() {
     Map<String, List<String>> asked = new TreeMap<>();
     for (Map.Entry<NodeName, NodeNeeds> one : dryRun(SITE).needs().entrySet()) {
       List<String> resources = new ArrayList<>();
@@ -165,7 +165,7 @@ class NodeLacksTest extends HandlerScene {
   }
 
   @Test
-  void thePlanPromisesNothingOfWhatCannotRun() {
+  void previewMarksAStepWithAMissingPrerequisiteAsFailing() {
     ResourceId db = new ResourceId("db:0");
     Step restart = new Step("restart", "db:0", Optional.of(BOB), Optional.of(BOB), "it changed");
     Step leave = new Step("move", "web", Optional.of(BOB), Optional.of(ALICE), "it is better");

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs only the first minutes. {@code bin/simulate --rough} runs the whole hour. */
-final class RoughHourTest {
+final class AdaptiveTimeoutTest {
   private static Ending run(Trial trial, int nodes) {
     Ending ending = RoughHour.run(trial, 1, nodes, Duration.ofMinutes(4), Duration.ofSeconds(50));
     assertThat(ending.violation()).isEmpty();
@@ -20,7 +20,7 @@ final class RoughHourTest {
 
   @ParameterizedTest(name = "{0} nodes")
   @ValueSource(ints = {2, 3})
-  void lostBeatsWarnOfTheFirstFreeze(int nodes) {
+  void lostHeartbeatsRaiseTheTimeoutBeforeTheFirstFreeze(int nodes) {
     Ending ending = run(Trial.LOSSY, nodes);
     assertThat(ending.fences()).isZero();
     assertThat(ending.detection()).isGreaterThan(Duration.ofSeconds(3));
@@ -28,14 +28,14 @@ final class RoughHourTest {
 
   @ParameterizedTest(name = "{0} nodes")
   @ValueSource(ints = {2, 3})
-  void withoutAWarningItLearnsFromThoseItHasFenced(int nodes) {
+  void timeoutRisesAfterAFrozenNodeWasFenced(int nodes) {
     Ending ending = run(Trial.UNWARNED, nodes);
     assertThat(ending.fences()).isBetween(1L, 2L).isLessThan(ending.freezes());
     assertThat(ending.detection()).isGreaterThan(Duration.ofSeconds(3));
   }
 
   @Test
-  void aDetectionThatIsWrittenStaysWhateverItCosts() {
+  void configuredTimeoutIsKeptEvenIfNodesAreFenced() {
     Ending ending = run(Trial.FIXED, 3);
     assertThat(ending.fences()).isPositive();
     assertThat(ending.detection()).isEqualTo(Duration.ofSeconds(1));
